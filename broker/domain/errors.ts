@@ -119,6 +119,14 @@ const catalogue = {
     message: 'A rehearsal of a rename is already running.',
     help: 'Wait for its end, or stop it.',
   }),
+  'partitions-refused': (d: { reason: string }) => ({
+    message: d.reason,
+    help: 'Choose another key or way, or change the subjects of the design.',
+  }),
+  'trial-refused': (d: { reason: string }) => ({
+    message: `${d.reason}.`,
+    help: 'The trial is in the Designer, under “Order with many workers”.',
+  }),
   'design-not-saved': (d: { id: string; reason: string }) => ({
     message: `Jetlab could not save ${d.id}: ${d.reason}.`,
     help: 'Free disk space, or give Jetlab write access to the workspace. The window keeps your text until then.',

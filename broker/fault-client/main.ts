@@ -1,19 +1,30 @@
-/** The process of a client with a deliberate fault. It ends with the process that started it. */
+/** The process of a client with a deliberate fault, or of a member that Jetlab may kill. It ends with its parent. */
 import { sendToParent, serveParent } from '../forked/serve-parent.ts';
 import { FaultyConsumer } from './faulty-consumer.ts';
+import type { ToMember } from './member-protocol.ts';
+import type { MemberWorker } from './member-worker.ts';
 import type { ToClient } from './protocol.ts';
 
 let client: FaultyConsumer | null = null;
+let member: MemberWorker | null = null;
 
-serveParent('The client of a fault', (message) => take(message as ToClient));
+serveParent('The client of a fault', (message) => take(message as ToClient | ToMember));
 
-async function take(message: ToClient): Promise<void> {
+async function take(message: ToClient | ToMember): Promise<void> {
   try {
-    if (message.t === 'start') {
-      client = new FaultyConsumer(message.plan, sendToParent);
-      return await client.start(message.place);
+    switch (message.t) {
+      case 'start':
+        client = new FaultyConsumer(message.plan, sendToParent);
+        return await client.start(message.place);
+      case 'leave':
+        return await client?.leave();
+      case 'join':
+        // The client of a fault starts sooner without the JetStream library.
+        member = new (await import('./member-worker.ts')).MemberWorker(message.plan, sendToParent);
+        return await member.run(message.place);
+      case 'written':
+        return member?.written(message.consumer);
     }
-    await client?.leave();
   } catch (error) {
     sendToParent({ t: 'failed', text: error instanceof Error ? error.message : String(error) });
   }

@@ -1,0 +1,78 @@
+import { isSubset, subjectsCollide } from '#domain/subject/subject.ts';
+import type { Design, PlannedSubject } from '../document.ts';
+import { distinctOf } from '../placeholder.ts';
+import { checkPlannedSubject, placeholderNames, toPattern } from '../tokens.ts';
+
+/** A pattern of subjects, with the index of the token that is their key. */
+export interface KeyedPattern {
+  pattern: string;
+  keyAt: number;
+}
+
+/** The subjects with this placeholder that a stream may store: no requests, and none that may be lost. */
+export function keyedSubjects(design: Design, key: string): PlannedSubject[] {
+  return design.subjects.filter((one) => isStored(one) && placeholderNames(one.subject).includes(key));
+}
+
+/** The placeholders that can be a key. The best is first: one that `order` names, then the one with most values. */
+export function keysOf(design: Design): string[] {
+  const stored = design.subjects.filter(isStored);
+  const ordered = new Set(stored.map(({ order }) => order?.replace(/^\{(.*)\}$/, '$1')));
+  const values = new Map(design.placeholders.map((one) => [one.name, distinctOf(one)]));
+  const valuesOf = (name: string) => values.get(name) ?? Number.MAX_SAFE_INTEGER;
+  return [...new Set(stored.flatMap(({ subject }) => placeholderNames(subject)))].toSorted(
+    (a, b) => Number(ordered.has(b)) - Number(ordered.has(a)) || valuesOf(b) - valuesOf(a),
+  );
+}
+
+/**
+ * The fewest patterns for the subjects. All that follows the key becomes `>`, unless that takes in another subject of the
+ * design, or `fits` refuses it.
+ */
+export function patternsFor(
+  design: Design,
+  subjects: readonly PlannedSubject[],
+  key: string,
+  fits: (pattern: string) => boolean,
+): KeyedPattern[] {
+  const placeIn = (subject: string) => subject.split('.').indexOf(`{${key}}`);
+  const meant = new Set(subjects);
+  const planned = design.subjects.map((one) => ({
+    pattern: toPattern(one.subject),
+    keyAt: meant.has(one) ? placeIn(one.subject) : -1,
+  }));
+  const found = new Map<string, KeyedPattern>();
+  for (const { pattern, keyAt } of planned) {
+    if (keyAt < 0) continue;
+    const tokens = pattern.split('.');
+    const wide = [...tokens.slice(0, keyAt + 1), '>'].join('.');
+    if (keyAt < tokens.length - 1 && found.has(`${wide} ${keyAt}`)) continue;
+    const isWide =
+      keyAt < tokens.length - 1 &&
+      fits(wide) &&
+      planned.every((other) => other.keyAt === keyAt || !subjectsCollide(other.pattern, wide));
+    const taken = isWide ? wide : pattern;
+    found.set(`${taken} ${keyAt}`, { pattern: taken, keyAt });
+  }
+  const all = [...found.values()];
+  return all.filter(
+    (one) => !all.some((other) => other !== one && other.keyAt === one.keyAt && isSubset(one.pattern, other.pattern)),
+  );
+}
+
+/** Puts the prefix and the number of the partition before the subject: `by-id.{{partition(6,1)}}.orders.{{wildcard(1)}}`. */
+export function partitionedSubject({ pattern, keyAt }: KeyedPattern, prefix: string, partitions: number): string {
+  let wildcards = 0;
+  let keyWildcard = 0;
+  const tokens = pattern.split('.').map((token, at) => {
+    if (token !== '*') return token;
+    wildcards += 1;
+    if (at === keyAt) keyWildcard = wildcards;
+    return `{{wildcard(${wildcards})}}`;
+  });
+  return [prefix, `{{partition(${partitions},${keyWildcard})}}`, ...tokens].join('.');
+}
+
+function isStored({ subject, kind, durability }: PlannedSubject): boolean {
+  return kind !== 'request' && durability !== 'loss-tolerant' && checkPlannedSubject(subject).length === 0;
+}

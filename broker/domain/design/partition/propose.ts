@@ -1,0 +1,302 @@
+import type { PlannedMapping } from '#domain/access/roles.ts';
+import { JetlabError } from '#domain/errors.ts';
+import { isSubset, subjectsCollide } from '#domain/subject/subject.ts';
+import { partitionCounts } from '#domain/subject/transform/partition.ts';
+import { formatCount, formatCountOf } from '#domain/text/count.ts';
+import { nanos, parseDuration } from '#domain/text/duration.ts';
+import {
+  consumerFilters,
+  consumerName,
+  KEEP_WORDS,
+  streamSubjects,
+  type Design,
+  type PlannedConsumer,
+  type PlannedStream,
+  type PlannedSubject,
+} from '../document.ts';
+import { changeBetween, type Change } from '../edit/change.ts';
+import { distinctOf, sampleValue } from '../placeholder.ts';
+import { toPattern } from '../tokens.ts';
+import { keyedSubjects, keysOf, partitionedSubject, patternsFor, type KeyedPattern } from './keyed-subjects.ts';
+import { PRIORITY_GROUP } from './priority.ts';
+import { TRIAL_LIMITS, type TrialInput } from './trial.ts';
+
+/**
+ * Where `partition()` stands. `mapping`: the account maps the subjects when they are published. `source`: a new stream copies
+ * them from the streams that store them now.
+ */
+export const PARTITION_WAYS = ['mapping', 'source'] as const;
+export type PartitionWay = (typeof PARTITION_WAYS)[number];
+
+export const MOST_PARTITIONS = 256;
+export const MOST_WORKERS = 64;
+export const MOST_WORK_MS = 600_000;
+export const USUAL_WORKERS = 3;
+export const USUAL_WORK_MS = 20;
+
+/** What the architect asks for. Jetlab chooses what is left out. */
+export interface PartitionWish {
+  /** A placeholder, with or without braces. */
+  key?: string | undefined;
+  workers?: number | undefined;
+  /** How long a worker needs for one message. */
+  workMs?: number | undefined;
+  partitions?: number | undefined;
+  way?: PartitionWay | undefined;
+}
+
+/** Partitions by one key: the rules that choose them, their stream, and one consumer for each. */
+export interface PartitionPlan {
+  key: string;
+  way: PartitionWay;
+  /** The ways that this design allows. */
+  ways: PartitionWay[];
+  workers: number;
+  partitions: number;
+  subjects: string[];
+  rules: { from: string; to: string }[];
+  mappings: PlannedMapping[];
+  stream: PlannedStream;
+  /** Consumer `n` is named this and `-n`. */
+  consumerPrefix: string;
+  consumers: PlannedConsumer[];
+  /** Messages per second: those of the design, if it has rates, and the most that all partitions can take. */
+  perSecond: number | null;
+  mostPerSecond: number;
+  /** What will go wrong, or change for others. */
+  warnings: string[];
+}
+
+/** Between an ack and the next message. */
+const ROUND_TRIP_MS = 2;
+/** Keys never spread evenly, and a partition must catch up after a pause. */
+const BUSY_SHARE = 0.5;
+const ACK_WAIT_MS = 10_000;
+
+/**
+ * Proposes partitions for the subjects that have the key.
+ *
+ * @throws JetlabError `partitions-refused`
+ */
+export function proposePartitions(design: Design, wish: PartitionWish): PartitionPlan {
+  const { workers = USUAL_WORKERS, workMs = USUAL_WORK_MS } = wish;
+  const key = keyFor(design, wish.key);
+  const subjects = keyedSubjects(design, key);
+  const { name, prefix } = namesFor(subjects, key);
+  const others = design.streams.filter((one) => one.name !== name);
+  const originOf = (pattern: string) => others.find((one) => streamSubjects(one).some((of) => isSubset(pattern, of)));
+  // A copy would take messages away from the consumers of a work queue.
+  const canCopy = (pattern: string) => {
+    const origin = originOf(pattern);
+    return origin !== undefined && (origin['retention'] ?? 'limits') === 'limits';
+  };
+  const isCopied = subjects.every(({ subject }) => canCopy(toPattern(subject)));
+  const isMapped = design.mappings.some((one) => isOf(one, prefix));
+  const way = wish.way ?? (isCopied && !isMapped ? 'source' : 'mapping');
+  if (way === 'source' && !isCopied) {
+    throw refused(`No stream with the retention “limits” stores all subjects with {${key}}, so they cannot be copied.`);
+  }
+  const patterns = patternsFor(design, subjects, key, way === 'source' ? canCopy : () => true);
+  requireSound(design, patterns, way, prefix);
+
+  const perSecond = subjects.some(({ rate }) => rate !== undefined)
+    ? subjects.reduce((sum, { rate = 0 }) => sum + rate, 0)
+    : null;
+  const eachPerSecond = 1_000 / (workMs + ROUND_TRIP_MS);
+  const needed = Math.ceil((perSecond ?? 0) / (eachPerSecond * BUSY_SHARE) / workers);
+  // Two for each worker at least, so that several share the work of one that dies.
+  const partitions = wish.partitions ?? Math.min(MOST_PARTITIONS, Math.max(2, needed) * workers);
+  const rules = patterns.map((one) => ({ from: one.pattern, to: partitionedSubject(one, prefix, partitions) }));
+  const origins = others.filter((one) => rules.some(({ from }) => collides(streamSubjects(one), from)));
+  const sources = origins
+    .map((origin) => ({
+      name: origin.name,
+      subject_transforms: rules
+        .filter(({ from }) => originOf(from) === origin)
+        .map(({ from, to }) => ({ src: from, dest: to })),
+    }))
+    .filter((one) => one.subject_transforms.length > 0);
+  const plan: PartitionPlan = {
+    ...{ key, way, workers, partitions, rules, perSecond, consumerPrefix: prefix },
+    ways: isCopied ? [...PARTITION_WAYS] : ['mapping'],
+    subjects: subjects.map(({ subject }) => subject),
+    mappings: way === 'mapping' ? rules.map(({ from, to }) => ({ subject: from, to: [{ subject: to }] })) : [],
+    stream: {
+      name,
+      ...(way === 'mapping' ? { subjects: [`${prefix}.>`] } : { sources }),
+      num_replicas: origins[0]?.['num_replicas'] ?? 3,
+      ...ageFor(subjects, origins),
+    },
+    consumers: Array.from({ length: partitions }, (_, partition) => ({
+      stream: name,
+      durable_name: `${prefix}-${partition}`,
+      filter_subject: `${prefix}.${partition}.>`,
+      ack_policy: 'explicit',
+      ack_wait: nanos({ seconds: Math.ceil(Math.max(ACK_WAIT_MS, 3 * workMs) / 1_000) }),
+      // This keeps the order: the server gives out nothing more of a partition until its message is acked.
+      max_ack_pending: 1,
+      priority_groups: [PRIORITY_GROUP],
+      priority_policy: 'prioritized',
+    })),
+    mostPerSecond: Math.floor(partitions * eachPerSecond),
+    warnings: [],
+  };
+  return { ...plan, warnings: [...sizeWarnings(design, plan), ...wayWarnings(design, plan, origins)] };
+}
+
+/** Writes the plan into the design, in place of an earlier plan for the same key. */
+export function acceptPartitions(design: Design, plan: PartitionPlan): Change {
+  const { stream, consumerPrefix: prefix } = plan;
+  const isThere = design.streams.some(({ name }) => name === stream.name);
+  const isEarlier = (one: PlannedConsumer) => one.stream === stream.name && consumerName(one).startsWith(`${prefix}-`);
+  const after: Design = {
+    ...design,
+    streams: isThere
+      ? design.streams.map((one) => (one.name === stream.name ? keepingOwn(one, stream) : one))
+      : [...design.streams, stream],
+    consumers: [...design.consumers.filter((one) => !isEarlier(one)), ...plan.consumers],
+    mappings: [...design.mappings.filter((one) => !isOf(one, prefix)), ...plan.mappings],
+  };
+  return changeBetween(design, after, `Add ${formatCountOf(plan.partitions, 'partition')} by {${plan.key}}`);
+}
+
+/** Whether the design has these partitions already. Limits that the architect changed do not count. */
+export function hasPartitions(design: Design, { stream, rules, consumers }: PartitionPlan): boolean {
+  const there = design.streams.find(({ name }) => name === stream.name);
+  if (there === undefined || 'sources' in there !== 'sources' in stream) return false;
+  const written = JSON.stringify([there['sources'], design.mappings]);
+  const names = new Set(design.consumers.filter((one) => one.stream === stream.name).map(consumerName));
+  return (
+    rules.every(({ to }) => written.includes(JSON.stringify(to))) &&
+    consumers.every((one) => names.has(consumerName(one)))
+  );
+}
+
+/** A trial of the plan, with values that its key can have: three for each partition, as far as there are so many. */
+export function trialOf(design: Design, plan: PartitionPlan, maxAckPending: number): TrialInput {
+  const { key, way, partitions, workers: members } = plan;
+  const placeholder = design.placeholders.find(({ name }) => name === key) ?? { name: key, type: 'string' as const };
+  const length = Math.min(TRIAL_LIMITS.keys, 3 * partitions);
+  const keys = [...new Set(Array.from({ length }, (_, seed) => sampleValue(placeholder, seed)))];
+  return { way, partitions, members, keys, maxAckPending };
+}
+
+function keyFor(design: Design, wanted: string | undefined): string {
+  const keys = keysOf(design);
+  const key = wanted?.replace(/^\{(.*)\}$/, '$1') ?? keys[0];
+  if (key !== undefined && keys.includes(key)) return key;
+  if (keys.length === 0) throw refused('No subject that a stream stores has a placeholder, such as {orderId}.');
+  throw refused(`No subject that a stream stores has {${key}}. These can be the key: ${keys.join(', ')}.`);
+}
+
+/** `ORDERS_BY_ORDER_ID` and `by-order-id`. */
+function namesFor(subjects: readonly PlannedSubject[], key: string): { name: string; prefix: string } {
+  const words = (text: string) =>
+    text
+      .replace(/([a-z0-9])([A-Z])/g, '$1 $2')
+      .split(/[^\p{L}\p{N}]+/u)
+      .filter(Boolean);
+  const firsts = new Set(subjects.map(({ subject }) => subject.split('.').find((token) => !/^[{*>]/.test(token))));
+  const [first = ''] = firsts.size === 1 ? firsts : [];
+  return {
+    name: [...words(first), 'by', ...words(key)].join('_').toUpperCase(),
+    prefix: ['by', ...words(key)].join('-').toLowerCase(),
+  };
+}
+
+function requireSound(design: Design, patterns: readonly KeyedPattern[], way: PartitionWay, prefix: string): void {
+  for (const [at, { pattern }] of patterns.entries()) {
+    const other = patterns.slice(at + 1).find((one) => subjectsCollide(one.pattern, pattern));
+    if (other) throw refused(`${pattern} and ${other.pattern} overlap, so a message could be in two partitions.`);
+    if (way === 'source') continue;
+    if (/^\*(?:\.[*>]|$)/.test(pattern)) {
+      throw refused(`A mapping of ${pattern} would also take the replies and requests of JetStream.`);
+    }
+    const taken = design.mappings.find((one) => !isOf(one, prefix) && subjectsCollide(one.subject, pattern));
+    if (taken) throw refused(`The design already maps ${taken.subject}, and the server maps a message only once.`);
+  }
+}
+
+/** As long as the subjects or their streams ask for; else a week. */
+function ageFor(subjects: readonly PlannedSubject[], origins: readonly PlannedStream[]): { max_age?: number } {
+  const ages = [
+    ...subjects.flatMap(({ keep }) => {
+      if (keep === 'forever') return 0;
+      return keep === undefined || KEEP_WORDS.some((word) => word === keep) ? [] : parseDuration(keep);
+    }),
+    ...origins.map((one) => Number(one['max_age'] ?? 0)),
+  ];
+  if (ages.includes(0)) return {};
+  return { max_age: ages.length === 0 ? nanos({ days: 7 }) : Math.max(...ages) };
+}
+
+function sizeWarnings(design: Design, plan: PartitionPlan): string[] {
+  const { key, partitions, workers, perSecond, mostPerSecond } = plan;
+  const warnings: string[] = [];
+  const placeholder = design.placeholders.find(({ name }) => name === key);
+  const values = placeholder === undefined ? null : distinctOf(placeholder);
+  const known = placeholder?.type === 'enum' ? placeholder.values : undefined;
+  const used = known ? partitionCounts(known, partitions).filter((count) => count > 0).length : (values ?? partitions);
+  if (used < partitions) {
+    warnings.push(
+      `{${key}} has ${formatCountOf(values ?? used, 'value')}, so ${known ? 'only' : 'at most'} ${used} of ${partitions} partitions get messages. A key with more values spreads the work better.`,
+    );
+  }
+  if (partitions < workers) {
+    warnings.push(`There are fewer partitions than workers, so ${workers - partitions} of them can only stand by.`);
+  }
+  const most = Math.floor((mostPerSecond * Math.min(used, partitions)) / partitions);
+  if (perSecond !== null && perSecond > most) {
+    warnings.push(
+      `The workers will fall behind: ${formatCount(Math.round(perSecond))} msg/s arrive, and they can do ${formatCount(most)}.`,
+    );
+  }
+  return warnings;
+}
+
+function wayWarnings(design: Design, plan: PartitionPlan, origins: readonly PlannedStream[]): string[] {
+  const { way, rules, key, consumerPrefix: prefix } = plan;
+  const names = origins.map(({ name }) => name);
+  if (way === 'source') {
+    return names.length < 2
+      ? []
+      : [
+          `The messages come from ${names.join(' and ')}. Two of one {${key}} keep their order only if they come from the same stream. With a mapping, all do.`,
+        ];
+  }
+  const isMeant = (filters: readonly string[]) => rules.some(({ from }) => collides(filters, from));
+  const readers = design.consumers
+    .filter((one) => names.includes(one.stream) && (consumerFilters(one).length === 0 || isMeant(consumerFilters(one))))
+    .map(consumerName);
+  const past = design.mappings.filter(
+    (one) => !isOf(one, prefix) && isMeant(one.to.map(({ subject }) => subject.replaceAll(/\{\{.*?\}\}/g, '*'))),
+  );
+  return [
+    ...(names.length === 0
+      ? []
+      : [
+          `These messages will no longer reach ${names.join(' and ')}${readers.length === 0 ? '' : `, or the consumers ${readers.join(', ')}`}.`,
+        ]),
+    ...past.map(
+      ({ subject }) =>
+        `Messages that are mapped from ${subject} get no partition: the server maps a message only once.`,
+    ),
+  ];
+}
+
+/** The architect may have changed replicas or limits since the first plan. */
+function keepingOwn({ subjects: _subjects, sources: _sources, ...own }: PlannedStream, next: PlannedStream) {
+  return { ...next, ...own };
+}
+
+function isOf(mapping: PlannedMapping, prefix: string): boolean {
+  return mapping.to.some(({ subject }) => subject.startsWith(`${prefix}.{{partition(`));
+}
+
+function collides(patterns: readonly string[], pattern: string): boolean {
+  return patterns.some((one) => subjectsCollide(one, pattern));
+}
+
+function refused(reason: string): JetlabError {
+  return new JetlabError('partitions-refused', { reason });
+}

@@ -1,0 +1,75 @@
+import { z } from 'zod';
+import { ErrorValue } from '#domain/error-value.ts';
+
+/** Each partition is a Raft group of the lab, and each member a process. */
+export const TRIAL_LIMITS = { partitions: 64, members: 8, keys: 64, maxAckPending: 1_000, minutes: 10 } as const;
+
+const count = z.number().int().nonnegative();
+const member = z.number().int().nonnegative().describe('the index of a member, from 0');
+
+export const TrialInput = z.object({
+  way: z.enum(['mapping', 'source']),
+  partitions: z.number().int().min(1).max(TRIAL_LIMITS.partitions, 'a trial has at most 64 partitions'),
+  members: z.number().int().min(1).max(TRIAL_LIMITS.members, 'a trial has at most 8 workers'),
+  /** Values of the key: each is one token of a subject. */
+  keys: z
+    .array(z.string().regex(/^[^\s.*>]{1,200}$/))
+    .min(1)
+    .max(TRIAL_LIMITS.keys)
+    .refine((keys) => new Set(keys).size === keys.length, 'the keys must differ'),
+  /** 1 as proposed. More shows how the order breaks. */
+  maxAckPending: z.number().int().min(1).max(TRIAL_LIMITS.maxAckPending),
+});
+export type TrialInput = z.infer<typeof TrialInput>;
+
+/** A message that a worker finished when another one of its key was due. Messages of a key count from 1. */
+export const OutOfOrder = z.object({
+  key: z.string(),
+  number: count,
+  expected: count,
+  /** In the stream. */
+  sequence: count,
+  member,
+});
+export type OutOfOrder = z.infer<typeof OutOfOrder>;
+
+/** What happened to the messages of one key. */
+export const KeyOrder = z.object({
+  key: z.string(),
+  /** As the server chose it; `null` until a message has arrived. */
+  partition: count.nullable(),
+  /** Acked to the publisher. */
+  published: count,
+  /** Different messages that workers finished. */
+  done: count,
+  /** How often a message was finished once more. */
+  again: count,
+  /** Who worked on it, in the order of their first message. */
+  members: z.array(member),
+  first: OutOfOrder.nullable(),
+});
+export type KeyOrder = z.infer<typeof KeyOrder>;
+
+export const PartitionTrial = TrialInput.omit({ keys: true, partitions: true, members: true }).extend({
+  /** `finishing`: publishers have stopped, and the workers do the rest. */
+  at: z.enum(['starting', 'running', 'finishing', 'ended']),
+  startedAt: z.number(),
+  members: z.array(z.object({ state: z.enum(['starting', 'up', 'dead', 'ended']), done: count })),
+  /** `holder` got the last message, and may be dead by now. */
+  partitions: z.array(z.object({ holder: member.nullable(), waiting: count, done: count })),
+  keys: z.array(KeyOrder),
+  kills: z.array(
+    z.object({
+      member,
+      at: z.number(),
+      /** The message that it had begun, and how long it took until another member had finished it. */
+      held: z.object({ key: z.string(), number: count, doneAfterMs: z.number().nullable() }).nullable(),
+    }),
+  ),
+  /** The first of all keys. */
+  first: OutOfOrder.nullable(),
+  /** `unproved`: nothing was out of order, but not every message was done. `null` until it is known. */
+  verdict: z.enum(['held', 'broken', 'unproved']).nullable(),
+  error: ErrorValue.nullable(),
+});
+export type PartitionTrial = z.infer<typeof PartitionTrial>;

@@ -1,0 +1,36 @@
+import { z } from 'zod';
+import type { ClientPlace } from './protocol.ts';
+
+/**
+ * Messages between the host and a member: a worker that reads several consumers, and that Jetlab may kill.
+ *
+ *     host                      member
+ *     join              ->                     first, once
+ *                       <-      ready          it pulls from every consumer
+ *                       <-      took           it begins to work on a message
+ *                       <-      done           its result
+ *     written           ->                     now it acks, so the host has the results in their true order
+ */
+export interface MemberPlan {
+  /** The name of the connection. */
+  name: string;
+  stream: string;
+  group: string;
+  consumers: { name: string; priority: number }[];
+  /** How long it works on a message. */
+  workMs: number;
+}
+
+export type ToMember = { t: 'join'; place: ClientPlace; plan: MemberPlan } | { t: 'written'; consumer: number };
+
+/** A delivery. `consumer` is an index into the plan. */
+const Taken = z.object({ consumer: z.number().int(), sequence: z.number().int(), text: z.string() });
+export type Taken = z.infer<typeof Taken>;
+
+export const FromMember = z.discriminatedUnion('t', [
+  z.object({ t: z.literal('ready') }),
+  z.object({ t: z.literal('took'), message: Taken }),
+  z.object({ t: z.literal('done'), message: Taken }),
+  z.object({ t: z.literal('failed'), text: z.string() }),
+]);
+export type FromMember = z.infer<typeof FromMember>;

@@ -1,0 +1,51 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import { jetstream, type ConsumerMessages } from '@nats-io/jetstream';
+import { connectPatiently } from '../load/index.ts';
+import type { FromMember, MemberPlan } from './member-protocol.ts';
+import type { ClientPlace } from './protocol.ts';
+
+const PULL_MS = 5_000;
+
+/** A member in its own process. It works on one message of each consumer at a time. */
+export class MemberWorker {
+  readonly #plan: MemberPlan;
+  readonly #tell: (message: FromMember) => void;
+  readonly #writes = new Map<number, () => void>();
+
+  constructor(plan: MemberPlan, tell: (message: FromMember) => void) {
+    this.#plan = plan;
+    this.#tell = tell;
+  }
+
+  /** Runs until the process ends. */
+  async run({ urls, login }: ClientPlace): Promise<void> {
+    const { name, stream, group, consumers } = this.#plan;
+    const connection = await connectPatiently(name, urls, login);
+    const client = jetstream(connection);
+    const pulls = await Promise.all(
+      consumers.map(async ({ name: consumer, priority }) =>
+        (await client.consumers.get(stream, consumer)).consume({ group, priority, expires: PULL_MS }),
+      ),
+    );
+    await connection.flush();
+    this.#tell({ t: 'ready' });
+    await Promise.all(pulls.map((messages, consumer) => this.#work(messages, consumer)));
+  }
+
+  written(consumer: number): void {
+    this.#writes.get(consumer)?.();
+  }
+
+  async #work(messages: ConsumerMessages, consumer: number): Promise<void> {
+    for await (const delivery of messages) {
+      const message = { consumer, sequence: delivery.seq, text: delivery.string() };
+      this.#tell({ t: 'took', message });
+      await delay(this.#plan.workMs);
+      await new Promise<void>((resolve) => {
+        this.#writes.set(consumer, resolve);
+        this.#tell({ t: 'done', message });
+      });
+      delivery.ack();
+    }
+  }
+}
