@@ -485,8 +485,12 @@ const catalogue = {
     message: d.reason ?? 'No stream keeps the notices about messages that reached max_deliver.',
     help:
       d.reason === null
-        ? 'Create this stream on the Dead letters page. It collects the notices from then on.'
+        ? 'Create this stream on the Dead letters page, or with `jetlab dead-letters capture`. It collects the notices from then on.'
         : 'Jetlab could not find out whether a stream keeps dead letters. Try again when the cluster answers.',
+  }),
+  'dead-letters-unconfirmed': (d: { stream: string; effect: string }) => ({
+    message: d.effect,
+    help: `Nothing was changed. To do it, repeat the command with --confirm ${d.stream}.`,
   }),
 
   // Faults -----------------------------------------------------------------------------------------

@@ -98,8 +98,10 @@ test('a user publishes, tails, pulls and terminates messages, and resends a dead
   await meetsAA(app.page, 'dead letters');
   await letter.getByRole('button', { name: 'Edit message' }).click();
   await letter.getByPlaceholder('orders.eu.created').fill('jobs.fixed');
-  await expect(letter.getByText('The new message also goes to audit')).toBeVisible();
   await letter.getByRole('button', { name: 'Publish the changed message' }).click();
+  const question = page.getByRole('dialog', { name: /^Publish message \d+ of JOBS again$/ });
+  await expect(question).toContainText('Other consumers get it again, and may do their work twice: JOBS/audit.');
+  await question.getByRole('button', { name: 'Publish anyway' }).click();
   await expect(page.getByText(/Published again. Stored by n\d as seq 22/).first()).toBeVisible();
   await expect(page.getByText('No dead letters')).toBeVisible();
   expect((await manager.streams.getMessage('JOBS', { last_by_subj: 'jobs.fixed' }))?.seq).toBe(22);

@@ -100,6 +100,10 @@ export const GROUPS: readonly CommandGroup[] = [
         'create, show, change, pause or delete a consumer',
         async () => (await import('./commands/consumers.ts')).consumerCommand,
       ],
+      'dead-letters': [
+        'list the messages that consumers gave up, and publish them again',
+        async () => (await import('./commands/dead-letters.ts')).deadLettersCommand,
+      ],
       'load [options] <stream>': [
         'publish to a stream at a constant rate; reports each second, each gap between acks, and a summary',
         async () => (await import('./commands/load.ts')).loadCommand,

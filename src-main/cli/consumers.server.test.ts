@@ -1,9 +1,10 @@
 import { writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { jetstream } from '@nats-io/jetstream';
-import { connect } from '@nats-io/transport-node';
+import { connect, headers } from '@nats-io/transport-node';
 import { expect, test } from 'vitest';
 import type { ConsumerDetail } from '#domain/consumer/consumer.ts';
+import { until } from '../../broker/testing/index.ts';
 import { CliLab } from './testing/run-cli.ts';
 
 test('creates, shows, changes and deletes a consumer, and applies its config from a file', async () => {
@@ -72,5 +73,55 @@ test('refuses a filter that makes a work queue delete waiting messages, until th
   );
   expect(kept).toMatchObject({ code: 0, out: 'Changed worker of JOBS.\n' });
   expect(await take(1)).toEqual(['jobs.b']);
+  await client.close();
+});
+
+test('lists dead letters, says who else would get them, and publishes each once when that is confirmed', async () => {
+  await using lab = await CliLab.up('--ephemeral');
+  expect((await lab.run('dead-letters')).err).toContain('`jetlab dead-letters capture`');
+  await lab.json('dead-letters', 'capture');
+  const client = await connect({ servers: `127.0.0.1:${lab.firstPort}` });
+  const js = jetstream(client, { timeout: 20_000 });
+  const manager = await js.jetstreamManager();
+  await manager.streams.add({ name: 'JOBS', subjects: ['jobs.*'], allow_rollup_hdrs: true });
+  const rollup = headers();
+  rollup.set('Nats-Rollup', 'all');
+  await js.publish('jobs.a', 'first', { msgID: 'once', headers: rollup });
+  for (const text of ['second', 'third']) await js.publish('jobs.b', text);
+  for (const name of ['worker', 'mail', 'audit'])
+    await manager.consumers.add('JOBS', { durable_name: name, ack_policy: 'explicit' });
+  const giveUp = async (name: string, count: number) => {
+    for await (const message of await (await js.consumers.get('JOBS', name)).fetch({ max_messages: count }))
+      message.term('poison');
+  };
+  await giveUp('worker', 3);
+  await giveUp('mail', 1);
+  await until('four notices', async () => (await manager.streams.info('DEAD_LETTERS')).state.messages === 4);
+
+  expect((await lab.run('dead-letters', 'ls', 'JOBS', 'mail')).out).toMatch(
+    /JOBS +mail +1 +jobs\.a +terminated: poison\n$/,
+  );
+  expect(await lab.run('dead-letters', 'ls', 'JBOS')).toMatchObject({ code: 1, out: '' });
+  const asked = await lab.run('dead-letters', 'republish', 'JOBS', '--seq', '1');
+  expect(asked).toMatchObject({ code: 1, out: '' });
+  expect(asked.err).toMatch(
+    /publishes 1 message again\. Other consumers get it again.*: JOBS\/audit\.\n.*--confirm JOBS/,
+  );
+  const done = await lab.run('dead-letters', 'republish', 'JOBS', '--seq', '1', '--seq', '2', '--confirm', 'JOBS');
+
+  expect(done).toMatchObject({ code: 0, out: 'Published 2 of 2 messages again.\n' });
+  expect((await manager.streams.info('JOBS')).state).toMatchObject({ messages: 5 });
+  expect((await manager.streams.getMessage('JOBS', { seq: 4 }))?.string()).toBe('first');
+  expect(await lab.json('dead-letters')).toMatchObject([{ streamSeq: 3, message: { at: 'there' } }]);
+
+  // The notice is not about the third message of another stream with the same name.
+  await manager.streams.delete('JOBS');
+  await manager.streams.add({ name: 'JOBS', subjects: ['jobs.*'] });
+  for (const text of ['a', 'b', 'c']) await js.publish('jobs.c', text);
+  expect(await lab.json('dead-letters', 'republish', 'JOBS', '--dry-run')).toMatchObject({
+    messages: [],
+    warnings: [{ code: 'gone' }],
+  });
+  expect(await lab.json('dead-letters', 'rm', 'JOBS', '--confirm', 'JOBS')).toEqual({ notices: 1 });
   await client.close();
 });

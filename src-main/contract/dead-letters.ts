@@ -1,8 +1,16 @@
 import { z } from 'zod';
 import { DeadLetter, DeadLetterCapture } from '#domain/consumer/dead-letters.ts';
+import { RepublishPlan } from '#domain/consumer/republish.ts';
 import { PublishDraft } from '#domain/message/publish-draft.ts';
 import { PublishResult } from '#domain/message/publish.ts';
 import { command, topic } from './contract.ts';
+
+/** Dead letters by their stream, their consumer and the sequences of their messages. `null` stands for all. */
+const Choice = z.object({
+  stream: z.string().nullable(),
+  consumer: z.string().nullable(),
+  seqs: z.array(z.number().int().positive()).nullable(),
+});
 
 export const deadLetters = {
   'deadLetters.capture': topic({ params: z.null(), value: DeadLetterCapture }),
@@ -40,14 +48,22 @@ export const deadLetters = {
       payload: z.string(),
     }),
   }),
+  /** What it would do to publish these again, on their own subjects or on another one. */
+  'deadLetters.plan': command({ input: Choice.extend({ subject: z.string().nullable() }), output: RepublishPlan }),
+  /** Deletes their advisories, and no message. */
+  'deadLetters.forget': command({ input: Choice, output: z.object({ notices: z.number() }) }),
   /**
-   * Publishes the message again, changed or not. After the ack, and only then, deletes the old message, the advisory or
+   * Publishes the message again, changed or not. When it is stored, and only then, deletes the old message, the advisory or
    * both, as requested.
    */
   'deadLetters.republish': command({
     input: z.object({
       advisorySeq: z.number().int().positive(),
+      /** Other advisories about the same message, which go with the first. */
+      moreAdvisories: z.array(z.number().int().positive()).optional(),
       draft: PublishDraft.nullable(),
+      /** Without a draft: another subject for the unchanged message. */
+      subject: z.string().nullable().optional(),
       removeMessage: z.boolean(),
       removeAdvisory: z.boolean(),
     }),

@@ -36,6 +36,9 @@ export const ConsumerTrouble = z.object({
 /** The beginning of the names of consumers with which Jetlab itself reads a stream. */
 export const OWN_READER = 'jetlab_';
 
+/** The servers' own consumers for mirrors and sources, whose names say nothing. */
+export const OF_COPY = /^JS_(MIRROR|SRC|SOURCE)_/;
+
 export const ConsumerSummary = z.object({
   stream: z.string(),
   name: z.string(),

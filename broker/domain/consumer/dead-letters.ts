@@ -46,3 +46,23 @@ export const DeadLetter = z.object({
   ]),
 });
 export type DeadLetter = z.infer<typeof DeadLetter>;
+
+/** Why the server stopped delivering it. */
+export function whyGivenUp(letter: Pick<DeadLetter, 'kind' | 'deliveries' | 'reason'>): string {
+  if (letter.kind === 'max-deliveries') {
+    return letter.deliveries === 1 ? 'no ack after the only delivery' : `no ack after ${letter.deliveries} deliveries`;
+  }
+  return letter.reason === null ? 'terminated by a client' : `terminated: ${letter.reason}`;
+}
+
+/** The subject of its message, or why there is none to show. */
+export function subjectOrFate(letter: Pick<DeadLetter, 'message'>): string {
+  switch (letter.message.at) {
+    case 'there':
+      return letter.message.subject;
+    case 'gone':
+      return 'no longer stored';
+    case 'unreachable':
+      return 'not readable now';
+  }
+}

@@ -18,3 +18,9 @@ export function formatPercent(value: number | null): string {
   if (value === null || !Number.isFinite(value)) return UNKNOWN;
   return value > 0 && value < 0.95 ? `${value.toFixed(1)}%` : `${Math.round(value)}%`;
 }
+
+/** "a, b, c, d, e and 7 more" */
+export function formatFew(names: readonly string[], most = 5): string {
+  const named = names.slice(0, most).join(', ');
+  return names.length > most ? `${named} and ${formatCount(names.length - most)} more` : named;
+}

@@ -1,10 +1,10 @@
 import { Buffer } from 'node:buffer';
 import { type DeadLetterCapture } from '#domain/consumer/dead-letters.ts';
+import { planRepublish } from '#domain/consumer/republish.ts';
 import { isJetlabError, JetlabError } from '#domain/errors.ts';
 import { EMPTY_DRAFT } from '#domain/message/empty-draft.ts';
-import type { PublishDraft } from '#domain/message/publish-draft.ts';
 import { deadLetters as deadLettersPart } from '../../../contract/dead-letters.ts';
-import type { OutputOf } from '../../../contract/index.ts';
+import type { InputOf, OutputOf } from '../../../contract/index.ts';
 import { serve, type Served, type ValueSource } from '../../ground/serve/serve.ts';
 import type { StoredMessage } from '../message/direct-get.ts';
 import { readMessage } from '../message/read-message.ts';
@@ -13,11 +13,20 @@ import { publishOne } from '../publish/publish-one.ts';
 import type { PublishService } from '../publish/publish-service.ts';
 import type { Site } from '../site/site.ts';
 import { createCapture, findCapture } from './capture.ts';
-import { parseLetter, readLetters, resolveLetter, type Advisory } from './read-letters.ts';
+import {
+  isGone,
+  messageOf,
+  parseLetter,
+  readLetters,
+  resolveLetter,
+  type Advisory,
+  type Captured,
+} from './read-letters.ts';
+import { noticesOf, republishFacts } from './republish-facts.ts';
 
 const LOOK_EVERY_MS = 2_000;
-/** Headers that set a condition for the first publish, or for which the server refuses or ignores the second one. */
-const ONCE = /^Nats-(Msg-Id|Expected-.*|Batch-.*|Stream-Source)$/i;
+/** Headers that were meant for the first publish. The server would refuse or ignore the second one, or delete newer messages. */
+const ONCE = /^Nats-(Msg-Id|Expected-.*|Batch-.*|Stream-Source|Rollup|Counter-Sources|Scheduler|Schedule-Next)$/i;
 
 type Removed = OutputOf<'deadLetters.remove'>['removed'];
 
@@ -47,6 +56,14 @@ export class DeadLetterService {
         const pairs = headers.map(([name, value]): [string, string] => [name, value]);
         return { subject, headers: pairs, payload: Buffer.from(data).toString('base64') };
       },
+      'deadLetters.plan': async (asked) =>
+        planRepublish(await republishFacts(this.#site.run.account, await this.#captured(), asked)),
+      'deadLetters.forget': async (asked) => {
+        const capture = await this.#captured();
+        const notices = await noticesOf(this.#site.run.account, capture, asked);
+        for (const { advisorySeq } of notices) await this.#delete(capture.stream, advisorySeq);
+        return { notices: notices.length };
+      },
       'deadLetters.republish': (asked) => this.#republish(asked),
       'deadLetters.remove': async ({ advisorySeq, message, advisory }) => {
         const { stream } = await this.#captured();
@@ -55,23 +72,20 @@ export class DeadLetterService {
     });
   }
 
-  async #republish(o: {
-    advisorySeq: number;
-    draft: PublishDraft | null;
-    removeMessage: boolean;
-    removeAdvisory: boolean;
-  }): Promise<OutputOf<'deadLetters.republish'>> {
+  async #republish(o: InputOf<'deadLetters.republish'>): Promise<OutputOf<'deadLetters.republish'>> {
     const { stream } = await this.#captured();
     const letter = await this.#letter(stream, o.advisorySeq);
     const to = await this.#publish.to({ how: 'jetstream', timeoutMs: o.draft?.timeoutMs ?? EMPTY_DRAFT.timeoutMs });
     const message =
       o.draft === null
-        ? asItWas(await readMessage(this.#site.run.account, letter.stream, letter.streamSeq))
+        ? asItWas(await messageOf(this.#site.run.account, letter), o.subject ?? null)
         : outgoingOf({ ...o.draft, how: 'jetstream' })({ index: 0, now: Date.now(), random: Math.random });
     await this.#publish.place(message.payload.length);
     const result = await publishOne(message, to);
-    if (result.at !== 'acked') return { result, removed: [] };
+    // A duplicate is acked, and not stored.
+    if (result.at !== 'acked' || result.ack.duplicate) return { result, removed: [] };
     const removed = await this.#remove(letter, stream, { message: o.removeMessage, advisory: o.removeAdvisory });
+    for (const seq of o.removeAdvisory ? (o.moreAdvisories ?? []) : []) await this.#delete(stream, seq);
     return { result, removed };
   }
 
@@ -79,7 +93,10 @@ export class DeadLetterService {
   async #remove(letter: Advisory, capture: string, what: { message: boolean; advisory: boolean }): Promise<Removed> {
     const removed: Removed = [];
     if (what.message) {
-      await this.#delete(letter.stream, letter.streamSeq);
+      const isThere = await messageOf(this.#site.run.account, letter).catch((error: unknown) => {
+        if (!isGone(error)) throw error;
+      });
+      if (isThere) await this.#delete(letter.stream, letter.streamSeq);
       removed.push('message');
     }
     if (what.advisory) {
@@ -96,8 +113,8 @@ export class DeadLetterService {
       .request(`$JS.API.STREAM.MSG.DELETE.${stream}`, { seq, no_erase: true }, { request, stream })
       .catch((error: unknown) => {
         // 10043 and 10057: there is no message of that sequence.
-        const isGone = isJetlabError(error, 'server-refused') && [10043, 10057].includes(error.details.serverCode);
-        if (!isGone) throw error;
+        const isMissing = isJetlabError(error, 'server-refused') && [10043, 10057].includes(error.details.serverCode);
+        if (!isMissing) throw error;
       });
   }
 
@@ -109,7 +126,7 @@ export class DeadLetterService {
   }
 
   /** @throws JetlabError `dead-letters-not-kept`, or the error that hides the answer */
-  async #captured(): Promise<Extract<DeadLetterCapture, { at: 'captured' }>> {
+  async #captured(): Promise<Captured> {
     const capture = await findCapture(this.#site.run.account);
     if (capture.at === 'captured') return capture;
     throw new JetlabError('dead-letters-not-kept', { reason: capture.at === 'unknown' ? capture.reason : null });
@@ -143,7 +160,12 @@ export class DeadLetterService {
   }
 }
 
-function asItWas({ subject, headers, data }: StoredMessage): Outgoing {
+function asItWas({ subject, headers, data }: StoredMessage, other: string | null): Outgoing {
   const kept = headers.filter(([name]) => !ONCE.test(name));
-  return { subject, payload: data, reply: '', headers: kept.length === 0 ? undefined : headersOf(kept) };
+  return {
+    subject: other ?? subject,
+    payload: data,
+    reply: '',
+    headers: kept.length === 0 ? undefined : headersOf(kept),
+  };
 }

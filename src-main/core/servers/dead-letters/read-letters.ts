@@ -1,11 +1,12 @@
 import { z } from 'zod';
-import type { DeadLetter } from '#domain/consumer/dead-letters.ts';
-import { isJetlabError, toErrorData } from '#domain/errors.ts';
+import type { DeadLetter, DeadLetterCapture } from '#domain/consumer/dead-letters.ts';
+import { isJetlabError, JetlabError, toErrorData } from '#domain/errors.ts';
 import type { AccountSession } from '../../ground/session/account-session.ts';
 import { payloadHead } from '../live/payload-head.ts';
 import { readBatch, type StoredMessage } from '../message/direct-get.ts';
 import { readFromLeader } from '../message/leader-get.ts';
 import { readMessage } from '../message/read-message.ts';
+import { readStream } from '../stream/read-stream.ts';
 
 /** Limits for the number of advisories per request, and per page. */
 const WINDOW = 100;
@@ -21,6 +22,7 @@ const Sent = z.looseObject({
   reason: z.string().nullable().catch(null),
 });
 
+export type Captured = Extract<DeadLetterCapture, { at: 'captured' }>;
 export type Advisory = Omit<DeadLetter, 'message'>;
 
 /** `null` if the message is not an advisory about max_deliver or a terminated message. */
@@ -70,10 +72,34 @@ export async function readLetters(
   return { letters, next: before > first ? before : null };
 }
 
-/** The message that an advisory is about, if it still exists. */
+/** How much the clocks of two servers may differ. */
+const CLOCKS_MS = 60_000;
+
+/**
+ * The message that an advisory is about. One that was stored later is another one: the stream was created again.
+ *
+ * @throws JetlabError `message-not-found`, `stream-not-found`, `no-leader` …
+ */
+export async function messageOf(
+  account: AccountSession,
+  { stream, streamSeq: seq, at }: Advisory,
+): Promise<StoredMessage> {
+  const stored = await readMessage(account, stream, seq);
+  const laterMs = Date.parse(stored.time) - at;
+  const isOther = laterMs > CLOCKS_MS || (laterMs > 0 && Date.parse((await readStream(account, stream)).created) > at);
+  if (isOther) throw new JetlabError('message-not-found', { stream, seq });
+  return stored;
+}
+
+/** Whether the error of `messageOf` means that the message no longer exists. */
+export function isGone(error: unknown): boolean {
+  return isJetlabError(error, 'message-not-found') || isJetlabError(error, 'stream-not-found');
+}
+
+/** The advisory with its message, if that still exists. */
 export async function resolveLetter(account: AccountSession, letter: Advisory): Promise<DeadLetter> {
   try {
-    const { subject, data, headers, time } = await readMessage(account, letter.stream, letter.streamSeq);
+    const { subject, data, headers, time } = await messageOf(account, letter);
     const message = {
       at: 'there' as const,
       subject,
@@ -84,9 +110,7 @@ export async function resolveLetter(account: AccountSession, letter: Advisory): 
     };
     return { ...letter, message };
   } catch (error) {
-    if (isJetlabError(error, 'message-not-found') || isJetlabError(error, 'stream-not-found')) {
-      return { ...letter, message: { at: 'gone' } };
-    }
+    if (isGone(error)) return { ...letter, message: { at: 'gone' } };
     return { ...letter, message: { at: 'unreachable', reason: toErrorData(error, 'deadLetters').message } };
   }
 }

@@ -11,6 +11,7 @@ export const READS: ReadonlySet<string> = new Set<CommandName>([
   'consumer.matches',
   'deadLetters.list',
   'deadLetters.message',
+  'deadLetters.plan',
   'doctor.case',
   'doctor.consumer',
   'doctor.message',

@@ -1,6 +1,7 @@
 import { isJetlabError, JetlabError, toErrorData, type ErrorData } from '#domain/errors.ts';
 import type { NodeName } from '#domain/lab/node.ts';
 import type { RaftGroup } from '#domain/lab/raft.ts';
+import { formatFew } from '#domain/text/count.ts';
 import { Jsz, type ConsumerDetail, type StreamDetail } from '../../../../broker/monitor/index.ts';
 import type { Cell } from '../../ground/serve/cell.ts';
 import type { AccountSession } from '../../ground/session/account-session.ts';
@@ -201,7 +202,7 @@ export class RemoteWatch implements SiteWatch {
     this.#silent = missing;
     this.#show(detailsOf(infos));
     if (missing.length === 0) return problem;
-    return new JetlabError('no-leader', { asset: fewOf(missing) }).toData();
+    return new JetlabError('no-leader', { asset: formatFew(missing.toSorted(), MOST_NAMED) }).toData();
   }
 
   #showPage(page: readonly unknown[]): void {
@@ -273,13 +274,6 @@ export class RemoteWatch implements SiteWatch {
     const early = SOONEST_MS - (performance.now() - startedAt);
     if (early > 0 && !this.#isClosed && ms !== null) await new Promise((resolve) => setTimeout(resolve, early));
   }
-}
-
-/** A server that is silent can have hundreds of streams, so a sentence names only the first. */
-function fewOf(streams: readonly string[]): string {
-  const named = streams.toSorted().slice(0, MOST_NAMED).join(', ');
-  const left = streams.length - MOST_NAMED;
-  return left > 0 ? `${named} and ${left} more` : named;
 }
 
 /** The answers of STREAM.LIST and STREAM.INFO in the form of the monitor port. */

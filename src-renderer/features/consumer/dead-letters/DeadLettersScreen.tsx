@@ -4,17 +4,16 @@ import { openDialog } from '../../../state/dialogs.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { ErrorNote } from '../../../ui/ErrorNote.tsx';
-import { count, counted } from '../../../ui/figures.ts';
+import { counted } from '../../../ui/figures.ts';
 import { FilterInput } from '../../../ui/FilterInput.tsx';
 import { Note } from '../../../ui/Note.tsx';
 import { ScreenBar } from '../../../ui/ScreenBar.tsx';
 import { dateAndClock } from '../../../ui/times.ts';
 import { CreateCapture } from './CreateCapture.tsx';
 import styles from './DeadLetters.module.css';
-import { eachMessageOnce } from './letter-words.ts';
 import { LetterDetail } from './LetterDetail.tsx';
 import { LetterList } from './LetterList.tsx';
-import { PublishAllDialog } from './PublishAllDialog.tsx';
+import { RepublishDialog } from './RepublishDialog.tsx';
 import { useLetters } from './use-letters.ts';
 
 /** Messages that reached max_deliver or were terminated, with ways to read them and publish them again. */
@@ -24,11 +23,10 @@ export function DeadLettersScreen({ links }: { links: ReactNode }) {
   const [selected, setSelected] = useState<number | null>(null);
   const letters = useLetters(capture, filter);
   const shown = letters.letters.find((one) => one.advisorySeq === selected) ?? null;
-  const many = eachMessageOnce(letters.letters).length;
   const publishAll = () =>
     openDialog((close) => (
-      <PublishAllDialog
-        letters={letters.letters}
+      <RepublishDialog
+        of={letters.of}
         onClose={() => {
           close();
           letters.reload();
@@ -50,9 +48,9 @@ export function DeadLettersScreen({ links }: { links: ReactNode }) {
                   onChange={setFilter}
                   className={styles.filter}
                 />
-                {many > 1 && (
+                {letters.letters.length > 1 && (
                   <Button icon="send" onPress={publishAll}>
-                    Publish {count(many)} again
+                    Publish all again
                   </Button>
                 )}
                 <Button icon="restart" onPress={letters.reload}>

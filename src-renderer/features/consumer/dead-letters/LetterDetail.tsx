@@ -1,10 +1,12 @@
 import { useState } from 'react';
-import type { DeadLetter } from '#domain/consumer/dead-letters.ts';
-import type { PublishDraft } from '#domain/message/publish-draft.ts';
+import { whyGivenUp, type DeadLetter } from '#domain/consumer/dead-letters.ts';
+import { firstMessageOf, type PublishDraft } from '#domain/message/publish-draft.ts';
 import type { PublishResult } from '#domain/message/publish.ts';
 import { useAnswer, useHost, useTopic, useWork } from '../../../host/index.ts';
+import { openDialog } from '../../../state/dialogs.ts';
 import { announce } from '../../../ui/announcer.ts';
 import { Button } from '../../../ui/Button.tsx';
+import { Dialog } from '../../../ui/Dialog.tsx';
 import { ErrorNote } from '../../../ui/ErrorNote.tsx';
 import { Facts } from '../../../ui/Facts.tsx';
 import { bytes, count } from '../../../ui/figures.ts';
@@ -15,11 +17,9 @@ import { Note } from '../../../ui/Note.tsx';
 import { Switch } from '../../../ui/Switch.tsx';
 import { dateAndClock } from '../../../ui/times.ts';
 import { toast } from '../../../ui/toasts.ts';
-import { draftOfMessage, InlinePayload, MessageForm, resultNote, streamsTaking } from '../../publish/index.ts';
+import { draftOfMessage, InlinePayload, MessageForm, resultNote } from '../../publish/index.ts';
 import styles from './DeadLetters.module.css';
-import { alsoReceiving, whyWords } from './letter-words.ts';
-
-const MOST_NAMED = 5;
+import { PlanWarnings } from './PlanWarnings.tsx';
 
 interface LetterDetailProps {
   letter: DeadLetter;
@@ -43,23 +43,45 @@ export function LetterDetail({ letter, onClose, onChanged }: LetterDetailProps) 
   const asked = isThere ? { stream, seq: streamSeq } : undefined;
   const { answer: whole, error: unread } = useAnswer('deadLetters.message', asked);
   const refusal = refused ?? unread;
-  const streams = useTopic('stream.list', null) ?? [];
-  const subject = draft?.subject.trim() ?? whole?.subject ?? '';
-  const [target = stream] = streamsTaking(subject, streams);
-  const consumers = useTopic('consumer.list', { stream: target }) ?? [];
-  const others = alsoReceiving(subject, consumers, { stream, consumer });
 
-  const republish = () =>
+  const publish = async () => {
+    const asked = { advisorySeq, draft, removeMessage: removesMessage, removeAdvisory: true };
+    const answer = await host.call('deadLetters.republish', asked);
+    setResult(answer.result);
+    const { title, text } = resultNote(answer.result);
+    // The letter leaves the list, and with it this panel.
+    if (answer.removed.length > 0) toast({ tone: 'plain', icon: 'check', title: `Published again. ${title}`, text });
+    else announce(title);
+    if (answer.removed.length > 0) onChanged();
+  };
+  /** Asks first if the new message does more than reach the consumer that gave it up. */
+  const confirm = () =>
     act(async () => {
-      const asked = { advisorySeq, draft, removeMessage: removesMessage, removeAdvisory: true };
-      const answer = await host.call('deadLetters.republish', asked);
-      setResult(answer.result);
-      const { title, text } = resultNote(answer.result);
-      // The letter leaves the list, and with it this panel.
-      if (answer.result.at === 'acked')
-        toast({ tone: 'plain', icon: 'check', title: `Published again. ${title}`, text });
-      else announce(title);
-      if (answer.removed.length > 0) onChanged();
+      const subject = draft && firstMessageOf(draft).subject;
+      const plan = await host.call('deadLetters.plan', { stream, consumer, seqs: [streamSeq], subject });
+      if (plan.warnings.length === 0) return publish();
+      openDialog((close) => (
+        <Dialog
+          title={`Publish message ${count(streamSeq)} of ${stream} again`}
+          icon="send"
+          onClose={close}
+          footer={
+            <Button
+              variant="primary"
+              size="lg"
+              icon="send"
+              onPress={() => {
+                close();
+                void act(publish);
+              }}
+            >
+              Publish anyway
+            </Button>
+          }
+        >
+          <PlanWarnings plan={plan} />
+        </Dialog>
+      ));
     });
   const remove = (message: boolean) =>
     act(async () => {
@@ -88,7 +110,7 @@ export function LetterDetail({ letter, onClose, onChanged }: LetterDetailProps) 
             ['Consumer', consumer],
             ['Last delivery', dateAndClock(letter.at)],
             ['Deliveries', count(letter.deliveries)],
-            ['Reason', whyWords(letter)],
+            ['Reason', whyGivenUp(letter)],
             letter.message.at === 'there' && ['Stored at', dateAndClock(letter.message.storedAt)],
             letter.message.at === 'there' && ['Size', bytes(letter.message.size)],
           ]}
@@ -112,20 +134,13 @@ export function LetterDetail({ letter, onClose, onChanged }: LetterDetailProps) 
           <ErrorNote error={refusal} />
         </Section>
       )}
-      {isThere && result?.at !== 'acked' && (
+      {isThere && (result?.at !== 'acked' || result.ack.duplicate) && (
         <Section title="Publish again">
-          {others.length > 0 && (
-            <Note kind="late" title="Other consumers get it again">
-              The new message also goes to {others.slice(0, MOST_NAMED).join(', ')}
-              {others.length > MOST_NAMED && ` and ${others.length - MOST_NAMED} more`}, which may have processed the
-              old one.
-            </Note>
-          )}
           <Switch isOn={removesMessage} onChange={setWanted}>
             Delete the old message after the server has acked the new one
           </Switch>
           <div className={styles.actions}>
-            <Button variant="primary" icon="send" busy={isBusy} onPress={() => void republish()}>
+            <Button variant="primary" icon="send" busy={isBusy} onPress={() => void confirm()}>
               {draft === null ? 'Publish again' : 'Publish the changed message'}
             </Button>
             {draft === null ? (

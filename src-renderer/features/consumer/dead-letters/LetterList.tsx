@@ -1,5 +1,5 @@
 import type { KeyboardEvent } from 'react';
-import type { DeadLetter } from '#domain/consumer/dead-letters.ts';
+import { subjectOrFate, whyGivenUp, type DeadLetter } from '#domain/consumer/dead-letters.ts';
 import { pointMark } from '../../../state/points.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Chip } from '../../../ui/Chip.tsx';
@@ -7,7 +7,6 @@ import { cx } from '../../../ui/cx.ts';
 import { count } from '../../../ui/figures.ts';
 import { dateAndClock } from '../../../ui/times.ts';
 import styles from './DeadLetters.module.css';
-import { messageWords, whyWords } from './letter-words.ts';
 
 interface LetterListProps {
   letters: readonly DeadLetter[];
@@ -65,8 +64,8 @@ export function LetterList({ letters, selected, onSelect, onMore }: LetterListPr
             <span role="gridcell" className={styles.number}>
               {count(letter.streamSeq)}
             </span>
-            <span role="gridcell" title={whyWords(letter)}>
-              {whyWords(letter)}
+            <span role="gridcell" title={whyGivenUp(letter)}>
+              {whyGivenUp(letter)}
             </span>
             <span role="gridcell" className={styles.message}>
               {letter.message.at === 'there' ? (
@@ -74,7 +73,7 @@ export function LetterList({ letters, selected, onSelect, onMore }: LetterListPr
                   {letter.message.subject} <i>{letter.message.head ?? ''}</i>
                 </>
               ) : (
-                <Chip kind={letter.message.at === 'gone' ? 'plain' : 'late'}>{messageWords(letter)}</Chip>
+                <Chip kind={letter.message.at === 'gone' ? 'plain' : 'late'}>{subjectOrFate(letter)}</Chip>
               )}
             </span>
           </div>

@@ -5,6 +5,8 @@ import { useHost } from '../../../host/index.ts';
 
 interface Letters {
   letters: readonly DeadLetter[];
+  /** Whose they are, by the filter. */
+  of: { stream: string | null; consumer: string | null };
   error: ErrorData | null;
   isRead: boolean;
   hasMore: boolean;
@@ -47,6 +49,7 @@ export function useLetters(capture: DeadLetterCapture | undefined, filter: strin
 
   return {
     letters: isCaptured ? (read?.letters ?? []) : [],
+    of,
     error,
     isRead: read !== null,
     hasMore: read !== null && read.next !== null,

@@ -1,0 +1,165 @@
+import { z } from 'zod';
+import type { StreamConfig, StreamSource } from '#domain/stream/config/schema.ts';
+import { subjectMatches } from '#domain/subject/subject.ts';
+import { applyTransform, parseTransform } from '#domain/subject/transform/transform.ts';
+import { formatCountOf, formatFew } from '#domain/text/count.ts';
+
+/** What happens if dead letters are published again. */
+export const RepublishPlan = z.object({
+  /** Oldest first. One that several consumers gave up is here once. */
+  messages: z.array(
+    z.object({
+      stream: z.string(),
+      seq: z.number(),
+      /** Its notices. */
+      advisorySeq: z.number(),
+      moreAdvisories: z.array(z.number()),
+      /** Only in a work queue, nobody else needs the old message. */
+      removeMessage: z.boolean(),
+    }),
+  ),
+  /** Notices that are beyond the size of one plan. */
+  later: z.number(),
+  /** What the user should know before. */
+  warnings: z.array(
+    z.object({
+      code: z.enum(['others', 'missed', 'replaces', 'counts', 'gone', 'untaken', 'unknown']),
+      text: z.string(),
+    }),
+  ),
+});
+export type RepublishPlan = z.infer<typeof RepublishPlan>;
+
+/** A consumer, as far as it decides whether it gets a message. */
+export interface Reader {
+  name: string;
+  filters: readonly string[];
+}
+
+/** A message that consumers gave up. */
+export interface Letter {
+  stream: string;
+  seq: number;
+  notices: readonly [Notice, ...Notice[]];
+  /** That of the new message; `null` if the stream no longer has the old one. */
+  subject: string | null;
+}
+type Notice = { advisorySeq: number; consumer: string };
+
+export interface RepublishFacts {
+  letters: readonly Letter[];
+  later: number;
+  streams: readonly StreamConfig[];
+  /** Whether these are all streams of the account. */
+  isComplete: boolean;
+  /** By stream. A stream is missing if it did not tell them. */
+  readers: ReadonlyMap<string, readonly Reader[]>;
+}
+
+/** Which messages can be published again, who gets them then, and who does not. */
+export function planRepublish({ letters, later, streams, isComplete, readers }: RepublishFacts): RepublishPlan {
+  const [others, missed, replaces, counts, untaken, silent] = [named(), named(), named(), named(), named(), named()];
+  const messages: RepublishPlan['messages'] = [];
+  for (const { stream, seq, notices, subject } of letters) {
+    if (subject === null) continue;
+    const places = placesOf(subject, streams);
+    if (places.length === 0 && isComplete) {
+      untaken.add(subject);
+      continue;
+    }
+    const meant = notices.map(({ consumer }) => `${stream}/${consumer}`);
+    const reached = places.flatMap(({ config: { name }, subject: stored }) =>
+      (readers.get(name) ?? []).filter((one) => takes(one, stored)).map((one) => `${name}/${one.name}`),
+    );
+    for (const name of reached) if (!meant.includes(name)) others.add(name);
+    for (const { config } of places) {
+      if (!readers.has(config.name)) silent.add(config.name);
+      if (config.allow_msg_counter === true) counts.add(config.name);
+      else if ((config.max_msgs_per_subject ?? -1) > 0) replaces.add(config.name);
+    }
+    const isKnown = isComplete && places.every(({ config }) => readers.has(config.name));
+    for (const name of meant) if (isKnown && !reached.includes(name)) missed.add(name);
+    const [first, ...more] = notices;
+    messages.push({
+      ...{ stream, seq, advisorySeq: first.advisorySeq, moreAdvisories: more.map((one) => one.advisorySeq) },
+      removeMessage: streams.find(({ name }) => name === stream)?.retention === 'workqueue',
+    });
+  }
+  const it = messages.length === 1 ? 'it' : 'them';
+  const gone = letters.filter(({ subject }) => subject === null).length;
+  const warn = (code: RepublishPlan['warnings'][number]['code'], names: Set<string>, text: (few: string) => string) =>
+    names.size === 0 ? [] : [{ code, text: text(formatFew([...names])) }];
+  const warnings = [
+    ...warn('others', others, (few) => `Other consumers get ${it} again, and may do their work twice: ${few}.`),
+    ...warn(
+      'missed',
+      missed,
+      (few) => `${few} would not get what it gave up: it is gone, or its filter does not match.`,
+    ),
+    ...warn(
+      'replaces',
+      replaces,
+      (few) => `In ${few}, an old message becomes the newest of its subject, and can push out a newer one.`,
+    ),
+    ...warn('counts', counts, (few) => `In ${few}, the counter adds each increment a second time.`),
+    ...warn(
+      'untaken',
+      untaken,
+      (few) => `No stream takes ${few}, so messages on it are left out. Publish them on another subject.`,
+    ),
+    ...warn('unknown', silent, (few) => `${few} did not tell its consumers, so more may get ${it} again.`),
+    ...(isComplete
+      ? []
+      : [{ code: 'unknown' as const, text: `Not all streams are known, so more consumers may get ${it} again.` }]),
+    ...(gone === 0
+      ? []
+      : [{ code: 'gone' as const, text: `The stream no longer has ${formatCountOf(gone, 'message')}.` }]),
+  ];
+  return { messages, later, warnings };
+}
+
+interface Place {
+  config: StreamConfig;
+  /** Under which that stream stores it. */
+  subject: string;
+}
+
+/** The streams that store a message which is published on the subject: the one that takes it, and those that copy it from there. */
+export function placesOf(subject: string, streams: readonly StreamConfig[]): Place[] {
+  const places = streams
+    .filter(({ subjects }) => subjects?.some((pattern) => subjectMatches(subject, pattern)))
+    .map((config) => placeIn(config, subject));
+  // The loop also visits what it adds.
+  for (const { config: origin, subject: stored } of places) {
+    for (const config of streams) {
+      if (places.some((place) => place.config === config)) continue;
+      const [copied] = [config.mirror ?? [], config.sources ?? []]
+        .flat()
+        .flatMap((from) => (from.name === origin.name && !from.external ? (copiedAs(from, stored) ?? []) : []));
+      if (copied !== undefined) places.push(placeIn(config, copied));
+    }
+  }
+  return places;
+}
+
+function placeIn(config: StreamConfig, subject: string): Place {
+  return { config, subject: (config.subject_transform && renamed(config.subject_transform, subject)) ?? subject };
+}
+
+/** The subject that a mirror or source gives a message of its origin; `null` if it does not copy it. */
+export function copiedAs({ filter_subject, subject_transforms }: StreamSource, subject: string): string | null {
+  const transforms = subject_transforms?.length ? subject_transforms : [{ src: filter_subject ?? '', dest: '' }];
+  return transforms.map((one) => renamed(one, subject)).find((one) => one !== null) ?? null;
+}
+
+/** `null` if the subject does not match. Without a destination, it stays as it is. */
+function renamed({ src, dest }: { src?: string | undefined; dest: string }, subject: string): string | null {
+  if (!subjectMatches(subject, src || '>')) return null;
+  const transform = dest === '' ? null : parseTransform(src || '>', dest).transform;
+  return transform === null ? subject : applyTransform(transform, subject);
+}
+
+const named = () => new Set<string>();
+
+const takes = ({ filters }: Reader, subject: string): boolean =>
+  filters.length === 0 || filters.some((filter) => subjectMatches(subject, filter));

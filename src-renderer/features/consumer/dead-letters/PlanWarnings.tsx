@@ -1,0 +1,10 @@
+import type { RepublishPlan } from '#domain/consumer/republish.ts';
+import { Note } from '../../../ui/Note.tsx';
+import { SafeText } from '../../../ui/SafeText.tsx';
+
+/** What else happens when dead letters are published again. */
+export function PlanWarnings({ plan }: { plan: RepublishPlan }) {
+  return plan.warnings.map(({ code, text }) => (
+    <Note key={text} kind={code === 'gone' ? 'plain' : 'late'} title={<SafeText text={text} />} />
+  ));
+}
