@@ -1,9 +1,12 @@
-import { AckPolicy, jetstreamManager } from '@nats-io/jetstream';
+import { AckPolicy, jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';
 import { expect, test } from '../fixtures.ts';
 import { meetsAA } from '../pages/meets-aa.ts';
 
-test('a user asks why a consumer gets nothing, resumes it, and asks why a message is refused', async ({ app, lab }) => {
+test('a user asks why a consumer gets nothing, resumes it, asks why a message is refused, and resends dead letters', async ({
+  app,
+  lab,
+}) => {
   const { page } = app;
   await app.ready();
   const client = await connect({ servers: `127.0.0.1:${lab.firstPort}` });
@@ -17,6 +20,9 @@ test('a user asks why a consumer gets nothing, resumes it, and asks why a messag
   const dialog = page.getByRole('dialog', { name: 'Why does billing get nothing?' });
   await expect(dialog).toContainText('Somebody paused the consumer until');
   await expect(dialog).toContainText(/Read at \d\d:\d\d:\d\d/);
+  await expect(dialog.getByRole('region', { name: 'nats command' })).toContainText(
+    `nats consumer resume JOBS billing --force --no-context --server 'nats://127.0.0.1:${lab.firstPort},`,
+  );
   await meetsAA(page, 'diagnosis');
   await dialog.getByRole('button', { name: 'Resume billing' }).click();
   await expect(dialog).toBeHidden();
@@ -35,5 +41,23 @@ test('a user asks why a consumer gets nothing, resumes it, and asks why a messag
   await expect(refused).toContainText('JOBS is full');
   await refused.getByRole('button', { name: 'Edit JOBS' }).first().click();
   await expect(page).toHaveURL(/JOBS.*edit/);
+
+  await app.command('show dead letters');
+  await page.getByRole('button', { name: 'Create stream' }).click();
+  await expect(page.getByText('No dead letters')).toBeVisible();
+  await manager.streams.add({ name: 'MAIL', subjects: ['mail'] });
+  for (const durable_name of ['sender', 'audit'])
+    await manager.consumers.add('MAIL', { durable_name, ack_policy: AckPolicy.Explicit });
+  // More than one page of the list.
+  for (let n = 0; n < 55; n += 1) await client.request('mail', String(n));
+  const sender = await jetstream(client).consumers.get('MAIL', 'sender');
+  for await (const message of await sender.fetch({ max_messages: 55 })) message.term();
+  await expect(page.getByText('55 notices in')).toBeVisible();
+  await page.getByRole('button', { name: 'Publish all again' }).click();
+  const question = page.getByRole('dialog', { name: 'Publish dead letters again' });
+  await expect(question).toContainText('may do their work twice: MAIL/audit.');
+  await question.getByRole('button', { name: 'Publish 55 messages again' }).click();
+  await expect(page.getByText('No dead letters')).toBeVisible();
+  expect((await manager.consumers.info('MAIL', 'sender')).num_pending).toBe(55);
   await client.close();
 });

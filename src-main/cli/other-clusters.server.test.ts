@@ -72,6 +72,12 @@ test('reading commands on another cluster print what is true, and the reason for
     expect.arrayContaining([expect.objectContaining({ id: 'stream/WHOLE', replicas: 3 })]),
   );
 
+  const later = new Date(Date.now() + 3_600_000);
+  await manager.consumers.pause('WHOLE', 'billing', later);
+  expect((await cli.run('why', 'WHOLE/billing', '--context', 'app')).out).toContain(
+    'jetlab consumer resume WHOLE billing --context app\n  or: nats consumer resume WHOLE billing --force --context=app\n',
+  );
+
   for (const list of [['streams'], ['consumers'], ['kv', 'ls'], ['obj', 'ls']]) {
     expect([list, (await ask('few', ...list)).error]).toEqual([list, 'not-permitted']);
     expect([list, (await ask('sys', ...list)).error]).toEqual([list, 'jetstream-not-for-account']);

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import type { PlainNats } from '#domain/code/nats-command.ts';
 import type { PlainCommand } from '#domain/code/shown-command.ts';
 import { NextDelivery } from '#domain/consumer/next-delivery.ts';
 import { PublishOutcome } from './publish/outcome.ts';
@@ -8,6 +9,8 @@ export const Way = z.object({
   text: z.string(),
   /** Show it with `commandOn`, which adds where it acts. */
   command: z.custom<PlainCommand>((value) => typeof value === 'string').nullable(),
+  /** The same with the `nats` command line, where that can do it. Show it with `natsOn`. */
+  nats: z.custom<PlainNats>(Array.isArray).nullable().optional(),
   /** The action of the window that does it, by its id, and what it acts on. */
   action: z.object({ id: z.string(), on: z.record(z.string(), z.string()) }).optional(),
 });

@@ -10,7 +10,7 @@ test('every command of a finding names the other servers, and those that only th
   const verdict = { about: '', at: 0, excluded: [], findings: [{ ...finding, ways }] };
 
   const shown = (context: string | null) =>
-    onSite(verdict, { context, workspace: null }).findings[0]?.ways.map((way) => way.command);
+    onSite(verdict, { context, workspace: null }, null).findings[0]?.ways.map((way) => way.command);
 
   expect(shown('ngs')).toEqual(["jetlab why 'ORDERS/my billing' --context ngs", null]);
   expect(shown(null)).toEqual(["jetlab why 'ORDERS/my billing'", 'jetlab restart n1']);

@@ -1,20 +1,28 @@
+import type { Destination } from '#domain/code/login/login-help.ts';
+import { natsOn } from '#domain/code/nats-command.ts';
 import { commandOn, type CommandSite } from '#domain/code/shown-command.ts';
 import type { HealthFinding, HealthReport } from '#domain/health/report.ts';
 import type { Finding, Verdict, Way } from './finding.ts';
 
-type Shown<F extends { ways: readonly Way[] }> = Omit<F, 'ways'> & {
-  ways: (Omit<Way, 'command'> & { command: string | null })[];
-};
+export type ShownWay = Omit<Way, 'command' | 'nats'> & { command: string | null; nats: string | null };
+type Shown<F extends { ways: readonly Way[] }> = Omit<F, 'ways'> & { ways: ShownWay[] };
 export type ShownVerdict = Omit<Verdict, 'findings'> & { findings: Shown<Finding>[] };
 export type ShownReport = Omit<HealthReport, 'findings'> & { findings: Shown<HealthFinding>[] };
 
-/** A verdict or a report to print. Its commands work as they stand: they name the servers that it is about. */
-export function onSite(told: HealthReport, site: CommandSite): ShownReport;
-export function onSite(told: Verdict, site: CommandSite): ShownVerdict;
-export function onSite(told: HealthReport | Verdict, site: CommandSite): unknown {
-  const shown = (finding: Finding): Shown<Finding> => ({
-    ...finding,
-    ways: finding.ways.map((way) => ({ ...way, command: way.command && commandOn(site, way.command) })),
-  });
+/**
+ * A verdict or a report to print. Its commands work as they stand: they name the servers that it is about.
+ *
+ * @param to how `nats` reaches them; `null` for what was read from a file
+ */
+export function onSite(told: HealthReport, site: CommandSite, to: Destination | null): ShownReport;
+export function onSite(told: Verdict, site: CommandSite, to: Destination | null): ShownVerdict;
+export function onSite(told: HealthReport | Verdict, site: CommandSite, to: Destination | null): unknown {
+  const shown = (finding: Finding) => ({ ...finding, ways: finding.ways.map((way) => wayOn(way, site, to)) });
   return { ...told, findings: told.findings.map(shown) };
+}
+
+/** One way out, with its commands for these servers. */
+export function wayOn(way: Way, site: CommandSite, to: Destination | null): ShownWay {
+  const { command, nats = null } = way;
+  return { ...way, command: command && commandOn(site, command), nats: nats && to && natsOn(to, nats) };
 }

@@ -1,3 +1,4 @@
+import { natsFor } from '#domain/code/nats-command.ts';
 import { plainCommand } from '#domain/code/shown-command.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import { formatDuration, nanosFromWire } from '#domain/text/duration.ts';
@@ -23,9 +24,9 @@ export function moment(at: number): string {
 /** Advice without a button or a command. */
 export const advice = (text: string): Way => ({ text, command: null });
 
-/** A command of Jetlab; each argument becomes one word. */
+/** A command of Jetlab, and that of `nats` which does the same; each argument becomes one word. */
 export function command(text: string, ...words: readonly string[]): Way {
-  return { text, command: plainCommand(...words) };
+  return { text, command: plainCommand(...words), nats: natsFor(words) };
 }
 
 /** An action of the window, with the command that does the same where there is one. */

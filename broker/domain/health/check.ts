@@ -1,6 +1,7 @@
 import { nextByFigures, type NextDelivery } from '#domain/consumer/next-delivery.ts';
-import type { Finding } from '#domain/doctor/finding.ts';
+import type { Finding, Way } from '#domain/doctor/finding.ts';
 import type { Thing } from '#domain/doctor/thing.ts';
+import { advice, command } from '#domain/doctor/words.ts';
 import { consumerFigures } from '#domain/monitor/consumer-figures.ts';
 import type { NodePicture } from './picture.ts';
 import type { ConsumerLook, StreamLook, View } from './view.ts';
@@ -14,7 +15,17 @@ export interface Trouble {
   evidence: Readonly<Record<string, string | number>>;
   effect: string;
   /** What to do, with the words of a command of Jetlab where there is one. */
-  ways: readonly (string | readonly [text: string, ...command: string[]])[];
+  ways: readonly (string | Way | readonly [text: string, ...command: string[]])[];
+}
+
+/** @param severity if the trouble has none of its own */
+export function causeOf({ evidence, ways, ...trouble }: Trouble, severity: Finding['severity']): Omit<Finding, 'code'> {
+  return {
+    severity,
+    ...trouble,
+    evidence: Object.entries(evidence).map(([label, value]) => ({ label, value: String(value) })),
+    ways: ways.map((way) => (typeof way === 'string' ? advice(way) : 'text' in way ? way : command(...way))),
+  };
 }
 
 /** `null`: nothing is wrong. `unknown`: the picture does not have what the check needs. */

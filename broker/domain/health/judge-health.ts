@@ -1,6 +1,5 @@
 import type { Thing } from '#domain/doctor/thing.ts';
-import { advice, command } from '#domain/doctor/words.ts';
-import type { Check, Trouble } from './check.ts';
+import { causeOf, type Check, type Trouble } from './check.ts';
 import { CHECKS } from './checks/index.ts';
 import type { Earlier, Picture, Standing } from './picture.ts';
 import { EVERYTHING, keyOf, thingKey, type HealthFinding, type HealthReport } from './report.ts';
@@ -55,11 +54,16 @@ export function judgeHealth(picture: Picture): { report: HealthReport; standing:
 
 /** What the next looks compare with. */
 export function earlierOf(picture: Picture): Earlier {
-  const { at, nodes, consumers } = viewOf(picture);
+  const { at, nodes, streams, consumers } = viewOf(picture);
   return {
     at,
     slow: Object.fromEntries(nodes.flatMap(({ name, varz }) => (varz ? [[name, varz.slow_consumers]] : []))),
     pending: Object.fromEntries(consumers.flatMap(({ id, detail }) => (detail ? [[id, detail.num_pending]] : []))),
+    oldest: Object.fromEntries(
+      streams.flatMap(({ name, config, detail, toldAt }) =>
+        detail && config.retention === 'workqueue' ? [[name, { seq: detail.state.first_seq, at: toldAt }]] : [],
+      ),
+    ),
   };
 }
 
@@ -67,15 +71,6 @@ function isOldEnough(check: Check | undefined, { since }: Standing, at: number):
   return at - since >= (check?.afterMs ?? 0);
 }
 
-function findingOf(
-  { code, severity }: Check,
-  about: Thing,
-  { evidence, ways, ...trouble }: Trouble,
-): Omit<HealthFinding, 'since'> {
-  return {
-    ...{ code, severity, about },
-    ...trouble,
-    evidence: Object.entries(evidence).map(([label, value]) => ({ label, value: String(value) })),
-    ways: ways.map((way) => (typeof way === 'string' ? advice(way) : command(...way))),
-  };
+function findingOf({ code, severity }: Check, about: Thing, trouble: Trouble): Omit<HealthFinding, 'since'> {
+  return { code, about, ...causeOf(trouble, severity) };
 }

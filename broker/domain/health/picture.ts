@@ -48,6 +48,8 @@ export const Earlier = z.object({
   slow: z.record(z.string(), z.number()),
   /** `num_pending` by the id of the consumer's group. */
   pending: z.record(z.string(), z.number()),
+  /** `first_seq` by work queue, and when its leader told it. Missing in old files. */
+  oldest: z.record(z.string(), z.object({ seq: z.number(), at: z.number() })).optional(),
 });
 export type Earlier = z.infer<typeof Earlier>;
 

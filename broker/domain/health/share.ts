@@ -1,3 +1,4 @@
+import type { Way } from '#domain/doctor/finding.ts';
 import { formatPercent } from '#domain/text/count.ts';
 import type { Judgement } from './check.ts';
 
@@ -17,19 +18,24 @@ interface Use {
   effect: string;
 }
 
-/** The limit that is nearest to its end, if one is near. */
-export function nearLimit(who: string, uses: readonly Use[]): Judgement {
+/**
+ * The limit that is nearest to its end, if one is near.
+ *
+ * @param raise makes the way out that sets a limit, where a command can
+ */
+export function nearLimit(who: string, uses: readonly Use[], raise?: (text: string, change: string) => Way): Judgement {
   const [worst] = uses
     .filter(({ used, most }) => most > 0 && used > most * NEAR)
     .toSorted((a, b) => b.used / b.most - a.used / a.most);
   if (worst === undefined) return null;
   const { of, used, most, effect } = worst;
+  const text = `Raise ${of}, or use less`;
   return {
     severity: used >= most ? 'critical' : 'warning',
     cause: `${who} uses ${formatPercent((100 * used) / most)} of ${of}.`,
     evidence: { Used: used, [of]: most },
     effect,
-    ways: [`Raise ${of}, or use less`],
+    ways: [raise?.(text, `${of}=${most * 2}`) ?? text],
   };
 }
 

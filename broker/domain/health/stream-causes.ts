@@ -1,9 +1,14 @@
 import type { Finding } from '#domain/doctor/finding.ts';
+import { keptWithoutAck } from '#domain/doctor/stay/explain-stay.ts';
 import { advice, command } from '#domain/doctor/words.ts';
+import type { CopyFacts } from '#domain/stream/copy-facts.ts';
 import type { StreamDetail } from '#domain/stream/stream.ts';
-import { formatCountOf } from '#domain/text/count.ts';
+import { formatCountOf, formatFew } from '#domain/text/count.ts';
 import { formatDuration, nanosFromWire } from '#domain/text/duration.ts';
 import { formatUptime } from '#domain/text/elapsed.ts';
+import { causeOf } from './check.ts';
+import { compareCopy } from './compare-copy.ts';
+import { LASTING_MS } from './share.ts';
 
 /** A cause that can be true together with others. */
 export interface ThingRule<Case> {
@@ -22,7 +27,10 @@ export interface StreamCase {
   stream: StreamDetail;
   /** The bucket's kind, if it is one. */
   bucket: 'kv' | 'object' | null;
-  consumers: readonly { name: string; pending: number; inFlight: number }[];
+  consumers: readonly { name: string; pending: number; inFlight: number; isActive: boolean }[];
+  /** Of a work queue: the subjects that no filter matches, with their messages, most first; `null` if nobody counted. */
+  orphans: readonly (readonly [subject: string, messages: number])[] | null;
+  copies: readonly CopyFacts[];
   /** When the leader's server started, in milliseconds since the epoch; `null` if unknown. */
   leaderStartedAt: number | null;
   /** New messages between two looks. */
@@ -47,6 +55,19 @@ const askWhy = (stream: string, consumer: string) =>
   way(`Find out why ${consumer} does not go on`, 'why', `${stream}/${consumer}`);
 /** Each may have given them up, or gone past them. */
 const MOST_ASKED = 3;
+const MOST_ORPHANS = 10;
+
+const sumOf = (orphans: NonNullable<StreamCase['orphans']>): number =>
+  orphans.reduce((sum, [, count]) => sum + count, 0);
+
+/** A new copy needs a moment for its first contact. */
+function copyTroubles({ who, copies, stream, now }: StreamCase) {
+  const isNew = now - Date.parse(stream.created) < LASTING_MS;
+  return copies.flatMap((copy) => {
+    const isConnecting = isNew && copy.activeMs === null && copy.error === null;
+    return compareCopy(who, isConnecting ? { ...copy, activeMs: 0 } : copy, LASTING_MS) ?? [];
+  });
+}
 
 /** Causes that only a look at one stream shows. Several can be true at once. */
 export const STREAM_RULES: readonly ThingRule<StreamCase>[] = [
@@ -80,19 +101,81 @@ export const STREAM_RULES: readonly ThingRule<StreamCase>[] = [
     },
   },
   {
+    code: 'stream.copy-differs',
+    excludes: 'It has what its origins have.',
+    isFor: (of) =>
+      of.copies.length > 0 && (copyTroubles(of).length > 0 || of.copies.every(({ lacks }) => lacks !== null)),
+    judge(of) {
+      const [first, ...more] = copyTroubles(of);
+      return first
+        ? causeOf({ ...first, effect: [first.effect, ...more.map(({ cause }) => cause)].join(' ') }, 'warning')
+        : null;
+    },
+  },
+  {
+    code: 'stream.copy-unknown',
+    excludes: 'Each origin could be compared with it.',
+    isFor: (of) => of.copies.length > 0 && copyTroubles(of).length === 0,
+    judge({ who, copies }) {
+      const unsure = copies.filter(({ lacks }) => lacks === null);
+      if (unsure.length === 0) return null;
+      const because = ({ origin }: CopyFacts): string =>
+        origin.at === 'unknown' ? origin.because : 'its newest messages do not tell how far it has copied';
+      return {
+        severity: 'info',
+        cause: `Whether ${lower(who)} has all messages of ${formatFew(unsure.map(({ name }) => name))} is unknown.`,
+        evidence: unsure.map((one) => ({ label: one.name, value: `lag ${one.lag}; ${because(one)}` })),
+        effect: 'Its own server reports no trouble.',
+        ways: [],
+      };
+    },
+  },
+  {
+    code: 'stream.orphaned',
+    excludes: 'Each stored subject has a consumer.',
+    isFor: ({ orphans }) => orphans !== null,
+    judge({ who, stream: { config }, orphans }) {
+      const [first] = orphans ?? [];
+      if (orphans === null || first === undefined) return null;
+      const count = formatCountOf(sumOf(orphans), 'message');
+      return {
+        severity: 'warning',
+        cause: `${who} is a work queue, and no consumer takes the ${count} on ${formatFew(orphans.map(([subject]) => subject))}.`,
+        evidence: orphans
+          .slice(0, MOST_ORPHANS)
+          .map(([label, messages]) => ({ label, value: formatCountOf(messages, 'message') })),
+        effect: `Nobody does this work. The stream keeps them ${keptWithoutAck(config)}.`,
+        ways: [
+          way(
+            'Create a consumer for them',
+            'consumer',
+            'add',
+            config.name,
+            first[0].replaceAll(/[^\w]+/g, '_'),
+            '--filter-subject',
+            first[0],
+          ),
+          way('Correct the subject in the publisher, if it is a slip'),
+        ],
+      };
+    },
+  },
+  {
     code: 'stream.held',
     excludes: 'No consumer keeps its messages from being deleted.',
     isFor: ({ stream }) => stream.config.retention === 'interest' || stream.config.retention === 'workqueue',
-    judge({ who, stream: { config, state }, consumers }) {
-      if (state.messages === 0) return null;
+    judge({ who, stream: { config, state }, consumers, orphans }) {
+      const held = state.messages - sumOf(orphans ?? []);
+      if (held <= 0) return null;
       const holding = consumers
         .filter(({ pending, inFlight }) => pending + inFlight > 0)
         .toSorted((a, b) => b.pending + b.inFlight - a.pending - a.inFlight);
       const [first] = holding;
       if (first === undefined && config.retention === 'interest') return null;
-      const kept = formatCountOf(state.messages, 'message');
+      const kept = formatCountOf(held, 'message');
       return {
-        severity: 'warning',
+        // That is how a queue works.
+        severity: first !== undefined && holding.every(({ isActive }) => isActive) ? 'info' : 'warning',
         cause:
           first === undefined
             ? `${who} is a work queue with ${kept}, and no consumer takes them.`
@@ -167,11 +250,11 @@ export const STREAM_RULES: readonly ThingRule<StreamCase>[] = [
   {
     code: 'stream.quiet',
     excludes: 'New messages arrive.',
-    judge({ who, bucket, stream: { config, state, created }, leaderStartedAt, came, now }) {
+    judge({ who, bucket, stream: { config, state, created }, copies, leaderStartedAt, came, now }) {
       if (came > 0 || !isQuiet(state, now)) return null;
       const age = now - Date.parse(state.last_ts);
       const hasNone = state.last_seq === 0;
-      const isCopy = config.mirror != null || (config.sources ?? []).length > 0;
+      const isCopy = copies.length > 0;
       const subjects = (config.subjects ?? []).join(', ') || 'none';
       const what = bucket === null ? 'message' : bucket === 'kv' ? 'key' : 'object';
       // A server that starts forgets what it had in memory, the last sequence too.
@@ -186,8 +269,8 @@ export const STREAM_RULES: readonly ThingRule<StreamCase>[] = [
         evidence: evidence({ 'Last sequence': state.last_seq, ...(isCopy ? {} : { Subjects: subjects }) }),
         effect: 'Its readers get nothing new.',
         ways: isCopy
-          ? [way('Look whether the origin gets messages')]
-          : [way('Check on which subject the application publishes', 'why', 'publish', 'SUBJECT')],
+          ? copies.slice(0, MOST_ASKED).map(({ name }) => way(`Look whether ${name} gets messages`))
+          : [way('Check on which subject the application publishes, and ask about that with jetlab why publish')],
       };
     },
   },

@@ -8,7 +8,11 @@ export interface StreamLook {
   name: string;
   /** As its leader tells it, because the figures of followers are late. `null`: no leader has told it. */
   detail: StreamDetail | null;
+  /** When the leader told it, by its own clock. The picture can be much younger. */
+  toldAt: number;
   config: Partial<StreamConfig>;
+  /** More than one if the system account sees streams of this name in several. The figures are then those of any. */
+  accounts: Set<string>;
   /** What each node has of it. */
   copies: { node: string; detail: StreamDetail }[];
   group: Group | null;
@@ -40,7 +44,15 @@ export function viewOf(picture: Picture): View {
   const streams = new Map<string, StreamLook>();
   const consumers = new Map<string, ConsumerLook>();
   const streamOf = (name: string): StreamLook =>
-    kept(streams, name, () => ({ name, detail: null, config: {}, copies: [], group: null }));
+    kept(streams, name, () => ({
+      name,
+      detail: null,
+      toldAt: picture.at,
+      config: {},
+      accounts: new Set(),
+      copies: [],
+      group: null,
+    }));
   const consumerOf = (stream: string, name: string): ConsumerLook => {
     const id = consumerGroupId(stream, name);
     return kept(consumers, id, () => ({ id, stream, name, detail: null, config: {}, group: null }));
@@ -54,10 +66,15 @@ export function viewOf(picture: Picture): View {
     // Outside the lab, a list also has streams whose servers are all down: without a leader, and without figures.
     const leads = ({ cluster }: { cluster: StreamDetail['cluster'] }): boolean =>
       cluster === null || (isOfLeaders ? cluster.leader !== null : cluster.leader === node);
-    for (const detail of (jsz?.account_details ?? []).flatMap(({ stream_detail }) => stream_detail)) {
+    const all = (jsz?.account_details ?? []).flatMap(({ name, stream_detail }) =>
+      stream_detail.map((one) => [name, one] as const),
+    );
+    for (const [account, detail] of all) {
       const stream = streamOf(detail.name);
+      stream.accounts.add(account);
       stream.copies.push({ node, detail });
-      if (leads(detail)) Object.assign(stream, { detail, config: detail.config ?? {} });
+      const toldAt = Date.parse(detail.ts ?? jsz?.now ?? '') || picture.at;
+      if (leads(detail)) Object.assign(stream, { detail, toldAt, config: detail.config ?? {} });
       for (const one of detail.consumer_detail) {
         const consumer = consumerOf(detail.name, one.name);
         if (leads(one)) Object.assign(consumer, { detail: one, config: one.config ?? {} });

@@ -60,6 +60,8 @@ export type Copy = z.infer<typeof Copy>;
 
 const StreamDetail = z.object({
   name: text,
+  /** When its leader answered. Only in answers of the JetStream API. */
+  ts: z.string().optional().catch(undefined),
   created: text,
   cluster: orNull(Placement),
   /** Includes other fields as the server sent them. */
@@ -79,6 +81,8 @@ const StreamDetail = z.object({
       bytes: count,
       first_seq: count,
       last_seq: count,
+      /** When the last message was stored. */
+      last_ts: z.string().optional().catch(undefined),
       num_subjects: count,
       /** Deleted messages between the first and the last sequence. */
       num_deleted: count,

@@ -4,7 +4,7 @@ import { onSite } from '#domain/doctor/on-site.ts';
 import type { HealthReport } from '#domain/health/report.ts';
 import type { Cli } from '../cli.ts';
 import { EXIT } from '../exit-codes.ts';
-import { withLab } from '../lab.ts';
+import { askServers, type OnServers } from '../on-servers.ts';
 import { readTextFile, writeTextFile } from '../text-file.ts';
 import { auditLines } from '../words/audit-words.ts';
 
@@ -22,7 +22,8 @@ export function auditCommand(command: Command, cli: () => Cli): void {
     .action(async (options: AuditOptions, command: Command) => {
       const { save, from, report: page } = options;
       if (save !== undefined && from !== undefined) command.error('error: use --save or --from, not both');
-      const report = onSite(await auditOf(cli(), options), cli().site);
+      const { told, to } = await auditOf(cli(), options);
+      const report = onSite(told, cli().site, to);
       if (page !== undefined) {
         const { auditMarkdown, auditPage } = await import('../words/audit-page.ts');
         writeTextFile(page, page.endsWith('.md') ? auditMarkdown(report) : auditPage(report));
@@ -32,16 +33,16 @@ export function auditCommand(command: Command, cli: () => Cli): void {
     });
 }
 
-async function auditOf(cli: Cli, { save, from }: AuditOptions): Promise<HealthReport> {
-  if (save === undefined && from === undefined) return withLab(cli, ({ host }) => host.call('health.audit', null));
-  const text =
+async function auditOf(cli: Cli, { save, from }: AuditOptions): Promise<OnServers<HealthReport>> {
+  if (save === undefined && from === undefined) return askServers(cli, (host) => host.call('health.audit', null));
+  const { told: text, to } =
     from === undefined
-      ? gunzipSync(
-          Buffer.from(await withLab(cli, ({ host }) => host.call('health.picture', null)), 'base64'),
-        ).toString()
-      : readTextFile(from);
+      ? await askServers(cli, async (host) =>
+          gunzipSync(Buffer.from(await host.call('health.picture', null), 'base64')).toString(),
+        )
+      : { told: readTextFile(from), to: null };
   if (save !== undefined) writeTextFile(save, text);
   const { readPicture } = await import('#domain/health/picture-file.ts');
   const { judgeHealth } = await import('#domain/health/judge-health.ts');
-  return judgeHealth(readPicture(text, from ?? 'The answer')).report;
+  return { told: judgeHealth(readPicture(text, from ?? 'The answer')).report, to };
 }

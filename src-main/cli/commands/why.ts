@@ -5,6 +5,7 @@ import { explainArguments, integer } from '../arguments.ts';
 import type { Cli } from '../cli.ts';
 import { EXIT } from '../exit-codes.ts';
 import { withLab } from '../lab.ts';
+import { askServers, type OnServers } from '../on-servers.ts';
 import { readTextFile, writeTextFile } from '../text-file.ts';
 import { thingOf } from '../thing-of.ts';
 import { stayLines } from '../words/stay-words.ts';
@@ -51,7 +52,8 @@ export function whyCommand(why: Command, cli: () => Cli): void {
       }
       if (seq !== undefined)
         command.error('error: only message takes two more words', { code: 'commander.missingArgument' });
-      const verdict = onSite(await answer(cli(), [what, subject], options, command), cli().site);
+      const { told, to } = await answer(cli(), [what, subject], options, command);
+      const verdict = onSite(told, cli().site, to);
       cli().out.answer(verdict, (style) => verdictLines(verdict, style));
       if (verdict.findings.some(({ severity }) => severity !== 'info')) process.exitCode = EXIT.fail;
     });
@@ -69,19 +71,19 @@ async function answer(
   [what, subject]: readonly (string | undefined)[],
   options: Options,
   command: Command,
-): Promise<Verdict> {
+): Promise<OnServers<Verdict>> {
   if (options.from !== undefined) {
     const { judgeCase, parseCase } = await import('#domain/doctor/case-file.ts');
-    return judgeCase(parseCase(readTextFile(options.from), options.from));
+    return { told: judgeCase(parseCase(readTextFile(options.from), options.from)), to: null };
   }
   const thing = what === undefined || what === 'publish' || subject !== undefined ? null : thingOf(what);
   if (thing !== null && thing.kind !== 'consumer') {
     if (options.save !== undefined) command.error('error: --save works for a consumer and for publish');
-    return withLab(cli, ({ host }) => host.call('doctor.thing', thing));
+    return askServers(cli, (host) => host.call('doctor.thing', thing));
   }
   const question = questionOf(what, subject, options, command);
   if (options.save !== undefined) return saved(cli, question, options.save);
-  return withLab(cli, ({ host }) =>
+  return askServers(cli, (host) =>
     'consumer' in question ? host.call('doctor.consumer', question) : host.call('doctor.publish', question),
   );
 }
@@ -107,10 +109,10 @@ function headersOf({ header: own = [], messageId, expectedStream, expectedLastSe
 }
 
 /** Writes what the servers told, and judges just that. */
-async function saved(cli: Cli, question: Question, file: string): Promise<Verdict> {
+async function saved(cli: Cli, question: Question, file: string): Promise<OnServers<Verdict>> {
   const { judgeCase, writeCase } = await import('#domain/doctor/case-file.ts');
-  const found = await withLab(cli, ({ host }) => host.call('doctor.case', question));
+  const { told: found, to } = await askServers(cli, (host) => host.call('doctor.case', question));
   writeTextFile(file, writeCase(found));
   cli.out.remark(`Wrote ${file}.`);
-  return judgeCase(found);
+  return { told: judgeCase(found), to };
 }

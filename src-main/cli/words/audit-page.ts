@@ -1,4 +1,4 @@
-import type { ShownReport } from '#domain/doctor/on-site.ts';
+import type { ShownReport, ShownWay } from '#domain/doctor/on-site.ts';
 import { nameOfThing } from '#domain/doctor/thing.ts';
 import { CHECKS } from '#domain/health/checks/index.ts';
 import { markdownCell } from '#domain/text/markdown-cell.ts';
@@ -13,6 +13,8 @@ const LOOKS = {
   found: 'violated',
   unknown: 'unknown',
 };
+
+const commandsOf = ({ command, nats }: ShownWay): string[] => [command, nats].filter((one) => one !== null);
 
 function tableOf(titles: readonly string[], rows: readonly Markup[]): Markup {
   return html`<table>
@@ -38,7 +40,7 @@ export function auditPage({ at, findings, checks }: ShownReport): string {
         <td>
           <b>${cause}</b> ${effect}
           <ul>
-            ${ways.map(({ text, command }) => html`<li>${text} ${command && html`<span class="mono">${command}</span>`}</li>`)}
+            ${ways.map((way) => html`<li>${way.text} ${commandsOf(way).map((one) => html`<div class="mono">${one}</div>`)}</li>`)}
           </ul>
         </td>
         <td class="mono">${evidence.map(({ label, value }) => html`<div>${label}: ${value}</div>`)}</td>
@@ -91,8 +93,19 @@ export function auditMarkdown({ at, findings, checks }: ShownReport): string {
     ...(rows.length === 0
       ? ['Nothing is wrong.']
       : ['| severity | about | finding | evidence | code |\n|---|---|---|---|---|', ...rows]),
+    ...(findings.some(({ ways }) => ways.length > 0) ? ['\n## What to do', ...findings.flatMap(waysMarkdown)] : []),
     '\n## Checks\n\n| code | looks for | result |\n|---|---|---|',
     ...checks.map(({ code, title, result }) => row(code, title, RESULTS[result])),
     '',
   ].join('\n');
+}
+
+function waysMarkdown({ about, code, ways }: ShownReport['findings'][number]): string[] {
+  if (ways.length === 0) return [];
+  // An indented block, which no name in a command can end.
+  const block = (command: string): string => `\n${command.replaceAll(/^/gm, '      ')}\n`;
+  return [
+    `\n### ${markdownCell(nameOfThing(about))}, ${code}\n`,
+    ...ways.flatMap((way) => [`- ${markdownCell(way.text)}`, ...commandsOf(way).map(block)]),
+  ];
 }

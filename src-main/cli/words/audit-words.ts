@@ -3,6 +3,7 @@ import { nameOfThing } from '#domain/doctor/thing.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import type { Style } from '../format/style.ts';
 import { table } from '../format/table.ts';
+import { wayLines } from './way-words.ts';
 
 /** Of one check. The rest is counted. */
 const MOST_ROWS = 20;
@@ -21,11 +22,20 @@ export function auditLines({ findings, checks }: ShownReport, style: Style): str
           shown.map(({ severity, about, code, cause }) => [looks[severity](severity), nameOfThing(about), code, cause]),
         )),
     ...hidden.map(([code, count]) => style.faint(`and ${formatCountOf(count, 'more finding')} of ${code}`)),
+    ...shown.flatMap((finding) => commandLines(finding, style)),
     '',
     `${formatCountOf(known, 'check')} of ${checks.length} could be answered.`,
     ...(unknown.length === 0 ? [] : ['Unknown, because the servers did not tell it:']),
     ...unknown.map(({ code, title }) => `  ${code}  ${title}`),
   ];
+}
+
+/** Only ways out that have a command. The report and `why` also have the advice. */
+function commandLines({ severity, about, code, ways }: ShownReport['findings'][number], style: Style): string[] {
+  const lines = ways.filter(({ command, nats }) => command !== null || nats !== null).flatMap(wayLines);
+  return severity === 'info' || lines.length === 0
+    ? []
+    : ['', style.strong(`${nameOfThing(about)}, ${code}:`), ...lines];
 }
 
 function withoutRepeats(findings: ShownReport['findings']) {

@@ -3,6 +3,7 @@ import type { ShownVerdict } from '#domain/doctor/on-site.ts';
 import { formatClock, formatUptime } from '#domain/text/elapsed.ts';
 import type { Style } from '../format/style.ts';
 import { facts } from '../format/table.ts';
+import { wayLines } from './way-words.ts';
 
 export function verdictLines({ at, findings, excluded, next }: ShownVerdict, style: Style): string[] {
   return [
@@ -27,6 +28,6 @@ function findingLines(
       ...(severity === 'info' ? [] : [['Since', begin] as const]),
       ...evidence.map(({ label, value }) => [label, value] as const),
     ]),
-    ...ways.map(({ text, command }) => `- ${text}${command === null ? '' : `: ${command}`}`),
+    ...ways.flatMap(wayLines),
   ];
 }

@@ -1,12 +1,13 @@
-import { commandOn } from '#domain/code/shown-command.ts';
 import { describeNext } from '#domain/consumer/describe-next.ts';
 import type { Finding, Way } from '#domain/doctor/finding.ts';
+import { wayOn } from '#domain/doctor/on-site.ts';
 import { nameOfThing, type Thing } from '#domain/doctor/thing.ts';
 import { formatClock, formatUptime } from '#domain/text/elapsed.ts';
 import type { InputOf } from '../../../src-main/contract/index.ts';
 import { ActionButton, actionNamed } from '../../actions/index.ts';
 import { useAnswer } from '../../host/index.ts';
 import { useCommandSite } from '../../state/command-site.ts';
+import { useDestination } from '../../state/world.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Code } from '../../ui/Code.tsx';
 import { Dialog } from '../../ui/Dialog.tsx';
@@ -110,10 +111,12 @@ function Cause({ finding: { severity, cause, effect, evidence, ways, since }, at
 }
 
 /** Something that helps, with the button that does it and the command. */
-export function WayOut({ way: { text, command, action: named }, onLeave }: { way: Way; onLeave?: () => void }) {
+export function WayOut({ way, onLeave }: { way: Way; onLeave?: () => void }) {
+  const { text, action: named } = way;
   const action = named && actionNamed(named.id);
   const site = useCommandSite();
-  const shown = site && command && commandOn(site, command);
+  const to = useDestination();
+  const shown = site && wayOn(way, site, to);
   return (
     <li>
       <SafeText text={text} />.
@@ -132,7 +135,12 @@ export function WayOut({ way: { text, command, action: named }, onLeave }: { way
           className={styles.act}
         />
       )}
-      {shown && <Code label="command" text={shown} wrap />}
+      {(shown?.command || shown?.nats) && (
+        <div className={styles.commands}>
+          {shown.command && <Code label="command" text={shown.command} wrap />}
+          {shown.nats && <Code label="nats command" text={shown.nats} wrap />}
+        </div>
+      )}
     </li>
   );
 }

@@ -6,6 +6,7 @@ import { valuesOf, type CodeInput, type Value } from './code-input.ts';
 import type { CodeText } from './code-text.ts';
 import { percent, type Language } from './dialect.ts';
 import { json } from './json.ts';
+import { natsBytes } from './nats-bytes.ts';
 import { uniqueNames } from './unique-names.ts';
 
 /**
@@ -91,15 +92,11 @@ const count =
   (flag: string): Say =>
   (value: number) =>
     value > 0 ? [`--${flag}=${value}`] : null;
-/** The number must fit into 32 bits, but not its value in smaller units. */
 const bytes =
   (flag: string): Say =>
   (value: number) => {
-    const unit = [30, 20, 10, 0].find((power) => value % 2 ** power === 0) ?? 0;
-    const amount = value / 2 ** unit;
-    return amount > 0 && amount < 2 ** 31
-      ? [`--${flag} ${amount}${{ 30: 'GiB', 20: 'MiB', 10: 'KiB' }[unit] ?? ''}`]
-      : null;
+    const size = natsBytes(value);
+    return size === null ? null : [`--${flag} ${size}`];
   };
 const nanos =
   (flag: string): Say =>

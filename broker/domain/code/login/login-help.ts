@@ -25,5 +25,16 @@ export const NO_LOGIN_HELP: LoginHelp = {
 };
 
 /** Where a program connects, and how it logs in. */
-export const Destination = z.object({ servers: z.array(z.string()), login: LoginHelp });
+export const Destination = z.object({
+  servers: z.array(z.string()),
+  login: LoginHelp,
+  /** The context of the `nats` command line that has all this. */
+  context: z.string().optional(),
+  /** The context with the login of the system account; `null` if that login is no context. */
+  systemContext: z.string().nullable().optional(),
+  domain: z.string().optional(),
+  apiPrefix: z.string().optional(),
+  inboxPrefix: z.string().optional(),
+  tlsFirst: z.boolean().optional(),
+});
 export type Destination = z.infer<typeof Destination>;

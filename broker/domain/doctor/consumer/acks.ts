@@ -1,8 +1,9 @@
 import { describeNext } from '#domain/consumer/describe-next.ts';
 import { describeGivenUp, givenUp } from '#domain/consumer/given-up.ts';
-import { nanosFromWire, writeDuration } from '#domain/text/duration.ts';
+import { formatCountOf } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
 import { nameOfClient } from '../clients.ts';
+import type { Way } from '../finding.ts';
 import type { Rule } from '../rule.ts';
 import { advice, ago, command, duration, messages, moment, type Evidence } from '../words.ts';
 import {
@@ -17,12 +18,24 @@ import {
   standsStill,
   type ConsumerCase,
 } from './case.ts';
-import { edit, figures } from './facts.ts';
+import { edit, figures, moreTime } from './facts.ts';
 
 /** A push consumer delivers to known connections. For a pull consumer, no server tells. */
 function holders(of: ConsumerCase): Evidence {
   if (!isPush(of)) return [{ label: 'Held by', value: 'unknown: servers do not tell who pulled a message' }];
   return (of.listeners ?? []).map((one) => ({ label: 'Held by', value: nameOfClient(one) }));
+}
+
+/** The message behind which the others wait. */
+function blocking({ oldest, held }: ConsumerCase): Evidence {
+  if (!oldest) return [];
+  const deliveries = held?.find(({ seq }) => seq === oldest.seq)?.deliveries;
+  const times = deliveries === undefined ? '' : `, ${formatCountOf(deliveries, 'delivery', 'deliveries')}`;
+  return [{ label: 'Oldest without an ack', value: `sequence ${oldest.seq} on ${oldest.subject}${times}` }];
+}
+
+function lookAtBlocking({ oldest, stream }: ConsumerCase): Way[] {
+  return oldest ? [command(`Look at message ${oldest.seq}`, 'why', 'message', stream, String(oldest.seq))] : [];
 }
 
 /** Causes that lie in acks which do not come. */
@@ -42,32 +55,40 @@ export const poison: Rule<ConsumerCase> = {
     if (isNew || failing === 0 || !isRepeated || !isAsked(of)) return null;
     if (isBlocked && second.num_ack_pending > failing) return null;
     const [nak] = naks;
+    const one =
+      of.oldest && second.num_ack_pending === 1 ? `Message ${of.oldest.seq} on ${of.oldest.subject}` : 'One message';
     const why = nak === undefined ? `: no ack comes within ${duration(of.config.ack_wait)}, or a client refuses` : '';
     return {
       severity: isBlocked ? 'critical' : 'warning',
-      cause: `${failing === 1 ? 'One message is' : `The same ${messages(failing)} are`} delivered again and again${isBlocked ? ', and hold up all later ones' : ''}${why}.`,
+      cause: `${failing === 1 ? `${one} is` : `The same ${messages(failing)} are`} delivered again and again${isBlocked ? `, and hold${failing === 1 ? 's' : ''} up all later ones` : ''}${why}.`,
       since: atOf(second.ack_floor.last_active),
       evidence: [
         nak === undefined
           ? { label: 'ack_wait', value: duration(of.config.ack_wait) }
           : { label: 'Refused (nak)', value: `sequence ${nak.seq}, delivered ${nak.deliveries} times` },
+        ...blocking(of),
         { label: 'Repeated deliveries', value: String(repeats(of)) },
         ...figures(of),
       ],
       effect: isBlocked ? `${messages(second.num_pending)} wait behind them.` : 'Other messages pass.',
       ways: [
         nak === undefined
-          ? edit(
-              of,
-              'If the work takes longer, give it more time',
-              `ack_wait=${writeDuration(nanosFromWire((of.config.ack_wait ?? 0) * 10))}`,
-            )
+          ? moreTime(of, 'If the work takes longer, give it more time')
           : advice('Correct the client, or let it end the message with term'),
-        edit(of, 'Let the consumer give it up after some deliveries', 'max_deliver=5'),
+        ...giveUpSooner(of),
+        ...lookAtBlocking(of),
       ],
     };
   },
 };
+
+/** The server wants a delivery for each step of a backoff. */
+function giveUpSooner(of: ConsumerCase): Way[] {
+  const { max_deliver: most = -1, backoff } = of.config;
+  const enough = Math.max(5, (backoff ?? []).length + 1);
+  if (most > 0 && most <= enough) return [];
+  return [edit(of, 'Let the consumer give it up after some deliveries', `max_deliver=${enough}`)];
+}
 
 /** A share of repeated deliveries that costs work. */
 const MANY = 0.1;
@@ -101,7 +122,7 @@ export const lateAcks: Rule<ConsumerCase> = {
       ],
       effect: 'Clients do the same work twice, and others wait for them.',
       ways: [
-        edit(of, 'Give the clients more time', `ack_wait=${writeDuration(nanosFromWire((config.ack_wait ?? 0) * 10))}`),
+        moreTime(of, 'Give the clients more time'),
         advice('Let clients report progress, or take fewer messages at a time'),
       ],
     };
@@ -127,6 +148,7 @@ export const full: Rule<ConsumerCase> = {
         { label: 'max_ack_pending', value: String(config.max_ack_pending) },
         { label: 'ack_wait', value: duration(config.ack_wait) },
         { label: 'ack_floor.last_active', value: ago(lastAck, now, 'never') },
+        ...blocking(of),
         ...holders(of),
         ...figures(of),
       ],
@@ -138,6 +160,7 @@ export const full: Rule<ConsumerCase> = {
           'Let clients hold more, if the work takes that long',
           `max_ack_pending=${second.num_ack_pending * 10}`,
         ),
+        ...lookAtBlocking(of),
       ],
     };
   },
@@ -172,9 +195,13 @@ export const backoff: Rule<ConsumerCase> = {
       severity: 'warning',
       cause: `${messages(Math.min(again, held))} failed before and wait for the next step of the backoff.`,
       since: lastDelivery(of),
-      evidence: [{ label: 'backoff', value: (of.config.backoff ?? []).map(duration).join(', ') }, ...figures(of)],
+      evidence: [
+        { label: 'backoff', value: (of.config.backoff ?? []).map(duration).join(', ') },
+        ...blocking(of),
+        ...figures(of),
+      ],
       effect: untilWhen(of),
-      ways: [advice('Find out why the clients do not ack them')],
+      ways: [advice('Find out why the clients do not ack them'), ...lookAtBlocking(of)],
     };
   },
 };
@@ -195,7 +222,13 @@ export const waitsForAcks: Rule<ConsumerCase> = {
       severity: 'info',
       cause: `Clients have ${messages(held)} without an ack: they work on them, have ended, or have asked for a delay (nak).`,
       since: lastDelivery(of),
-      evidence: [{ label: 'ack_wait', value: duration(of.config.ack_wait) }, ...naks, ...holders(of), ...figures(of)],
+      evidence: [
+        { label: 'ack_wait', value: duration(of.config.ack_wait) },
+        ...naks,
+        ...blocking(of),
+        ...holders(of),
+        ...figures(of),
+      ],
       effect: `${pending === 0 ? 'Everything else is delivered.' : `${messages(pending)} wait until a client asks again.`} ${untilWhen(of)}`,
       ways: [
         advice('Look at the client: one that works acks soon, one that has ended never does'),
@@ -229,7 +262,15 @@ export const gaveUp: Rule<ConsumerCase> = {
       ],
       effect:
         'The stream keeps them until a limit or somebody deletes them, but no client of this consumer gets them again.',
-      ways: [advice('Capture dead letters, and publish them again when the client is corrected')],
+      ways: [
+        command(
+          'Look at them, and publish them again when the client is corrected',
+          'dead-letters',
+          'ls',
+          of.stream,
+          of.consumer,
+        ),
+      ],
     };
   },
 };

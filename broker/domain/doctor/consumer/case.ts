@@ -5,6 +5,7 @@ import { ConsumerConfig } from '#domain/consumer/config/schema.ts';
 import { ConsumerFigures } from '#domain/consumer/consumer.ts';
 import { HeldMessage, nextDelivery, type NextDelivery } from '#domain/consumer/next-delivery.ts';
 import { KeptLoss } from '#domain/consumer/retained.ts';
+import { CopyFacts } from '#domain/stream/copy-facts.ts';
 import { StreamCopy } from '#domain/stream/stream.ts';
 import { canMatch } from '#domain/subject/stored-subjects.ts';
 import { Cut, Denial, Listener, Pull } from '../clients.ts';
@@ -44,6 +45,8 @@ export const ConsumerCase = z.object({
     replicas: z.array(Replica),
     mirror: StreamCopy.nullable(),
     sources: z.array(StreamCopy),
+    /** The same beside their origins. Missing in old files. */
+    copies: z.array(CopyFacts).optional(),
   }),
   /** Whether a stored message is for the consumer; `null` if nobody looked. */
   isMatched: z.boolean().nullable(),
@@ -53,6 +56,8 @@ export const ConsumerCase = z.object({
   newest: z.object({ seq: z.number(), at: z.number().nullable() }).nullable(),
   /** The message that would be delivered next, its size and when it was stored; `null` if nobody looked. */
   next: z.object({ seq: z.number(), size: z.number(), at: z.number().nullable().optional() }).nullable(),
+  /** The oldest message without an ack; `null` if there is none, or if it is unknown. Missing in old files. */
+  oldest: z.object({ seq: z.number(), subject: z.string() }).nullable().optional(),
   /** Messages without an ack, as the consumer has written them down; `null` if Jetlab cannot read it. Missing in old files. */
   held: z.array(HeldMessage).nullable().optional(),
   /** Whether the server has a message for a client that asks; `null` if Jetlab did not ask. Missing in old files. */

@@ -1,3 +1,4 @@
+import { nanosFromWire, writeDuration } from '#domain/text/duration.ts';
 import { nameOfClient } from '../clients.ts';
 import type { Way } from '../finding.ts';
 import { action, advice, ago, command, type Evidence } from '../words.ts';
@@ -22,8 +23,25 @@ export function figures(of: ConsumerCase): Evidence {
 }
 
 /** Changes the configuration: in the window by its form, in a terminal by one field. */
-export function edit({ stream, consumer }: ConsumerCase, text: string, ...change: string[]): Way {
-  return action('consumer.edit', { stream, consumer }, command(text, 'consumer', 'edit', stream, consumer, ...change));
+export function edit(
+  { stream, consumer, config }: Pick<ConsumerCase, 'stream' | 'consumer' | 'config'>,
+  text: string,
+  ...change: string[]
+): Way {
+  const way = command(text, 'consumer', 'edit', stream, consumer, ...change);
+  // `nats` edits only durable consumers.
+  return action('consumer.edit', { stream, consumer }, config.durable_name ? way : { ...way, nats: null });
+}
+
+/** Ten times as long until a message comes again. With a backoff, the server ignores ack_wait. */
+export function moreTime(of: ConsumerCase, text: string): Way {
+  const longer = (nanos = 0): string => writeDuration(nanosFromWire(nanos * 10));
+  const steps = of.config.backoff ?? [];
+  return edit(
+    of,
+    text,
+    steps.length > 0 ? `backoff=${steps.map(longer).join(',')}` : `ack_wait=${longer(of.config.ack_wait)}`,
+  );
 }
 
 /** Another filter. A stream that deletes by interest would delete what only the new one matches, unless the consumer goes back. */

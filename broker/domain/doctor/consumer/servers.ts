@@ -1,4 +1,7 @@
-import { isAway, quorumOf, reviveAll, SILENT_MS, sinceSilent, START_SERVERS, states } from '../replicas.ts';
+import { causeOf } from '#domain/health/check.ts';
+import { compareCopy } from '#domain/health/compare-copy.ts';
+import type { CopyFacts } from '#domain/stream/copy-facts.ts';
+import { isAway, quorumOf, reviveAll, SILENT_MS, sinceSilent, states } from '../replicas.ts';
 import type { Rule } from '../rule.ts';
 import { advice } from '../words.ts';
 import { isCopyBehind, standsStill, type ConsumerCase } from './case.ts';
@@ -74,32 +77,34 @@ export const replicaBehind: Rule<ConsumerCase> = {
   },
 };
 
-/** A mirror or a source without contact. A healthy one hears from its origin every second. */
+/** A mirror or a source that lacks messages of its origin, or has no contact with it. */
 export const copyStands: Rule<ConsumerCase> = {
   code: 'stream.copy-stands-still',
   excludes: 'The stream hears from its origins.',
   isAside: true,
-  isFor: ({ of }) => of.mirror !== null || of.sources.length > 0,
-  judge({ of: { mirror, sources, last_seq: last }, now, stream }) {
-    const still = [...(mirror === null ? [] : [mirror]), ...sources].filter(
-      ({ activeMs, error }) => activeMs === null || activeMs > SILENT_MS || error !== null,
-    );
-    const [first] = still;
+  isFor: ({ of }) => copiesOf(of).length > 0,
+  judge({ of, now, stream }) {
+    const troubles = copiesOf(of).flatMap((copy) => {
+      const trouble = compareCopy(stream, copy, SILENT_MS);
+      return trouble === null ? [] : { trouble, silentMs: copy.activeMs ?? Infinity };
+    });
+    const [first, ...more] = troubles;
     if (first === undefined) return null;
-    const names = still.map(({ name }) => name).join(', ');
+    const { trouble, silentMs } = first;
+    const isSilent = silentMs > SILENT_MS;
+    const effect = [trouble.effect, ...more.map((one) => one.trouble.cause)].join(' ');
     return {
-      severity: 'critical',
-      cause: `${stream} copies ${names}, and ${first.activeMs === null ? 'has never reached it' : 'has lost contact'}.`,
-      since: first.activeMs === null ? null : now - first.activeMs,
-      evidence: [
-        ...still.map(({ name, activeMs, error }) => ({
-          label: `${name}: last contact`,
-          value: error ?? (activeMs === null ? 'never' : `${Math.round(activeMs / 1_000)} s ago`),
-        })),
-        { label: 'last_seq', value: String(last) },
-      ],
-      effect: `Consumers of ${stream} see no message that is newer. How many are missing is not known here.`,
-      ways: [START_SERVERS, advice(`Check that ${names} exists, and compare its last sequence with ${last}`)],
+      ...causeOf({ ...trouble, effect }, isSilent ? 'critical' : 'warning'),
+      since: isSilent && silentMs < Infinity ? now - silentMs : null,
     };
   },
 };
+
+/** An old file has only the stream's own reports. */
+function copiesOf({ copies, mirror, sources }: ConsumerCase['of']): CopyFacts[] {
+  const unread = { filters: [], startSeq: 0, position: null, lacks: null };
+  const origin = { at: 'unknown', because: 'the file does not have the origin' } as const;
+  return (
+    copies ?? [mirror ?? [], sources].flat().map((one) => ({ ...one, ...unread, origin, isMirror: one === mirror }))
+  );
+}

@@ -1,3 +1,4 @@
+import { natsFor } from '#domain/code/nats-command.ts';
 import { formatBytes } from '#domain/text/bytes.ts';
 import type { Way } from '../finding.ts';
 import { action, command } from '../words.ts';
@@ -11,14 +12,25 @@ export function refusedWith({ outcome }: TakenCase, ...codes: readonly number[])
   return outcome.at === 'refused' && codes.includes(outcome.code) ? outcome : null;
 }
 
-/** Bytes that the next message needs in the store, and how Jetlab knows them. */
-export function neededWords(of: TakenCase): string {
+/** Bytes that the next message needs in the store. */
+export function neededFor(of: TakenCase): number {
   const { subject } = subjectIn(of.stream.config, of.subject);
-  const bytes = neededBytes({ ...of, subject, isInBatch: false });
-  return `${formatBytes(bytes)}, ${of.size === null ? 'the average of the stored ones' : 'with its subject'}`;
+  return neededBytes({ ...of, subject, isInBatch: false });
 }
 
-/** Changes the stream: in the window by its form, in a terminal by one field. */
-export function editStream({ config: { name } }: Taken, text: string, change: string): Way {
-  return action('stream.edit', { stream: name }, command(text, 'stream', 'edit', name, change));
+/** The same, and how Jetlab knows it. */
+export function neededWords(of: TakenCase): string {
+  return `${formatBytes(neededFor(of))}, ${of.size === null ? 'the average of the stored ones' : 'with its subject'}`;
+}
+
+/** Changes the stream: in the window by its form, in a terminal by its fields. */
+export function editStream(
+  { config: { name, no_ack } }: Pick<Taken, 'config'>,
+  text: string,
+  ...changes: string[]
+): Way {
+  const words = ['stream', 'edit', name, ...changes];
+  // `nats stream edit` switches acks on unless it is told not to.
+  const kept = no_ack === true && !changes.includes('no_ack=false') ? ['no_ack=true'] : [];
+  return action('stream.edit', { stream: name }, { ...command(text, ...words), nats: natsFor([...words, ...kept]) });
 }

@@ -2,7 +2,7 @@ import { formatBytes } from '#domain/text/bytes.ts';
 import type { Rule } from '../rule.ts';
 import { action, advice, command, messages } from '../words.ts';
 import type { PublishCase, TakenCase } from './case.ts';
-import { editStream, neededWords, refusedWith } from './facts.ts';
+import { editStream, neededFor, neededWords, refusedWith } from './facts.ts';
 
 /** Causes that lie in sizes and limits. */
 export const overMaxPayload: Rule<PublishCase> = {
@@ -57,10 +57,13 @@ export const full: Rule<TakenCase> = {
     const { max_msgs: most = 0, max_bytes: bytes = 0, max_msgs_per_subject: each = 0, name } = stream.config;
     const { state, onSubject } = stream;
     const isSubject = refusal.text.includes('subject');
+    const isPerSubject = stream.config.discard_new_per_subject === true;
+    const purge = command('Purge it, if its messages are not needed', 'stream', 'purge', name, '--confirm', name);
+    const room = Math.max(bytes * 2, state.bytes + neededFor(of) * 2);
     const limit = isSubject
       ? { words: `${messages(each)} for each subject`, option: `max_msgs_per_subject=${each * 2}` }
       : refusal.text.includes('bytes')
-        ? { words: formatBytes(bytes), option: `max_bytes=${bytes * 2}` }
+        ? { words: formatBytes(bytes), option: `max_bytes=${room}` }
         : { words: messages(most), option: `max_msgs=${most * 2}` };
     return {
       severity: 'critical',
@@ -77,12 +80,13 @@ export const full: Rule<TakenCase> = {
       effect: `Each publish ${isSubject ? 'on this subject ' : ''}is refused (10077).`,
       ways: [
         editStream(stream, 'Raise the limit', limit.option),
-        action(
-          'stream.purge',
-          { stream: name },
-          command('Purge it, if its messages are not needed', 'stream', 'purge', name, '--confirm', name),
+        ...(stream.config.deny_purge === true ? [] : [action('stream.purge', { stream: name }, purge)]),
+        editStream(
+          stream,
+          'Delete the oldest messages instead',
+          'discard=old',
+          ...(isPerSubject ? ['discard_new_per_subject=false'] : []),
         ),
-        editStream(stream, 'Delete the oldest messages instead', 'discard=old'),
       ],
     };
   },

@@ -1,5 +1,6 @@
 import { SERVER_ADVICE } from '#domain/server-codes.ts';
 import type { StreamFieldName } from '#domain/stream/config/schema.ts';
+import type { Way } from '../finding.ts';
 import type { Rule } from '../rule.ts';
 import { advice, ago, duration } from '../words.ts';
 import type { TakenCase } from './case.ts';
@@ -45,10 +46,31 @@ export const headerRefused: Rule<TakenCase> = {
       since: null,
       evidence: [{ label: found.field, value: 'false' }],
       effect: `The publish is refused (${found.code}).`,
-      ways: [editStream(stream, 'Allow it, or leave out the header', `${found.field}=true`)],
+      ways: [allow(stream, found.field)],
     };
   },
 };
+
+function allow(stream: TakenCase['stream'], field: StreamFieldName): Way {
+  const obstacle = obstacleTo(field, stream.config);
+  if (obstacle !== null) return advice(`Leave out the header, or use another stream: ${obstacle}`);
+  const needs = field === 'allow_msg_schedules' && !stream.config.allow_rollup_hdrs ? ['allow_rollup_hdrs=true'] : [];
+  return editStream(stream, 'Allow it, or leave out the header', `${field}=true`, ...needs);
+}
+
+/** Why the server refuses to switch the field on for this stream; `null` if it does not. */
+function obstacleTo(field: StreamFieldName, config: TakenCase['stream']['config']): string | null {
+  const isSchedules = field === 'allow_msg_schedules';
+  if (field === 'allow_msg_counter') return 'only a new stream can have counters';
+  if (config.allow_msg_counter && (isSchedules || field === 'allow_msg_ttl'))
+    return 'a stream of counters cannot allow it';
+  if (config.deny_purge && (isSchedules || field === 'allow_rollup_hdrs'))
+    return 'it needs purges, which this one denies for good';
+  if (isSchedules && config.discard === 'new') return 'schedules do not work with discard new';
+  if (isSchedules && config.sources?.length) return 'a stream with sources cannot have schedules';
+  if (field === 'allow_atomic' && config.persist_mode === 'async') return 'batches do not work with persist_mode async';
+  return null;
+}
 
 /** Everything that the other rules do not explain, in the server's own words. */
 export const headerInvalid: Rule<TakenCase> = {

@@ -2,7 +2,7 @@ import { formatBytes } from '#domain/text/bytes.ts';
 import type { Rule } from '../rule.ts';
 import { action, advice, ago, command, duration } from '../words.ts';
 import type { TakenCase } from './case.ts';
-import { editStream, neededWords } from './facts.ts';
+import { editStream, neededFor, neededWords } from './facts.ts';
 import { subjectIn } from './predict.ts';
 import { ttlSeconds } from './server-headers.ts';
 
@@ -96,7 +96,7 @@ export const tooLargeToKeep: Rule<TakenCase> = {
       since: null,
       evidence: [{ label: 'max_bytes', value: formatBytes(most) }],
       effect: 'The publisher gets an ack. Then the stream deletes all its messages, and this one.',
-      ways: [editStream(stream, 'Raise the limit', `max_bytes=${most * 2}`)],
+      ways: [editStream(stream, 'Raise the limit', `max_bytes=${Math.max(most, neededFor(of)) * 2}`)],
     };
   },
 };

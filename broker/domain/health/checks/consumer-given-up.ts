@@ -22,7 +22,7 @@ export const consumerGivenUp: Check = {
         num_ack_pending: detail.num_ack_pending,
       },
       effect: `The stream keeps them ${kept}, but no client of this consumer gets them.`,
-      ways: ['Read them under "Dead letters"', 'Correct the client, then reset the consumer'],
+      ways: [['Look at them', 'dead-letters', 'ls', stream, name], 'Correct the client, then publish them again'],
     };
   }),
 };

@@ -1,5 +1,6 @@
 import { ackWaitMs, mayBeAtWork } from '#domain/consumer/at-work.ts';
 import { describeNext } from '#domain/consumer/describe-next.ts';
+import { edit } from '#domain/doctor/consumer/facts.ts';
 import { nextOf, ofConsumers, type Check } from '#domain/health/check.ts';
 import { ownLimit } from '#domain/health/monitor-keys.ts';
 import { LASTING_MS } from '#domain/health/share.ts';
@@ -30,7 +31,14 @@ export const consumerWindow: Check = {
       cause: `Clients of ${stream}/${name} hold ${formatCountOf(open, 'message')} without an ack, ${formatPercent((100 * open) / most)} of what they may.`,
       evidence: { num_ack_pending: open, max_ack_pending: most, num_pending: pending },
       effect: `${formatCountOf(pending, 'message')} wait${pending === 1 ? 's' : ''}. ${describeNext(nextOf(consumer, of))}`,
-      ways: ['Check that the clients ack each message', 'Raise max_ack_pending if the work takes that long'],
+      ways: [
+        ['Check that the clients ack each message', 'why', `${stream}/${name}`],
+        edit(
+          { stream, consumer: name, config },
+          'Let clients hold more, if the work takes that long',
+          `max_ack_pending=${most * 10}`,
+        ),
+      ],
     };
   }),
 };

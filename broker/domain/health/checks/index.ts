@@ -28,6 +28,7 @@ import { serverStorage } from './server-storage.ts';
 import { serverVersion } from './server-version.ts';
 import { streamCopies } from './stream-copies.ts';
 import { streamLimits } from './stream-limits.ts';
+import { streamOrphans } from './stream-orphans.ts';
 import { streamReplicas } from './stream-replicas.ts';
 import { streamSubjects } from './stream-subjects.ts';
 
@@ -37,7 +38,8 @@ export const CHECKS: readonly Check[] = [
   ...[serverCertificate, serverJetStream, serverConnections, serverRoutes, connectionPending],
   ...[clusterMemory, clusterGateways, clusterAssets, clusterName, leafNames],
   ...[metaOffline, metaLeaders, metaQuorum, metaPending, leaders, accountLimits],
-  ...[streamQuorum, streamReplicas, streamSubjects, streamLimits, streamCopies, streamThresholds, streamKeys],
+  ...[streamQuorum, streamReplicas, streamSubjects, streamLimits, streamCopies, streamOrphans],
+  ...[streamThresholds, streamKeys],
   ...[consumerQuorum, consumerPending, consumerWindow, consumerAckWait, consumerDeliveries, consumerRedelivery],
   ...[consumerGivenUp, consumerThresholds, consumerKeys],
 ];

@@ -5,10 +5,12 @@ import type { NodeState } from '#domain/lab/node.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 
 /** By the process of a node that Jetlab runs. */
-const WORDS: { [At in NodeState['at']]?: Pick<Trouble, 'severity' | 'cause' | 'ways'> } = {
-  stopped: { severity: 'info', cause: 'was stopped on purpose', ways: [['Start it', 'start', 'NODE']] },
-  paused: { severity: 'info', cause: 'was paused on purpose', ways: [['Resume it', 'resume', 'NODE']] },
-  crashed: { severity: 'critical', cause: 'has crashed', ways: [['Find out why', 'why', 'NODE']] },
+const WORDS: {
+  [At in NodeState['at']]?: Pick<Trouble, 'severity' | 'cause'> & { way: [text: string, command: string] };
+} = {
+  stopped: { severity: 'info', cause: 'was stopped on purpose', way: ['Start it', 'start'] },
+  paused: { severity: 'info', cause: 'was paused on purpose', way: ['Resume it', 'resume'] },
+  crashed: { severity: 'critical', cause: 'has crashed', way: ['Find out why', 'why'] },
 };
 
 export const metaOffline: Check = {
@@ -35,12 +37,8 @@ export const metaOffline: Check = {
 function ownNode({ name, process }: NodePicture, of: View): Trouble | null {
   const words = process && WORDS[process.at];
   if (!words || (process.at === 'stopped' && process.how === 'never-started')) return null;
-  const ways = words.ways.map((way): Trouble['ways'][number] => {
-    if (typeof way === 'string') return way;
-    const [text, ...command] = way;
-    return [text, ...command.map((word) => (word === 'NODE' ? name : word))];
-  });
-  return offline(name, of, { ...words, ways });
+  const { way, ...said } = words;
+  return offline(name, of, { ...said, ways: [[...way, name]] });
 }
 
 function offline(node: string, { groups }: View, { cause, ...words }: Pick<Trouble, 'severity' | 'cause' | 'ways'>) {

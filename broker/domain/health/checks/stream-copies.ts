@@ -1,30 +1,82 @@
 import { ofStreams, type Check } from '#domain/health/check.ts';
+import { compareCopy } from '#domain/health/compare-copy.ts';
 import { LASTING_MS } from '#domain/health/share.ts';
-import { formatUptime } from '#domain/text/elapsed.ts';
+import type { StreamLook, View } from '#domain/health/view.ts';
+import type { StreamDetail } from '#domain/monitor/jsz.ts';
+import type { StreamSource } from '#domain/stream/config/schema.ts';
+import { originsIn, ownFacts, type CopyFacts } from '#domain/stream/copy-facts.ts';
+import { storedSubjects } from '#domain/subject/stored-subjects.ts';
 
 const SILENT_MS = 60_000;
 
 export const streamCopies: Check = {
   code: 'JETSTREAM_015',
-  title: 'Mirrors and sources that stopped',
-  why: 'The copy looks healthy, but new messages of the origin are missing.',
-  how: 'The last contact with the origin is over 60 s old, or there was none for 10 s. lag stays 0 then.',
+  title: 'Mirrors and sources that differ from their origin',
+  why: 'The copy looks healthy, and its lag can be 0, but messages of the origin are missing.',
+  how: 'For 10 s, the origin has messages that the copy lacks, does not exist, or stores nothing that the filter takes. Or the last contact is over 60 s old. A mirror that is ahead of its origin is critical.',
   severity: 'warning',
   afterMs: LASTING_MS,
-  judge: ofStreams(({ name, config, detail: { mirror, sources } }) => {
-    if (mirror === null && sources.length === 0) return config.mirror || config.sources?.length ? 'unknown' : null;
-    const silent = [mirror ?? [], sources].flat().filter(({ active }) => active < 0 || active > SILENT_MS * 1e6);
-    const [first] = silent;
-    if (first === undefined) return null;
-    const since = first.active < 0 ? 'never' : `${formatUptime(first.active / 1e6)} ago`;
-    return {
-      cause:
-        first.active < 0
-          ? `${name} has no contact with its origin ${first.name}.`
-          : `${name} last heard from its origin ${first.name} ${since}.`,
-      evidence: { 'Last contact': since, ...(first.error ? { error: first.error.description } : {}) },
-      effect: 'It does not get the new messages of the origin.',
-      ways: ['Check that the origin exists and has a leader', 'Wait: a copy connects again within a minute'],
-    };
+  judge: ofStreams((stream, of) => {
+    const { name, config, detail } = stream;
+    const origins = originsIn(config);
+    if (origins.length > 0 && detail.mirror === null && detail.sources.length === 0) return 'unknown';
+    const troubles = origins.flatMap((from) => compareCopy(name, factsOf(stream, from, of), SILENT_MS) ?? []);
+    return troubles[0] ?? null;
   }),
 };
+
+type Copy = StreamLook & { detail: StreamDetail };
+
+/** From the figures of both streams alone. `jetlab why` also reads messages, and so knows more about filters and sources. */
+function factsOf({ config, detail, accounts, toldAt }: Copy, from: StreamSource, { streams }: View): CopyFacts {
+  const reports = [detail.mirror ?? [], detail.sources].flat().map(({ name, lag, active, error }) => ({
+    ...{ name, lag, activeMs: active < 0 ? null : active / 1e6, error: error?.description ?? null },
+  }));
+  const own = ownFacts(config, from, reports);
+  const { last_seq: last, last_ts } = detail.state;
+  const position = own.isMirror || last === 0 ? last : null;
+  const unknown = (because: string): CopyFacts => ({
+    ...own,
+    origin: { at: 'unknown', because },
+    position,
+    lacks: null,
+  });
+  if (from.external) return unknown('the origin is in another domain or account');
+  const origin = streams.find(({ name }) => name === from.name);
+  // A login may see only some streams, so the copy's own server has to say it too.
+  if (origin === undefined && /not found/i.test(own.error ?? ''))
+    return { ...own, origin: { at: 'missing' }, position, lacks: null };
+  if (!origin?.detail) return unknown('no leader of the origin has told its state');
+  if (new Set([...accounts, ...origin.accounts]).size > 1)
+    return unknown('several accounts have a stream of that name');
+  const { messages, first_seq, last_seq } = origin.detail.state;
+  const [copiedAt, storedAt] = [timeOf(last_ts), timeOf(origin.detail.state.last_ts)];
+  const told = {
+    at: 'told',
+    messages,
+    first_seq,
+    last_seq,
+    subjects: storedSubjects(origin.config, new Map()),
+  } as const;
+  // The two were asked at different moments, so a busy mirror can seem to be ahead.
+  const isAhead = position !== null && position > last_seq;
+  if (isAhead && copiedAt >= storedAt && origin.toldAt - copiedAt < LASTING_MS)
+    return { ...own, origin: told, position: last_seq, lacks: false };
+  const facts = { ...own, origin: told, position };
+  if (position !== null && position >= last_seq) return { ...facts, lacks: false };
+  // Only then is the last message of the origin still there, and meant for the copy.
+  const isPlain =
+    own.filters.length === 0 &&
+    own.startSeq <= last_seq &&
+    !from.opt_start_time &&
+    messages > 0 &&
+    messages === last_seq - first_seq + 1;
+  // With other sources or own subjects, it may have dropped the message as a duplicate.
+  const isAlone = originsIn(config).length === 1 && !config.subjects?.length;
+  // A source stores a message with the time of its arrival.
+  if (!isPlain || !isAlone || (position === null && Math.min(storedAt, toldAt) - copiedAt < LASTING_MS))
+    return { ...facts, lacks: null };
+  return { ...facts, lacks: { forMs: Math.max(toldAt - storedAt, Math.min(storedAt, toldAt) - copiedAt) } };
+}
+
+const timeOf = (text: string | null | undefined): number => Math.max(0, Date.parse(text ?? '') || 0);

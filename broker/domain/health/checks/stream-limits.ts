@@ -1,3 +1,4 @@
+import { editStream } from '#domain/doctor/publish/facts.ts';
 import { ofStreams, type Check } from '#domain/health/check.ts';
 import { nearLimit } from '#domain/health/share.ts';
 
@@ -10,13 +11,17 @@ export const streamLimits: Check = {
   judge: ofStreams(({ name, config, detail: { state } }) => {
     const refuses = config.discard === 'new';
     const effect = 'At the limit it refuses new messages.';
-    return nearLimit(name, [
-      { of: 'max_msgs', used: refuses ? state.messages : 0, most: config.max_msgs ?? -1, effect },
-      { of: 'max_bytes', used: refuses ? state.bytes : 0, most: config.max_bytes ?? -1, effect },
-      {
-        ...{ of: 'max_consumers', used: state.consumer_count, most: config.max_consumers ?? -1 },
-        effect: 'At the limit it refuses new consumers.',
-      },
-    ]);
+    return nearLimit(
+      name,
+      [
+        { of: 'max_msgs', used: refuses ? state.messages : 0, most: config.max_msgs ?? -1, effect },
+        { of: 'max_bytes', used: refuses ? state.bytes : 0, most: config.max_bytes ?? -1, effect },
+        {
+          ...{ of: 'max_consumers', used: state.consumer_count, most: config.max_consumers ?? -1 },
+          effect: 'At the limit it refuses new consumers.',
+        },
+      ],
+      (text, change) => editStream({ config: { ...config, name } }, text, change),
+    );
   }),
 };

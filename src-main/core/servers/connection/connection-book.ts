@@ -171,8 +171,11 @@ export class ConnectionBook {
       // Only whether there is a secret counts.
       return destinationOf(fieldsOf(own, SECRET_WORDS[own.way] ?? null));
     }
-    const context = this.#contexts().find((one) => idOf(one) === id);
-    return destinationOf(known(id, context).fields);
+    const contextOf = (wanted: ConnectionId) => this.#contexts().find((one) => idOf(one) === wanted);
+    const { name, fields } = known(id, contextOf(id));
+    const system = this.systemOf(id);
+    const second = system === null ? {} : { systemContext: contextOf(system)?.name ?? null };
+    return { ...destinationOf(fields), context: name, ...second };
   }
 
   /** The connection with the login for the system account; `null` if the user has chosen none. */

@@ -14,7 +14,15 @@ export function destinationOf(fields: ContextFields): Destination {
   const { ca, cert, key } = fields;
   const own = cert && key ? { cert: pathIn(cert), key: pathIn(key) } : {};
   const account = user ? { user } : { ...fileOf(fields), hasToken: Boolean(token) };
-  return { servers: urls, login: { ...NO_LOGIN_HELP, ...account, ...(ca && { ca: pathIn(ca) }), ...own } };
+  const { jetstream_domain: domain, jetstream_api_prefix: apiPrefix, inbox_prefix: inboxPrefix, tls_first } = fields;
+  return {
+    servers: urls,
+    login: { ...NO_LOGIN_HELP, ...account, ...(ca && { ca: pathIn(ca) }), ...own },
+    ...(domain && { domain }),
+    ...(apiPrefix && { apiPrefix }),
+    ...(inboxPrefix && { inboxPrefix }),
+    ...(tls_first && { tlsFirst: true }),
+  };
 }
 
 /** The order is that of the `nats` command line. The names are for secrets that are in no file yet. */

@@ -1,6 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { filtersOf } from '#domain/consumer/config/defaults.ts';
-import type { ConsumerDetail, ConsumerFigures } from '#domain/consumer/consumer.ts';
+import { OF_COPY, type ConsumerDetail, type ConsumerFigures } from '#domain/consumer/consumer.ts';
+import { givenUp } from '#domain/consumer/given-up.ts';
 import { atOf, type ConsumerCase } from '#domain/doctor/consumer/case.ts';
 import type { SilentCase } from '#domain/doctor/silence.ts';
 import { isJetlabError, JetlabError } from '#domain/errors.ts';
@@ -22,6 +23,7 @@ import { streamDetail } from '../stream/stream-info.ts';
 import { streamNames } from '../stream/stream-names.ts';
 import { cutClients, listenersOn, namedPulls } from './clients.ts';
 import { heldMessages } from './consumer-record.ts';
+import { copyFacts } from './copy-facts.ts';
 import { listen, type Heard } from './listen.ts';
 import { askForOffer, isOfferUnclear, mayBeUncounted, type Offer } from './offer.ts';
 import { refusals } from './refusals.ts';
@@ -93,7 +95,7 @@ async function caseOf(o: Sources, key: Key): Promise<ConsumerCase> {
       ...around,
       givenUp: o.site.watch.givenUp.get(consumerGroupId(key.stream, key.consumer)) ?? 0,
       lost: o.losses.of(key.stream, key.consumer),
-      ...{ pulls, held, next: next ?? null },
+      ...{ pulls, held, next: next ?? null, oldest: await optional(oldestOf(o, second.detail, held), null) },
       isOffered: isUncounted && next === null ? false : (offer?.isThere ?? null),
       ...{ naks: heard.naks, acks: heard.acks },
     };
@@ -138,7 +140,8 @@ async function surroundings(o: Sources, { stream, consumer }: Key, { config, fig
   const isQuiet = figures.num_pending === 0;
   const isShared = detail.config.retention === 'workqueue' && isQuiet;
   const { deliver_subject: subject = '' } = config;
-  const [newest, origins, others, listeners, cut, denied] = await Promise.all([
+  const [copies, newest, origins, others, listeners, cut, denied] = await Promise.all([
+    copyFacts(account, detail),
     isQuiet ? optional(newestFor(o, detail, filters), undefined) : undefined,
     optional(originsOf(o, detail.config), new Map<string, StreamConfig>()),
     isShared ? optional(othersOf(o, stream, consumer), []) : [],
@@ -153,6 +156,7 @@ async function surroundings(o: Sources, { stream, consumer }: Key, { config, fig
       mappedAway: isPlain(detail.config, origins)
         ? filters.filter((one) => isMappedAway(one, o.extras?.present.mappings ?? []))
         : [],
+      copies,
       forgottenAt: await forgottenAt(site.run, detail),
     },
     ...{ others, listeners },
@@ -227,16 +231,38 @@ async function newestFor({ site }: Sources, { config, state }: StreamDetail, fil
 }
 
 /** The message that a pull would get, to compare its size with what the client asks for. */
-async function nextOf({ site }: Sources, { stream, config, figures }: ConsumerDetail) {
-  const found = await Promise.all(
-    (filtersOf(config).length === 0 ? ['>'] : filtersOf(config)).map((filter) =>
-      readFromLeader(site.run.account, stream, { seq: figures.delivered.stream_seq + 1, next_by_subj: filter }),
-    ),
-  );
-  const [next] = found.flatMap((one) => one ?? []).toSorted((a, b) => a.seq - b.seq);
+async function nextOf(o: Sources, detail: ConsumerDetail) {
+  const next = await firstAfter(o, detail, detail.figures.delivered.stream_seq);
   if (next === undefined) return null;
   const size = next.subject.length + next.headerBytes + next.data.length;
   return { seq: next.seq, size, at: atOf(next.time) };
+}
+
+/** The oldest message without an ack. Without the consumer's record it is the first above its ack floor, if that is one it got. */
+async function oldestOf(o: Sources, detail: ConsumerDetail, held: ConsumerCase['held']) {
+  const { config, figures } = detail;
+  const { num_ack_pending: open, ack_floor: floor, delivered } = figures;
+  if (open === 0 || filtersOf(config).length > MOST_FILTERS) return null;
+  const [first] = (held ?? []).filter(({ isGone }) => isGone !== true).toSorted((a, b) => a.seq - b.seq);
+  const policy = config.deliver_policy ?? 'all';
+  const isFloorSure = policy === 'all' || (policy !== 'last_per_subject' && floor.consumer_seq > 0);
+  if (first === undefined && (!isFloorSure || givenUp(config, figures).most !== 0)) return null;
+  const found = await (first
+    ? readFromLeader(o.site.run.account, detail.stream, { seq: first.seq })
+    : firstAfter(o, detail, floor.stream_seq));
+  return found && found.seq <= delivered.stream_seq ? { seq: found.seq, subject: found.subject } : null;
+}
+
+async function firstAfter({ site }: Sources, { stream, config }: ConsumerDetail, seq: number) {
+  const found = await Promise.all(
+    (filtersOf(config).length === 0 ? ['>'] : filtersOf(config)).map((filter) =>
+      readFromLeader(site.run.account, stream, { seq: seq + 1, next_by_subj: filter }),
+    ),
+  );
+  return found
+    .flatMap((one) => one ?? [])
+    .toSorted((a, b) => a.seq - b.seq)
+    .at(0);
 }
 
 /** Its size explains refusals, and its time since when it waits for a client. */
@@ -255,9 +281,6 @@ async function othersOf({ site }: Sources, stream: string, own: string) {
     delivered: figures.delivered.consumer_seq,
   }));
 }
-
-/** The servers' own consumers for mirrors and sources, whose names say nothing. */
-const OF_COPY = /^JS_(MIRROR|SOURCE)_/;
 
 /** Streams that copy this one. */
 async function copiesOf(site: Site, origin: string): Promise<string[]> {

@@ -28,6 +28,18 @@ test.concurrent.for(quick)('$name: $situation.is', async ({ name, situation, str
   if (isHealthy) expect(new Set(findings.map(({ severity }) => severity)), told).toEqual(new Set(['info']));
 });
 
+test('names the message behind which the others wait, also without the disk of the server', async () => {
+  const situation: Situation = { is: 'consumer.full', config: { max_ack_pending: 1 } };
+  await using stage = await Stage.set(servers, 'BLOCKED', situation);
+  for (let acked = 0; acked < 3; acked += 1) await stage.pull(1, (message) => message.ackAck());
+  await stage.pull(1, () => undefined);
+
+  const [first] = (await stage.diagnose(situation)).findings;
+
+  expect(first?.evidence).toContainEqual({ label: 'Oldest without an ack', value: 'sequence 4 on BLOCKED.3.orders' });
+  expect(first?.ways.map(({ command }) => command)).toContain('jetlab why message BLOCKED 4');
+});
+
 test('the account has stored as much as it may: publish.account-full', async () => {
   const account = 'APP: { jetstream: { max_file: 20000 }, users: [{ user: app, password: app }] }';
   await using small = await remoteServers(`accounts { ${account} }\nno_auth_user: app`);

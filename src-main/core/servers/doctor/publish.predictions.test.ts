@@ -2,10 +2,13 @@ import { jetstreamManager, type JetStreamManager, type StreamConfig } from '@nat
 import { headers as newHeaders, type NatsConnection } from '@nats-io/transport-node';
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
+import { commandOn } from '#domain/code/shown-command.ts';
 import type { PublishOutcome } from '#domain/doctor/publish/outcome.ts';
 import { isJetlabError } from '#domain/errors.ts';
+import { parseDuration } from '#domain/text/duration.ts';
 import { forAllTests } from '../../../../broker/testing/for-all-tests.ts';
 import { until } from '../../../../broker/testing/index.ts';
+import type { InputOf } from '../../../contract/index.ts';
 import { TestCore } from '../../testing/test-core.ts';
 import { FOUND } from './testing/found-situations.ts';
 import { situation, type RandomAct, type RandomMessage, type Situation } from './testing/random-messages.ts';
@@ -18,6 +21,8 @@ const STEPS = 5;
 const COUNT = Math.ceil(Number(process.env['JETLAB_SITUATIONS'] ?? 500) / STEPS);
 const FIRST_SEED = Number(process.env['JETLAB_TEST_SEED'] ?? 1);
 const AT_ONCE = 8;
+const LAB = { context: null, workspace: null };
+const tried = new Set<string>();
 
 const lab = forAllTests(async () => {
   const core = await TestCore.ready();
@@ -45,7 +50,9 @@ test(`${COUNT * STEPS} messages at random`, async () => {
   };
   await Promise.all(Array.from({ length: AT_ONCE }, work));
   const share = ((tally.unknown / tally.all) * 100).toFixed(1);
-  console.log(`${tally.all} messages, ${tally.wrong.length} predicted wrongly, ${share} % unknown`);
+  console.log(
+    `${tally.all} messages, ${tally.wrong.length} predicted wrongly, ${share} % unknown. Ways out of ${[...tried].join(', ')}`,
+  );
   expect(tally.wrong.join('\n\n')).toBe('');
   expect(tally.unknown / tally.all).toBeLessThan(0.05);
 });
@@ -92,8 +99,49 @@ async function play(made: Situation, name: string, tally: Tally): Promise<void> 
     const isIdExpected = headers.some(([key, value]) => key === 'Nats-Expected-Last-Msg-Id' && value !== '');
     const isStored = 'stored' in real && real.stored !== null;
     if (isIdExpected && !isStored && own.config.num_replicas === 3) break;
+    if (at === own.steps.length - 1) tally.wrong.push(...(await tryWayOut(name, { subject, size, headers })));
   }
   await manager.streams.delete(name);
+}
+
+/** Makes one of the changes that Jetlab proposes. The server must take it, and its cause must end. */
+async function tryWayOut(name: string, message: InputOf<'doctor.publish'>): Promise<string[]> {
+  const { core } = lab;
+  const ways = (await core.call('doctor.publish', message)).findings.flatMap(({ code, ways }) =>
+    ways.flatMap(({ command }) => {
+      const [, changes] = /^jetlab stream edit \S+ (.*)$/.exec(command ? (commandOn(LAB, command) ?? '') : '') ?? [];
+      return changes === undefined ? [] : { code, changes };
+    }),
+  );
+  const way = ways[Number(name.slice(1)) % ways.length];
+  if (way === undefined) return [];
+  tried.add(`${way.code} (${way.changes.split('=')[0]})`);
+  const { config, revision } = await core.call('stream.get', { name });
+  const before = (await core.call('doctor.publish', message)).outcome;
+  const about = `${name}: ${way.changes} for ${way.code}\n${JSON.stringify({ message, config })}`;
+  try {
+    await core.call('stream.update', {
+      config: { ...config, ...fieldsIn(way.changes) },
+      revision,
+    });
+  } catch (error) {
+    return [`${about}\nwas refused: ${String(error)}`];
+  }
+  const { findings, outcome } = await core.call('doctor.publish', message);
+  // Another limit, or another header, can be the next cause.
+  const isSame = findings.some(({ code }) => code === way.code) && JSON.stringify(outcome) === JSON.stringify(before);
+  return isSame ? [`${about}\nchanged nothing: ${JSON.stringify(outcome)}`] : [];
+}
+
+function fieldsIn(changes: string): object {
+  const valueOf = (text: string): unknown =>
+    /^(\d+|true|false)$/.test(text) ? JSON.parse(text) : /^\d/.test(text) ? parseDuration(text) : text;
+  return Object.fromEntries(
+    changes
+      .split(' ')
+      .map((one) => one.split('='))
+      .map(([field = '', text = '']) => [field, valueOf(text)]),
+  );
 }
 
 async function perform(act: RandomAct, name: string, manager: JetStreamManager): Promise<void> {

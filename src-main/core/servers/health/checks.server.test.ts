@@ -82,6 +82,8 @@ async function arrange(): Promise<void> {
   await stream('FEW', own('msgs-critical', '100'), 1);
   await stream('ODD', own('lag-critical', 'many'), 0);
   await manager.streams.add({ name: 'COPY', mirror: { name: 'NOWHERE' }, num_replicas: 1 });
+  await stream('QUEUE', { retention: 'workqueue' }, 2);
+  await manager.consumers.add('QUEUE', { durable_name: 'one', ack_policy: 'explicit', filter_subject: 'QUEUE.other' });
   await stream('DATA', {}, 30);
   await consumer('behind', { max_ack_pending: 10 });
   await consumer('paused', { max_ack_pending: 10, pause_until: new Date(Date.now() + 3_600_000).toISOString() });
@@ -106,6 +108,7 @@ const REAL = [
   ['JETSTREAM_004', 'FEW', 'critical', () => made],
   ['JETLAB_STREAM_KEYS', 'ODD', 'warning', () => made],
   ['JETSTREAM_015', 'COPY', 'warning', () => made],
+  ['JETLAB_STREAM_ORPHANS', 'QUEUE', 'warning', () => made],
   ['JETLAB_CONSUMER_PENDING', 'DATA/behind', 'info', () => made],
   ['JETSTREAM_005', 'DATA/own', 'critical', () => made],
   ['JETLAB_CONSUMER_KEYS', 'DATA/odd', 'warning', () => made],

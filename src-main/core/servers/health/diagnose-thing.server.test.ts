@@ -50,6 +50,28 @@ test('a stream: sealed, without interest, held by consumers, quiet', async () =>
   await expect(why({ kind: 'stream', stream: 'NOWHERE' })).rejects.toMatchObject({ code: 'stream-not-found' });
 });
 
+test('a work queue names the subjects that no consumer takes, and is fine while its consumer works', async () => {
+  const manager = await jetstreamManager(connection);
+  await make('JOBS', { retention: 'workqueue' }, 3);
+  await manager.consumers.add('JOBS', {
+    durable_name: 'worker',
+    ack_policy: 'explicit',
+    filter_subjects: ['JOBS.0', 'JOBS.1'],
+  });
+  await (await (await jetstream(connection).consumers.get('JOBS', 'worker')).next())?.ackAck();
+
+  const { findings } = await until('the ack has deleted its message', async () => {
+    const told = await lab.call('doctor.thing', { kind: 'stream', stream: 'JOBS' });
+    return told.findings.some(({ cause }) => cause.includes('keeps 1 message')) ? told : null;
+  });
+
+  expect(findings).toMatchObject([
+    { severity: 'warning', cause: 'JOBS is a work queue, and no consumer takes the 1 message on JOBS.2.' },
+    { severity: 'info', cause: 'JOBS keeps 1 message until worker acked them.' },
+  ]);
+  expect(findings[0]?.ways[0]?.command).toBe('jetlab consumer add JOBS JOBS_2 --filter-subject JOBS.2');
+});
+
 test('a bucket answers to its own name, in the words of buckets', async () => {
   await make('KV_settings', { subjects: ['$KV.settings.>'], max_age: 3_600e9, max_msgs_per_subject: 1 });
 

@@ -1,4 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
+import { filtersOf } from '#domain/consumer/config/defaults.ts';
+import type { ConsumerDetail } from '#domain/consumer/consumer.ts';
+import { atOf } from '#domain/doctor/consumer/case.ts';
 import type { Finding, Verdict } from '#domain/doctor/finding.ts';
 import { nameOfThing, type Thing } from '#domain/doctor/thing.ts';
 import { command } from '#domain/doctor/words.ts';
@@ -7,20 +10,30 @@ import { isQuiet, STREAM_RULES, type StreamCase, type ThingRule } from '#domain/
 import type { LogLine, NodeName } from '#domain/lab/node.ts';
 import { streamGroupId } from '#domain/lab/raft-view.ts';
 import type { StreamDetail } from '#domain/stream/stream.ts';
+import { subjectMatches } from '#domain/subject/subject.ts';
 import type { ItemSource } from '../../ground/serve/serve.ts';
 import { consumerDetail } from '../consumer/consumer-info.ts';
 import { listConsumers } from '../consumer/consumer-requests.ts';
+import { copyFacts } from '../doctor/copy-facts.ts';
 import { keptLines } from '../doctor/refusals.ts';
 import { hasNoJetStream } from '../site/find-streams.ts';
 import type { Site } from '../site/site.ts';
 import { forgottenAt } from '../stream/forgotten.ts';
-import { readStream } from '../stream/read-stream.ts';
+import { readStream, subjectCounts } from '../stream/read-stream.ts';
 import { CONNECTION_RULES } from './connection-causes.ts';
 import { processCause } from './node-causes.ts';
 
 /** Long enough to see whether messages arrive. */
 const APART_MS = 700;
 const RANK = { critical: 0, warning: 1, info: 2 } as const;
+/** A consumer that got an ack within this time is at work. */
+const ACTIVE_MS = 60_000;
+const MOST_SUBJECTS = 100_000;
+/** Checks that say with less knowledge what a cause of the stream says. */
+const SAME_AS: Readonly<Record<string, string>> = {
+  JETSTREAM_015: 'stream.copy-differs',
+  JETLAB_STREAM_ORPHANS: 'stream.orphaned',
+};
 const BUCKET = /^(?:KV|OBJ)_/;
 
 export interface Examiner {
@@ -126,8 +139,15 @@ async function onStream({ site, log, checksAbout }: Examiner, asked: string): Pr
     checksAbout(thing).then((all) => all.map((one) => ({ ...one, cause: one.cause.replace(name, () => who) }))),
     lookAtStream(site, name, log === null).catch((error: unknown) => ({ error })),
   ]);
-  if (!('error' in looked))
-    return verdict(thing, judge(STREAM_RULES, { ...looked, who, bucket, now: Date.now() }), found);
+  if (!('error' in looked)) {
+    const causes = judge(STREAM_RULES, { ...looked, who, bucket, now: Date.now() });
+    const isSaid = ({ code }: Finding): boolean => causes.findings.some((one) => one.code === SAME_AS[code]);
+    return verdict(
+      thing,
+      causes,
+      found.filter((one) => !isSaid(one)),
+    );
+  }
   // The checks need 10 s until they call it a finding, or know the reason already.
   const { error } = looked;
   if (!(error instanceof JetlabError) || isJetlabError(error, 'stream-not-found')) throw error;
@@ -150,9 +170,11 @@ async function lookAtStream(
   { run }: Site,
   name: string,
   isElsewhere: boolean,
-): Promise<Pick<StreamCase, 'stream' | 'consumers' | 'came' | 'leaderStartedAt'>> {
+): Promise<Omit<StreamCase, 'who' | 'bucket' | 'now'>> {
   const [first, listed] = await Promise.all([readStream(run.account, name), listConsumers(run.account, name, 'LIST')]);
-  const consumers = listed.map(consumerDetail).map((one) => ({
+  const details = listed.map(consumerDetail);
+  const consumers = details.map((one) => ({
+    isActive: Date.now() - (atOf(one.figures.ack_floor.last_active) ?? 0) < ACTIVE_MS,
     ...{ name: one.name, pending: one.figures.num_pending, inFlight: one.figures.num_ack_pending },
   }));
   let stream = first;
@@ -160,10 +182,28 @@ async function lookAtStream(
     await delay(APART_MS);
     stream = await readStream(run.account, name);
   }
-  return {
-    ...{ stream, consumers, came: stream.state.last_seq - first.state.last_seq },
-    leaderStartedAt: await forgottenAt(run, stream),
-  };
+  const [leaderStartedAt, copies, orphans] = await Promise.all([
+    forgottenAt(run, stream),
+    copyFacts(run.account, stream),
+    orphansOf(run, stream, details).catch(() => null),
+  ]);
+  return { stream, consumers, came: stream.state.last_seq - first.state.last_seq, leaderStartedAt, copies, orphans };
+}
+
+async function orphansOf(
+  { account }: Site['run'],
+  { config, state }: StreamDetail,
+  consumers: readonly ConsumerDetail[],
+): Promise<StreamCase['orphans']> {
+  if (config.retention !== 'workqueue' || state.subjects > MOST_SUBJECTS || consumers.length < state.consumers)
+    return null;
+  const filters = consumers.map((one) => filtersOf(one.config));
+  if (state.messages === 0 || filters.some((own) => own.length === 0)) return [];
+  const all = filters.flat();
+  const { counts } = await subjectCounts(account, config.name, '>');
+  return [...counts]
+    .filter(([subject]) => !all.some((filter) => subjectMatches(subject, filter)))
+    .toSorted((a, b) => b[1] - a[1]);
 }
 
 /**

@@ -119,8 +119,8 @@ export class HealthService {
     return report;
   }
 
-  /** From the last answers, without a request. */
-  #picture(): Picture {
+  /** From the last answers, or from newer ones, without a request. */
+  #picture(newer?: Pick<Picture, 'nodes' | 'groups'>): Picture {
     const { watch, board } = this.#site;
     const at = Date.now();
     const picture: Picture = {
@@ -140,6 +140,7 @@ export class HealthService {
       const { nodes, groups } = this.#servers;
       Object.assign(picture, { nodes, groups: [...groups, ...untoldGroups(board.groups.value, groups)] });
     }
+    Object.assign(picture, newer);
     if (this.#trend === null || at - this.#trend[1].at >= TREND_MS) {
       const now = earlierOf(picture);
       this.#trend = [this.#trend?.[1] ?? now, now];
@@ -184,7 +185,7 @@ export class HealthService {
       return this.#picture();
     }
     const [told] = await Promise.all([lookOutside(this.#site), this.#askMore()]);
-    return { ...this.#picture(), ...told };
+    return this.#picture(told);
   }
 
   /** Asks all nodes at once, and waits until each has told something new. */

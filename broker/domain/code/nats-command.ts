@@ -1,0 +1,145 @@
+import { shellWord } from '#domain/text/shell-word.ts';
+import { natsBytes } from './config/nats-bytes.ts';
+import { cliLogin } from './login/cli.ts';
+import type { Destination } from './login/login-help.ts';
+
+/** Commands of the `nats` command line that run one after the other. Only `natsOn` makes a text of them, which says where they act. */
+export interface PlainNats {
+  readonly needs: 'a destination';
+}
+
+type Words = readonly string[];
+
+/**
+ * What does the same with the `nats` command line as a command of Jetlab. `null` if that tool cannot do it.
+ *
+ * @param words those after `jetlab`
+ */
+export function natsFor(words: Words): PlainNats | null {
+  // The tool reads such a name as an option, or as a file of options.
+  if (words.some((word) => /^(@|-(?!-[a-z]))/.test(word))) return null;
+  const commands = translate(words);
+  return commands && (commands.map((one) => `nats ${one.map(shellWord).join(' ')}`) as unknown as PlainNats);
+}
+
+/** The text to copy. `null` if the commands need the system account, and the destination has no login for it. */
+export function natsOn(to: Destination, plain: PlainNats): string | null {
+  const commands = plain as unknown as string[];
+  const options = commands.some((one) => one.startsWith('nats server ')) ? systemOptions(to) : optionsOf(to);
+  return options && commands.map((one) => `${one} ${options}`).join(' && ');
+}
+
+function optionsOf({ servers, login, context, domain, apiPrefix, inboxPrefix, tlsFirst }: Destination): string | null {
+  if (context !== undefined) return `--context=${shellWord(context)}`;
+  if (servers.length === 0) return null;
+  const named = { 'js-domain': domain, 'js-api-prefix': apiPrefix, 'inbox-prefix': inboxPrefix };
+  return [
+    // Otherwise the context that is selected in the terminal adds its login and its domain.
+    '--no-context',
+    `--server ${shellWord(servers.join(','))}`,
+    ...cliLogin(login),
+    ...Object.entries(named).flatMap(([name, value]) => (value ? `--${name}=${shellWord(value)}` : [])),
+    ...(tlsFirst ? ['--tlsfirst'] : []),
+  ].join(' ');
+}
+
+/** Only a login of the system account finds causes in servers. So without a second one, the context itself is such a login. */
+function systemOptions({ context, systemContext = context }: Destination): string | null {
+  return systemContext ? `--context=${shellWord(systemContext)}` : null;
+}
+
+function translate([command, ...rest]: Words): Words[] | null {
+  const [first = '', second = '', third = ''] = rest;
+  switch (command) {
+    case 'streams':
+      return [['stream', 'ls']];
+    case 'sub':
+      return [['sub', first]];
+    case 'stepdown':
+      return first === 'meta' ? [['server', 'cluster', 'step-down']] : null;
+    case 'why':
+      if (first === 'publish') return [['stream', 'ls', `--subject=${second}`]];
+      if (first === 'message') return [['stream', 'get', second, third]];
+      return first.includes('/') ? [['consumer', 'info', ...first.split('/')]] : null;
+    case 'stream':
+      return ofStream(rest);
+    case 'consumer':
+      return ofConsumer(rest);
+    default:
+      return null;
+  }
+}
+
+function ofStream([verb, name = '', ...rest]: Words): Words[] | null {
+  // It asks first, because it keeps no snapshot for an undo.
+  if (verb === 'purge') return [['stream', 'purge', name]];
+  if (verb === 'add') {
+    const [, subject = ''] = rest;
+    return subject.includes(',') ? null : [['stream', 'add', name, `--subjects=${subject}`, '--defaults']];
+  }
+  const options = verb === 'edit' ? optionsFor(STREAM_FIELDS, rest) : null;
+  return options && [['stream', 'edit', name, ...options, '--force']];
+}
+
+function ofConsumer([verb, stream = '', name = '', ...rest]: Words): Words[] | null {
+  const of = (does: string, ...more: Words): Words => ['consumer', does, stream, name, ...more];
+  const reset = (to = 'first') => of('reset', `--sequence=${to === 'first' ? 1 : to}`, '--force');
+  switch (verb) {
+    case 'add':
+      return [of('add', ...rest.slice(1).map((filter) => `--filter=${filter}`), '--pull', '--defaults')];
+    case 'resume':
+    case 'unpin':
+      return [of(verb, ...rest, '--force')];
+    case 'reset':
+      return [reset(rest[1])];
+    case 'edit': {
+      const changes = rest.filter((word) => word !== '--keep-messages');
+      const options = optionsFor(CONSUMER_FIELDS, changes);
+      return options && [of('edit', ...options, '--force'), ...(changes.length < rest.length ? [reset()] : [])];
+    }
+    default:
+      return null;
+  }
+}
+
+type Fields = Readonly<Record<string, (value: string) => string | null>>;
+
+/** `null` if there is no option for one of the changes, which are written `field=value`. */
+function optionsFor(fields: Fields, changes: Words): string[] | null {
+  const options = changes.map((change) => {
+    const [field = '', value = ''] = change.split(/=(.*)/s);
+    return fields[field]?.(value) ?? null;
+  });
+  return options.every((option) => option !== null) ? options : null;
+}
+
+const valued = (flag: string) => (value: string) => `--${flag}=${value}`;
+const switched = (flag: string) => (value: string) => `--${value === 'true' ? '' : 'no-'}${flag}`;
+const sized = (flag: string) => (value: string) => {
+  const size = natsBytes(Number(value));
+  return size && `--${flag}=${size}`;
+};
+
+const STREAM_FIELDS: Fields = {
+  max_msgs: valued('max-msgs'),
+  max_msgs_per_subject: valued('max-msgs-per-subject'),
+  max_bytes: sized('max-bytes'),
+  max_msg_size: sized('max-msg-size'),
+  max_consumers: valued('max-consumers'),
+  discard: valued('discard'),
+  discard_new_per_subject: switched('discard-per-subject'),
+  no_ack: (value) => (value === 'true' ? '--no-ack' : '--ack'),
+  allow_msg_ttl: (value) => (value === 'true' ? '--allow-msg-ttl' : null),
+  allow_rollup_hdrs: switched('allow-rollup'),
+  allow_msg_schedules: switched('allow-schedules'),
+  allow_atomic: switched('allow-batch'),
+  subject_delete_marker_ttl: valued('subject-del-markers-ttl'),
+};
+
+const CONSUMER_FIELDS: Fields = {
+  filter_subject: valued('filter'),
+  ack_wait: valued('wait'),
+  max_deliver: valued('max-deliver'),
+  max_ack_pending: valued('max-pending'),
+  headers_only: switched('headers-only'),
+};
