@@ -122,6 +122,29 @@ export const Note = z.looseObject({
 });
 export type Note = z.infer<typeof Note>;
 
+/** What the subjects do not say about a publisher or subscriber. */
+export const PlannedService = z.looseObject({
+  name: z.string().min(1),
+  description: z.string().optional(),
+  owner: z.string().optional().describe('Unless given, the owner of most subjects that it publishes.'),
+  external: z.boolean().optional().describe('A system of others, such as a payment provider.'),
+  consumers: names.optional().describe('Names of its consumers, where they do not begin or end with its own name.'),
+});
+export type PlannedService = z.infer<typeof PlannedService>;
+
+/** What the user has arranged on the system map. */
+export const MapArrangement = z.looseObject({
+  groups: z
+    .record(z.string(), names)
+    .optional()
+    .describe('The members of each group, such as "service checkout" or "domain orders".'),
+  places: z
+    .record(z.string(), z.array(z.number().min(0).max(100)).length(2))
+    .optional()
+    .describe('The middle of each box that was moved, in percent of the width and the height of the map.'),
+});
+export type MapArrangement = z.infer<typeof MapArrangement>;
+
 export const SEVERITIES = ['error', 'warning', 'note', 'off'] as const;
 
 /** Limits for the lint rules. */
@@ -140,6 +163,8 @@ export const Design = z.looseObject({
   lint: z.record(z.string(), z.enum(SEVERITIES)).optional().describe('Severity of a rule by its id.'),
   limits: DesignLimits.optional(),
   accounts: z.array(PlannedAccount).optional().describe('Only if the roles are in several accounts.'),
+  services: z.array(PlannedService).optional(),
+  map: MapArrangement.optional(),
   placeholders: z.array(Placeholder),
   subjects: z.array(PlannedSubject),
   schemas: z.array(PlannedSchema),
@@ -166,7 +191,7 @@ export type DesignList = (typeof DESIGN_LISTS)[number];
 export type ItemOf<L extends DesignList> = Design[L][number];
 
 /** The fields of a design that are not lists. */
-export type DesignField = 'version' | 'name' | 'description' | 'lint' | 'limits' | 'accounts';
+export type DesignField = 'version' | 'name' | 'description' | 'lint' | 'limits' | 'accounts' | 'services' | 'map';
 
 export function emptyDesign(name: string): Design {
   return {

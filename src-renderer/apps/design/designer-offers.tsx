@@ -52,7 +52,7 @@ const views: [view: View, title: string][] = [
   ['map', 'Show the design as map'],
   ['table', 'Show the design as table'],
   ['text', 'Show the design as text'],
-  ['flow', 'Show the flow of the design'],
+  ['system', 'Show the map of the whole system'],
   ['audit', 'Audit the durability of the design'],
   ['streams', 'Show which streams to form'],
   ['isolation', 'Show who can reach whose subjects'],

@@ -1,4 +1,4 @@
-export const VIEWS = ['map', 'table', 'text', 'flow', 'audit', 'streams', 'isolation', 'compare'] as const;
+export const VIEWS = ['map', 'table', 'text', 'system', 'audit', 'streams', 'isolation', 'compare'] as const;
 export type View = (typeof VIEWS)[number];
 
 /** The present place in the Designer. */
@@ -7,6 +7,8 @@ export type DesignerPlace = { at: 'list' } | { at: 'design'; id: string; view: V
 /** `/designer`, `/designer/shop`, `/designer/shop/table`. An unknown view is the map. */
 export function placeOf([, id, view]: readonly string[]): DesignerPlace {
   if (!id) return { at: 'list' };
+  // Links and saved windows can still have the name that the system map had.
+  if (view === 'flow') return { at: 'design', id, view: 'system' };
   return { at: 'design', id, view: VIEWS.find((one) => one === view) ?? 'map' };
 }
 

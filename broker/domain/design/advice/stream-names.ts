@@ -30,7 +30,8 @@ export function namesOf(groups: readonly Group[], taken: ReadonlySet<string>): s
   });
 }
 
-function ageWord(age: Nanos): string {
+/** `7Y`, `30D`. */
+export function ageWord(age: Nanos): string {
   const years = age / YEAR;
   return Number.isInteger(years) ? `${years}Y` : writeDuration(age).toUpperCase();
 }

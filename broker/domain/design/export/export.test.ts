@@ -153,13 +153,13 @@ describe('exports for people and other tools', () => {
     expect(EXPORTS.mermaid.text(orders).startsWith('flowchart LR\n')).toBe(true);
   });
 
-  test('the SVG contains names only as text and counts the subjects that it leaves out', () => {
+  test('the SVG contains names only as text, and leaves out no subject', () => {
     const picture = EXPORTS.svg.text(hostile);
     const tags = new Set([...picture.matchAll(/<\/?([^\s>]*)/g)].map(([, name]) => name));
     expect([...tags].toSorted()).toEqual(['g', 'path', 'rect', 'svg', 'text', 'title']);
 
     const subjects = Array.from({ length: 30 }, (_, i) => ({ subject: `a.b${i}` }));
-    expect(EXPORTS.svg.text({ ...emptyDesign('many'), subjects })).toContain('>6 more subjects are not drawn<');
+    expect(EXPORTS.svg.text({ ...emptyDesign('many'), subjects })).toContain('>a.b29<');
   });
 
   test('unusual names do not break the table of the audit', () => {

@@ -1,7 +1,9 @@
 import type { Design } from '../document.ts';
+import { systemOf } from '../system/system.ts';
 import { assets } from './assets.ts';
 import { asyncApi } from './asyncapi.ts';
 import { auditPage } from './audit-page.ts';
+import { c4Mermaid, c4PlantUml } from './c4.ts';
 import { csharpCode } from './code/csharp.ts';
 import { goCode } from './code/go.ts';
 import { javaCode } from './code/java.ts';
@@ -9,7 +11,7 @@ import { pythonCode } from './code/python.ts';
 import { rustCode } from './code/rust.ts';
 import { typescriptCode } from './code/typescript.ts';
 import { experimentFile } from './experiment.ts';
-import { flowSvg } from './flow-svg.ts';
+import { mapPage, mapSvg } from './map-page.ts';
 import { markdown } from './markdown.ts';
 import { mermaid } from './mermaid.ts';
 import { serverConf } from './server-conf.ts';
@@ -36,8 +38,11 @@ export const EXPORTS = {
   rust: { title: 'Rust', fileName: 'subjects.rs', text: rustCode },
   markdown: { title: 'Markdown reference', fileName: 'subjects.md', text: markdown },
   audit: { title: 'Two-column audit', fileName: 'audit.md', text: auditPage },
-  mermaid: { title: 'Mermaid', fileName: 'flow.mmd', text: mermaid },
-  svg: { title: 'SVG of the flow', fileName: 'flow.svg', text: flowSvg },
+  svg: { title: 'System map as SVG', fileName: 'system.svg', text: mapSvg },
+  html: { title: 'System map as a web page', fileName: 'system.html', text: mapPage },
+  mermaid: { title: 'Mermaid flowchart', fileName: 'system.mmd', text: (design) => mermaid(systemOf(design)) },
+  c4: { title: 'C4 for Mermaid', fileName: 'system-c4.mmd', text: (design) => c4Mermaid(systemOf(design)) },
+  'c4-plantuml': { title: 'C4 for PlantUML', fileName: 'system.puml', text: (design) => c4PlantUml(systemOf(design)) },
   experiment: { title: 'Experiment under planned load', fileName: 'planned-load.yaml', text: experimentFile },
 } satisfies Record<string, Export>;
 

@@ -1,49 +1,70 @@
-import { subjectsCollide } from '#domain/subject/subject.ts';
-import { consumerFilters, consumerName, subscriberName, subscriberQueue, type Design } from '../document.ts';
-import { Coverage } from '../match/coverage.ts';
-import { toPattern } from '../tokens.ts';
+import { formatCountOf } from '#domain/text/count.ts';
+import { bundled, type Hop } from '../system/picture.ts';
+import { consumerThing, type Route, type System } from '../system/system.ts';
 
-/** A flowchart: publishers, subjects, streams, consumers, subscribers. */
-export function mermaid(design: Design): string {
-  const coverage = new Coverage(design);
+/** Mermaid refuses more than 500 lines or 50,000 characters, unless its host allows more. */
+const MOST_LINES = 480;
+const MOST_TEXT = 49_000;
+
+/** From the most detail to the least. */
+const FORMS = ['subjects', 'domains', 'teams'] as const;
+
+/** A flowchart from publishers to readers. A system that is too large for Mermaid has domains instead of subjects. */
+export function mermaid(system: System): string {
+  let text = '';
+  for (const form of FORMS) {
+    const { lines, edges } = chart(system, form);
+    text = `${lines.join('\n')}\n`;
+    if (edges <= MOST_LINES && text.length <= MOST_TEXT) break;
+  }
+  return text;
+}
+
+function chart({ routes, stores, subjects }: System, form: (typeof FORMS)[number]): { lines: string[]; edges: number } {
+  const lines = ['flowchart LR'];
   const ids = new Map<string, string>();
-  const out = ['flowchart LR'];
-  const edges = new Set<string>();
-  const node = (kind: string, name: string, open: string, close: string): string => {
-    const key = `${kind} ${name}`;
+  const node = (key: string, label: string, open: string, close: string): string => {
     let id = ids.get(key);
     if (id === undefined) {
-      id = `${kind}${ids.size}`;
+      id = `n${ids.size}`;
       ids.set(key, id);
-      out.push(`  ${id}${open}"${escape(name)}"${close}`);
+      lines.push(`  ${id}${open}"${mermaidText(label)}"${close}`);
     }
     return id;
   };
-  const edge = (from: string, to: string, style = '-->'): void => void edges.add(`  ${from} ${style} ${to}`);
-  for (const planned of design.subjects) {
-    const subject = node('s', planned.subject, '[', ']');
-    for (const service of planned.publishers ?? []) edge(node('p', service, '([', '])'), subject);
-    for (const subscriber of planned.subscribers ?? []) {
-      const queue = subscriberQueue(subscriber);
-      const to = node('r', subscriberName(subscriber), '([', '])');
-      edge(subject, to, queue === null ? '-.->' : `-. "queue ${escape(queue)}" .->`);
-    }
-    for (const { stream, extent } of coverage.capturesOf(planned.subject)) {
-      const store = node('t', stream, '[(', ')]');
-      edge(subject, store, extent === 'all' ? '==>' : '-- part -->');
-      for (const consumer of design.consumers) {
-        if (consumer.stream !== stream) continue;
-        const filters = consumerFilters(consumer);
-        if (filters.length > 0 && !filters.some((filter) => subjectsCollide(filter, toPattern(planned.subject))))
-          continue;
-        edge(store, node('c', consumerName(consumer), '{{', '}}'));
-      }
+  const service = (side: string, one: Route['reader']): string | null => {
+    if (one === null) return null;
+    const name = form === 'teams' ? (one.group ?? one.owner ?? one.name) : one.name;
+    return one.isExternal ? node(`${side} ${name}`, name, '[[', ']]') : node(`${side} ${name}`, name, '([', '])');
+  };
+  for (const [at, [domain, own]] of [...Map.groupBy(subjects, (one) => one.group ?? one.domain)].entries()) {
+    if (form !== 'subjects') node(`domain ${domain}`, `${domain}: ${formatCountOf(own.length, 'subject')}`, '[', ']');
+    else {
+      lines.push(`  subgraph d${at}["${mermaidText(domain)}"]`);
+      for (const { name } of own) node(`subject ${name}`, name, '[', ']');
+      lines.push('  end');
     }
   }
-  return `${[...out, ...edges].join('\n')}\n`;
+  for (const { name, label } of stores) node(`stream ${name}`, label, '[(', ')]');
+  const hops = routes.flatMap((route): Hop[] => {
+    const { subject, consumer } = route;
+    const last = route.stores.at(-1);
+    const keys = [
+      service('publisher', route.publisher),
+      ids.get(form === 'subjects' ? `subject ${subject.name}` : `domain ${subject.group ?? subject.domain}`),
+      ...route.stores.map(({ name }) => ids.get(`stream ${name}`)),
+      form === 'subjects' && last && consumer ? node(consumerThing(last, consumer), consumer.name, '{{', '}}') : null,
+      service('reader', route.reader),
+    ].filter((key) => typeof key === 'string');
+    return keys.slice(1).map((to, at) => ({ from: keys[at] ?? '', to, route, isCore: !last }));
+  });
+  const edges = bundled(hops).map(
+    ({ from, to, isCore, isCritical }) => `  ${from} ${isCore ? '-.->' : isCritical ? '==>' : '-->'} ${to}`,
+  );
+  return { lines: [...lines, ...edges], edges: edges.length };
 }
 
-/** Entities for quoted labels in Mermaid. */
-function escape(text: string): string {
-  return text.replace(/[#"<>&\n\r;]/g, (letter) => `#${letter.codePointAt(0) ?? 0};`);
+/** Entities for quoted labels in Mermaid. An empty label is a syntax error. */
+export function mermaidText(text: string): string {
+  return text.replace(/[#"<>&\n\r;`%\\$]/g, (letter) => `#${letter.codePointAt(0) ?? 0};`) || ' ';
 }

@@ -4,7 +4,7 @@ import { COMMENT_KEY } from './plain-yaml.ts';
 import { NANOS_FIELDS, UNREAD_KEY, type UnreadFields, type UnreadItems } from './read-design.ts';
 import { writeScalar } from './write-scalar.ts';
 
-const HEAD = ['version', 'name', 'description', 'lint', 'limits', 'accounts'];
+const HEAD = ['version', 'name', 'description', 'lint', 'limits', 'accounts', 'services', 'map'];
 
 /** Order of the fields in an item. Others follow by name. */
 const ORDER: Record<DesignList, readonly string[]> = {

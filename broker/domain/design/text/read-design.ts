@@ -53,6 +53,9 @@ const NEEDED: Record<DesignList, readonly string[]> = {
   notes: ['on', 'text'],
 };
 
+/** Older files can have these names for data of their own. Another form is therefore a warning, and blocks nothing. */
+const LATER_FIELDS: ReadonlySet<string> = new Set(['services', 'map', 'environments']);
+
 /** Fields in nanoseconds, which a file may write as `7d`. */
 export const NANOS_FIELDS: ReadonlySet<string> = new Set([
   'max_age',
@@ -93,7 +96,8 @@ export function readDesign(value: Record<string, unknown>): { design: Design; is
       const read = Design.shape[key as 'name'].safeParse(given);
       if (read.success) design[key] = read.data;
       else {
-        issues.push(...read.error.issues.map((issue) => told([key], issue)));
+        const kind = LATER_FIELDS.has(key) ? 'newer' : 'value';
+        issues.push(...read.error.issues.map((issue): ReadIssue => ({ ...told([key], issue), kind })));
         unread.push([key, given]);
       }
     } else {

@@ -1,8 +1,6 @@
 import { useMemo, useState } from 'react';
 import type { Design } from '#domain/design/document.ts';
-import { EXPORTS, type ExportFormat } from '#domain/design/export/index.ts';
-import { layOutFlow } from '#domain/design/flow/flow-layout.ts';
-import { flowPicture } from '#domain/design/flow/flow-picture.ts';
+import { EXPORTS } from '#domain/design/export/index.ts';
 import { leavesOut } from '#domain/design/text/read-design.ts';
 import { announce } from '../../../ui/announcer.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -13,10 +11,6 @@ import { Note } from '../../../ui/Note.tsx';
 import { savePng } from '../../../ui/save-picture.ts';
 import { saveText } from '../../../ui/save-text.ts';
 import { Select } from '../../../ui/Select.tsx';
-import { useDesign } from '../document/design-state.ts';
-import { flowOfChosen } from '../flow/flow-of-chosen.ts';
-import { themeColours } from '../flow/theme-colours.ts';
-import { modelOf } from '../view/design-model.ts';
 import styles from './ExportDialog.module.css';
 
 interface ExportDialogProps {
@@ -25,20 +19,15 @@ interface ExportDialogProps {
   onClose: () => void;
 }
 
-/** The window draws these itself, with its own styles. */
-const PICTURES = {
-  svg: { title: 'SVG of the flow', fileName: 'flow.svg' },
-  png: { title: 'PNG of the flow', fileName: 'flow.png' },
-};
-type Format = ExportFormat | keyof typeof PICTURES;
+/** Only a window can draw a PNG. It does so from the SVG. */
+const ALL = { ...EXPORTS, png: { ...EXPORTS.svg, title: 'System map as PNG', fileName: 'system.png' } };
+type Format = keyof typeof ALL;
 
-const ALL = { ...EXPORTS, ...PICTURES };
 const FORMATS = Object.entries(ALL).map(([id, one]) => ({
   id: id as Format,
   label: one.title,
   detail: one.fileName,
 }));
-const NOT_LIVE: ReadonlySet<string> = new Set();
 
 /** Shows, copies or saves the design in the format of another tool. */
 export function ExportDialog({ design, format = 'nats-cli', onClose }: ExportDialogProps) {
@@ -47,11 +36,11 @@ export function ExportDialog({ design, format = 'nats-cli', onClose }: ExportDia
   const isPicture = chosen === 'svg' || chosen === 'png';
   const made = useMemo(() => {
     try {
-      return { text: isPicture ? drawn(design) : EXPORTS[chosen].text(design), wrong: null };
+      return { text: ALL[chosen].text(design), wrong: null };
     } catch (error) {
       return { text: '', wrong: error instanceof Error ? error.message : String(error) };
     }
-  }, [chosen, isPicture, design]);
+  }, [chosen, design]);
   const isIncomplete = useMemo(() => leavesOut(design), [design]);
   const copy = async () =>
     announce((await copyText(made.text)) ? `Copied ${title}` : 'The clipboard is not available.');
@@ -87,9 +76,7 @@ export function ExportDialog({ design, format = 'nats-cli', onClose }: ExportDia
         {isPicture && made.wrong === null ? (
           <figure className={styles.picture}>
             <img src={`data:image/svg+xml;charset=utf-8,${encodeURIComponent(made.text)}`} alt={title} />
-            <figcaption>
-              The picture shows the same as the Flow view: the selected part, or the first subjects.
-            </figcaption>
+            <figcaption>The whole system by domain. The System view saves any part, as you see it there.</figcaption>
           </figure>
         ) : made.wrong === null ? (
           <CodeEditor
@@ -107,11 +94,4 @@ export function ExportDialog({ design, format = 'nats-cli', onClose }: ExportDia
       </div>
     </Dialog>
   );
-}
-
-function drawn(design: Design): string {
-  const { chosen } = useDesign.getState();
-  const placed = layOutFlow(flowOfChosen(modelOf(design, NOT_LIVE, null), chosen));
-  if (placed.nodes.length === 0) throw new Error('The selected part has no subjects. Select another part.');
-  return flowPicture(placed, `Flow of ${design.name}`, themeColours());
 }

@@ -17,7 +17,6 @@ import { useDesign } from '../document/design-state.ts';
 import { DocumentMenu } from '../document/DocumentMenu.tsx';
 import { SavingNote } from '../document/SavingNote.tsx';
 import { useOpenDesign, type Opening } from '../document/use-open-design.ts';
-import { FlowView } from '../flow/FlowView.tsx';
 import { DesignInspector } from '../inspector/DesignInspector.tsx';
 import { IsolationView } from '../isolation/IsolationView.tsx';
 import { lintWithRules, startLint } from '../lint/lint-store.ts';
@@ -25,6 +24,7 @@ import { LintPanel } from '../lint/LintPanel.tsx';
 import { AddSubject } from '../map/AddSubject.tsx';
 import { useMapView } from '../map/map-view-state.ts';
 import { MapView } from '../map/MapView.tsx';
+import { SystemView } from '../system/SystemView.tsx';
 import { TableView } from '../table/TableView.tsx';
 import { TextView } from '../text/TextView.tsx';
 import type { DesignModel } from '../view/design-model.ts';
@@ -72,8 +72,10 @@ function OpenDesign({ id, view, design }: DesignEditorProps & { design: DesignMo
           <AddSubject key={editing.under} under={editing.under} onClose={() => closeAdd(edit)} />
         )}
         <SavingNote id={id} />
-        <TrafficBar traffic={traffic} isOn={isLive && view === 'map'} />
-        {view === 'flow' && <FlowView id={id} model={model} />}
+        <TrafficBar traffic={traffic} isOn={isLive && (view === 'map' || view === 'system')} />
+        {view === 'system' && (
+          <SystemView key={id} id={id} design={design} traffic={isLive ? traffic : undefined} empty={noSubjects} />
+        )}
         {view === 'audit' && <AuditView model={model} />}
         {view === 'streams' && <AdviceView model={model} />}
         {view === 'isolation' && <IsolationView id={id} model={model} />}

@@ -25,7 +25,7 @@ export const DesignerBar = memo(function DesignerBar({ id, view, model }: Design
       title="Designer"
       actions={
         <>
-          {view === 'map' && (
+          {(view === 'map' || view === 'system') && (
             <Switch isOn={isOn} onChange={(next) => useTraffic.setState({ isOn: next })}>
               Live
             </Switch>
@@ -50,7 +50,7 @@ export const DesignerBar = memo(function DesignerBar({ id, view, model }: Design
           { id: 'map', label: 'Map', icon: 'tree' },
           { id: 'table', label: 'Table' },
           { id: 'text', label: 'Text' },
-          { id: 'flow', label: 'Flow' },
+          { id: 'system', label: 'System' },
         ]}
         value={view as 'map'}
         onChange={(next) => navigate(pathOfDesign(id, next))}

@@ -11,7 +11,7 @@ const VIEW_KEYS: readonly [keys: string, view: View][] = [
   ['Alt+1', 'map'],
   ['Alt+2', 'table'],
   ['Alt+3', 'text'],
-  ['Alt+4', 'flow'],
+  ['Alt+4', 'system'],
   ['Alt+5', 'compare'],
 ];
 
@@ -50,7 +50,7 @@ function commandOf(event: KeyboardEvent, id: string): (() => void) | null {
 /** Moves the focus to the tab stop of the new view. */
 function focusView(): void {
   const wanted =
-    '[role="treegrid"] [role="row"][tabindex="0"], [data-grid="subjects"] [role="gridcell"][tabindex="0"], [role="option"][tabindex="0"]';
+    '[role="treegrid"] [role="row"][tabindex="0"], [data-grid="subjects"] [role="gridcell"][tabindex="0"], svg[role="listbox"]';
   setTimeout(() => document.querySelector<HTMLElement>(wanted)?.focus(), 60);
 }
 

@@ -1,0 +1,96 @@
+import { formatCountOf } from '#domain/text/count.ts';
+import { listed, storeFacts } from '../system/cards.ts';
+import { bundled, type Hop } from '../system/picture.ts';
+import type { System } from '../system/system.ts';
+
+/** A container diagram of the C4 model, for Mermaid. */
+export function c4Mermaid(system: System): string {
+  return [
+    'C4Container',
+    `title ${plain(system.name).replaceAll(/[#;:]/g, ' ').trim() || 'System'}`,
+    ...containers(system),
+    '',
+  ].join('\n');
+}
+
+/** The same for PlantUML, which has C4 in its standard library. */
+export function c4PlantUml(system: System): string {
+  return [
+    '@startuml',
+    '!include <C4/C4_Container>',
+    `title ${plain(system.name) || 'System'}`,
+    ...containers(system),
+    '@enduml',
+    '',
+  ].join('\n');
+}
+
+/** Services by owner, streams as queues, buckets as databases. Both tools read these lines. */
+function containers({ services, stores, routes }: System): string[] {
+  const ids = new Map([
+    ...services.map(({ name }, at) => [`service ${name}`, `service${at}`] as const),
+    ...stores.map(({ name }, at) => [`stream ${name}`, `stream${at}`] as const),
+  ]);
+  const call = (macro: string, id: string | undefined, ...texts: string[]): string =>
+    `${macro}(${[id, ...texts.map((text) => `"${plain(text) || ' '}"`)].join(', ')})`;
+  const boundary = (id: string, name: string, inside: string[]): string[] =>
+    inside.length === 0 ? [] : [`${call('System_Boundary', id, name)} {`, ...inside.map((line) => `  ${line}`), '}'];
+  const own = Map.groupBy(
+    services.filter((one) => !one.isExternal),
+    (one) => one.group ?? one.owner,
+  );
+  const hops = routes.flatMap((route): Hop[] => {
+    const keys = [
+      route.publisher && `service ${route.publisher.name}`,
+      ...route.stores.map(({ name }) => `stream ${name}` as const),
+      route.reader && `service ${route.reader.name}`,
+    ];
+    const known = keys.flatMap((key) => ids.get(key as `service ${string}`) ?? []);
+    return known
+      .slice(1)
+      .flatMap((to, at) =>
+        to === known[at] ? [] : [{ from: known[at] ?? '', to, route, isCore: route.stores.length === 0 }],
+      );
+  });
+  return [
+    ...services
+      .filter((one) => one.isExternal)
+      .map(({ name, description }) => call('System_Ext', ids.get(`service ${name}`), name, description)),
+    ...[...own].flatMap(([team, members], at) => {
+      const lines = members.map(({ name, description }) =>
+        call('Container', ids.get(`service ${name}`), name, 'Service', description),
+      );
+      return team === null ? lines : boundary(`team${at}`, team, lines);
+    }),
+    ...boundary(
+      'nats',
+      'NATS JetStream',
+      stores.map((store) =>
+        call(
+          store.kind === 'stream' ? 'ContainerQueue' : 'ContainerDb',
+          ids.get(`stream ${store.name}`),
+          store.label,
+          store.kind,
+          storeFacts(store).join(', '),
+        ),
+      ),
+    ),
+    ...bundled(hops).map(({ from, to, subjects, isCore }) => {
+      const domains = listed([...new Set(subjects.map((one) => one.domain))], 2);
+      const what =
+        subjects.length === 1
+          ? (subjects[0]?.name ?? '')
+          : `${formatCountOf(subjects.length, 'subject')} of ${domains}`;
+      return call('Rel', `${from}, ${to}`, what, isCore ? 'core NATS' : 'JetStream');
+    }),
+  ];
+}
+
+/** Neither tool can escape inside of quotes, and PlantUML would run `%function()` and read `<tags>` and `[[links]]`. */
+function plain(text: string): string {
+  const alike: Record<string, string> = { '"': '”', '<': '‹', '%': '％', $: '＄', '\\': '＼', '[': '［' };
+  return text
+    .replaceAll(/["<%$\\[]/g, (letter) => alike[letter] ?? '')
+    .replaceAll(/\p{Cc}+/gu, ' ')
+    .trim();
+}

@@ -1,0 +1,76 @@
+import { formatCountOf } from '#domain/text/count.ts';
+import { svgText } from '#domain/text/svg-text.ts';
+import type { Design } from '../document.ts';
+import { layOutByDomain } from '../system/by-domain.ts';
+import { layOutByService } from '../system/by-service.ts';
+import { wholeSvg } from '../system/draw.ts';
+import { PAPER, THEMED } from '../system/palette.ts';
+import { rateText, type Item, type Picture } from '../system/picture.ts';
+import { shape, shapeText, type Shape } from '../system/shape.ts';
+import { partOf, systemOf, type Route, type System, type Thing } from '../system/system.ts';
+import { webPage } from './web-page.ts';
+
+const WIDTH = 1280;
+
+/** The whole system by domain, with the name of every subject where a page has room for it. */
+export function mapSvg(design: Design): string {
+  return `${shapeText(wholeSvg(overview(systemOf(design), design), `System map of ${design.name}`, { palette: PAPER }))}\n`;
+}
+
+/** The map by domain and by service, then each domain with its subjects. A click on a box leads to its details. */
+export function mapPage(design: Design): string {
+  const system = systemOf(design);
+  const domains = [...new Set(system.subjects.map((one) => one.domain))];
+  const anchors = new Map<Thing | undefined, string>([
+    ...domains.map((name, at) => [`domain ${name}`, `domain-${at}`] as const),
+    ...system.subjects.map(({ name }, at) => [`subject ${name}`, `subject-${at}`] as const),
+  ]);
+  const wrap = ({ holds: [first] }: Item, shapes: Shape[]): Shape =>
+    anchors.has(first) ? shape('a', { href: `#${anchors.get(first) ?? ''}` }, shapes) : shape('g', {}, shapes);
+  const drawn = (picture: Picture, title: string): string =>
+    shapeText(wholeSvg(picture, title, { palette: THEMED, wrap }));
+  const link = (name: string): string => `<a href="#${anchors.get(`domain ${name}`) ?? ''}">${svgText(name)}</a>`;
+  const counts = [
+    formatCountOf(system.services.length, 'service'),
+    formatCountOf(system.subjects.length, 'subject'),
+    formatCountOf(system.stores.length, 'stream'),
+  ];
+  return webPage(`System map of ${design.name}`, [
+    `<p>${svgText((design.description ?? '').replaceAll('\n', ' '))} ${counts.join(', ')}.</p>`,
+    `<nav aria-label="Domains">${domains.map(link).join('')}</nav>`,
+    drawn(overview(system, design), 'By domain'),
+    ...(system.services.length === 0
+      ? []
+      : [
+          '<h2>By service</h2>',
+          drawn(layOutByService(system, { width: WIDTH, height: Infinity }, design.map?.places), 'By service'),
+        ]),
+    ...domains.flatMap((name) => {
+      const part = partOf(system, [`domain ${name}`]);
+      const rows = [...Map.groupBy(part.routes, (route) => route.subject)].map(([subject, routes]) => {
+        const names = (of: (route: Route) => string | undefined): string =>
+          [...new Set(routes.map(of))].filter(Boolean).join(', ');
+        const { purpose, owner, durability } = subject.planned;
+        const cells = [
+          purpose,
+          owner,
+          durability,
+          rateText(subject.rate),
+          names((one) => one.publisher?.name),
+          names((one) => one.stores.at(-1)?.label),
+          names((one) => one.reader?.name),
+        ];
+        return `<tr id="${anchors.get(`subject ${subject.name}`) ?? ''}"><td><code>${svgText(subject.name)}</code>${cells.map((text) => `<td>${svgText(text ?? '')}`).join('')}`;
+      });
+      return [
+        `<h2 id="${anchors.get(`domain ${name}`) ?? ''}">${svgText(name)}</h2>`,
+        drawn(layOutByDomain(part, { width: WIDTH, height: Infinity }), `Domain ${name}`),
+        `<table><tr><th>Subject<th>Purpose<th>Owner<th>Class<th>Rate<th>Publishers<th>Streams<th>Readers\n${rows.join('\n')}</table>`,
+      ];
+    }),
+  ]);
+}
+
+function overview(system: System, { map }: Design): Picture {
+  return layOutByDomain(system, { width: WIDTH, height: system.subjects.length <= 16 ? Infinity : 900 }, map?.places);
+}

@@ -1,0 +1,47 @@
+import type { Design, MapArrangement, PlannedService } from '../document.ts';
+import type { Change } from '../edit/change.ts';
+import { round, within, type Card, type Room } from './picture.ts';
+import type { Thing } from './system.ts';
+
+/** The place of a card after a move by so many pixels, as the design keeps it. */
+export function placeAfter(card: Card, { width, height }: Room, right: number, down: number): number[] {
+  const percent = (middle: number, whole: number): number => round(within((middle / whole) * 100, 0, 100));
+  return [percent(card.x + card.width / 2 + right, width), percent(card.y + card.height / 2 + down, height)];
+}
+
+export function moveCard({ map }: Design, card: Card, place: number[]): Change {
+  return arranged(`Move ${card.label}`, { ...map, places: { ...map?.places, [card.key]: place } });
+}
+
+export function forgetPlaces({ map }: Design): Change {
+  return arranged('Lay out the map again', { ...map, places: {} });
+}
+
+/** Puts services and domains into a group, and takes them out of any other. `null` only takes them out. */
+export function groupThings({ map }: Design, things: readonly Thing[], name: string | null): Change {
+  const groups = new Map(
+    Object.entries(map?.groups ?? {}).map(([group, members]) => [
+      group,
+      members.filter((one) => !things.includes(one as Thing)),
+    ]),
+  );
+  if (name !== null) groups.set(name, [...(groups.get(name) ?? []), ...things]);
+  const kept = Object.fromEntries([...groups].filter(([, members]) => members.length > 0));
+  return arranged(name === null ? 'Ungroup' : `Group as ${name}`, { ...map, groups: kept });
+}
+
+/** Says more about a service. One of which nothing is said has no entry. */
+export function describeService({ services = [] }: Design, name: string, patch: Partial<PlannedService>): Change {
+  const before = services.find((one) => one.name === name);
+  const said = Object.entries({ name, ...before, ...patch }).filter(([, value]) => value !== '' && value !== false);
+  const next = Object.fromEntries(said) as PlannedService;
+  const all = (before ? services.map((one) => (one === before ? next : one)) : [...services, next]).filter(
+    (one) => one !== next || said.length > 1,
+  );
+  return { title: `Change service ${name}`, steps: [{ field: 'services', value: all.length === 0 ? undefined : all }] };
+}
+
+function arranged(title: string, map: MapArrangement): Change {
+  const kept = Object.entries(map).filter(([, value]) => JSON.stringify(value) !== '{}');
+  return { title, steps: [{ field: 'map', value: kept.length === 0 ? undefined : Object.fromEntries(kept) }] };
+}

@@ -1,0 +1,195 @@
+import { formatCountOf } from '#domain/text/count.ts';
+import { serviceCard, shortNames, teamCard, teamOf, teamsOf } from './cards.ts';
+import { layered, type Point } from './layered.ts';
+import {
+  bundled,
+  MARGIN,
+  moveToPlace,
+  round,
+  textWidth,
+  TWO_LINES,
+  within,
+  type Bundle,
+  type Card,
+  type Link,
+  type Picture,
+  type Places,
+  type Room,
+} from './picture.ts';
+import type { Service, System } from './system.ts';
+
+/** More lines than this make layers unreadable, and slow to find. */
+const MOST_LAYERED = 36;
+const MOST_LABELLED = 16;
+/** Above this, the ring shows teams. */
+const MOST_LINES = 90;
+/** The least distance of two cards in the ring. */
+const STEP = 19;
+
+/** Each service once, with an arrow to each that reads its messages: in layers, or in a ring where arrows are many. */
+export function layOutByService(system: System, room: Room, places: Places = {}): Picture {
+  const size = {
+    width: room.width,
+    height: Number.isFinite(room.height)
+      ? room.height
+      : Math.max(system.services.length > 8 ? 640 : 400, system.services.length * 15 + 2 * MARGIN),
+  };
+  const sorted = system.services.toSorted((a, b) => (teamOf(a) < teamOf(b) ? -1 : teamOf(a) > teamOf(b) ? 1 : 0));
+  const pairs = new Set(
+    system.routes.map(({ publisher, reader }) => publisher && reader && `${publisher.name}\n${reader.name}`),
+  );
+  const isFolded =
+    Number.isFinite(room.height) && (pairs.size > MOST_LINES || sorted.length * STEP > 2 * (size.height - 2 * MARGIN));
+  const units = isFolded
+    ? teamsOf(sorted)
+    : [...Map.groupBy(sorted, (one) => one.group ?? one).values()].map((own) => [own[0]?.group ?? '', own] as const);
+  const cardsOf = (height: number): Card[] =>
+    units.map(([name, members]) => {
+      const [first] = members as [Service];
+      const isOne = members.length === 1 && first.group === null;
+      const card = isOne ? serviceCard(first, 'service', 0, 40) : teamCard(name, members, 'service', 0, 40);
+      const [label, detail] = [textWidth(card.label, 12, 'ui'), textWidth(card.detail, 11, 'ui')];
+      const width = Math.ceil(within((height >= TWO_LINES ? Math.max(label, detail) : label + detail) + 28, 104, 220));
+      return { ...card, width, height, head: { width, height } };
+    });
+  let cards = cardsOf(40);
+  const keys = new Map(cards.flatMap((card) => card.holds.map((thing) => [thing, card.key] as const)));
+  const bundles = bundled(
+    system.routes.flatMap((route) => {
+      const [from, to] = [route.publisher, route.reader].map((one) => one && keys.get(`service ${one.name}`));
+      return from && to && from !== to ? [{ from, to, route, isCore: route.stores.length === 0 }] : [];
+    }),
+  );
+  const labels = bundles.map((one) => (bundles.length <= MOST_LABELLED ? labelOf(one) : ''));
+  const ways =
+    bundles.length <= MOST_LAYERED && cards.length <= MOST_LAYERED ? layered(cards, bundles, labels, size) : null;
+  if (ways === null) {
+    const rows = Math.ceil(units.length / 2);
+    size.height = Math.max(size.height, rows * STEP + 2 * MARGIN);
+    const step = (size.height - 2 * MARGIN) / rows;
+    cards = shortestRound(cardsOf(step >= 48 ? 40 : within(Math.floor(step) - 3, 17, 26)), bundles, (at) =>
+      teamOf(units[at]?.[1][0] as Service),
+    );
+    ring(cards, size);
+  }
+  const moved = new Set(cards.filter((card) => moveToPlace(card, places, size)));
+  const byKey = new Map(cards.map((card) => [card.key, card]));
+  const links = bundles.map((bundle, at): Link => {
+    const [from, to] = [byKey.get(bundle.from) as Card, byKey.get(bundle.to) as Card];
+    const way = ways?.[at];
+    if (!way) return { ...bundle, ...across(from, to, size) };
+    const points = moved.has(from) || moved.has(to) ? beside(from, to) : way.points;
+    const middle = points === way.points ? way.label : (points[1] as Point);
+    return {
+      ...bundle,
+      ...curve(points, bundle.width),
+      ...(labels[at] ? { label: { text: labels[at], ...middle } } : {}),
+    };
+  });
+  return { ...size, cards, links, captions: [] };
+}
+
+function labelOf({ subjects }: Bundle): string {
+  const words = (name: string): string =>
+    name
+      .split('.')
+      .filter((token) => !token.startsWith('{'))
+      .slice(-2)
+      .join('.');
+  const domains = new Set(subjects.map((one) => one.domain));
+  if (subjects.length === 1) return words(subjects[0]?.name ?? '');
+  const names = shortNames(subjects).join(', ');
+  if (names.length <= 22) return names;
+  return domains.size === 1
+    ? `${[...domains].join('')}: ${subjects.length}`
+    : formatCountOf(subjects.length, 'subject');
+}
+
+/** Moves whole teams around the ring as long as that makes the lines shorter. */
+function shortestRound(cards: readonly Card[], lines: readonly Bundle[], teamAt: (at: number) => string): Card[] {
+  const index = new Map(cards.map((card, at) => [card.key, at]));
+  const ends = lines.map(({ from, to }) => [index.get(from) ?? 0, index.get(to) ?? 0] as const);
+  let teams = [...Map.groupBy(cards.keys(), (at) => (teamAt(at) === 'No owner' ? at : teamAt(at))).values()];
+  const lengthOf = (order: readonly number[][]): number => {
+    const places: number[] = [];
+    for (const [place, at] of order.flat().entries()) places[at] = place;
+    return ends.reduce((sum, [a, b]) => {
+      const apart = Math.abs((places[a] ?? 0) - (places[b] ?? 0));
+      return sum + Math.min(apart, cards.length - apart);
+    }, 0);
+  };
+  let least = lengthOf(teams);
+  for (const team of teams.length > MOST_LAYERED ? [] : [...teams, ...teams]) {
+    const others = teams.filter((one) => one !== team);
+    for (const at of others.keys()) {
+      const tried = others.toSpliced(at, 0, team);
+      const length = lengthOf(tried);
+      if (length < least) [teams, least] = [tried, length];
+    }
+  }
+  return teams.flat().map((at) => cards[at] as Card);
+}
+
+/** Two arcs that face each other: down the right one, and up the left one. */
+function ring(cards: readonly Card[], { width, height }: Room): void {
+  const rows = Math.ceil(cards.length / 2);
+  const step = (height - 2 * MARGIN) / rows;
+  const widest = Math.max(...cards.map((card) => card.width));
+  for (const [at, card] of cards.entries()) {
+    const isRight = at < rows;
+    const row = isRight ? at : 2 * rows - 1 - at;
+    const rise = ((row + 0.5) / rows) * 2 - 1;
+    const reach = Math.min(width / 2 - MARGIN - widest, height * 0.62) * Math.sqrt(1 - 0.86 * rise * rise);
+    card.x = Math.round(width / 2 + (isRight ? reach : -reach - card.width));
+    card.y = Math.round(MARGIN + (row + 0.5) * step - card.height / 2);
+  }
+}
+
+/** Through the inside of the ring. Lines leave a card above its middle, and arrive below. */
+function across(from: Card, to: Card, { width, height }: Room): Pick<Link, 'path' | 'arrow'> {
+  const port = (card: Card, shift: number) => {
+    const inwards = card.x + card.width / 2 < width / 2 ? 1 : -1;
+    return { x: inwards > 0 ? card.x + card.width : card.x, y: round(card.y + card.height * (0.5 + shift)), inwards };
+  };
+  const [a, b] = [port(from, -0.2), port(to, 0.2)];
+  const pull = within(Math.hypot(a.x - b.x, a.y - b.y) * 0.42, 36, width / 4);
+  const control = (end: typeof a): string =>
+    `${round(end.x + end.inwards * pull)} ${round(end.y + ((height / 2 - end.y) * pull) / width)}`;
+  return {
+    path: `M${round(a.x)} ${a.y}C${control(a)} ${control(b)} ${round(b.x + b.inwards * 6)} ${b.y}`,
+    arrow: { x: b.x, y: b.y, angle: b.inwards > 0 ? Math.PI : 0 },
+  };
+}
+
+/** From edge to edge, a little to the right of the straight line, so that the way back is beside it. */
+function beside(from: Card, to: Card): Point[] {
+  const middle = (card: Card): Point => ({ x: card.x + card.width / 2, y: card.y + card.height / 2 });
+  const [a, b] = [middle(from), middle(to)];
+  const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
+  const bend = { x: (a.x + b.x) / 2 - ((b.y - a.y) / length) * 24, y: (a.y + b.y) / 2 + ((b.x - a.x) / length) * 24 };
+  const edge = (card: Card, { x, y }: Point): Point => {
+    const share = 1 / Math.max(1, Math.abs(bend.x - x) / (card.width / 2), Math.abs(bend.y - y) / (card.height / 2));
+    return { x: x + (bend.x - x) * share, y: y + (bend.y - y) * share };
+  };
+  return [edge(from, a), bend, edge(to, b)];
+}
+
+/** A smooth line through the points, which ends where its arrow begins. */
+function curve(points: readonly Point[], width: number): Pick<Link, 'path' | 'arrow'> {
+  const [first, tip, before] = [points[0], points.at(-1), points.at(-2)] as [Point, Point, Point];
+  const angle = Math.atan2(tip.y - before.y, tip.x - before.x);
+  const back = 5 + width;
+  const end = { x: tip.x - Math.cos(angle) * back, y: tip.y - Math.sin(angle) * back };
+  const text = ({ x, y }: Point): string => `${round(x)} ${round(y)}`;
+  const through = [...points.slice(0, -1), end];
+  /** A control point beside a point, parallel to the line between its neighbours (Catmull-Rom). */
+  const control = (at: number, side: 1 | -1): string => {
+    const own = through[at] as Point;
+    const [a, b] = [through[at - 1] ?? own, through[at + 1] ?? own];
+    const near = through[at + side] ?? own;
+    const share = (side * Math.hypot(near.x - own.x, near.y - own.y)) / 3 / (Math.hypot(b.x - a.x, b.y - a.y) || 1);
+    return text({ x: own.x + (b.x - a.x) * share, y: own.y + (b.y - a.y) * share });
+  };
+  const bends = through.slice(1).map((point, at) => `C${control(at, 1)} ${control(at + 1, -1)} ${text(point)}`);
+  return { path: `M${text(first)}${bends.join('')}`, arrow: { ...tip, angle } };
+}

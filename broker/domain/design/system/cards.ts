@@ -1,0 +1,250 @@
+import { formatCountOf } from '#domain/text/count.ts';
+import { nanosFromWire } from '#domain/text/duration.ts';
+import { replicasOf } from '../advice/cost.ts';
+import { ageWord } from '../advice/stream-names.ts';
+import { consumerFilters } from '../document.ts';
+import { mostFrequent } from './most-frequent.ts';
+import { rateOf, rateText, textWidth, TWO_LINES, within, type Card, type Part } from './picture.ts';
+import { consumerThing, originsOf, type Service, type Store, type Subject, type Thing } from './system.ts';
+
+/* Each kind of card has several forms, from roomy to short. A layout takes the first form that fits its room. */
+
+const BLANK = { x: 0, y: 0, detail: '', figure: '', isUnplanned: false };
+const ROW = 22;
+const NAME = { height: 16, gap: 3, padding: 4 };
+const MARK = { width: 6, height: 10, gap: 2 };
+/** Room for a rate at the right of a card. */
+const FIGURE = 58;
+
+/** @param side begins the key, because a service can be in a picture as publisher and as reader */
+export function serviceCard(service: Service, side: string, width: number, height: number): Card {
+  const { name, owner, isExternal, isUnplanned } = service;
+  const detail = isUnplanned ? 'not in the design' : isExternal ? 'external' : owner === name ? '' : (owner ?? '');
+  const what = isExternal ? 'External system' : 'Service';
+  return {
+    ...{ ...BLANK, key: `${side} ${name}`, kind: isExternal ? 'external' : 'service', label: name, isUnplanned },
+    ...{ width, height, head: { width, height }, parts: [], holds: [`service ${name}`] },
+    detail: height >= TWO_LINES ? detail : '',
+    title: `${what} ${name}${owner === null ? '' : `, owned by ${owner}`}${isUnplanned ? ', not in the design' : ''}`,
+  };
+}
+
+/** Several services as one card; with `rows` it names them. */
+export function teamCard(
+  name: string,
+  members: readonly Service[],
+  side: string,
+  width: number,
+  height: number,
+  rows = false,
+): Card {
+  const parts = (rows ? members : []).map((one, at): Part => {
+    const { key, label, title, holds, isUnplanned } = serviceCard(one, side, width, ROW);
+    return {
+      ...BLANK,
+      key,
+      label,
+      title,
+      holds,
+      isUnplanned,
+      form: 'row',
+      kind: 'service',
+      y: height + at * ROW,
+      width,
+      height: ROW,
+    };
+  });
+  const count = formatCountOf(members.length, 'service');
+  return {
+    ...{ ...BLANK, key: `${side}s ${name}`, kind: 'team', label: name, width, parts, head: { width, height } },
+    ...(rows ? {} : height >= TWO_LINES ? { detail: count } : { figure: String(members.length) }),
+    height: height + parts.length * ROW,
+    title: `${name}, ${count}: ${listed(members.map((one) => one.name))}`,
+    holds: members.map((one): Thing => `service ${one.name}`),
+  };
+}
+
+/** The name under which a service is counted where there is no room for each. */
+export function teamOf({ group, owner, isExternal }: Service): string {
+  return group ?? (isExternal ? 'External' : (owner ?? 'No owner'));
+}
+
+/** Services by team. Those without an owner have nothing in common, so they stay apart. */
+export function teamsOf(services: readonly Service[]): [name: string, members: Service[]][] {
+  return [...Map.groupBy(services, teamOf)].flatMap(([name, members]): [string, Service[]][] =>
+    name === 'No owner' && (members.length <= 8 || members.length * 2 > services.length)
+      ? members.map((one) => [one.name, [one]])
+      : [[name, members]],
+  );
+}
+
+export interface Domain {
+  name: string;
+  subjects: readonly Subject[];
+}
+
+/** Each subject in a row of its own; `purposes` adds a second line. */
+export function domainWithRows(domain: Domain, width: number, purposes: boolean): Card {
+  let y = 28;
+  const parts = domain.subjects.map((subject): Part => {
+    const detail = purposes ? (subject.planned.purpose ?? '') : '';
+    const height = detail === '' ? ROW : 38;
+    y += height;
+    return { ...subjectPart(subject, 'row'), y: y - height, width, height, detail, figure: rateText(subject.rate) };
+  });
+  return { ...domainCard(domain, width), height: y + 2, head: { width, height: 28 }, parts };
+}
+
+/** The short names of the subjects beside the name of the domain, which is `left` wide. */
+export function domainWithNames(domain: Domain, width: number, left: number, least: number): Card {
+  const names = shortNames(domain.subjects);
+  const end = width - FIGURE;
+  let [x, y] = [left, NAME.padding];
+  const parts = domain.subjects.map((subject, at): Part => {
+    const label = names[at] ?? subject.name;
+    const own = Math.min(end - left, Math.ceil(textWidth(label, 11, 'data')) + 2 * NAME.padding);
+    if (x > left && x + own > end) [x, y] = [left, y + NAME.height + NAME.gap];
+    x += own + NAME.gap;
+    return { ...subjectPart(subject, 'name'), label, x: x - own - NAME.gap, y, width: own, height: NAME.height };
+  });
+  const used = y + NAME.height + NAME.padding;
+  const height = Math.max(least, used);
+  for (const part of parts) part.y += (height - used) / 2;
+  return { ...domainCard(domain, width), height, head: { width: left, height: Math.min(height, 40) }, parts };
+}
+
+/** One mark for each subject, beside name and owner. Where marks would be too narrow, their number. */
+export function domainWithMarks(domain: Domain, width: number, left: number, height: number): Card {
+  const { subjects } = domain;
+  const step = Math.min(MARK.width + MARK.gap, (width - left - FIGURE) / subjects.length);
+  const card = { ...domainCard(domain, width), height, head: { width: left, height } };
+  if (step < 3) return { ...card, head: { width, height }, detail: formatCountOf(subjects.length, 'subject') };
+  const size = { width: step - (step < 5 ? 1 : MARK.gap), height: MARK.height, y: (height - MARK.height) / 2 };
+  return { ...card, parts: subjects.map((one, at) => ({ ...subjectPart(one, 'mark'), ...size, x: left + at * step })) };
+}
+
+/** Cards of names or marks, without the room that none of them uses. Lines need it more. */
+export function trimmed(cards: Card[]): Card[] {
+  const ends = cards.map(({ parts, width }) =>
+    parts.length === 0 ? width : parts.reduce((most, part) => Math.max(most, part.x + part.width), 0) + FIGURE,
+  );
+  const width = Math.ceil(Math.min(cards[0]?.width ?? 0, Math.max(0, ...ends)));
+  return cards.map((card) => ({ ...card, width }));
+}
+
+/** The width that the names of these domains need with their owners. */
+export function headWidth(domains: readonly Domain[], owners: 'beside' | 'below', most: number): number {
+  const widths = domains.map(({ name, subjects }) => {
+    const [own, owner] = [textWidth(name, 12, 'ui'), textWidth(ownerOf(subjects), 11, 'ui')];
+    return owners === 'beside' ? own + owner + 8 : Math.max(own, owner);
+  });
+  return within(Math.ceil(Math.max(0, ...widths)) + 20, 76, most);
+}
+
+function domainCard({ name, subjects }: Domain, width: number): Card {
+  const owner = ownerOf(subjects);
+  const critical = subjects.filter((one) => one.planned.durability === 'loss-critical').length;
+  const facts = [
+    formatCountOf(subjects.length, 'subject'),
+    critical > 0 && `${critical} loss-critical`,
+    owner && `owned by ${owner}`,
+  ];
+  return {
+    ...{ ...BLANK, key: `domain ${name}`, kind: 'domain', label: name, detail: owner === name ? '' : owner, parts: [] },
+    ...{ width, height: 0, head: { width, height: 0 }, figure: rateText(rateOf(subjects)) },
+    title: `Domain ${name}, ${facts.filter(Boolean).join(', ')}`,
+    holds: [...new Set(subjects.map((one): Thing => `domain ${one.domain}`))],
+    isUnplanned: subjects.every((one) => one.isUnplanned),
+  };
+}
+
+function ownerOf(subjects: readonly Subject[]): string {
+  const owners = subjects.flatMap((one) => one.planned.owner ?? []);
+  const others = new Set(owners).size - 1;
+  return `${mostFrequent(owners) ?? ''}${others > 0 ? ` +${others}` : ''}`;
+}
+
+function subjectPart({ name, planned, rate, isUnplanned }: Subject, form: Part['form']): Part {
+  const facts = [planned.durability, rateText(rate), isUnplanned && 'not in the design'].filter(Boolean);
+  return {
+    ...{ ...BLANK, key: `subject ${name}`, label: name, form, isUnplanned, width: 0, height: 0 },
+    ...{
+      kind: planned.durability ?? 'subject',
+      title: [`Subject ${name}`, ...facts].join(', '),
+      holds: [`subject ${name}`],
+    },
+  };
+}
+
+/** What is left of each subject without its placeholders and the words that all begin with. */
+export function shortNames(subjects: readonly Subject[]): string[] {
+  const words = subjects.map(({ name }) => name.split('.').filter((token) => !token.startsWith('{')));
+  const [first = []] = words;
+  let shared = 0;
+  while (words.every((own) => own.length > shared + 1 && own[shared] === first[shared])) shared += 1;
+  const names = words.map((own) => own.slice(shared).join('.'));
+  const alike = Map.groupBy(names, (name) => name);
+  return names.map((name, at) => (name !== '' && alike.get(name)?.length === 1 ? name : (subjects[at]?.name ?? '')));
+}
+
+/** With `rows` it names its consumers. */
+export function storeCard(store: Store, width: number, height: number, rows = false): Card {
+  const { name, label, kind, consumers } = store;
+  const parts = (rows ? consumers : []).map((one, at): Part => {
+    const key = consumerThing(store, one);
+    const title = `Consumer ${one.name} of ${label}, reads ${consumerFilters(one.config).join(', ') || 'all subjects'}`;
+    const box = { y: height + at * ROW, width, height: ROW };
+    return {
+      ...BLANK,
+      ...box,
+      key,
+      label: one.name || 'ephemeral',
+      title,
+      holds: [key],
+      form: 'row',
+      kind: 'consumer',
+    };
+  });
+  const facts = storeFacts(store);
+  const count = consumers.length === 0 ? [] : [formatCountOf(consumers.length, 'consumer')];
+  const hasRoom = !rows && textWidth([...facts, ...count].join(' · '), 11, 'ui') <= width - 30;
+  const detail = hasRoom ? [...facts, ...count] : facts;
+  return {
+    ...{ ...BLANK, key: `stream ${name}`, kind: kind === 'stream' ? 'stream' : 'bucket', label, parts },
+    ...{ width, height: height + parts.length * ROW + (parts.length > 0 ? 2 : 0), head: { width, height } },
+    ...(height >= TWO_LINES ? { detail: detail.join(' · ') } : { figure: `R${replicasOf(store.config)}` }),
+    title: [`${kind.charAt(0).toUpperCase()}${kind.slice(1)} ${label}`, ...facts, ...count].join(', '),
+    holds: [`stream ${name}`],
+  };
+}
+
+/** Several streams as one card, under the name of the first. */
+export function storesCard(stores: readonly Store[], width: number, height: number): Card {
+  const card = storeCard(stores[0] as Store, width, height);
+  if (stores.length === 1) return card;
+  return {
+    ...{ ...card, key: `streams ${card.label}`, figure: `+${stores.length - 1}` },
+    title: `${formatCountOf(stores.length, 'stream')}: ${listed(stores.map((one) => one.label))}`,
+    holds: stores.map((one): Thing => `stream ${one.name}`),
+  };
+}
+
+/** `R3`, `30d`, `work queue`. */
+export function storeFacts({ config, kind }: Store): string[] {
+  const { retention, max_age: age, max_msgs_per_subject: each } = config;
+  const foreign = originsOf(config).filter((one) => one.isExternal);
+  return [
+    ...(kind === 'stream' ? [] : [kind === 'KV bucket' ? 'KV' : 'objects']),
+    `R${replicasOf(config)}`,
+    ...(retention === 'workqueue' ? ['work queue'] : retention === 'interest' ? ['interest'] : []),
+    ...(kind === 'stream' && each === 1 ? ['last value'] : []),
+    ...(typeof age === 'number' && Number.isInteger(age) && age > 0 ? [ageWord(nanosFromWire(age)).toLowerCase()] : []),
+    ...foreign.map((one) => `from external ${one.name}`),
+  ];
+}
+
+/** "a, b, c and 4 more". */
+export function listed(names: readonly string[], most = 6): string {
+  if (names.length > most) return `${names.slice(0, most).join(', ')} and ${names.length - most} more`;
+  return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
+}

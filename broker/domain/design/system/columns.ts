@@ -1,0 +1,118 @@
+import {
+  domainWithMarks,
+  domainWithNames,
+  domainWithRows,
+  headWidth,
+  serviceCard,
+  storeCard,
+  storesCard,
+  teamCard,
+  teamsOf,
+  trimmed,
+  type Domain,
+} from './cards.ts';
+import { mostFrequent } from './most-frequent.ts';
+import { within, type Card, type Room } from './picture.ts';
+import { heightOf } from './stack.ts';
+import type { Service, System } from './system.ts';
+
+/** The least space between two cards of a column. */
+export const TIGHT = 3;
+/** The lowest card whose text is still 11 px high. */
+const LOWEST = 17;
+
+/** The first form that fits the height with its gap; otherwise the last. */
+function fitting(height: number, forms: readonly (readonly [gap: number, cards: () => Card[]])[]): Card[] {
+  let cards: Card[] = [];
+  for (const [gap, make] of forms) {
+    cards = make();
+    if (heightOf(cards, gap) <= height) break;
+  }
+  return cards;
+}
+
+/** The height of each of so many cards of one line. */
+function lineHeight(count: number, height: number): number {
+  return within(Math.floor((height + TIGHT) / Math.max(1, count)) - TIGHT - 1, LOWEST, 26);
+}
+
+/** Each service, or else each team. */
+export function serviceColumn(services: readonly Service[], side: string, { width, height }: Room): Card[] {
+  const each = (own: number) => () =>
+    [...Map.groupBy(services, (one) => one.group)].flatMap(([group, members]) =>
+      group === null
+        ? members.map((one) => serviceCard(one, side, width, own))
+        : [teamCard(group, members, side, width, Math.min(own, 24), true)],
+    );
+  const teams = teamsOf(services);
+  const folded = (own: number) => () =>
+    teams.map(([name, members]) =>
+      members.length === 1
+        ? serviceCard(members[0] as Service, side, width, own)
+        : teamCard(name, members, side, width, own),
+    );
+  const forms = [
+    [10, each(38)],
+    [TIGHT, each(lineHeight(services.length, height))],
+  ] as const;
+
+  return fitting(height, [...forms, [6, folded(38)], [TIGHT, folded(lineHeight(teams.length, height))]]);
+}
+
+/** Subjects as rows, as short names or as marks. Too many domains are counted by owner. */
+export function domainColumn({ subjects }: System, { width, height }: Room): Card[] {
+  const by = (nameOf: (subject: System['subjects'][number]) => string): Domain[] =>
+    [...Map.groupBy(subjects, nameOf)].map(([name, own]) => ({ name, subjects: own }));
+  const all = by((one) => one.group ?? one.domain);
+  const owners = new Map(
+    all.map((one) => [one.name, mostFrequent(one.subjects.flatMap(({ planned }) => planned.owner ?? []))]),
+  );
+  // Those of one owner begin side by side, which spares most crossings.
+  const domains = [...Map.groupBy(all, (one) => owners.get(one.name) ?? one).values()].flat();
+  const marks = (some: readonly Domain[]) => () => {
+    const isHigh = height / some.length >= 46;
+    const left = isHigh ? headWidth(some, 'below', width * 0.4) : headWidth(some, 'beside', width * 0.5);
+    return trimmed(some.map((one) => domainWithMarks(one, width, left, isHigh ? 38 : lineHeight(some.length, height))));
+  };
+  /** The highest cards give up their names until all fit, but at most a third of them. */
+  const names = (): Card[] => {
+    const left = headWidth(domains, 'below', width * 0.3);
+    const least = height / domains.length >= 44 ? 38 : 0;
+    const cards = domains.map((one) => domainWithNames(one, width, left, least));
+    const highest = [...cards.keys()].toSorted((a, b) => (cards[b]?.height ?? 0) - (cards[a]?.height ?? 0));
+    for (const at of highest.slice(0, Math.floor(cards.length / 3))) {
+      if (heightOf(cards, TIGHT) > height) cards[at] = domainWithMarks(domains[at] as Domain, width, left, 24);
+    }
+    return trimmed(cards);
+  };
+  const byOwner = by((one) => one.group ?? owners.get(one.domain) ?? one.domain);
+  // No form with names can hold so many, and making it takes time.
+  const named =
+    subjects.length * 2 > height
+      ? []
+      : ([
+          [12, () => domains.map((one) => domainWithRows(one, width, true))],
+          [8, () => domains.map((one) => domainWithRows(one, width, false))],
+          [TIGHT, names],
+        ] as const);
+  return fitting(height, [
+    ...named,
+    [TIGHT, marks(domains)],
+    ...(byOwner.length < 3 ? [] : [[TIGHT, marks(byOwner)] as const]),
+  ]);
+}
+
+/**
+ * Streams with their consumers, or alone, or else one card for those of each domain.
+ *
+ * @param homeOf the key of the card that most subjects of a stream are in
+ */
+export function storeColumn({ stores }: System, homeOf: (stream: string) => string, { width, height }: Room): Card[] {
+  const homes = [...Map.groupBy(stores, (one) => homeOf(one.name)).values()];
+  return fitting(height, [
+    [8, () => stores.map((one) => storeCard(one, width, 38, true))],
+    [6, () => stores.map((one) => storeCard(one, width, 38))],
+    [TIGHT, () => stores.map((one) => storeCard(one, width, lineHeight(stores.length, height)))],
+    [TIGHT, () => homes.map((own) => storesCard(own, width, lineHeight(homes.length, height)))],
+  ]);
+}

@@ -1,0 +1,347 @@
+import type { Palette } from './palette.ts';
+import {
+  MARGIN,
+  round,
+  shortened,
+  textWidth,
+  TWO_LINES,
+  type Card,
+  type Font,
+  type Item,
+  type Link,
+  type Part,
+  type Picture,
+} from './picture.ts';
+import { shape, type Shape } from './shape.ts';
+import type { Route, Thing } from './system.ts';
+
+/** `down`: it stops or breaks. `late`: it is affected. */
+export type Tone = 'down' | 'late';
+
+/** What stands out of a picture. Everything else steps back. */
+export interface Emphasis {
+  routes: ReadonlyMap<Route, Tone | 'lit'>;
+  things: ReadonlyMap<Thing, Tone | 'lit'>;
+}
+
+export interface Look {
+  palette: Palette;
+  emphasis?: Emphasis | null;
+  /** Keys of the selected items. */
+  chosen?: ReadonlySet<string>;
+  /** Gives the shapes of an item their frame: a link, or an option of a list. */
+  wrap?: (item: Item, shapes: Shape[]) => Shape;
+}
+
+/** Everything that these things take part in. */
+export function emphasisOn(routes: readonly Route[], things: readonly Thing[]): Emphasis {
+  const wanted = new Set(things);
+  const own = routes.filter((route) => route.things.some((thing) => wanted.has(thing)));
+  return {
+    routes: new Map(own.map((route) => [route, 'lit'])),
+    things: new Map([...things, ...own.flatMap((route) => route.things)].map((thing) => [thing, 'lit'])),
+  };
+}
+
+/** On a grid of 16, as the icons of the window. */
+const ICONS = {
+  stream: 'M2 4h12M2 8h12M2 12h8',
+  bucket: 'M8 1.7 13.6 4.8v6.4L8 14.3 2.4 11.2V4.8zM2.6 5 8 8l5.4-3M8 8v6',
+  'loss-critical': 'M8 1.6 13.2 3.4v4c0 3.4-2.3 5.7-5.2 6.9-2.9-1.2-5.2-3.5-5.2-6.9v-4zM5.4 7.8l1.9 1.9 3.4-3.7',
+  'loss-tolerant': 'M2.2 8a5.8 5.8 0 1 0 11.6 0a5.8 5.8 0 1 0-11.6 0',
+  consumer: 'M4 3v5.5h8M9.5 6 12 8.5 9.5 11',
+  down: 'M5 1.8h6L14.2 5v6L11 14.2H5L1.8 11V5zM5.7 5.7l4.6 4.6M10.3 5.7l-4.6 4.6',
+  late: 'M8 2 14.5 13.5h-13zM8 6.5v3.2M8 11.4v.2',
+};
+
+/** The shapes of a picture, from the back to the front. */
+export function draw({ cards, links, captions }: Picture, look: Look): Shape[] {
+  const { palette: c } = look;
+  // Many lines are lighter, so that their crossings stay readable.
+  const opacity = links.length > 150 ? 0.36 : links.length > 60 ? 0.46 : 0.6;
+  const lines = links.map((link) => ({ link, tone: toneOf(link.routes, look.emphasis?.routes) }));
+  const ordered = lines.toSorted((a, b) => Number(a.tone !== null) - Number(b.tone !== null));
+  const labels = lines.flatMap(({ link: { label }, tone }) => {
+    if (!label || (look.emphasis && tone === null)) return [];
+    const width = textWidth(label.text, 11, 'data') + 8;
+    const x = round(label.x - width / 2);
+    return [
+      shape('rect', { x, y: round(label.y - 8), width: round(width), height: 16, rx: 3, fill: c['bg-canvas'] }),
+      words(label.text, x + 4, label.y, Infinity, { size: 11, font: 'data', fill: c['text-2'] }, c),
+    ];
+  });
+  return [
+    shape('g', { fill: 'none', 'aria-hidden': 'true' }, [
+      ...ordered.map(({ link, tone }) => line(link, tone, look.emphasis ? (tone ? 0.85 : 0.08) : opacity, c)),
+      ...labels,
+      ...captions.map(({ text, x, y }) =>
+        words(text, x, y - 2, Infinity, { size: 11, weight: 500, fill: c['text-3'] }, c),
+      ),
+    ]),
+    ...cards.flatMap((card) => [cardShape(card, look), ...card.parts.map((part) => partShape(part, card, look))]),
+  ];
+}
+
+/** What the lines mean. Its height is `LEGEND`. */
+export function legend({ cards }: Picture, y: number, c: Palette, rates = 'planned rate'): Shape {
+  const marks = { stroke: c.critical, 'stroke-width': 10, 'stroke-dasharray': '5 3' };
+  const entries = [
+    ['Loss-critical', { stroke: c.critical, 'stroke-width': 3 }],
+    ['May be lost, or not declared', { stroke: c['line-control'], 'stroke-width': 3 }],
+    ['Core NATS, no stream', { stroke: c['line-control'], 'stroke-width': 1.3, 'stroke-dasharray': '5 3' }],
+    [`Width: ${rates}`, { stroke: c['line-control'], 'stroke-width': 7 }],
+    ...(cards.some((card) => card.parts[0]?.form === 'mark') ? [['Subjects', marks] as const] : []),
+  ] as const;
+  let x = MARGIN;
+  const shapes = entries.flatMap(([text, stroke]) => {
+    const at = x;
+    x += 44 + textWidth(text, 11, 'ui');
+    return [
+      shape('path', { d: `M${round(at)} ${y + LEGEND / 2}h21`, opacity: 0.7, ...stroke }),
+      words(text, at + 28, y + LEGEND / 2, Infinity, { size: 11, fill: c['text-3'] }, c),
+    ];
+  });
+  return shape('g', {}, shapes);
+}
+
+export const LEGEND = 28;
+
+/** A picture as an SVG that needs no other file. */
+export function wholeSvg(picture: Picture, title: string, look: Look, rates?: string): Shape {
+  const { width } = picture;
+  const height = picture.height + LEGEND;
+  const frame = { xmlns: 'http://www.w3.org/2000/svg', width, height, viewBox: `0 0 ${width} ${height}` };
+  return shape('svg', { ...frame, role: look.wrap ? 'group' : 'img' }, [
+    shape('title', {}, title),
+    shape('rect', { width, height, fill: look.palette['bg-canvas'] }),
+    ...draw(picture, look),
+    legend(picture, picture.height - 6, look.palette, rates),
+  ]);
+}
+
+function toneOf<T>(own: readonly T[], tones: ReadonlyMap<T, Tone | 'lit'> | undefined): Tone | 'lit' | null {
+  if (!tones) return null;
+  const found = new Set(own.map((one) => tones.get(one)));
+  return found.has('down') ? 'down' : found.has('late') ? 'late' : found.has('lit') ? 'lit' : null;
+}
+
+function line(link: Link, tone: Tone | 'lit' | null, opacity: number, c: Palette): Shape {
+  const { path, width, arrow } = link;
+  const colour = tone === 'down' || tone === 'late' ? c[tone] : link.isCritical ? c.critical : c['line-control'];
+  // Grey is lighter than the other colours to begin with.
+  const seen = Math.min(1, round(opacity * (colour === c['line-control'] ? 14 : 10)) / 10);
+  const shapes = [shape('title', {}, link.title), ...strokes(path, width, link.isCore)];
+  if (arrow) {
+    const size = round(3 + width * 0.55);
+    const transform = `translate(${round(arrow.x)} ${round(arrow.y)}) rotate(${round((arrow.angle * 180) / Math.PI)})`;
+    shapes.push(shape('path', { d: `M0 0l${-6 - width} ${-size}v${2 * size}z`, stroke: 'none', transform }));
+  }
+  return shape('g', { stroke: colour, 'stroke-opacity': seen, fill: colour, 'fill-opacity': seen }, shapes);
+}
+
+/** Wide dashes look like a ladder, so core NATS is a pale band with thin dashes in it. */
+function strokes(d: string, width: number, isCore: boolean): Shape[] {
+  if (!isCore) return [shape('path', { d, fill: 'none', 'stroke-width': width })];
+  const dashes = shape('path', { d, fill: 'none', 'stroke-width': 1.3, 'stroke-dasharray': '5 3' });
+  return width < 2.2 ? [dashes] : [shape('path', { d, fill: 'none', 'stroke-width': width, opacity: 0.3 }), dashes];
+}
+
+function cardShape(card: Card, look: Look): Shape {
+  const { palette: c } = look;
+  const { x, y, width, height, kind, head } = card;
+  const tone = toneOf(card.holds, look.emphasis?.things);
+  const isStore = kind === 'stream' || kind === 'bucket';
+  const isHit = tone === 'down' || tone === 'late';
+  const isChosen = look.chosen?.has(card.key) === true;
+  const isBack = Boolean(look.emphasis) && tone === null;
+  const edge = isBack
+    ? c['line-1']
+    : isStore
+      ? c['text-2']
+      : kind === 'domain' && !tone
+        ? c['line-2']
+        : c['line-control'];
+  const frame = shape('rect', {
+    ...{ x, y, width, height, rx: kind === 'domain' || isStore ? 4 : 6 },
+    fill: isChosen
+      ? c['bg-selected']
+      : isHit
+        ? c[`${tone}-tint`]
+        : card.isUnplanned
+          ? c['cut-tint']
+          : kind === 'external'
+            ? c['bg-canvas']
+            : c['bg-surface'],
+    stroke: isChosen ? c.accent : isHit ? c[tone] : card.isUnplanned ? c.cut : edge,
+    'stroke-width': isChosen ? 2 : 1,
+    'stroke-dasharray': kind === 'external' || card.isUnplanned ? '4 3' : undefined,
+  });
+  const rule =
+    card.parts[0]?.form === 'row'
+      ? [shape('path', { d: `M${x + 1} ${y + head.height}h${width - 2}`, stroke: c['line-1'] })]
+      : [];
+  const icon = isHit ? tone : isStore ? kind : null;
+  const label = {
+    size: head.height < 20 ? 11 : 12,
+    weight: isBack ? 400 : 600,
+    font: isStore ? 'data' : 'ui',
+    fill: isBack ? c['text-3'] : c['text-1'],
+  } as const;
+  const shapes = lettering(
+    card,
+    { x, y, ...head },
+    x + width,
+    icon && [icon, isHit ? c[tone] : isBack ? c['text-3'] : c['text-2']],
+    label,
+    c,
+  );
+  return framed(card, [frame, ...rule, ...shapes], look);
+}
+
+function partShape(part: Part, card: Card, look: Look): Shape {
+  const { palette: c } = look;
+  const { kind, form, width, height } = part;
+  const [x, y] = [round(card.x + part.x), round(card.y + part.y)];
+  const tone = toneOf(part.holds, look.emphasis?.things);
+  const isHit = tone === 'down' || tone === 'late';
+  const isChosen = look.chosen?.has(part.key) === true;
+  const isBack = Boolean(look.emphasis) && tone === null;
+  const colour = isChosen
+    ? c.accent
+    : isHit
+      ? c[tone]
+      : part.isUnplanned
+        ? c.cut
+        : kind === 'loss-critical'
+          ? c.critical
+          : c['line-control'];
+  const fill = isBack ? c['text-3'] : c['text-1'];
+  if (form === 'row') {
+    const icon = isHit ? tone : kind === 'subject' || kind === 'service' ? null : kind;
+    const back = isChosen ? c['bg-selected'] : part.isUnplanned ? c['cut-tint'] : 'none';
+    const area = shape('rect', { x: x + 1, y, width: width - 2, height, fill: back, 'pointer-events': 'all' });
+    const label = { size: 12, font: kind === 'service' ? 'ui' : 'data', fill } as const;
+    return framed(
+      part,
+      [
+        area,
+        ...lettering(part, { x, y, width, height }, x + width, icon && [icon, isBack ? c['line-2'] : colour], label, c),
+      ],
+      look,
+    );
+  }
+  const isSolid = kind === 'loss-critical' || isHit || isChosen;
+  if (form === 'mark') {
+    const box = { x: x + 0.5, y, width: round(width - 1), height, rx: 1, 'pointer-events': 'all' };
+    return framed(
+      part,
+      [shape('rect', { ...box, fill: isSolid ? colour : 'none', stroke: colour, opacity: isBack ? 0.18 : 0.8 })],
+      look,
+    );
+  }
+  const tint = isChosen
+    ? c['bg-selected']
+    : isHit
+      ? c[`${tone}-tint`]
+      : part.isUnplanned
+        ? c['cut-tint']
+        : kind === 'loss-critical'
+          ? c['critical-tint']
+          : c['bg-sunken'];
+  const isDashed = kind === 'loss-tolerant' && !isSolid;
+  const outline = {
+    stroke: !isBack && (isDashed || isHit || isChosen) ? colour : undefined,
+    'stroke-dasharray': isDashed ? '2 2' : undefined,
+  };
+  const box = shape('rect', {
+    x,
+    y,
+    width,
+    height,
+    rx: 3,
+    fill: isBack || isDashed ? 'none' : tint,
+    'pointer-events': 'all',
+    ...outline,
+  });
+  return framed(
+    part,
+    [box, words(part.label, x + 4, y + height / 2, width - 8, { size: 11, font: 'data', fill }, c)],
+    look,
+  );
+}
+
+function framed(item: Item, shapes: Shape[], { wrap }: Look): Shape {
+  const all = [shape('title', {}, item.title), ...shapes];
+  return wrap ? wrap(item, all) : shape('g', {}, all);
+}
+
+interface Type {
+  size: number;
+  font?: Font;
+  weight?: number;
+  fill: string;
+  anchor?: 'end';
+}
+
+/** Icon, label, detail and figure of a card or row. The figure ends at `right`. */
+function lettering(
+  { label, detail, figure }: Item,
+  box: { x: number; y: number; width: number; height: number },
+  right: number,
+  icon: readonly [keyof typeof ICONS, string] | null,
+  type: Type,
+  c: Palette,
+): Shape[] {
+  const isTwo = box.height >= TWO_LINES && detail !== '';
+  const middle = box.y + box.height / 2;
+  const y = isTwo ? middle - 7 : middle;
+  const x = box.x + (icon ? 26 : 10);
+  const end = Math.min(box.x + box.width - 6, right - (figure === '' ? 6 : textWidth(figure, 11, 'data') + 14));
+  const quiet = { size: 11, fill: c['text-3'] };
+  const after = x + textWidth(label, type.size, type.font ?? 'ui') + 8;
+  const name = words(label, x, y, end - x, type, c);
+  const isBeside = !isTwo && detail !== '' && after + textWidth(detail, 11, 'ui') <= end + 4;
+  const beside = shape('tspan', { dx: 8, 'font-size': 11, 'font-weight': 400, fill: quiet.fill }, detail);
+  const shapes = [isBeside ? { ...name, children: [shape('tspan', {}, name.children), beside] } : name];
+  if (isTwo) shapes.push(words(detail, x, middle + 8, box.x + box.width - 4 - x, quiet, c));
+  if (figure !== '')
+    shapes.push(
+      words(
+        figure,
+        right - 8,
+        right > box.x + box.width ? middle : y,
+        Infinity,
+        { ...quiet, font: 'data', anchor: 'end' },
+        c,
+      ),
+    );
+  if (icon) {
+    const transform = `translate(${round(box.x + 8)} ${round(y - 6.5)}) scale(0.8)`;
+    const dash = icon[0] === 'loss-tolerant' ? '2.2 2.35' : undefined;
+    shapes.push(
+      shape('path', {
+        d: ICONS[icon[0]],
+        transform,
+        fill: 'none',
+        stroke: icon[1],
+        'stroke-width': 1.6,
+        'stroke-linejoin': 'round',
+        'stroke-dasharray': dash,
+      }),
+    );
+  }
+  return shapes;
+}
+
+/** One line of text with its middle at `y`. */
+function words(
+  text: string,
+  x: number,
+  y: number,
+  width: number,
+  { size, font = 'ui', weight, fill, anchor }: Type,
+  c: Palette,
+): Shape {
+  const type = { 'font-family': c[`font-${font}`], 'font-size': size, 'font-weight': weight, 'text-anchor': anchor };
+  return shape('text', { x: round(x), y: round(y + size * 0.35), fill, ...type }, shortened(text, width, size, font));
+}

@@ -1,0 +1,70 @@
+import { subscriberName, type PlannedSubject } from '../document.ts';
+import { PatternIndex } from '../match/pattern-index.ts';
+import { toPattern } from '../tokens.ts';
+
+type Rates = readonly { subject: string; perSecond: number }[];
+
+/** What Jetlab has heard in a cluster. */
+export interface Heard {
+  /** Subjects with their clients. */
+  subjects?: readonly { subject: string; publishers: string[]; subscribers: string[] }[];
+  /** The rates of planned subjects now. Those that are missing are silent. */
+  rates?: Rates;
+  /** The rates of other subjects now, with their ids. */
+  unplanned?: Rates;
+}
+
+/** The planned subjects with the clients that were heard on them, and after them the subjects that were only heard. */
+export function withHeard(
+  planned: readonly PlannedSubject[],
+  { subjects = [], unplanned = [] }: Heard,
+): readonly PlannedSubject[] {
+  if (subjects.length + unplanned.length === 0) return planned;
+  const all = [...planned];
+  const index = indexOf(planned);
+  for (const { subject, publishers, subscribers } of subjects) {
+    const places = index.colliding(toPattern(subject));
+    if (places.size === 0) index.add(toPattern(subject), all.push({ subject, publishers, subscribers }) - 1);
+    for (const at of places) {
+      const one = all[at] as PlannedSubject;
+      all[at] = {
+        ...one,
+        publishers: [...new Set([...(one.publishers ?? []), ...publishers])],
+        subscribers: [...new Set([...(one.subscribers ?? []).map(subscriberName), ...subscribers])],
+      };
+    }
+  }
+  // One subject for each first token, because subjects with ids come and go every second.
+  const branches = unplanned.flatMap(({ subject }) =>
+    index.hasColliding(subject) ? [] : [subject.replace(/\..*/, '.>')],
+  );
+  const known = new Set(all.map((one) => one.subject));
+  return [
+    ...all,
+    ...[...new Set(branches)]
+      .filter((subject) => !known.has(subject))
+      .toSorted()
+      .map((subject) => ({ subject })),
+  ];
+}
+
+/** Messages per second by subject of `withHeard`; `null` if Jetlab does not listen. */
+export function liveRates(
+  subjects: readonly PlannedSubject[],
+  { rates, unplanned = [] }: Heard,
+): Map<string, number> | null {
+  if (rates === undefined) return null;
+  const found = new Map(rates.map((one) => [one.subject, one.perSecond]));
+  const index = indexOf(unplanned.length === 0 ? [] : subjects);
+  for (const { subject, perSecond } of unplanned) {
+    const name = subjects[Math.min(...index.colliding(subject))]?.subject;
+    if (name !== undefined) found.set(name, (found.get(name) ?? 0) + perSecond);
+  }
+  return found;
+}
+
+function indexOf(subjects: readonly PlannedSubject[]): PatternIndex<number> {
+  const index = new PatternIndex<number>();
+  for (const [at, { subject }] of subjects.entries()) index.add(toPattern(subject), at);
+  return index;
+}

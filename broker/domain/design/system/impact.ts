@@ -1,0 +1,141 @@
+import { formatCountOf } from '#domain/text/count.ts';
+import { replicasOf } from '../advice/cost.ts';
+import { listed } from './cards.ts';
+import type { Emphasis, Tone } from './draw.ts';
+import { consumerThing, kindAndName, type Route, type System, type Thing } from './system.ts';
+
+/** What the user lets stop, in thought. */
+export type Outage =
+  /** Services or streams. */
+  | { things: readonly Thing[] }
+  /** `null` is any one node. `placed` tells where the streams of the cluster are now. */
+  | { node: string | null; placed: readonly { name: string; leader: string | null; replicas: readonly string[] }[] };
+
+export interface Impact extends Emphasis {
+  /** The worst first. Empty if nothing depends on it. */
+  effects: { tone: Tone; text: string }[];
+}
+
+/** What stops directly. A design does not tell what a service does when its input stops, so neither does this. */
+export function impactOf(system: System, outage: Outage): Impact {
+  const impact = { routes: new Map<Route, Tone>(), things: new Map<Thing, Tone>(), effects: [] as Impact['effects'] };
+  const mark = (thing: Thing, tone: Tone): void => {
+    if (impact.things.get(thing) !== 'down') impact.things.set(thing, tone);
+  };
+  const stopped = new Set('things' in outage ? outage.things : []);
+  if ('node' in outage) {
+    for (const { tone, streams, text } of nodeEffects(system, outage)) {
+      if (streams.length > 0) impact.effects.push({ tone, text: `${listed(streams)}: ${text}` });
+      for (const name of streams) {
+        mark(`stream ${name}`, tone);
+        if (tone === 'down') stopped.add(`stream ${name}`);
+      }
+    }
+  }
+  for (const thing of stopped) mark(thing, 'down');
+  const isUp = (kind: 'service' | 'stream', one: { name: string } | null | undefined): boolean =>
+    !one || !stopped.has(`${kind} ${one.name}`);
+  const sent = new Set(system.routes.filter((route) => isUp('service', route.publisher)).map((route) => route.subject));
+  const answered = new Set(
+    system.routes.filter((route) => route.reader && isUp('service', route.reader)).map((route) => route.subject),
+  );
+  let open = system.routes;
+  /** Tells of the routes that no earlier effect has. `side` is the service at their other end. */
+  const tell = (
+    tone: Tone,
+    side: 'publisher' | 'reader',
+    is: (route: Route) => boolean,
+    text: (who: string, what: string) => string,
+    goesOn = false,
+  ): void => {
+    const own = open.filter(is);
+    if (own.length === 0) return;
+    if (!goesOn) open = open.filter((route) => !is(route));
+    const names = [...new Set(own.flatMap((route) => route[side]?.name ?? []))];
+    const subjects = [...new Set(own.map((route) => route.subject.name))];
+    for (const route of own) {
+      const last = route.stores.at(-1);
+      if (impact.routes.get(route) !== 'down') impact.routes.set(route, tone);
+      mark(`subject ${route.subject.name}`, tone);
+      if (last && route.consumer && side === 'reader') mark(consumerThing(last, route.consumer), tone);
+      for (const thing of route.things) if (kindAndName(thing)[0] === 'domain') mark(thing, 'late');
+    }
+    for (const name of names) mark(`service ${name}`, 'late');
+    const what = subjects.length <= 3 ? listed(subjects) : formatCountOf(subjects.length, 'subject');
+    impact.effects.push({ tone, text: text(listed(names), what) });
+  };
+  const hasReader = (route: Route): boolean => route.reader !== null || route.consumer !== null;
+  tell(
+    'down',
+    'reader',
+    (route) => !sent.has(route.subject),
+    (who, what) => `Nobody publishes ${what}.${who && ` That leaves ${who} without them.`}`,
+  );
+  open = open.filter((route) => isUp('service', route.publisher));
+  tell(
+    'down',
+    'publisher',
+    (route) => !isUp('stream', route.stores[0]),
+    (who, what) => `No stream stores ${what}. ${who ? `Publishes of ${who}` : 'Publishes'} get no ack.`,
+    true,
+  );
+  tell(
+    'down',
+    'reader',
+    (route) => hasReader(route) && route.stores.some((store) => !isUp('stream', store)),
+    (who, what) => `${who ? `The consumers of ${who}` : 'Consumers'} get no new messages of ${what}.`,
+  );
+  open = open.filter((route) => !isUp('service', route.reader));
+  tell(
+    'down',
+    'publisher',
+    (route) => route.subject.planned.kind === 'request' && !answered.has(route.subject),
+    (who, what) => `Nobody answers ${what}. ${who ? `Requests of ${who}` : 'Requests'} fail.`,
+  );
+  open = open.filter((route) => route.subject.planned.kind !== 'request');
+  tell(
+    'down',
+    'reader',
+    (route) => route.stores.length === 0,
+    (who, what) => `Messages of ${what} do not wait for ${who}: they come by core NATS, without a consumer.`,
+  );
+  tell(
+    'late',
+    'reader',
+    () => true,
+    (who, what) => `Messages of ${what} wait for ${who}, as long as the limits of their streams allow.`,
+  );
+  impact.effects.sort((a, b) => Number(a.tone === 'late') - Number(b.tone === 'late'));
+  return impact;
+}
+
+/** While all other nodes run. */
+function nodeEffects({ stores }: System, { node, placed }: Extract<Outage, { node: unknown }>) {
+  const live = new Map(node === null ? [] : placed.map((one) => [one.name, one]));
+  const fates = Map.groupBy(stores, ({ name, config }) => {
+    const there = live.get(name);
+    if (!there) return replicasOf(config) < 3 ? 'may-stop' : 'may-pause';
+    if (!there.replicas.includes(node ?? '')) return 'untouched';
+    return there.replicas.length < 3 ? 'stops' : there.leader === node ? 'pauses' : 'untouched';
+  });
+  const named = (fate: Parameters<typeof fates.get>[0]): string[] => (fates.get(fate) ?? []).map((one) => one.name);
+  const unplaced = node === null ? '' : 'not in this cluster yet. ';
+  return [
+    { tone: 'down', streams: named('stops'), text: `no quorum without ${node ?? ''}, with fewer than three replicas.` },
+    {
+      tone: 'down',
+      streams: named('may-stop'),
+      text: `${unplaced}${unplaced ? 'With' : 'with'} fewer than three replicas, a stream stops if the node holds one. What follows supposes that.`,
+    },
+    {
+      tone: 'late',
+      streams: named('pauses'),
+      text: 'a pause of some seconds, until another node leads. No acked message is lost.',
+    },
+    {
+      tone: 'late',
+      streams: named('may-pause'),
+      text: `${unplaced}${unplaced ? 'A' : 'a'} stream pauses for some seconds if the node leads it. No acked message is lost.`,
+    },
+  ] as const;
+}

@@ -1,0 +1,9 @@
+/** The first of the values that occur most often; `null` if there is none. */
+export function mostFrequent<T>(values: Iterable<T>): T | null {
+  const counts = new Map<T, number>();
+  for (const value of values) counts.set(value, (counts.get(value) ?? 0) + 1);
+  let best: T | null = null;
+  let most = 0;
+  for (const [value, count] of counts) if (count > most) [best, most] = [value, count];
+  return best;
+}

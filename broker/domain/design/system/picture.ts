@@ -1,0 +1,170 @@
+import { formatCount } from '#domain/text/count.ts';
+import type { Route, Subject, Thing } from './system.ts';
+
+/** A system, laid out. Measures are CSS pixels; x and y are the upper left corner. */
+export interface Picture extends Room {
+  cards: Card[];
+  links: Link[];
+  captions: { text: string; x: number; y: number }[];
+}
+
+export interface Room {
+  width: number;
+  /** As a wish, `Infinity` shows everything. A picture is higher than wished where even its shortest form is. */
+  height: number;
+}
+
+export interface Box extends Room {
+  x: number;
+  y: number;
+}
+
+/** Something that the user can point at. */
+export interface Item extends Box {
+  /** Unique in a picture. A card that was moved is kept under it. */
+  key: string;
+  label: string;
+  detail: string;
+  /** A rate or a count, at the right. */
+  figure: string;
+  /** Its whole name and what it is, for the pointer and for screen readers. */
+  title: string;
+  /** What it stands for. */
+  holds: readonly Thing[];
+  isUnplanned: boolean;
+}
+
+export interface Card extends Item {
+  kind: 'service' | 'external' | 'team' | 'domain' | 'stream' | 'bucket';
+  /** The part with its name, at the upper left. From `TWO_LINES` on, the detail is below the label. */
+  head: Room;
+  /** Their x and y count from the corner of the card. */
+  parts: Part[];
+}
+
+/** A subject, consumer or service in a card: a row, a short name, or a mark without a name. */
+export interface Part extends Item {
+  form: 'row' | 'name' | 'mark';
+  kind: 'loss-critical' | 'loss-tolerant' | 'subject' | 'consumer' | 'service';
+}
+
+export interface Link {
+  key: string;
+  path: string;
+  width: number;
+  routes: readonly Route[];
+  title: string;
+  isCritical: boolean;
+  /** No stream is on its way. */
+  isCore: boolean;
+  /** The tip and its direction in radians, where the direction is not left to right. */
+  arrow?: { x: number; y: number; angle: number };
+  label?: { text: string; x: number; y: number };
+}
+
+export type Places = Readonly<Record<string, readonly number[]>>;
+
+/** Cards and their parts, all with their place in the picture. */
+export function itemsOf({ cards }: Picture): Item[] {
+  return cards.flatMap((card) => [
+    card,
+    ...card.parts.map((part) => ({ ...part, x: card.x + part.x, y: card.y + part.y })),
+  ]);
+}
+
+export const TWO_LINES = 34;
+export const MARGIN = 16;
+
+/** Width of a letter as a share of the font's size: exact for the data font, generous for the other. */
+const LETTER = { data: 0.6, ui: 0.56 };
+export type Font = keyof typeof LETTER;
+
+export function textWidth(text: string, size: number, font: Font): number {
+  let letters = 0;
+  for (const letter of text) {
+    if (letter >= '\u2e80') letters += 1.75;
+    else if (font === 'data') letters += 1;
+    else
+      letters += 'iljtfr.,· -/1'.includes(letter)
+        ? 0.66
+        : letter === 'm' || letter === 'w' || letter < 'a'
+          ? 1.3
+          : 1.06;
+  }
+  return letters * size * LETTER[font];
+}
+
+/** Leaves out the middle, because names differ at their ends. */
+export function shortened(text: string, width: number, size: number, font: Font): string {
+  const whole = textWidth(text, size, font);
+  if (whole <= width + 0.5) return text;
+  const letters = [...text];
+  const kept = Math.floor((letters.length * width) / whole) - 1;
+  if (kept < 2) return '';
+  return `${letters.slice(0, Math.ceil(kept / 2)).join('')}…${letters.slice(-Math.floor(kept / 2)).join('')}`;
+}
+
+/** Messages per second of all these subjects; `null` if none has a rate. */
+export function rateOf(subjects: Iterable<Subject>): number | null {
+  let sum: number | null = null;
+  for (const { rate } of subjects) if (rate !== null) sum = (sum ?? 0) + rate;
+  return sum;
+}
+
+export function rateText(rate: number | null): string {
+  if (rate === null) return '';
+  if (rate > 0 && rate < 0.1) return '<0.1/s';
+  return `${rate < 10 ? Math.round(rate * 10) / 10 : formatCount(Math.round(rate))}/s`;
+}
+
+/** A link before it has a path. */
+export interface Bundle extends Omit<Link, 'path'> {
+  from: string;
+  to: string;
+  subjects: readonly Subject[];
+}
+
+export interface Hop {
+  from: string;
+  to: string;
+  route: Route;
+  isCore: boolean;
+}
+
+/** One line for all hops between two ends. Its width grows with the root of the rate, so that slow ones stay visible. */
+export function bundled(hops: readonly Hop[]): Bundle[] {
+  const all = [...Map.groupBy(hops, ({ from, to }) => `${from}\n${to}`)].map(([key, own]) => {
+    const routes = own.map((hop) => hop.route);
+    const subjects = [...new Set(routes.map((route) => route.subject))];
+    return { key, own, routes, subjects, rate: rateOf(subjects) };
+  });
+  const most = all.reduce((best, { rate }) => Math.max(best, rate ?? 0), 1);
+  const widest = all.length > 120 ? 5 : all.length > 50 ? 7 : 9;
+  return all.map(({ key, own, routes, subjects, rate }) => {
+    const what = subjects.length === 1 ? subjects[0]?.name : `${formatCount(subjects.length)} subjects`;
+    return {
+      ...{ key, routes, subjects, from: own[0]?.from ?? '', to: own[0]?.to ?? '' },
+      title: [what, rateText(rate)].filter(Boolean).join(', '),
+      width: rate === null ? 1.5 : round(1 + (widest - 1) * Math.sqrt(rate / most)),
+      isCritical: subjects.some((one) => one.planned.durability === 'loss-critical'),
+      isCore: own.every((hop) => hop.isCore),
+    };
+  });
+}
+
+/** Puts a card where the user has moved it. Returns whether there is such a place. */
+export function moveToPlace(card: Card, places: Places, { width, height }: Room): boolean {
+  const [x, y] = (Object.hasOwn(places, card.key) ? places[card.key] : undefined) ?? [];
+  if (x === undefined || y === undefined) return false;
+  card.x = within((x / 100) * width - card.width / 2, 0, width - card.width);
+  card.y = within((y / 100) * height - card.height / 2, 0, height - card.height);
+  return true;
+}
+
+export function within(value: number, least: number, most: number): number {
+  return Math.max(least, Math.min(most, value));
+}
+
+export function round(value: number): number {
+  return Math.round(value * 10) / 10;
+}

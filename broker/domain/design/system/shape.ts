@@ -1,0 +1,22 @@
+import { svgText } from '#domain/text/svg-text.ts';
+
+/** An element of SVG. The window makes React's elements of it, and an export makes text. */
+export interface Shape {
+  tag: 'svg' | 'g' | 'a' | 'rect' | 'path' | 'text' | 'tspan' | 'title';
+  attributes: Readonly<Record<string, string | number | undefined>>;
+  children: readonly Shape[] | string;
+}
+
+export function shape(tag: Shape['tag'], attributes: Shape['attributes'], children: Shape['children'] = []): Shape {
+  return { tag, attributes, children };
+}
+
+/** Names are always text and never markup. */
+export function shapeText({ tag, attributes, children }: Shape): string {
+  const written = Object.entries(attributes).map(([name, value]) =>
+    value === undefined ? '' : ` ${name}="${svgText(String(value))}"`,
+  );
+  const inside =
+    typeof children === 'string' ? svgText(children) : children.map(shapeText).join(tag === 'svg' ? '\n' : '');
+  return `<${tag}${written.join('')}${inside === '' ? '/>' : `>${inside}</${tag}>`}`;
+}

@@ -1,0 +1,44 @@
+import { within } from './picture.ts';
+
+export interface Stacked {
+  y: number;
+  height: number;
+}
+
+/**
+ * Puts boxes one below the other, in their order and each as near to its wished middle as the others allow. Boxes that
+ * would overlap become a block, which stands at the mean of their wishes (pool adjacent violators).
+ *
+ * @param wishOf the middle that a box wants, and how much that counts
+ */
+export function stack<T extends Stacked>(
+  boxes: readonly T[],
+  wishOf: (box: T, at: number) => [middle: number, weight: number],
+  { top, bottom, gap }: { top: number; bottom: number; gap: number },
+): void {
+  const blocks: { first: number; sum: number; weight: number }[] = [];
+  const offsets: number[] = [];
+  let used = 0;
+  for (const [at, box] of boxes.entries()) {
+    const [middle, weight] = wishOf(box, at);
+    offsets.push(used);
+    let block = { first: at, sum: (middle - box.height / 2 - used) * weight, weight };
+    for (let last = blocks.at(-1); last && last.sum / last.weight > block.sum / block.weight; last = blocks.at(-1)) {
+      block = { first: last.first, sum: last.sum + block.sum, weight: last.weight + block.weight };
+      blocks.pop();
+    }
+    blocks.push(block);
+    used += box.height + gap;
+  }
+  for (const [i, { first, sum, weight }] of blocks.entries()) {
+    const start = within(sum / weight, top, bottom - (used - gap));
+    for (let at = first; at < (blocks[i + 1]?.first ?? boxes.length); at += 1) {
+      (boxes[at] as T).y = Math.round(start + (offsets[at] ?? 0));
+    }
+  }
+}
+
+/** The height of boxes one below the other. */
+export function heightOf(boxes: readonly Stacked[], gap: number): number {
+  return boxes.reduce((sum, box) => sum + box.height + gap, -gap);
+}

@@ -1,0 +1,289 @@
+import { subjectsCollide } from '#domain/subject/subject.ts';
+import { domainsOf } from '../advice/domains.ts';
+import {
+  consumerFilters,
+  consumerName,
+  subscriberName,
+  type Design,
+  type Placeholder,
+  type PlannedConsumer,
+  type PlannedStream,
+  type PlannedSubject,
+} from '../document.ts';
+import { Coverage, extentOf } from '../match/coverage.ts';
+import { placeholdersByName } from '../placeholder.ts';
+import { toPattern } from '../tokens.ts';
+import { liveRates, withHeard, type Heard } from './heard.ts';
+import { mostFrequent } from './most-frequent.ts';
+
+/*
+ *   design ─┐                        ┌─> by-domain.ts ──┐
+ *           ├─> System: all routes ──┼─> by-service.ts ─┴─> Picture ─> draw.ts ─> the window, SVG, PNG, HTML
+ *   heard ──┘                        └─> impact.ts, Mermaid, C4, the review of two versions
+ */
+
+/** A part of a system by kind and name: `service billing`, `domain orders`, `subject a.b`, `stream A`, `consumer A/b`. */
+export type Thing = `${'service' | 'domain' | 'subject' | 'stream' | 'consumer'} ${string}`;
+
+/** Who sends what to whom, and through which streams. */
+export interface System {
+  name: string;
+  subjects: readonly Subject[];
+  services: readonly Service[];
+  stores: readonly Store[];
+  routes: readonly Route[];
+}
+
+export interface Subject {
+  name: string;
+  planned: PlannedSubject;
+  domain: string;
+  /** The group that the user has put its domain into. */
+  group: string | null;
+  /** Messages per second, heard or planned; `null` if unknown. */
+  rate: number | null;
+  /** It was heard, and the design does not have it. */
+  isUnplanned: boolean;
+}
+
+export interface Service {
+  name: string;
+  description: string;
+  owner: string | null;
+  group: string | null;
+  isExternal: boolean;
+  isUnplanned: boolean;
+}
+
+/** A stream, or the stream of a bucket. */
+export interface Store {
+  name: string;
+  /** The name of a bucket is without its prefix. */
+  label: string;
+  kind: 'stream' | 'KV bucket' | 'object bucket';
+  config: PlannedStream;
+  consumers: readonly Consumer[];
+}
+
+export interface Consumer {
+  name: string;
+  config: PlannedConsumer;
+  /** The service that reads it, if the design tells. */
+  service: Service | null;
+}
+
+/** One way of a subject's messages. It ends where the design says no more. */
+export interface Route {
+  publisher: Service | null;
+  subject: Subject;
+  /** The stream that stores it, then those that copy it. Empty for core NATS. */
+  stores: readonly Store[];
+  consumer: Consumer | null;
+  reader: Service | null;
+  /** Everything on the way. */
+  things: readonly Thing[];
+}
+
+/** About as many as a window shows one below the other. */
+const MOST_DOMAINS = 16;
+
+/** @param heard traffic of a cluster, which adds what the design does not know */
+export function systemOf(design: Design, heard: Heard = {}): System {
+  const planned = withHeard(design.subjects, heard);
+  const rates = liveRates(planned, heard);
+  const groups = new Map(
+    Object.entries(design.map?.groups ?? {}).flatMap(([group, members]) => members.map((one) => [one, group] as const)),
+  );
+  const domains = domainsOf(planned, MOST_DOMAINS);
+  const subjects = planned.map((one, at): Subject => {
+    const domain = domains[at] || one.subject;
+    const rate = rates === null ? (one.rate ?? null) : (rates.get(one.subject) ?? 0);
+    const group = groups.get(`domain ${domain}`) ?? null;
+    return { name: one.subject, planned: one, domain, group, rate, isUnplanned: at >= design.subjects.length };
+  });
+  const services = servicesOf(design, planned, groups);
+  const stores = storesOf(design, services);
+  const ways = new Ways(design, stores);
+  const routes = subjects.flatMap((subject) => routesOf(subject, ways, services));
+  return { name: design.name, subjects, services: [...services.values()], stores, routes };
+}
+
+/** The part of a system that these things take part in. */
+export function partOf(system: System, things: readonly Thing[]): System {
+  const wanted = new Set(things);
+  const routes = system.routes.filter((route) => route.things.some((thing) => wanted.has(thing)));
+  const met = new Set([...things, ...routes.flatMap((route) => route.things)]);
+  const stores = system.stores.flatMap((store) => {
+    const isWhole = wanted.has(`stream ${store.name}`);
+    const consumers = store.consumers.filter((one) => isWhole || met.has(consumerThing(store, one)));
+    return met.has(`stream ${store.name}`) || consumers.length > 0 ? [{ ...store, consumers }] : [];
+  });
+  const subjects = system.subjects.filter((one) => met.has(`subject ${one.name}`));
+  const services = system.services.filter((one) => met.has(`service ${one.name}`));
+  return { name: system.name, subjects, services, stores, routes };
+}
+
+export function consumerThing(store: Store, consumer: Consumer): Thing {
+  return `consumer ${store.name}/${consumer.name}`;
+}
+
+/** `service billing` -> `['service', 'billing']`. */
+export function kindAndName(thing: string): [kind: string, name: string] {
+  const at = thing.indexOf(' ');
+  return [thing.slice(0, at), thing.slice(at + 1)];
+}
+
+function servicesOf(
+  design: Design,
+  subjects: readonly PlannedSubject[],
+  groups: ReadonlyMap<string, string>,
+): Map<string, Service> {
+  const declared = new Map((design.services ?? []).map((one) => [one.name, one]));
+  const clientsOf = (one: PlannedSubject) => [
+    ...(one.publishers ?? []),
+    ...(one.subscribers ?? []).map(subscriberName),
+  ];
+  const known = new Set([...declared.keys(), ...design.subjects.flatMap(clientsOf)]);
+  // A command or request belongs to the one who handles it, not to those who send it.
+  const owned = Map.groupBy(
+    subjects.flatMap(({ kind, owner, publishers = [], subscribers = [] }) => {
+      const names = kind === 'command' || kind === 'request' ? subscribers.map(subscriberName) : publishers;
+      return owner === undefined ? [] : names.map((name) => ({ name, owner }));
+    }),
+    (one) => one.name,
+  );
+  const all = [...new Set([...subjects.flatMap(clientsOf), ...declared.keys()])].map((name): Service => {
+    const { description = '', owner, external = false } = declared.get(name) ?? {};
+    const usual = external ? null : mostFrequent((owned.get(name) ?? []).map((one) => one.owner));
+    const group = groups.get(`service ${name}`) ?? null;
+    return { name, description, owner: owner ?? usual, group, isExternal: external, isUnplanned: !known.has(name) };
+  });
+  return new Map(all.map((one) => [one.name, one]));
+}
+
+function storesOf(design: Design, services: ReadonlyMap<string, Service>): Store[] {
+  const plain = (name: string): string => name.toLowerCase().replaceAll(/[^\p{L}\p{N}]+/gu, '-');
+  const byName = new Map([...services.values()].map((one) => [plain(one.name), one]));
+  for (const { name, consumers = [] } of design.services ?? []) {
+    const service = services.get(name);
+    if (service) for (const consumer of consumers) byName.set(plain(consumer), service);
+  }
+  /** `billing`, `billing-orders` and `orders_billing` belong to the service billing. */
+  const readerOf = (consumer: string): Service | null => {
+    const words = plain(consumer).split('-');
+    for (let count = words.length; count > 0; count -= 1) {
+      const found = byName.get(words.slice(0, count).join('-')) ?? byName.get(words.slice(-count).join('-'));
+      if (found) return found;
+    }
+    return null;
+  };
+  const consumers = Map.groupBy(design.consumers, (one) => one.stream);
+  return design.streams.map((config) => {
+    const { name } = config;
+    const kind = name.startsWith('KV_') ? 'KV bucket' : name.startsWith('OBJ_') ? 'object bucket' : 'stream';
+    return {
+      ...{ name, kind, config, label: kind === 'stream' ? name : name.slice(name.indexOf('_') + 1) },
+      consumers: (consumers.get(name) ?? []).map((one) => {
+        return { name: consumerName(one), config: one, service: readerOf(consumerName(one)) };
+      }),
+    };
+  });
+}
+
+interface Origin {
+  name?: unknown;
+  filter_subject?: unknown;
+  subject_transforms?: unknown;
+  external?: unknown;
+}
+
+/** The streams that a stream mirrors or sources. Without filters it takes all subjects. */
+export function originsOf({
+  mirror,
+  sources,
+}: PlannedStream): { name: string; filters: string[]; isExternal: boolean }[] {
+  return ([mirror, ...(Array.isArray(sources) ? sources : [])] as (Origin | null | undefined)[]).flatMap((origin) => {
+    if (typeof origin?.name !== 'string') return [];
+    const transforms = Array.isArray(origin.subject_transforms)
+      ? (origin.subject_transforms as { src?: unknown }[])
+      : [];
+    const filters = [origin.filter_subject, ...transforms.map((one) => one?.src)].filter(
+      (one): one is string => typeof one === 'string' && one !== '',
+    );
+    return [{ name: origin.name, filters, isExternal: origin.external != null }];
+  });
+}
+
+/** Finds the streams and consumers that get a subject. */
+class Ways {
+  readonly #coverage: Coverage;
+  readonly #placeholders: ReadonlyMap<string, Placeholder>;
+  readonly #stores: ReadonlyMap<string, Store>;
+  readonly #copies: ReadonlyMap<string, { store: Store; filters: string[] }[]>;
+
+  constructor(design: Design, stores: readonly Store[]) {
+    this.#coverage = new Coverage(design);
+    this.#placeholders = placeholdersByName(design.placeholders);
+    this.#stores = new Map(stores.map((one) => [one.name, one]));
+    const copies = stores.flatMap((store) => originsOf(store.config).map((origin) => ({ ...origin, store })));
+    this.#copies = Map.groupBy(
+      copies.filter((one) => !one.isExternal),
+      (one) => one.name,
+    );
+  }
+
+  /** For each stream that gets the subject, the streams up to it. */
+  chainsOf(subject: string): Store[][] {
+    const chains = this.#coverage.capturesOf(subject).flatMap(({ stream }) => {
+      const store = this.#stores.get(stream);
+      return store ? [[store]] : [];
+    });
+    const reached = new Set(chains.flat());
+    for (const chain of chains) {
+      for (const { store, filters } of this.#copies.get(chain.at(-1)?.name ?? '') ?? []) {
+        if (reached.has(store) || !this.passes(subject, filters)) continue;
+        reached.add(store);
+        chains.push([...chain, store]);
+      }
+    }
+    return chains;
+  }
+
+  passes(subject: string, filters: readonly string[]): boolean {
+    if (filters.length === 0) return true;
+    const pattern = toPattern(subject);
+    const met = filters.map(toPattern).filter((filter) => subjectsCollide(filter, pattern));
+    return met.length > 0 && extentOf(subject, met, this.#placeholders) !== 'none';
+  }
+}
+
+type End = Pick<Route, 'stores' | 'consumer' | 'reader'>;
+
+function routesOf(subject: Subject, ways: Ways, services: ReadonlyMap<string, Service>): Route[] {
+  const { publishers = [], subscribers = [] } = subject.planned;
+  const ends = ways.chainsOf(subject.name).flatMap((stores): End[] => {
+    const read = (stores.at(-1)?.consumers ?? []).filter((one) =>
+      ways.passes(subject.name, consumerFilters(one.config)),
+    );
+    if (read.length === 0) return [{ stores, consumer: null, reader: null }];
+    return read.map((consumer) => ({ stores, consumer, reader: consumer.service }));
+  });
+  const bucket = ends.find(({ stores }) => stores[0]?.kind !== 'stream')?.stores ?? [];
+  for (const name of new Set(subscribers.map(subscriberName))) {
+    const reader = services.get(name) ?? null;
+    // A bucket is read without a planned consumer.
+    if (!ends.some((end) => end.reader === reader)) ends.push({ stores: bucket, consumer: null, reader });
+  }
+  if (ends.length === 0) ends.push({ stores: [], consumer: null, reader: null });
+  const senders = publishers.length === 0 ? [null] : [...new Set(publishers)].map((name) => services.get(name) ?? null);
+  return senders.flatMap((publisher) =>
+    ends.map((end): Route => {
+      const things: Thing[] = [`subject ${subject.name}`, `domain ${subject.domain}`];
+      const last = end.stores.at(-1);
+      for (const one of [publisher, end.reader]) if (one) things.push(`service ${one.name}`);
+      for (const { name } of end.stores) things.push(`stream ${name}`);
+      if (last && end.consumer) things.push(consumerThing(last, end.consumer));
+      return { publisher, subject, ...end, things };
+    }),
+  );
+}

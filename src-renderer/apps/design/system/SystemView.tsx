@@ -1,0 +1,135 @@
+import { useEffect, useMemo, useState, type ReactNode } from 'react';
+import type { DesignTraffic } from '#domain/design/design.ts';
+import type { Design } from '#domain/design/document.ts';
+import { moveCard } from '#domain/design/system/arrange.ts';
+import { layOutByDomain } from '#domain/design/system/by-domain.ts';
+import { layOutByService } from '#domain/design/system/by-service.ts';
+import { wholeSvg } from '#domain/design/system/draw.ts';
+import { impactOf } from '#domain/design/system/impact.ts';
+import { paletteOf } from '#domain/design/system/palette.ts';
+import { itemsOf, within, type Card, type Item, type Places } from '#domain/design/system/picture.ts';
+import { shapeText } from '#domain/design/system/shape.ts';
+import { kindAndName, partOf, systemOf } from '#domain/design/system/system.ts';
+import { useTopic } from '../../../host/index.ts';
+import { useSize } from '../../../ui/use-size.ts';
+import { useDesign } from '../document/design-state.ts';
+import { ImpactPanel, type Stopped } from './ImpactPanel.tsx';
+import { SystemBar, type Framing } from './SystemBar.tsx';
+import { SystemCanvas } from './SystemCanvas.tsx';
+import { SystemFoot } from './SystemFoot.tsx';
+import styles from './SystemView.module.css';
+import { useHeard } from './use-heard.ts';
+
+interface SystemViewProps {
+  id: string;
+  design: Design;
+  /** While Live is on. */
+  traffic: DesignTraffic | undefined;
+  empty: ReactNode;
+}
+
+/** Below this the four columns have no room, and the map scrolls. */
+const NARROWEST = 860;
+const WHOLE: Framing = { by: 'domain', trail: [], showsAll: false, scale: 1 };
+
+/** The whole system in one picture, which says as much as fits the window. */
+export function SystemView(props: SystemViewProps) {
+  const { subjects, streams } = props.design;
+  return subjects.length + streams.length === 0 ? props.empty : <SystemMap {...props} />;
+}
+
+function SystemMap({ id, design, traffic }: SystemViewProps) {
+  const [frame, room] = useSize<HTMLDivElement>();
+  const [framing, setFraming] = useState(WHOLE);
+  const [keys, setKeys] = useState<readonly string[]>([]);
+  const [held, setHeld] = useState<Places | null>(null);
+  const [stopped, setStopped] = useState<Stopped | null>(null);
+  const { by, trail, showsAll, scale } = framing;
+  const streams = useTopic('stream.list', null);
+  const heard = useHeard(traffic);
+  const whole = useMemo(() => systemOf(design, heard), [design, heard]);
+  const system = useMemo(() => trail.reduce((part, { holds }) => partOf(part, holds), whole), [whole, trail]);
+  const isWhole = trail.length === 0;
+  const kept = design.map?.places;
+  const picture = useMemo(() => {
+    if (room.width === 0) return null;
+    const size = { width: Math.max(NARROWEST, room.width), height: showsAll ? Infinity : room.height };
+    return (by === 'domain' ? layOutByDomain : layOutByService)(system, size, isWhole ? { ...kept, ...held } : {});
+  }, [system, by, room, showsAll, isWhole, kept, held]);
+  const chosen = useMemo(() => {
+    const items = new Map((picture ? itemsOf(picture) : []).map((item) => [item.key, item]));
+    return keys.flatMap((key) => items.get(key) ?? []);
+  }, [picture, keys]);
+  const impact = useMemo(
+    () => stopped && impactOf(whole, 'things' in stopped ? stopped : { node: stopped.node, placed: streams ?? [] }),
+    [whole, stopped, streams],
+  );
+  useEffect(() => {
+    const element = frame.current;
+    const zoom = (event: WheelEvent) => {
+      if (!event.ctrlKey && !event.metaKey) return;
+      event.preventDefault();
+      setFraming((now) => ({ ...now, scale: within(now.scale * Math.exp(-event.deltaY / 400), 0.5, 3) }));
+    };
+    // React's own listener is passive, and could not keep the browser from zooming the page.
+    element?.addEventListener('wheel', zoom, { passive: false });
+    return () => element?.removeEventListener('wheel', zoom);
+  }, [frame]);
+
+  const reframe = (next: Partial<Framing>) => {
+    setFraming({ ...framing, ...next });
+    if (next.by !== undefined || next.trail !== undefined) setKeys([]);
+  };
+  const open = ({ label, holds }: Pick<Item, 'label' | 'holds'>) => {
+    if (holds.join('\n') === trail.at(-1)?.holds.join('\n')) return;
+    const [kind, name] = kindAndName(holds[0] ?? '');
+    reframe({ by: 'domain', scale: 1, trail: [...trail, { label: kind === 'subject' ? name : label, holds }] });
+  };
+  const move = (card: Card, place: number[], isDone: boolean) => {
+    setHeld(isDone ? null : { [card.key]: place });
+    if (isDone) useDesign.getState().change(moveCard(design, card, place), `move ${card.key}`);
+  };
+  const rates = heard ? 'live rate' : 'planned rate';
+  const asShown = (): string => {
+    const style = getComputedStyle(document.body);
+    const palette = paletteOf((token) => style.getPropertyValue(`--${token}`).trim());
+    const title = [`System map of ${design.name}`, ...trail.map((step) => step.label)].join(', ');
+    return picture ? shapeText(wholeSvg(picture, title, { palette, emphasis: impact }, rates)) : '';
+  };
+  return (
+    <div className="fill-column">
+      <SystemBar
+        {...{ id, design, framing, asShown }}
+        system={whole}
+        nodes={[...new Set((streams ?? []).flatMap((one) => one.replicas))].toSorted()}
+        onReframe={reframe}
+        onFind={(found) => reframe({ by: 'domain', scale: 1, trail: [found] })}
+        onStop={setStopped}
+      />
+      <div ref={frame} className={styles.frame}>
+        <div className={styles.scroll}>
+          {picture && picture.cards.length > 0 && (
+            <SystemCanvas
+              {...{ picture, scale, chosen }}
+              routes={system.routes}
+              emphasis={impact}
+              onChoose={setKeys}
+              onOpen={open}
+              onBack={() => (stopped ? setStopped(null) : reframe({ trail: trail.slice(0, -1) }))}
+              onMove={isWhole ? move : null}
+            />
+          )}
+          {picture?.cards.length === 0 && (
+            <p className={styles.nothing}>
+              {isWhole
+                ? 'No subject names a publisher or subscriber yet. Add them in the table.'
+                : 'There is nothing to show of this part.'}
+            </p>
+          )}
+        </div>
+      </div>
+      {stopped && impact && <ImpactPanel stopped={stopped} impact={impact} onClose={() => setStopped(null)} />}
+      <SystemFoot {...{ design, picture, chosen, rates }} system={whole} onOpen={open} onStop={setStopped} />
+    </div>
+  );
+}
