@@ -1,10 +1,22 @@
+import { readFileSync } from 'node:fs';
+
 /** Whether a process with this pid exists. Signal 0 sends nothing and works on every platform. */
 export function isAlive(pid: number): boolean {
   try {
     process.kill(pid, 0);
-    return true;
+    return !isZombie(pid);
   } catch (error) {
     // An error about missing permission means that the process exists.
     return error instanceof Error && 'code' in error && error.code === 'EPERM';
+  }
+}
+
+/** An ended process stays until its parent collects it. In many containers of CI, the first process never does. */
+function isZombie(pid: number): boolean {
+  try {
+    return /^State:\s+Z/m.test(readFileSync(`/proc/${pid}/status`, 'utf8'));
+  } catch {
+    // Only Linux has the file.
+    return false;
   }
 }

@@ -28,7 +28,9 @@ export async function upTemporary(cli: Cli, options: UpOptions): Promise<void> {
  */
 function watchInput(): { closed: Promise<void>; stop(): void } {
   const kind = fstatSync(0);
-  if (!kind.isFIFO() && !kind.isSocket()) return { closed: new Promise(() => undefined), stop: () => undefined };
+  // Not `isFIFO`, which is never true on Windows.
+  const isPipe = !kind.isCharacterDevice() && !kind.isFile();
+  if (!isPipe) return { closed: new Promise(() => undefined), stop: () => undefined };
   const { stdin } = process;
   const closed = new Promise<void>((resolve) => stdin.once('close', resolve).once('end', resolve).resume());
   return { closed, stop: () => void stdin.destroy() };
