@@ -181,6 +181,10 @@ test('nodes are stopped, wiped, started, paused and resumed from the command lin
     'no (orders.secret is denied) n1 says: no',
   );
   expect((await lab.run('connect', '--user', 'ann')).out).toContain("NATS_PASSWORD='ann'");
+  const unasked = await lab.run('access', 'user', 'ann', '--password');
+  expect(unasked).toMatchObject({ code: 1, err: expect.stringContaining('through a pipe') as string });
+  expect(await lab.shell('echo piped | jetlab access user ann --password')).toMatchObject({ code: 0 });
+  expect((await lab.run('connect', '--user', 'ann')).out).toContain("NATS_PASSWORD='piped'");
   expect(await lab.run('access', 'remove', 'bob')).toMatchObject({ code: 1 });
   expect((await lab.run('logs', 'n1', '--level', 'INF', '-n', '3')).out.trim().split('\n')).toHaveLength(3);
 });

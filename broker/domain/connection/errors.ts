@@ -59,7 +59,11 @@ export const connectionErrors = {
   /** `secret` is what Jetlab asks for: password, token, NKey seed or credentials. */
   'secret-needed': (d: { connection: string; secret: string }) => ({
     message: `Jetlab does not have the ${d.secret} of ${d.connection}.`,
-    help: `Enter the ${d.secret} to connect. The command line asks for it only in a terminal, and not in the packaged app for Windows.`,
+    help: `Enter the ${d.secret} to connect. The command line asks for it only in a terminal. That of the Windows package cannot ask: enter it once in the window, and the keychain keeps it for both.`,
+  }),
+  'keyboard-missing': (d: { user: string }) => ({
+    message: `Jetlab cannot ask for the password of ${d.user}: it gets no keys here, as always in the Windows package.`,
+    help: 'Give the password through a pipe: write `type FILE |` (Windows) or `cat FILE |` before the command.',
   }),
 
   // Why a connection fails ---------------------------------------------------------------------------
@@ -75,9 +79,12 @@ export const connectionErrors = {
     message: `Nothing listens on port ${d.port} of ${d.host}.`,
     help: 'Start the server, or correct the port. The usual one is 4222.',
   }),
-  'host-silent': (d: { host: string; port: number }) => ({
+  /** `mayLackPermission`: it failed as it does when macOS keeps an app out of the local network. */
+  'host-silent': (d: { host: string; port: number; mayLackPermission?: true }) => ({
     message: `${d.host} does not answer on port ${d.port}.`,
-    help: 'A firewall or a missing VPN is the usual reason.',
+    help: d.mayLackPermission
+      ? 'For a machine in your local network, allow Jetlab, or your terminal, in System Settings > Privacy & Security > Local Network. Otherwise a firewall or a missing VPN is the usual reason.'
+      : 'A firewall or a missing VPN is the usual reason.',
   }),
   'host-hung-up': (d: { host: string; port: number }) => ({
     message: `${d.host} closed the connection to port ${d.port} and gave no reason.`,

@@ -1,3 +1,4 @@
+import { fstatSync } from 'node:fs';
 import { Option, type Command } from 'commander';
 import { Access, Encryption, LAB_ACCOUNT, LoginMode, type AccessUser } from '#domain/access/access.ts';
 import { JetlabError } from '#domain/errors.ts';
@@ -196,8 +197,10 @@ function without(access: Access, user: string): Access {
   return { ...access, accounts };
 }
 
-/** From the terminal, or from a pipe. */
+/** From the terminal, or from a pipe. @throws JetlabError `keyboard-missing` */
 async function newPassword(user: string, { interrupt }: Cli): Promise<string | null> {
+  // Nothing comes from the null device, and an empty answer would make the name of the user its password.
+  if (!process.stdin.isTTY && fstatSync(0).isCharacterDevice()) throw new JetlabError('keyboard-missing', { user });
   const text = process.stdin.isTTY
     ? await readSecret(`The password of ${user}: `, interrupt)
     : readTextFile('-').trim();

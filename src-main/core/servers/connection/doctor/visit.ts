@@ -49,8 +49,7 @@ export class Visit implements Disposable {
       await once(socket, 'connect', { signal: AbortSignal.timeout(this.left()) });
       return talk;
     } catch (cause) {
-      const isRefused = (cause as NodeJS.ErrnoException).code === 'ECONNREFUSED';
-      throw new JetlabError(isRefused ? 'port-refused' : 'host-silent', { host, port }, { cause });
+      throw whyUnreached({ host, port }, cause);
     }
   }
 
@@ -65,4 +64,16 @@ export class Visit implements Disposable {
     // The stream with TLS before the one below it: Node 24 crashes if the lower one goes first.
     for (const talk of this.#talks.toReversed()) talk.stream.destroy();
   }
+}
+
+/** What a failure to connect means for the user. */
+export function whyUnreached(
+  place: { host: string; port: number },
+  cause: unknown,
+  platform: NodeJS.Platform = process.platform,
+): JetlabError {
+  const { code } = cause as NodeJS.ErrnoException;
+  if (code === 'ECONNREFUSED') return new JetlabError('port-refused', place, { cause });
+  const mayLackPermission = platform === 'darwin' && code === 'EHOSTUNREACH';
+  return new JetlabError('host-silent', { ...place, ...(mayLackPermission && { mayLackPermission }) }, { cause });
 }
