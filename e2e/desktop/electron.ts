@@ -28,11 +28,16 @@ export const seen = {
   relaunched: [] as (Electron.RelaunchOptions | undefined)[],
   about: {} as Electron.AboutPanelOptionsOptions,
   protocols: [] as string[],
+  appId: null as string | null,
   permissionRequest: null as Parameters<Electron.Session['setPermissionRequestHandler']>[0],
   permissionCheck: null as Parameters<Electron.Session['setPermissionCheckHandler']>[0],
 };
 
 const windows: StandInWindow[] = [];
+
+/** Names the folder `resources` of a packed app. With it, the app counts as packaged. */
+const resourcesPath = process.env['STAND_IN_RESOURCES'];
+if (resourcesPath !== undefined) Object.assign(process, { resourcesPath });
 
 function tell(message: FromApp): void {
   if (process.connected) process.send?.(message);
@@ -54,6 +59,7 @@ type UsedOfApp =
   | 'relaunch'
   | 'requestSingleInstanceLock'
   | 'setAboutPanelOptions'
+  | 'setAppUserModelId'
   | 'setAsDefaultProtocolClient'
   | 'setLoginItemSettings'
   | 'setPath'
@@ -61,7 +67,7 @@ type UsedOfApp =
   | 'whenReady';
 
 class StandInApp extends EventEmitter implements Pick<Electron.App, UsedOfApp> {
-  readonly isPackaged = false;
+  readonly isPackaged = resourcesPath !== undefined;
   #isQuitting = false;
 
   getVersion = (): string => '0.0.0';
@@ -78,6 +84,7 @@ class StandInApp extends EventEmitter implements Pick<Electron.App, UsedOfApp> {
   };
   relaunch = (options?: Electron.RelaunchOptions): void => void seen.relaunched.push(options);
   setAboutPanelOptions = (options: Electron.AboutPanelOptionsOptions): void => void (seen.about = options);
+  setAppUserModelId = (id: string): void => void (seen.appId = id);
   showAboutPanel = (): void => void seen.opened.push('about');
   setAsDefaultProtocolClient = (protocol: string): boolean => seen.protocols.push(protocol) > 0;
   getLoginItemSettings = (): Electron.LoginItemSettings =>
@@ -100,7 +107,10 @@ class StandInApp extends EventEmitter implements Pick<Electron.App, UsedOfApp> {
       this.emit('window-all-closed');
       return;
     }
-    if (goesOn(this, 'will-quit')) this.exit();
+    if (goesOn(this, 'will-quit')) {
+      this.emit('quit');
+      this.exit();
+    }
     this.#isQuitting = false;
   }
 
@@ -206,7 +216,10 @@ class StandInWindow extends EventEmitter implements Pick<Electron.BrowserWindow,
   restore = (): void => undefined;
   maximize = (): void => undefined;
   show = (): void => undefined;
-  focus = (): void => void this.emit('focus');
+  focus = (): void => {
+    this.emit('focus');
+    app.emit('browser-window-focus', {}, this);
+  };
   getNormalBounds = (): Electron.Rectangle => ({ x: 10, y: 20, width: 1200, height: 800 });
   setTitleBarOverlay = (): void => undefined;
 }

@@ -1,6 +1,6 @@
 import { execFile } from 'node:child_process';
 import { mkdir, readFile, writeFile } from 'node:fs/promises';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import { promisify } from 'node:util';
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';
@@ -135,6 +135,8 @@ test('closing the last window asks if an application uses the cluster, and can k
   await closeWindow(desktop);
   await closed;
   await client.flush();
+  const place: unknown = JSON.parse(await readFile(join(lab.workspace, 'desktop/window.json'), 'utf8'));
+  expect(place).toMatchObject({ x: expect.any(Number), y: expect.any(Number) });
 
   if (!hasElectron) {
     const system = await desktop.evaluate(({ seen }) => {
@@ -161,7 +163,7 @@ test('closing the last window asks if an application uses the cluster, and can k
   await client.close();
 });
 
-test('the system tells of a critical finding while no window is open, and a click opens its stream', async ({
+test('the system tells of a critical finding while no window is open, a click opens its stream, and a window tells what the system refuses', async ({
   startApp,
   lab,
 }) => {
@@ -186,6 +188,47 @@ test('the system tells of a critical finding while no window is open, and a clic
 
   await desktop.evaluate(({ seen }) => void seen.notifications[0]?.emit('click'));
   await expect(await desktop.window(1)).toHaveURL(/\/streams\/SMALL\/overview$/);
+
+  await closeWindow(desktop);
+  const windows = () => desktop.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows().length);
+  await expect.poll(windows).toBe(0);
+  await answer(desktop, 'Show');
+  await desktop.evaluate(({ seen }) => void seen.notifications[0]?.emit('failed', {}, 'not allowed'));
+  expect(await asked(desktop)).toBe('');
+  // macOS has the menu also without a window.
+  await desktop.evaluate(({ Menu }) => {
+    const entries = Menu.getApplicationMenu()?.items.flatMap((item) => item.submenu?.items ?? []);
+    entries?.find(({ label }) => label === 'New window')?.click();
+  });
+  expect(await windows()).toBe(1);
+  const opened = await desktop.window(2);
+  await desktop.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.focus());
+  expect(await asked(desktop)).toContain('The system refused to show this as a notification');
+  await expect(opened).toHaveURL(/\/streams\/SMALL\/overview$/);
+});
+
+test('a packaged app has the id of its installer, and an AppImage starts again from its file', async ({
+  startApp,
+  lab,
+}) => {
+  test.skip(hasElectron || process.platform !== 'linux', 'needs the stand-in, and a shell script as the AppImage');
+  const image = join(lab.workspace, 'Jetlab.AppImage');
+  await writeFile(image, '#!/bin/sh\necho "$@" > "$0.started"\n', { mode: 0o755 });
+  const packed = { STAND_IN_RESOURCES: lab.workspace, APPIMAGE: image, APPDIR: dirname(process.execPath) };
+  const desktop = await startApp({ env: { ...noServer, ...packed } });
+  await desktop.window();
+
+  const seen = await desktop.evaluate(({ app, seen: { appId, relaunched } }) => {
+    app.quit();
+    app.emit('second-instance', {}, [], '', { opened: ['/d/run.jetlab-replay'] });
+    return { appId, relaunched };
+  });
+
+  expect(await readFile(join(import.meta.dirname, '../../electron-builder.yml'), 'utf8')).toContain(
+    `\nappId: ${seen.appId}\n`,
+  );
+  expect(seen.relaunched).toEqual([]);
+  await expect.poll(() => readFile(`${image}.started`, 'utf8').catch(() => '')).toContain('/d/run.jetlab-replay');
 });
 
 test('files and links open in their screens, and a link changes nothing', async ({ startApp, lab }) => {

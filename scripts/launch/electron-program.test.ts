@@ -2,6 +2,7 @@ import { mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
+import { StepLine } from '../console/step-line.ts';
 import { fetchElectron, findElectron } from './electron-program.ts';
 
 const DAY_MS = 24 * 60 * 60_000;
@@ -61,6 +62,25 @@ test('lets a long download go on, and finds its result at a later start', async 
 
   expect(first).toEqual({ reason: 'its download takes long and goes on in the background' });
   await expect.poll(() => findElectron(place.root, {}), { timeout: 20_000 }).toContain('dist/app');
+});
+
+test('shows how much of the download has come', async () => {
+  await using place = await checkout(`
+    const fs = require('node:fs');
+    const folder = fs.mkdtempSync(require('node:os').tmpdir() + '/electron-download-');
+    fs.writeFileSync(folder + '/electron-v1.2.3.zip', Buffer.alloc(2_500_000));
+    setInterval(() => fs.existsSync(__dirname + '/go') && process.exit(1), 10);`);
+  let shown = '';
+  const step = new StepLine({ isTTY: true, write: (text) => (shown += text) });
+
+  const fetching = fetchElectron(place.root, place.cache, Date.now(), 60_000, step);
+
+  try {
+    await expect.poll(() => shown, { timeout: 50_000 }).toContain('about 110 MB, once: 2.5 MB');
+  } finally {
+    await writeFile(join(place.root, 'node_modules/electron/go'), '');
+    await fetching;
+  }
 });
 
 test('finds the downloaded Electron and forgets the earlier failure', async () => {

@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { closeSync, existsSync, openSync, readFileSync } from 'node:fs';
+import { closeSync, existsSync, globSync, openSync, readFileSync, statSync } from 'node:fs';
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { StepLine } from '../console/step-line.ts';
@@ -12,6 +12,7 @@ import { StepLine } from '../console/step-line.ts';
 
 /** How long a start waits. A longer download goes on, and a later start finds its result. */
 const PATIENCE_MS = 3 * 60_000;
+const PROGRESS_EVERY_MS = 250;
 const REMEMBER_MS = 24 * 60 * 60_000;
 
 /** The program of the checkout's Electron, or null when it is not there. */
@@ -33,6 +34,7 @@ export async function fetchElectron(
   cacheDir: string,
   now = Date.now(),
   patienceMs = PATIENCE_MS,
+  step = new StepLine(),
 ): Promise<Fetched> {
   const version = electronVersion(root);
   if (version === null) return { reason: 'the electron package is not installed' };
@@ -42,12 +44,19 @@ export async function fetchElectron(
     return { reason: `${before.reason}; Jetlab tries again tomorrow; to try now, run \`npx install-electron\`` };
   }
 
-  const step = new StepLine();
-  step.show({ text: `Fetching Electron ${version}, about 110 MB, once` });
+  const text = `Fetching Electron ${version}, about 110 MB, once`;
+  step.show({ text });
   const installer = join(root, 'node_modules', 'electron', 'install.js');
-  await mkdir(cacheDir, { recursive: true });
+  // The installer tells no progress. Its download grows in the temporary folder that it is given.
+  const temporary = join(cacheDir, 'electron-download');
+  await rm(temporary, { recursive: true, force: true }).catch(() => undefined);
+  await mkdir(temporary, { recursive: true });
+  const watching = setInterval(() => {
+    const done = downloadedBytes(temporary);
+    if (done > 0) step.show({ text, done });
+  }, PROGRESS_EVERY_MS);
   const log = join(cacheDir, 'electron-fetch.log');
-  const hasEnded = await runDetached(installer, log, patienceMs);
+  const hasEnded = await runDetached(installer, { log, temporary, patienceMs }).finally(() => clearInterval(watching));
   const program = findElectron(root);
   if (program !== null) {
     step.end(`Fetched Electron ${version}`);
@@ -63,18 +72,27 @@ export async function fetchElectron(
 }
 
 /** Whether the script has ended in time. If not, it goes on without this process. */
-async function runDetached(script: string, log: string, patienceMs: number): Promise<boolean> {
-  const output = openSync(log, 'w');
+async function runDetached(
+  script: string,
+  o: { log: string; temporary: string; patienceMs: number },
+): Promise<boolean> {
+  const output = openSync(o.log, 'w');
   const child = spawn(process.execPath, [script], {
+    env: { ...process.env, TMPDIR: o.temporary, TEMP: o.temporary, TMP: o.temporary },
     detached: true,
     windowsHide: true,
     stdio: ['ignore', output, output],
   });
   closeSync(output);
-  const inTime = AbortSignal.timeout(patienceMs);
+  const inTime = AbortSignal.timeout(o.patienceMs);
   await once(child, 'close', { signal: inTime }).catch(() => undefined);
   child.unref();
   return !inTime.aborted;
+}
+
+function downloadedBytes(folder: string): number {
+  const [archive] = globSync('*/*.zip', { cwd: folder });
+  return archive === undefined ? 0 : (statSync(join(folder, archive), { throwIfNoEntry: false })?.size ?? 0);
 }
 
 interface Failure {

@@ -1,10 +1,13 @@
-import { Notification } from 'electron';
+import { app, BrowserWindow, dialog, Notification } from 'electron';
 import type { Alert } from '#domain/health/alert.ts';
 import type { Host } from '../contract/index.ts';
 
+type Open = (what: Pick<Alert, 'site' | 'about'>) => void;
+
 /** Shows alerts of the host as notifications of the system, also while no window is open. A click opens what it is about. */
-export function showAlerts(o: { host: Host; open: (what: Pick<Alert, 'site' | 'about'>) => void }): void {
+export function showAlerts(o: { host: Host; open: Open }): void {
   if (!Notification.isSupported()) return;
+  const showInWindow = windowTeller(o.open);
   // A notification that is collected as garbage does not hear its click.
   const shown = new Set<Notification>();
   const show = (alert: Alert): void => {
@@ -13,6 +16,10 @@ export function showAlerts(o: { host: Host; open: (what: Pick<Alert, 'site' | 'a
     shown.add(one);
     one.on('click', () => o.open(alert));
     one.on('close', () => shown.delete(one));
+    one.on('failed', () => {
+      shown.delete(one);
+      showInWindow(alert);
+    });
     one.show();
   };
   o.host.watch('alert.value', null, ({ latest }) => {
@@ -23,4 +30,36 @@ export function showAlerts(o: { host: Host; open: (what: Pick<Alert, 'site' | 'a
       () => undefined,
     );
   });
+}
+
+/**
+ * For alerts that the system refuses, as macOS does without a permission. The newest one waits until a window has the focus:
+ * a dialog without a window would stop the host on macOS until somebody answers it.
+ */
+function windowTeller(open: Open): (alert: Alert) => void {
+  let waiting: Alert | null = null;
+  let isShowing = false;
+  const tell = async (): Promise<void> => {
+    const [alert, window] = [waiting, BrowserWindow.getFocusedWindow()];
+    if (alert === null || window === null || isShowing) return;
+    [waiting, isShowing] = [null, true];
+    const { response } = await dialog.showMessageBox(window, {
+      message: `${new Date(alert.at).toLocaleString()}: ${alert.title}`,
+      detail:
+        `${alert.text}\n\nThe system refused to show this as a notification. ` +
+        'Allow notifications for Jetlab in the settings of the system, or turn them off in those of Jetlab.',
+      buttons: ['Show', 'Close'],
+      cancelId: 1,
+      noLink: true,
+    });
+    isShowing = false;
+    if (response === 0) open(alert);
+    await tell();
+  };
+  app.on('browser-window-focus', () => void tell());
+  return (alert) => {
+    waiting = alert;
+    app.dock?.bounce();
+    void tell();
+  };
 }
