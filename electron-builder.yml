@@ -73,7 +73,7 @@ linux:
   artifactName: ${productName}-${version}-${arch}.${ext}
 deb:
   packageCategory: devel
-  # The usual ones, and two that Electron needs and minimal systems lack.
+  # The usual ones, two that Electron needs and minimal systems lack, and the glibc of the native addons.
   depends:
     - libgtk-3-0
     - libnotify4
@@ -86,20 +86,33 @@ deb:
     - libsecret-1-0
     - libasound2t64 | libasound2
     - libgbm1
+    - libc6 (>= 2.34)
   fpm: [resources/package/jetlab-linux=/usr/bin/jetlab]
 rpm:
   packageCategory: Development/Tools
-  # The usual ones without libXScrnSaver, which RHEL 10 does not have.
+  # Libraries by their file names: Fedora, RHEL and openSUSE give their packages different ones. RHEL 10 has no libXss.
   depends:
-    - gtk3
-    - libnotify
-    - nss
-    - (libXtst or libXtst6)
+    - libgtk-3.so.0()(64bit)
+    - libnotify.so.4()(64bit)
+    - libnss3.so()(64bit)
+    - libXtst.so.6()(64bit)
     - xdg-utils
-    - at-spi2-core
-    - (libuuid or libuuid1)
-  # Links to build ids would be the same files as those of every other app with this Electron.
-  fpm: [resources/package/jetlab-linux=/usr/bin/jetlab, --rpm-rpmbuild-define=_build_id_links none]
+    - libatspi.so.0()(64bit)
+    - libuuid.so.1()(64bit)
+    - libsecret-1.so.0()(64bit)
+    - libasound.so.2()(64bit)
+    - libgbm.so.1()(64bit)
+    - libc.so.6(GLIBC_2.34)(64bit)
+  afterRemove: resources/package/after-remove-rpm.sh
+  # fpm reads options only before the first path.
+  fpm:
+    # Links to build ids would be the same files as those of every other app with this Electron.
+    - --rpm-rpmbuild-define=_build_id_links none
+    # Systems in FIPS mode refuse the default, MD5.
+    - --rpm-digest=sha256
+    # rpm removes only the folders that a package owns.
+    - --directories=/opt/Jetlab
+    - resources/package/jetlab-linux=/usr/bin/jetlab
 mac:
   fileAssociations:
     - ext: [yaml, yml]

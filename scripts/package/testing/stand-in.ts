@@ -1,0 +1,55 @@
+import { execFile } from 'node:child_process';
+import { copyFile, mkdir, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { publishRelease } from '../../../broker/provision/testing/release-server.ts';
+import { testServerProgram } from '../../../broker/testing/index.ts';
+
+/* Packs Jetlab by its own configuration, with a stand-in for Electron's files and with a release server on loopback. */
+
+const ROOT = join(import.meta.dirname, '../../..');
+const ASAR = join(ROOT, 'node_modules/@electron/asar/bin/asar.js');
+const run = promisify(execFile);
+
+/** Runs `npm run package` without its build. The results are in `dist` below `work`. */
+export async function pack(work: string, args: readonly string[], env: NodeJS.ProcessEnv = {}): Promise<void> {
+  const places = [`-c.electronDist=${join(work, 'electron')}`, `-c.directories.output=${join(work, 'dist')}`];
+  const options = { cwd: ROOT, maxBuffer: 16e6, env: { ...process.env, ...env } };
+  await run(process.execPath, [join(ROOT, 'scripts/package/main.ts'), ...args, ...places], options);
+}
+
+/** Packs for this Linux, and returns the folder that packages install as /opt/Jetlab. */
+export async function packFolder(work: string): Promise<string> {
+  await mkdir(join(work, 'electron'));
+  await writeFile(join(work, 'electron/electron'), programWithFuses(), { mode: 0o755 });
+  await writeFile(join(work, 'electron/chrome-sandbox'), '', { mode: 0o755 });
+  await using release = await publishRelease(await readFile(testServerProgram().path));
+  await pack(work, ['--linux', 'dir'], { JETLAB_NATS_RELEASES: release.url });
+  return join(work, 'dist', process.arch === 'x64' ? 'linux-unpacked' : `linux-${process.arch}-unpacked`);
+}
+
+/** The paths in the archive of a packed folder. */
+export async function archivedIn(folder: string): Promise<string[]> {
+  const { stdout } = await run(process.execPath, [ASAR, 'list', join(folder, 'resources/app.asar')]);
+  return stdout.split('\n').filter((line) => line !== '');
+}
+
+/** Puts Node in Electron's place. Only Electron reads the archive as a folder, so it becomes one. */
+export async function runByNode(folder: string): Promise<void> {
+  const app = join(folder, 'resources/app.asar');
+  await run(process.execPath, [ASAR, 'extract', app, `${app}.folder`]);
+  await rm(app);
+  await rename(`${app}.folder`, app);
+  await copyFile(process.execPath, join(folder, 'jetlab-desktop'));
+}
+
+/** What electron-builder looks for in Electron's program: a mark, a version, the number of fuses, and their states. */
+export function programWithFuses(): Buffer {
+  const fuses = 9;
+  return Buffer.concat([
+    Buffer.from('#!/bin/sh\nexit 0\n'),
+    Buffer.from('dL7pKGdnNz796PbbjQWNKmHXBZaB9tsX'),
+    Buffer.from([1, fuses]),
+    Buffer.alloc(fuses, '0'),
+  ]);
+}
