@@ -23,6 +23,7 @@ const PACKAGED = [
   'scripts/package/packed-layout.long.test.ts',
   'broker/embed/embed.long.test.ts',
   'broker/embed/examples.long.test.ts',
+  'broker/embed/siblings.long.test.ts',
   'broker/embed/user-project.long.test.ts',
 ];
 const [first, ...rest] = process.argv.slice(2);

@@ -1,0 +1,3 @@
+module jetlab/cluster
+
+go 1.19

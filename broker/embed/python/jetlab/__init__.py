@@ -1,0 +1,1 @@
+"""Jetlab for Python. See `jetlab.cluster`."""
