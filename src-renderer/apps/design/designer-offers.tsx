@@ -56,11 +56,17 @@ const views: [view: View, title: string][] = [
   ['audit', 'Audit the durability of the design'],
   ['streams', 'Show which streams to form'],
   ['isolation', 'Show who can reach whose subjects'],
+  ['partitions', 'Keep order with many workers: partitions by key'],
   ['compare', 'Compare the design with the cluster'],
 ];
 
 /** The same on the command line. */
-const COMMANDS: Partial<Record<View, string>> = { streams: 'advise', isolation: 'isolation', compare: 'diff' };
+const COMMANDS: Partial<Record<View, string>> = {
+  streams: 'advise',
+  isolation: 'isolation',
+  partitions: 'partitions',
+  compare: 'diff',
+};
 
 const showViews = views.map(([view, title]) =>
   defineAction<OnDesign>({

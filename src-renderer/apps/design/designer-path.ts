@@ -1,4 +1,14 @@
-export const VIEWS = ['map', 'table', 'text', 'system', 'audit', 'streams', 'isolation', 'compare'] as const;
+export const VIEWS = [
+  'map',
+  'table',
+  'text',
+  'system',
+  'audit',
+  'streams',
+  'isolation',
+  'partitions',
+  'compare',
+] as const;
 export type View = (typeof VIEWS)[number];
 
 /** The present place in the Designer. */

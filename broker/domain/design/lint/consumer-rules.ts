@@ -1,6 +1,6 @@
 import { StreamConfig } from '#domain/stream/config/schema.ts';
 import { canMatch, storedSubjects } from '#domain/subject/stored-subjects.ts';
-import { isSubset } from '#domain/subject/subject.ts';
+import { isSubset, subjectsCollide } from '#domain/subject/subject.ts';
 import {
   consumerFilters,
   consumerName,
@@ -30,14 +30,18 @@ interface Known {
  */
 export class ConsumerLint {
   #known = new WeakMap<PlannedConsumer, Known>();
-  #deadLetters = '';
+  #around = '';
 
   /** @param revision changes whenever the subjects of `planned` change */
   check(design: Design, planned: PlannedIndex, revision: number): Told[] {
     const streams = new Map(design.streams.map((stream) => [stream.name, stream]));
     const deadLetters = design.streams.flatMap(streamSubjects).filter((subject) => /^(?:\$JS|\*|>)/.test(subject));
-    if (deadLetters.join(' ') !== this.#deadLetters) {
-      this.#deadLetters = deadLetters.join(' ');
+    const mapped = design.mappings.flatMap(({ to }) =>
+      to.map(({ subject }) => subject.replaceAll(/\{\{.*?\}\}/g, '*')),
+    );
+    const around = JSON.stringify([deadLetters, mapped]);
+    if (around !== this.#around) {
+      this.#around = around;
       this.#known = new WeakMap();
     }
     const told: Told[] = [];
@@ -46,7 +50,7 @@ export class ConsumerLint {
       const stream = streams.get(consumer.stream);
       let known = this.#known.get(consumer);
       if (known === undefined || known.stream !== stream || known.revision !== revision) {
-        known = { stream, revision, ...checkConsumer(consumer, stream, deadLetters, planned) };
+        known = { stream, revision, ...checkConsumer(consumer, stream, { deadLetters, mapped }, planned) };
         this.#known.set(consumer, known);
       }
       told.push(...known.told);
@@ -59,7 +63,7 @@ export class ConsumerLint {
 function checkConsumer(
   consumer: PlannedConsumer,
   stream: PlannedStream | undefined,
-  deadLetters: readonly string[],
+  { deadLetters, mapped }: { deadLetters: readonly string[]; mapped: readonly string[] },
   planned: PlannedIndex,
 ): Pick<Known, 'told' | 'firsts'> {
   const told: Told[] = [];
@@ -82,7 +86,7 @@ function checkConsumer(
   }
   const filters = consumerFilters(consumer);
   told.push(...partialWildcards(filters, target, `Consumer ${name}`));
-  for (const filter of filters) told.push(...checkFilter(consumer, filter, stream, planned));
+  for (const filter of filters) told.push(...checkFilter(consumer, filter, stream, planned, mapped));
   const most = Number(consumer['max_deliver'] ?? -1);
   const advisory = `$JS.EVENT.ADVISORY.CONSUMER.MAX_DELIVERIES.${stream.name}.${name}`;
   if (most > 0 && !deadLetters.some((subject) => isSubset(advisory, subject))) {
@@ -100,14 +104,24 @@ function placeholderFirst(filter: string, name: string, target: FindingTarget): 
   return [{ filter, told: { rule: 'placeholder-first', target, text } }];
 }
 
-function checkFilter(consumer: PlannedConsumer, filter: string, stream: PlannedStream, planned: PlannedIndex): Told[] {
+function checkFilter(
+  consumer: PlannedConsumer,
+  filter: string,
+  stream: PlannedStream,
+  planned: PlannedIndex,
+  mapped: readonly string[],
+): Told[] {
   const name = consumerName(consumer);
   const target = { is: 'consumer' as const, stream: consumer.stream, consumer: name };
   const own = streamSubjects(stream);
   const config = StreamConfig.safeParse({ ...stream, subjects: own }).data;
   const inStream = config === undefined || canMatch([filter], storedSubjects(config, new Map())) !== false;
-  // The design has the subjects under which messages are published, not those of a transform.
-  if (inStream && (planned.size === 0 || config?.subject_transform || planned.hasColliding(filter))) return [];
+  // The design has the subjects under which messages are published, not those of a transform or a mapping.
+  const isRenamed =
+    config?.subject_transform ||
+    config?.sources?.some((source) => source.subject_transforms?.length) ||
+    mapped.some((subject) => subjectsCollide(subject, filter));
+  if (inStream && (planned.size === 0 || isRenamed || planned.hasColliding(filter))) return [];
   const closest = planned.closest(filter, own);
   const why = inStream
     ? closest === null

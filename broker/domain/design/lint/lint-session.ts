@@ -72,18 +72,19 @@ export class LintSession {
       before === null || fields.some((field) => before[field] !== design[field]);
     const told = this.#told;
     const isRenamed = changed('subjects') && this.#indexSubjects(before?.subjects ?? [], design.subjects);
-    if (changed('placeholders', 'limits')) {
+    // Behind a mapping, a stream stores subjects that its own do not match.
+    if (changed('placeholders', 'limits', 'mappings') || (changed('streams') && design.mappings.length > 0)) {
       this.#coverage = new Coverage(design);
       this.#bySubject = new WeakMap();
       this.#distinctCounts = new Map();
     } else if (before !== null && changed('streams')) this.#streamsChanged(before, design);
-    if (changed('placeholders', 'limits', 'streams')) this.#context = contextOf(design, this.#streamsOf);
+    if (changed('placeholders', 'limits', 'streams', 'mappings')) this.#context = contextOf(design, this.#streamsOf);
     const context = this.#context as SubjectContext;
     if (isRenamed) {
       this.#revision += 1;
       told.siblings = [...checkSiblings(tokenTreeOf(design.subjects)), ...checkSamePatterns(design)];
     }
-    if (changed('subjects', 'streams', 'placeholders', 'limits')) {
+    if (changed('subjects', 'streams', 'placeholders', 'limits', 'mappings')) {
       told.subjects = this.#checkSubjects(design.subjects, context);
       const { coverage, placeholders, limits } = context;
       told.storage = checkStorage(design.subjects, design.streams, coverage);
@@ -93,7 +94,7 @@ export class LintSession {
       told.streams = checkStreams(design);
       told.configs = checkConfigs(design);
     }
-    if (isRenamed || changed('streams', 'consumers'))
+    if (isRenamed || changed('streams', 'consumers', 'mappings'))
       told.consumers = this.#consumerLint.check(design, this.#planned, this.#revision);
     if (changed('roles')) told.roles = checkRoles(design.roles);
     if (changed('roles', 'subjects')) told.permissions = this.#permissionLint.check(design);

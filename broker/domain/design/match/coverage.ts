@@ -1,5 +1,6 @@
 import { isSubset } from '#domain/subject/subject.ts';
 import { tokensOf, type Token } from '#domain/subject/tokens.ts';
+import { parseTransform, transformImage } from '#domain/subject/transform/transform.ts';
 import { streamSubjects, type Design, type Placeholder, type PlannedStream } from '../document.ts';
 import { placeholderAccepts, placeholdersByName } from '../placeholder.ts';
 import { toPattern } from '../tokens.ts';
@@ -27,8 +28,10 @@ export class Coverage {
   readonly #placeholders: ReadonlyMap<string, Placeholder>;
   readonly #known = new Map<string, readonly Capture[]>();
   readonly #ofStream = new Map<PlannedStream, StreamPattern[]>();
+  readonly #mappings: Design['mappings'];
 
-  constructor(design: Pick<Design, 'streams' | 'placeholders'>) {
+  constructor(design: Pick<Design, 'streams' | 'placeholders'> & Partial<Pick<Design, 'mappings'>>) {
+    this.#mappings = design.mappings ?? [];
     this.#placeholders = placeholdersByName(design.placeholders);
     this.#take(design.streams);
   }
@@ -62,7 +65,7 @@ export class Coverage {
       if (list === undefined) byStream.set(found.stream, [found]);
       else list.push(found);
     }
-    if (byStream.size === 0) return [];
+    if (byStream.size === 0) return this.#findMapped(toPattern(subject));
     const captures: (Capture & { order: number })[] = [];
     for (const [stream, found] of byStream) {
       const by = found.map((one) => one.pattern);
@@ -71,6 +74,18 @@ export class Coverage {
     }
     if (captures.length > 1) captures.sort((a, b) => a.order - b.order);
     return captures.map(({ stream, extent, by }) => ({ stream, extent, by }));
+  }
+
+  /** The stream that stores the subject under another name, such as with the number of its partition. */
+  #findMapped(pattern: string): Capture[] {
+    const mapping = this.#mappings.find(({ subject }) => isSubset(pattern, subject));
+    const [to, ...others] = mapping?.to ?? [];
+    if (!mapping || !to || others.length > 0 || (to.weight ?? 100) < 100 || to.cluster !== undefined) return [];
+    const { transform } = parseTransform(mapping.subject, to.subject);
+    if (transform === null) return [];
+    const image = transformImage(transform);
+    const found = [...this.#patterns.colliding(image)].find((one) => isSubset(image, one.pattern));
+    return found ? [{ stream: found.stream, extent: 'all', by: [found.pattern] }] : [];
   }
 
   #take(streams: readonly PlannedStream[]): void {

@@ -15,6 +15,7 @@ import { addDesignHistoryCommands } from './history.ts';
 import { addImportCommand } from './import.ts';
 import { addIsolationCommand } from './isolation.ts';
 import { addLintCommand } from './lint.ts';
+import { addPartitionCommand } from './partition.ts';
 import { putText } from './put-text.ts';
 import { addRenameCommand } from './rename.ts';
 import { differenceLines, findingLines, keptLines, lintData, reportLines } from './words/design-words.ts';
@@ -23,6 +24,7 @@ export function designCommand(design: Command, cli: () => Cli): void {
   addLintCommand(design, cli);
   addAdviseCommand(design, cli);
   addIsolationCommand(design, cli);
+  addPartitionCommand(design, cli);
 
   design
     .command('diff <file>')

@@ -3,6 +3,7 @@ import { design as plans } from './design.ts';
 import { environment } from './environment.ts';
 import { houseRules } from './house-rules.ts';
 import { isolation } from './isolation.ts';
+import { partition } from './partition.ts';
 import { rehearsal, rename } from './rename.ts';
 import { traffic } from './traffic.ts';
 
@@ -12,6 +13,7 @@ export const design = {
   ...applied,
   ...rename,
   ...rehearsal,
+  ...partition,
   ...traffic,
   ...environment,
   ...houseRules,

@@ -2,6 +2,7 @@ import { loadServers } from '../../lab/open-servers.ts';
 import type { App } from '../app.ts';
 import { serveHouseRules } from './house-rules/serve-house-rules.ts';
 import { serveIsolation } from './isolation/serve-isolation.ts';
+import { servePartitions } from './partition/serve-partitions.ts';
 import { RehearsalService } from './rename/rehearsal-service.ts';
 
 /** Plans of subjects, and the way from a plan to the servers. */
@@ -11,6 +12,7 @@ export const design: App = ({ options, workspace, board, lab, account, remotes }
   board.addEverywhere({
     ...serveHouseRules(designs),
     ...serveIsolation(designs, { cacheDir, bundledDir, env }),
+    ...servePartitions({ lab, extras: account, entry: entries.faultClient, servers: () => loadServers(lab) }),
     ...new RehearsalService({
       ...{ lab, extras: account, entry: entries.load },
       open: (id) => remotes.open(id),

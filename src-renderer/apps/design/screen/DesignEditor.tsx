@@ -25,6 +25,7 @@ import { AddSubject } from '../map/AddSubject.tsx';
 import { useMapView } from '../map/map-view-state.ts';
 import { MapView } from '../map/MapView.tsx';
 import { SystemView } from '../system/SystemView.tsx';
+import { PartitionView } from '../partition/PartitionView.tsx';
 import { TableView } from '../table/TableView.tsx';
 import { TextView } from '../text/TextView.tsx';
 import type { DesignModel } from '../view/design-model.ts';
@@ -34,7 +35,7 @@ import { DesignerBar } from './DesignerBar.tsx';
 import { useDesignerKeys } from './use-designer-keys.ts';
 
 /** Views that need the room of the inspector. */
-const WIDE: ReadonlySet<View> = new Set(['compare', 'audit', 'streams', 'isolation']);
+const WIDE: ReadonlySet<View> = new Set(['compare', 'audit', 'streams', 'isolation', 'partitions']);
 
 interface DesignEditorProps {
   id: string;
@@ -79,6 +80,7 @@ function OpenDesign({ id, view, design }: DesignEditorProps & { design: DesignMo
         {view === 'audit' && <AuditView model={model} />}
         {view === 'streams' && <AdviceView model={model} />}
         {view === 'isolation' && <IsolationView id={id} model={model} />}
+        {view === 'partitions' && <PartitionView key={id} design={design} />}
         {view === 'compare' && <CompareView id={id} />}
         {view === 'table' && <TableView model={model} />}
         {view === 'text' && <TextView id={id} />}

@@ -51,6 +51,12 @@ export function MoreMenu({ id, model }: { id: string; model: DesignModel }) {
               onSelect: () => navigate(pathOfDesign(id, 'isolation')),
             },
             {
+              id: 'partitions',
+              label: 'Order with many workers',
+              icon: 'split',
+              onSelect: () => navigate(pathOfDesign(id, 'partitions')),
+            },
+            {
               id: 'rules',
               label: 'Rules for names …',
               icon: 'designer',

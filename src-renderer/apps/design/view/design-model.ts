@@ -85,7 +85,12 @@ export function typeWord(token: string, placeholders: ReadonlyMap<string, Placeh
 }
 
 function sameCover(a: Design, b: Design): boolean {
-  return a.streams === b.streams && a.consumers === b.consumers && a.placeholders === b.placeholders;
+  return (
+    a.streams === b.streams &&
+    a.consumers === b.consumers &&
+    a.placeholders === b.placeholders &&
+    a.mappings === b.mappings
+  );
 }
 
 function sameSubjects(a: readonly PlannedSubject[], b: readonly PlannedSubject[]): boolean {

@@ -1,0 +1,35 @@
+import { useState } from 'react';
+import { WORKER_LANGUAGES, workerCode, type WorkerLanguage } from '#domain/design/partition/code/index.ts';
+import type { PartitionPlan } from '#domain/design/partition/propose.ts';
+import { Button } from '../../../ui/Button.tsx';
+import { Code } from '../../../ui/Code.tsx';
+import { Panel } from '../../../ui/Panel.tsx';
+import { saveText } from '../../../ui/save-text.ts';
+import { Segmented } from '../../../ui/Segmented.tsx';
+
+const LANGUAGES = Object.entries(WORKER_LANGUAGES).map(([id, { title }]) => ({
+  id: id as WorkerLanguage,
+  label: title,
+}));
+
+/** A worker for the plan, as a whole program. */
+export function WorkerPanel({ plan }: { plan: PartitionPlan }) {
+  const [language, setLanguage] = useState<WorkerLanguage>('typescript');
+  const { file } = WORKER_LANGUAGES[language];
+  const code = workerCode(plan, language);
+  return (
+    <Panel
+      title="Code of a worker"
+      end={
+        <span className="line">
+          <Segmented label="Language" size="sm" options={LANGUAGES} value={language} onChange={setLanguage} />
+          <Button size="sm" icon="download" onPress={() => saveText(file, code)}>
+            Save {file}
+          </Button>
+        </span>
+      }
+    >
+      <Code label={file} text={code} />
+    </Panel>
+  );
+}
