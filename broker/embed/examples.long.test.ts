@@ -1,5 +1,5 @@
 import { cp } from 'node:fs/promises';
-import { join } from 'node:path';
+import { delimiter, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { forAllTests } from '../testing/for-all-tests.ts';
 import { UserProject } from './testing/open-user-project.ts';
@@ -40,13 +40,17 @@ const jetlab = [process.execPath, join(import.meta.dirname, '../../out/main/cli.
 test('a publisher in Python that loses nothing', async ({ skip }) => {
   if ((await project.run('python3', ['-c', 'import nats.js'])).code !== 0) skip('nats-py is not installed');
 
-  const { code, output } = await project.run('python3', ['-m', 'unittest'], { cwd: 'python', env: { JETLAB: jetlab } });
+  const PYTHONPATH = [join(import.meta.dirname, 'python'), process.env['PYTHONPATH'] ?? ''].join(delimiter);
+  const o = { cwd: 'python', env: { JETLAB: jetlab, PYTHONPATH } };
+
+  const { code, output } = await project.run('python3', ['-B', '-m', 'unittest'], o);
 
   expect(code, output).toBe(0);
 });
 
 test('a publisher in Go that loses nothing', async ({ skip }) => {
   const o = { cwd: 'go', env: { JETLAB: jetlab, GOPROXY: 'off' } };
+  await project.run('go', ['mod', 'edit', `-replace=jetlab/cluster=${join(import.meta.dirname, 'go')}`], o);
   if ((await project.run('go', ['mod', 'tidy'], o)).code !== 0) skip('the Go client is not in the module cache');
 
   const { code, output } = await project.run('go', ['test', './...'], o);

@@ -1,3 +1,7 @@
 module example.com/orders
 
 go 1.24
+
+require jetlab/cluster v0.0.0
+
+replace jetlab/cluster => ../../../broker/embed/go

@@ -4,11 +4,14 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 
 	"github.com/nats-io/nats.go"
 	"github.com/nats-io/nats.go/jetstream"
+
+	"jetlab/cluster"
 )
 
 // publish tries until the stream has stored the message. The id keeps a repeat from being stored twice.
@@ -34,12 +37,11 @@ func publish(ctx context.Context, js jetstream.JetStream, subject string, data [
 }
 
 func TestNoOrderIsLostWhenTheLeaderIsKilled(t *testing.T) {
-	cluster := StartCluster(t)
+	c := cluster.Start(t, cluster.Options{})
 	// Shorter than the duplicate window of the stream, in which it knows an id.
 	ctx, cancel := context.WithTimeout(t.Context(), 90*time.Second)
 	defer cancel()
-	servers := fmt.Sprintf("%s,%s,%s", cluster.URLs[0], cluster.URLs[1], cluster.URLs[2])
-	nc, err := nats.Connect(servers, nats.MaxReconnects(-1), nats.ReconnectWait(250*time.Millisecond))
+	nc, err := nats.Connect(strings.Join(c.URLs, ","), nats.MaxReconnects(-1), nats.ReconnectWait(250*time.Millisecond))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -55,8 +57,12 @@ func TestNoOrderIsLostWhenTheLeaderIsKilled(t *testing.T) {
 		t.Fatal(err)
 	}
 
+	leader, err := c.LeaderOf("ORDERS")
+	if err != nil {
+		t.Fatal(err)
+	}
 	killed := make(chan error, 1)
-	go func() { killed <- cluster.Run("kill", "leader:ORDERS") }()
+	go func() { killed <- c.Kill(leader) }()
 	sent := uint64(0)
 	for isKilled := false; sent < 200 || !isKilled; sent++ {
 		if err := publish(ctx, js, "orders.new", []byte("{}"), fmt.Sprint(sent)); err != nil {

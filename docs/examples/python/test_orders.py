@@ -3,7 +3,7 @@ import time
 import unittest
 
 import nats
-from jetlab import Cluster
+from jetlab.cluster import start_cluster
 from nats.errors import Error as NatsError
 from nats.js.api import StreamConfig
 from nats.js.errors import APIError
@@ -30,7 +30,7 @@ async def publish_during_a_kill(cluster):
     await js.add_stream(StreamConfig(name="ORDERS", subjects=["orders.>"], num_replicas=3))
 
     # In a thread, so that the client goes on working.
-    kill = asyncio.create_task(asyncio.to_thread(cluster.run, "kill", "leader:ORDERS"))
+    kill = asyncio.create_task(asyncio.to_thread(lambda: cluster.kill(cluster.leader_of("ORDERS"))))
     sent = 0
     while sent < 200 or not kill.done():
         await publish(js, "orders.new", b"{}", f"order-{sent}")
@@ -45,7 +45,7 @@ async def publish_during_a_kill(cluster):
 
 class Orders(unittest.TestCase):
     def test_no_order_is_lost_when_the_leader_is_killed(self):
-        with Cluster() as cluster:
+        with start_cluster() as cluster:
             sent, stored = asyncio.run(publish_during_a_kill(cluster))
         self.assertEqual(stored, sent)
 
