@@ -79,7 +79,7 @@ test('the designer meets WCAG AA in its views and dialogs', async ({ app }) => {
   const views = [
     ['Alt+2', page.getByRole('grid', { name: 'Subjects' }), 'dark'],
     ['Alt+3', page.getByRole('textbox', { name: 'Text of orders' }), 'light'],
-    ['Alt+4', page.getByRole('listbox', { name: 'Message flow' }), 'dark'],
+    ['Alt+4', page.getByRole('listbox', { name: 'System map' }), 'dark'],
     ['Alt+5', page.getByRole('heading', { name: /steps? to apply$/ }), 'light'],
   ] as const;
   for (const [keys, shown, theme] of views) {
