@@ -9,6 +9,9 @@ export type Evidence = Finding['evidence'];
 
 export const messages = (count: number): string => formatCountOf(count, 'message');
 
+/** "1 message waits", "2 messages wait" */
+export const waiting = (count: number): string => formatCountOf(count, 'message waits', 'messages wait');
+
 /** A duration of a configuration. */
 export const duration = (nanos: number | undefined): string => formatDuration(nanosFromWire(nanos ?? 0));
 

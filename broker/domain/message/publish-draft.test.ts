@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { EMPTY_DRAFT, NO_OPTIONS } from './empty-draft.ts';
-import { checkPublish, optionHeaders, type PublishDraft } from './publish-draft.ts';
+import { checkPublish, optionHeaders, whyFewerCome, type PublishDraft } from './publish-draft.ts';
 
 const place = { maxPayload: 1_000, version: [2, 15] as const };
 const draft = (change: Partial<PublishDraft>): PublishDraft => ({ ...EMPTY_DRAFT, subject: 'orders.new', ...change });
@@ -95,4 +95,12 @@ test('turns options into NATS headers, also when the value is 0', () => {
     ['Nats-TTL', '172800000ms'],
     ['Nats-Rollup', 'sub'],
   ]);
+});
+
+test('says that schedules on one subject replace each other, also where the header was typed', () => {
+  const headers: [string, string][] = [['Nats-Schedule', '@every 1m']];
+
+  expect(whyFewerCome(draft({ subject: 'later', headers }), 5)).toContain('Only the last message comes');
+  expect(whyFewerCome(draft({ subject: 'later.{{n}}', headers }), 5)).toBeNull();
+  expect(whyFewerCome(draft({ subject: 'later' }), 5)).toBeNull();
 });

@@ -83,8 +83,10 @@ export function checkPublish(draft: PublishDraft, place: PublishPlace): PublishP
  * Why fewer messages come than were acked; `null` if all do. A stream keeps one schedule for each subject, so several on
  * the same subject replace each other.
  */
-export function whyFewerCome({ subject, how, options }: PublishDraft, acked: number): string | null {
-  if (how !== 'jetstream' || options.schedule === '' || acked < 2 || !parseTemplate(subject).isFixed) return null;
+export function whyFewerCome(draft: PublishDraft, acked: number): string | null {
+  const { subject, how } = draft;
+  const isSchedule = headersOf(draft).some(([name, value]) => name === 'Nats-Schedule' && value !== '');
+  if (how !== 'jetstream' || !isSchedule || acked < 2 || !parseTemplate(subject).isFixed) return null;
   return `Only the last message comes: on ${subject}, each schedule replaces the one before.`;
 }
 

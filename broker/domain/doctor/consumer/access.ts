@@ -1,6 +1,6 @@
 import type { Denial } from '../clients.ts';
 import type { Rule } from '../rule.ts';
-import { action, advice, ago, command, messages, moment } from '../words.ts';
+import { action, advice, ago, command, moment, waiting } from '../words.ts';
 import { atOf, isAsked, isPush, lastDelivery, owed, type ConsumerCase } from './case.ts';
 import { figures } from './facts.ts';
 
@@ -20,7 +20,7 @@ export const paused: Rule<ConsumerCase> = {
       cause: `Somebody paused the consumer until ${until}.`,
       since: null,
       evidence: [{ label: 'pause_until', value: until }, ...figures(of)],
-      effect: `No client gets a message until then. ${messages(owed(of))} wait.`,
+      effect: `No client gets a message until then. ${waiting(owed(of))}.`,
       ways: [action('consumer.resume', on, command('Resume it now', 'consumer', 'resume', of.stream, of.consumer))],
     };
   },
@@ -56,7 +56,7 @@ export const denied: Rule<ConsumerCase> = {
       severity: 'critical',
       cause: `${nameOfUser(denial)} may not ${operation} to ${subject}, ${what}.`,
       ...proofOf(denial, of),
-      effect: `${messages(owed(of))} wait.`,
+      effect: `${waiting(owed(of))}.`,
     };
   },
 };

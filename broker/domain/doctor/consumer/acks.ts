@@ -5,7 +5,7 @@ import { formatLength } from '#domain/text/elapsed.ts';
 import { nameOfClient } from '../clients.ts';
 import type { Way } from '../finding.ts';
 import type { Rule } from '../rule.ts';
-import { advice, ago, command, duration, messages, moment, type Evidence } from '../words.ts';
+import { advice, ago, command, duration, messages, moment, waiting, type Evidence } from '../words.ts';
 import {
   atOf,
   isAbandoned,
@@ -70,7 +70,7 @@ export const poison: Rule<ConsumerCase> = {
         { label: 'Repeated deliveries', value: String(repeats(of)) },
         ...figures(of),
       ],
-      effect: isBlocked ? `${messages(second.num_pending)} wait behind them.` : 'Other messages pass.',
+      effect: isBlocked ? `${waiting(second.num_pending)} behind them.` : 'Other messages pass.',
       ways: [
         nak === undefined
           ? moreTime(of, 'If the work takes longer, give it more time')
@@ -152,7 +152,7 @@ export const full: Rule<ConsumerCase> = {
         ...holders(of),
         ...figures(of),
       ],
-      effect: `${messages(second.num_pending)} wait. The consumer goes on with the next ack. ${untilWhen(of)}`,
+      effect: `${waiting(second.num_pending)}. The consumer goes on with the next ack. ${untilWhen(of)}`,
       ways: [
         advice('Check that the clients ack each message, and may publish to $JS.ACK.>'),
         edit(
@@ -229,7 +229,7 @@ export const waitsForAcks: Rule<ConsumerCase> = {
         ...holders(of),
         ...figures(of),
       ],
-      effect: `${pending === 0 ? 'Everything else is delivered.' : `${messages(pending)} wait until a client asks again.`} ${untilWhen(of)}`,
+      effect: `${pending === 0 ? 'Everything else is delivered.' : `${waiting(pending)} until a client asks again.`} ${untilWhen(of)}`,
       ways: [
         advice('Look at the client: one that works acks soon, one that has ended never does'),
         command('Listen whether clients refuse messages', 'sub', subject),

@@ -1,6 +1,6 @@
 import { nameOfClient } from '../clients.ts';
 import type { Rule } from '../rule.ts';
-import { action, advice, ago, command, duration, messages } from '../words.ts';
+import { action, advice, ago, command, duration, messages, waiting } from '../words.ts';
 import { atOf, isAsked, isFull, isPush, lastDelivery, standsStill, type ConsumerCase } from './case.ts';
 import { edit, figures } from './facts.ts';
 
@@ -141,7 +141,7 @@ export const stalled: Rule<ConsumerCase> = {
         })),
         ...figures(of),
       ],
-      effect: `${messages(of.second.num_pending)} wait.`,
+      effect: `${waiting(of.second.num_pending)}.`,
       ways: [
         slow === undefined
           ? advice('Use a client library that answers flow control, or a pull consumer')

@@ -1,6 +1,6 @@
 import { nameOfClient, type Cut } from '../clients.ts';
 import type { Rule } from '../rule.ts';
-import { advice, ago, messages } from '../words.ts';
+import { advice, ago, waiting } from '../words.ts';
 import { isAsked, isPush, lastDelivery, owed, quietSince, type ConsumerCase } from './case.ts';
 import { edit, figures, pullers } from './facts.ts';
 
@@ -54,7 +54,7 @@ export const cut: Rule<ConsumerCase> = {
       evidence: [{ label: 'reason', value: `${last.reason}, ${ago(last.at, of.now)}` }, ...figures(of)],
       effect: isLost
         ? 'No client is there now. Without acks, messages that were on the way are lost.'
-        : `No client is there now. ${messages(owed(of))} wait.`,
+        : `No client is there now. ${waiting(owed(of))}.`,
       ways: [
         advice('Start the client again, and let it read faster'),
         edit(of, 'Give it fewer messages at a time', 'max_ack_pending=100'),
@@ -82,7 +82,7 @@ export const otherGroup: Rule<ConsumerCase> = {
         ...others.map((one) => ({ label: 'Listens', value: `${nameOfClient(one)}, ${inGroup(one.queue)}` })),
         ...figures(of),
       ],
-      effect: `The server counts no listener, and delivers nothing. ${messages(owed(of))} wait.`,
+      effect: `The server counts no listener, and delivers nothing. ${waiting(owed(of))}.`,
       ways: [advice(group === '' ? 'Subscribe without a queue group' : `Subscribe in the queue group ${group}`)],
     };
   },
@@ -100,7 +100,7 @@ export const nobodyListens: Rule<ConsumerCase> = {
       cause: `No client subscribes to ${of.config.deliver_subject}${group}.`,
       since: quietSince(of),
       evidence: [{ label: 'deliver_subject', value: `${of.config.deliver_subject}${group}` }, ...figures(of)],
-      effect: `${messages(owed(of))} wait.`,
+      effect: `${waiting(owed(of))}.`,
       ways: [
         advice('Start the client'),
         advice(

@@ -2,7 +2,7 @@ import { describeLosses, reasonOfLoss } from '#domain/consumer/retained.ts';
 import { hasWildcard } from '#domain/subject/subject.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
 import type { Rule } from '../rule.ts';
-import { action, advice, ago, command, messages, moment } from '../words.ts';
+import { action, advice, ago, command, messages, moment, waiting } from '../words.ts';
 import {
   atOf,
   filters,
@@ -273,7 +273,7 @@ export const busy: Rule<ConsumerCase> = {
     const needed = formatLength((pending / perSecond) * 1_000);
     return {
       severity: 'info',
-      cause: `It works: ${perSecond > 0 ? pace : 'clients ack, or have just asked'}. ${messages(pending)} still wait.`,
+      cause: `It works: ${perSecond > 0 ? pace : 'clients ack, or have just asked'}. ${waiting(pending)}.`,
       since: null,
       evidence: figures(of),
       effect: `${

@@ -4,7 +4,7 @@ import { formatCountOf } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
 import type { Pull } from '../clients.ts';
 import type { Rule } from '../rule.ts';
-import { action, advice, duration, messages } from '../words.ts';
+import { action, advice, duration, waiting } from '../words.ts';
 import {
   isAbandoned,
   isAsked,
@@ -98,7 +98,7 @@ export const pullRefused: Rule<ConsumerCase> = {
         ...pullers(of),
         ...figures(of),
       ],
-      effect: `They get an error (409 or 400) instead of messages. ${messages(of.second.num_pending)} wait.`,
+      effect: `They get an error (409 or 400) instead of messages. ${waiting(of.second.num_pending)}.`,
       ways: [advice('Change the request in the client')],
     };
   },

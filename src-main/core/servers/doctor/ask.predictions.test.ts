@@ -21,10 +21,10 @@ import { randomConsumer, type RandomConsumer } from './testing/random-consumer.t
 
 /*
  * Makes consumers and their histories at random, asks Jetlab what a client would get now, and lets a client ask. Each
- * disagreement is told with its seed: `JETLAB_SEED=123 JETLAB_SITUATIONS=1` tries it again.
+ * disagreement is told with its seed: `JETLAB_TEST_SEED=123 JETLAB_SITUATIONS=1` tries it again.
  */
 const SITUATIONS = Number(process.env['JETLAB_SITUATIONS'] ?? 150);
-const FIRST_SEED = Number(process.env['JETLAB_SEED'] ?? 1);
+const FIRST_SEED = Number(process.env['JETLAB_TEST_SEED'] ?? 1);
 const AT_ONCE = 16;
 /** The command line as it is built. */
 const CLI = fileURLToPath(new URL('../../../../out/main/cli.js', import.meta.url));

@@ -6,9 +6,9 @@ import { TestCore } from '../../testing/test-core.ts';
 
 /*
  * Fifty applications with nothing wrong, on a real cluster for a minute. `everyday.test.ts` of the health checks has the same
- * over hours, by figures.
+ * over hours, by figures. `JETLAB_EVERYDAY_SECONDS=360` is an hour of them at ten times the speed.
  */
-const LASTS_MS = 60_000;
+const LASTS_MS = Number(process.env['JETLAB_EVERYDAY_SECONDS'] ?? 60) * 1_000;
 
 interface Application {
   /** How many messages come in the second `at`. */
@@ -26,7 +26,7 @@ const KINDS: Record<string, Application> = {
   deployments: { publishes: () => 1, runs: (at) => at % 25 < 19, workMs: 20 },
 };
 
-test('fifty applications with nothing wrong give no finding', async () => {
+test('fifty applications with nothing wrong give no finding', { timeout: LASTS_MS + 180_000 }, async () => {
   await using core = await TestCore.ready();
   const connection = await core.connect(['n1', 'n2', 'n3']);
   const manager = await jetstreamManager(connection, { timeout: 20_000 });
@@ -34,8 +34,19 @@ test('fifty applications with nothing wrong give no finding', async () => {
   const all = Object.entries(KINDS).flatMap(([kind, application], i) =>
     Array.from({ length: 10 }, (_, at) => ({ ...application, kind, stream: `E${i}`, name: `c${at}` })),
   );
-  for (const stream of new Set(all.map((one) => one.stream)))
-    await manager.streams.add({ name: stream, subjects: [`${stream}.*`], num_replicas: 3 });
+  const streams = [...new Set(all.map((one) => one.stream))];
+  for (const [i, name] of streams.entries()) {
+    const isQueue = i % 2 === 1;
+    await manager.streams.add({
+      name,
+      subjects: [`${name}.*`],
+      num_replicas: 3,
+      retention: isQueue ? 'workqueue' : 'limits',
+    });
+    if (isQueue) continue;
+    await manager.streams.add({ name: `${name}-mirror`, mirror: { name } });
+    await manager.streams.add({ name: `${name}-source`, sources: [{ name }] });
+  }
   await Promise.all(
     all.map(({ stream, name }) =>
       manager.consumers.add(stream, {
@@ -64,13 +75,18 @@ test('fifty applications with nothing wrong give no finding', async () => {
       await Promise.all(Array.from({ length: one.publishes(at) }, () => js.publish(`${one.stream}.${one.name}`)));
     }
     for (const { about, code, severity, cause } of report.value?.findings ?? [])
-      if (about.kind === 'consumer' && severity !== 'info') told.add(`${code} ${nameOfThing(about)}: ${cause}`);
+      if ((about.kind === 'consumer' || about.kind === 'stream') && severity !== 'info')
+        told.add(`${code} ${nameOfThing(about)}: ${cause}`);
     await delay(Math.max(0, begin + (at + 1) * 1_000 - performance.now()));
   }
   for (const { stream, name } of all.filter((_, i) => i % 5 === 0)) {
     const { findings } = await core.call('doctor.consumer', { stream, consumer: name });
     for (const { code, severity, cause } of findings)
       if (severity !== 'info') told.add(`${code} ${stream}/${name}: ${cause}`);
+  }
+  for (const { config } of await manager.streams.list().next()) {
+    const { findings } = await core.call('doctor.thing', { kind: 'stream', stream: config.name });
+    for (const { code, severity, cause } of findings) if (severity !== 'info') told.add(`${code}: ${cause}`);
   }
 
   expect([...told]).toEqual([]);

@@ -152,6 +152,21 @@ async function take(at: Place, of: RandomConsumer, step: Plain): Promise<unknown
     }
     case 'reset':
       return manager.consumers.reset(name, 'c', step.to).catch(unlessRefused);
+    case 'tune':
+      return manager.consumers.update(name, 'c', step.change).catch(unlessRefused);
+    case 'pause':
+      return manager.consumers.pause(name, 'c', new Date(step.ms === 0 ? 0 : Date.now() + step.ms));
+    case 'step-down': {
+      const { cluster } = await manager.consumers.info(name, 'c');
+      if ((cluster?.replicas ?? []).length === 0) return undefined;
+      await at.connection.request(`$JS.API.CONSUMER.LEADER.STEPDOWN.${name}.c`, '', PATIENCE);
+      // A request in the middle of the election gets no answer.
+      const quick = await jetstreamManager(at.connection, { timeout: 500, checkAPI: false });
+      return until(
+        'the consumer has a leader again',
+        async () => (await quick.consumers.info(name, 'c').catch(() => null))?.cluster?.leader,
+      );
+    }
   }
 }
 

@@ -20,6 +20,11 @@ export type Step =
   /** Another tool changes the consumer. */
   | { does: 'filter'; filters: string[] }
   | { does: 'reset'; to: number }
+  | { does: 'tune'; change: Pick<ConsumerConfig, 'max_ack_pending' | 'max_deliver'> }
+  /** 0 resumes it. */
+  | { does: 'pause'; ms: number }
+  /** Another server leads the consumer, if it has several replicas. */
+  | { does: 'step-down' }
   /** A client asks, and goes on waiting while Jetlab looks. */
   | { does: 'wait-in-line' }
   | { does: 'delete'; at: number }
@@ -54,6 +59,8 @@ const Stream = fc.record(
     storage: fc.constantFrom('file', 'file', 'memory'),
     num_replicas: fc.constantFrom(1, 1, 1, 3),
     max_msgs: fc.constantFrom(-1, -1, -1, 4, 8),
+    max_bytes: fc.constantFrom(-1, -1, -1, -1, -1, 400),
+    discard_new_per_subject: fc.boolean(),
     max_msgs_per_subject: fc.constantFrom(-1, -1, -1, 1, 2),
     max_age: fc.constantFrom(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, seconds(1)),
     subject_transform: maybe(fc.constant({ src: 'X.*', dest: 'X.new.{{wildcard(1)}}' }), 6),
@@ -95,6 +102,7 @@ const Consumer = fc.record(
     max_ack_pending: fc.constantFrom(-1, 1, 2, 3, 1_000, 1_000),
     pauseMs: maybe(fc.constantFrom(-1_000, 2_500, 3_600_000), 8),
     max_batch: maybe(fc.constantFrom(1, 5), 6),
+    max_expires: maybe(fc.constant(seconds(120)), 6),
     headers_only: maybe(fc.constant(true), 8),
     priority_policy: maybe(fc.constantFrom('overflow', 'prioritized', 'pinned_client', 'pinned_client'), 6),
     replay_policy: fc.constantFrom('instant', 'instant', 'instant', 'original'),
@@ -155,6 +163,23 @@ const Steps = fc.array(
       }),
     },
     { weight: 1, arbitrary: fc.record({ does: fc.constant('reset' as const), to: fc.constantFrom(1, 4, 40) }) },
+    {
+      weight: 2,
+      arbitrary: fc.record({
+        does: fc.constant('tune' as const),
+        change: fc.constantFrom(
+          { max_ack_pending: 1 },
+          { max_ack_pending: 50 },
+          { max_deliver: 2 },
+          { max_deliver: -1 },
+        ),
+      }),
+    },
+    {
+      weight: 1,
+      arbitrary: fc.record({ does: fc.constant('pause' as const), ms: fc.constantFrom(0, 2_500, 3_600_000) }),
+    },
+    { weight: 2, arbitrary: fc.record({ does: fc.constant('step-down' as const) }) },
   ),
   { minLength: 1, maxLength: 8 },
 ) as fc.Arbitrary<Step[]>;
@@ -174,8 +199,18 @@ const Any: fc.Arbitrary<RandomConsumer> = fc
     isLined: fc.boolean(),
   })
   .map(({ stream, copies, isMapped, before, consumer, steps, isLined }) => {
-    const { isPush, startAt, startAfterMs, filters, pauseMs, max_batch, priority_policy, backoff, ...config } =
-      consumer;
+    const {
+      isPush,
+      startAt,
+      startAfterMs,
+      filters,
+      pauseMs,
+      max_batch,
+      max_expires,
+      priority_policy,
+      backoff,
+      ...config
+    } = consumer;
     const isPinned = priority_policy === 'pinned_client' && !isPush;
     // One client is pinned, and another one waits behind it. Elsewhere it would take what is meant for whoever asks next.
     const waiting: Step[] = isPinned && isLined ? [PINS, { does: 'wait-in-line' }] : [];
@@ -195,6 +230,11 @@ const Any: fc.Arbitrary<RandomConsumer> = fc
         ...(copies === 'mirror' && { subject_transform: undefined }),
         // A full copy that refuses stops for good.
         ...(copies !== 'nothing' && { discard: 'old' }),
+        discard_new_per_subject:
+          stream.discard_new_per_subject &&
+          stream.discard === 'new' &&
+          stream.max_msgs_per_subject > 0 &&
+          copies === 'nothing',
       }),
       consumer: defined({
         ...config,
@@ -207,6 +247,7 @@ const Any: fc.Arbitrary<RandomConsumer> = fc
           ? { deliver_subject: 'to-X.deliver' }
           : {
               max_batch,
+              max_expires,
               ...(priority_policy !== undefined && { priority_policy, priority_groups: ['g'] }),
             }),
       }),
