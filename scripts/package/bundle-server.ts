@@ -16,9 +16,15 @@ import {
  * electron-builder calls this before it packs for a processor. Puts the pinned official nats-server where electron-builder.yml
  * expects it, `build/nats-server/<platform>-<arch>/`, and never another one that this machine has.
  *
- * @throws if the release cannot be fetched
+ * @throws if the release cannot be fetched, or the package is for another system
  */
 export default async function bundleServer({ electronPlatformName, arch }: AfterPackContext): Promise<void> {
+  // electron-builder.yml chooses nats-server and the native addons by the system that packs.
+  if (electronPlatformName !== process.platform) {
+    throw new Error(
+      `A package for ${electronPlatformName} can be made only there: this one would have no nats-server.`,
+    );
+  }
   const machine: Machine = { platform: electronPlatformName as NodeJS.Platform, arch: String(Arch[arch]) };
   const name = `${machine.platform}-${machine.arch}`;
   const releases = process.env['JETLAB_NATS_RELEASES'] || RELEASES;

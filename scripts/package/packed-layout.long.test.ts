@@ -79,9 +79,17 @@ describe.runIf(process.platform === 'linux')('the packed app', () => {
   });
 
   test('fails its trial if the app ends at its start', async () => {
-    const trial = run(process.execPath, [join(import.meta.dirname, 'try-packed.ts'), 'false', 'false']);
+    const trial = run(process.execPath, [join(import.meta.dirname, 'try-packed.ts'), 'false', 'false'], {
+      env: { ...process.env, TMPDIR: work },
+    });
 
     await expect(trial).rejects.toMatchObject({ code: 1, stderr: expect.stringContaining('The app ended before') });
+  });
+
+  test('is not made for another system', async () => {
+    await expect(pack(work, ['--mac', 'dir'])).rejects.toMatchObject({
+      stdout: expect.stringContaining('A package for darwin can be made only there'),
+    });
   });
 
   test('is not made with another nats-server than the official one', async () => {
