@@ -14,7 +14,7 @@ export interface StreamLook {
   /** More than one if the system account sees streams of this name in several. The figures are then those of any. */
   accounts: Set<string>;
   /** What each node has of it. */
-  copies: { node: string; detail: StreamDetail }[];
+  copies: { node: string; detail: StreamDetail; toldAt: number }[];
   group: Group | null;
 }
 
@@ -72,8 +72,8 @@ export function viewOf(picture: Picture): View {
     for (const [account, detail] of all) {
       const stream = streamOf(detail.name);
       stream.accounts.add(account);
-      stream.copies.push({ node, detail });
       const toldAt = Date.parse(detail.ts ?? jsz?.now ?? '') || picture.at;
+      stream.copies.push({ node, detail, toldAt });
       if (leads(detail)) Object.assign(stream, { detail, toldAt, config: detail.config ?? {} });
       for (const one of detail.consumer_detail) {
         const consumer = consumerOf(detail.name, one.name);

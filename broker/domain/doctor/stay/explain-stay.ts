@@ -102,6 +102,9 @@ function inTime(by: End['by'], at: number, now: number, what: string): End {
 function* byLimits({ config, state, older, onSubject }: StayCase): Generator<End> {
   const { max_msgs: most = -1, max_bytes: bytes = -1, max_msgs_per_subject: each = -1, discard, sealed } = config;
   if (sealed === true) return;
+  // A newer message with a TTL, or one that is acked, makes room.
+  const unless =
+    config.allow_msg_ttl === true || (config.retention ?? 'limits') !== 'limits' ? ', unless others leave before' : '';
   if (each > 0 && !(discard === 'new' && config.discard_new_per_subject === true)) {
     const after = onSubject === null ? null : Math.max(1, each - onSubject.messages + onSubject.older + 1);
     const count = after === null ? 'Newer messages' : `${messages(after)} more`;
@@ -109,7 +112,7 @@ function* byLimits({ config, state, older, onSubject }: StayCase): Generator<End
       by: 'max-msgs-per-subject',
       at: null,
       after,
-      text: `${count} on its subject (max_msgs_per_subject ${each}).`,
+      text: `${count} on its subject (max_msgs_per_subject ${each})${unless}.`,
     };
   }
   if (discard === 'new') return;
@@ -119,7 +122,7 @@ function* byLimits({ config, state, older, onSubject }: StayCase): Generator<End
       by: 'max-msgs',
       at: null,
       after,
-      text: `${after === null ? 'Newer messages' : `${messages(after)} more`} in the stream (max_msgs ${most}).`,
+      text: `${after === null ? 'Newer messages' : `${messages(after)} more`} in the stream (max_msgs ${most})${unless}.`,
     };
   }
   if (bytes > 0) {

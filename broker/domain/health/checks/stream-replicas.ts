@@ -3,6 +3,7 @@ import { LASTING_MS } from '#domain/health/share.ts';
 import { formatPercent } from '#domain/text/count.ts';
 
 const MOST = 0.1;
+const ON_WAY_MS = 1_000;
 
 export const streamReplicas: Check = {
   code: 'JETSTREAM_001',
@@ -14,7 +15,17 @@ export const streamReplicas: Check = {
   judge: ofStreams(({ name, copies, group }) => {
     if (copies.length < 2) return (group?.replicas ?? 1) > 1 ? 'unknown' : null;
     const highest = Math.max(...copies.map(({ detail }) => detail.state.last_seq));
-    const late = copies.filter(({ detail }) => highest - detail.state.last_seq > highest * MOST);
+    const ahead = copies.filter(({ detail }) => detail.state.last_seq === highest);
+    // The nodes answer at different moments. One that was asked before a burst has not missed it.
+    const thereAt = Math.min(
+      ...ahead.map(({ detail, toldAt }) => Math.min(toldAt, (Date.parse(detail.state.last_ts ?? '') || 0) + ON_WAY_MS)),
+    );
+    const isCatchingUp = (node: string) =>
+      group?.members.some((one) => one.node === node && one.role === 'catching-up');
+    const late = copies.filter(
+      ({ node, detail, toldAt }) =>
+        highest - detail.state.last_seq > highest * MOST && (toldAt >= thereAt || isCatchingUp(node)),
+    );
     const [worst] = late;
     if (worst === undefined) return null;
     const behind = highest - worst.detail.state.last_seq;

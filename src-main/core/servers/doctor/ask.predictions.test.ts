@@ -192,7 +192,9 @@ async function compare(name: string, of: RandomConsumer, said: NextDelivery[]): 
   const { next, findings } = judgeCase(facts);
   if (next === undefined) return 'no answer';
   const isNamed = findings.some(({ code }) => code === 'consumer.denied' || code === 'consumer.no-inbox');
-  if (isLastForbidden(of) && next.gets === 'messages' && !isNamed)
+  // On a busy machine the logs can come too late. The answer then says to look there.
+  const hasLogs = facts.kind === 'consumer' && facts.denied !== null;
+  if (isLastForbidden(of) && hasLogs && next.gets === 'messages' && !isNamed)
     return `it does not name a refusal: ${findings.map(({ cause }) => cause).join(' ')}`;
   said.push(next);
   const askedAt = Date.now();

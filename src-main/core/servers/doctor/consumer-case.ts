@@ -165,7 +165,12 @@ async function surroundings(o: Sources, { stream, consumer }: Key, { config, fig
     matching: isShared && newest ? await optional(countOf(o, detail, filters), null) : null,
     nearest: newest === null ? await optional(nearestTo(o, detail, filters), []) : [],
     cut: cut?.slice(-MOST_REFUSALS) ?? null,
-    denied: denied?.filter((one) => concerns.some((part) => one.subject.includes(part))).slice(-MOST_REFUSALS) ?? null,
+    // Many refused inboxes of other clients must not push out the one refusal of this consumer.
+    denied:
+      denied &&
+      concerns
+        .flatMap((part) => denied.filter((one) => one.subject.includes(part)).slice(-MOST_REFUSALS))
+        .toSorted((a, b) => a.at - b.at),
   };
 }
 

@@ -9,10 +9,13 @@ const LINES_MS = 400;
 const VIOLATION =
   /(?:"[^"]*\/user:(?<user>[^"]+)".*)?(?<what>Publish|Subscription) Violation.*? Subject "(?<subject>[^"]+)"/;
 
-/** The refusals in the logs of the lab that would happen again, oldest first. */
-export async function refusals(log: ItemSource<LogLine>, { roles }: Pick<AccountExtras, 'roles'>): Promise<Denial[]> {
-  const lines = (await keptLines(log)) ?? [];
-  return lines.flatMap((line) => denialOf(line) ?? []).filter((denial) => isStillTrue(denial, roles));
+/** The refusals in the logs of the lab that would happen again, oldest first; `null` if the logs were not read in time. */
+export async function refusals(
+  log: ItemSource<LogLine>,
+  { roles }: Pick<AccountExtras, 'roles'>,
+): Promise<Denial[] | null> {
+  const lines = await keptLines(log);
+  return lines && lines.flatMap((line) => denialOf(line) ?? []).filter((denial) => isStillTrue(denial, roles));
 }
 
 /** The lines that the host holds; `null` if it does not send them in time. */

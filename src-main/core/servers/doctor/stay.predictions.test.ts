@@ -94,7 +94,10 @@ async function play(made: Situation, name: string, tally: { all: number; gone: n
     if (isGone) tally.gone += 1;
     // What a clock ends may go during any other act.
     const isLate = stay.ends.some(({ at }) => at !== null && at < Date.now());
-    if (isSaid !== isGone && !(isGone && isLate) && isDone !== 'refused')
+    // The count of further messages holds only while no other one leaves.
+    const brief = present.filter((one) => one !== stay.seq && made.messages[one - 1]?.ttl === '1s');
+    const hasRoom = !isGone && made.act.startsWith('publish') && brief.length > 0 && made.config.allow_msg_ttl === true;
+    if (isSaid !== isGone && !hasRoom && !(isGone && isLate) && isDone !== 'refused')
       tally.wrong.push(
         `${name}, message ${stay.seq}: ${made.act} ${isGone ? 'ends' : 'does not end'} it\n${JSON.stringify(stay)}\n${JSON.stringify(made)}`,
       );
