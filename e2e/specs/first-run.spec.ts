@@ -39,7 +39,7 @@ test('Settings show the server version, and a stopped cluster starts again', asy
 test('a guide leads a new user to a failover, and a reload keeps the screen', async ({ app }, info) => {
   await app.ready();
   await app.page.getByRole('button', { name: 'Show me a failover' }).click();
-  const guide = app.cluster.load.getByRole('status');
+  const guide = app.page.getByRole('status', { name: 'Failover guide' });
   await expect(guide).toContainText(/n\d leads ORDERS\. Hold its Kill/);
   const first = await app.cluster.leaderName('ORDERS');
   await app.page.screenshot({ path: info.outputPath('before.png') });

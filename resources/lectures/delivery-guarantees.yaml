@@ -181,6 +181,9 @@ scenes:
     shows: { screen: consumers, stream: LAB_JOBS }
     text: |
       Now the other side. A worker takes a job, sends the invoice, and dies before it can ack.
+    figures:
+      - { label: In the stream, see: stream.messages, stream: LAB_JOBS }
+      - { label: Given to workers, see: consumer.deliveries, stream: LAB_JOBS, consumer: worker }
     question:
       ask: What happens to the job?
       choices:
@@ -215,6 +218,9 @@ scenes:
     shows: { screen: consumers, stream: LAB_JOBS }
     text: |
       Jobs 1, 2 and 3 wait. The worker fails with job 1 and goes on with the others.
+    figures:
+      - { label: Waiting, see: consumer.pending, stream: LAB_JOBS, consumer: worker }
+      - { label: Without an ack, see: consumer.inFlight, stream: LAB_JOBS, consumer: worker }
     question:
       ask: In which order are the jobs done?
       choices:

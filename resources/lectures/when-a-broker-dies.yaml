@@ -50,9 +50,9 @@ scenes:
         To hand over is cheap. To **find out** that a leader is dead is not: that is the next scene.
       values: [first, second, handed-gap]
     notes: |
-      Show the parts of the screen first: three nodes, the links between them, the publish line on the timeline below.
+      Show the parts of the screen first: three nodes, the links between them, and the acks per second.
 
-      Point at the leader's plate. Ask who has worked with a replicated queue or database before, and what they call this role.
+      Point at the leader, the filled node. Ask who has worked with a replicated queue or database before, and what they call this role.
 
       Use the word "ack" from the beginning: acked means that two brokers have the message.
 
@@ -312,7 +312,7 @@ scenes:
 
         Until then the cluster works, but it cannot lose another broker.
       values: [caught-up]
-    notes: Ask what this means for a rolling restart. Wait for the green replica before you stop the next broker.
+    notes: Ask what this means for a rolling restart. Wait until the replica has caught up before you stop the next broker.
 
   - id: single
     title: The stream with one replica

@@ -12,6 +12,7 @@ import { closeDialog, useDialogs } from '../state/dialogs.ts';
 import { pointMark } from '../state/points.ts';
 import { isAudience } from '../state/presenter.ts';
 import { currentSite, partsOf, usePath } from '../state/route.ts';
+import { Slot } from '../state/slots.tsx';
 import { useView } from '../state/view.ts';
 import { cx } from '../ui/cx.ts';
 import { Dialog } from '../ui/Dialog.tsx';
@@ -87,6 +88,7 @@ export function Shell() {
           </ErrorBoundary>
           <Docks at="after" />
         </div>
+        <Slot name="screen.below" />
         <ToastRegion />
       </main>
       <div

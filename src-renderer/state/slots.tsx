@@ -14,6 +14,8 @@ export interface SlotProps {
   /** After the first steps on the empty stage, and after the first failover. */
   'steps.more': object;
   'failover.more': object;
+  /** A row below every screen. */
+  'screen.below': object;
   /** After the name of the lab, at the top of the window. */
   'lab.name': object;
   /** Beside the ways to open a recording. */

@@ -67,7 +67,8 @@ export const LectureRun = z.object({
     path: z.string(),
     group: z.string().nullable(),
     spotlight: z.string().nullable(),
-    figures: z.array(z.object({ label: z.string(), value: LessonValue })),
+    /** `isOnStage`: the stage shows the same, so a room does not need it twice. */
+    figures: z.array(z.object({ label: z.string(), value: LessonValue, isOnStage: z.boolean().optional() })),
     question: LessonPrediction.omit({ answer: true }).nullable(),
     /** What the act does, in words. */
     act: z.array(z.string()),

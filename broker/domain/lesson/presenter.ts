@@ -28,3 +28,7 @@ export const PresenterView = z.object({
   blank: z.boolean(),
 });
 export type PresenterView = z.infer<typeof PresenterView>;
+
+/** What a key of a clicker means. */
+export const ClickerMove = z.enum(['next', 'previous', 'blank', 'start', 'leave']);
+export type ClickerMove = z.infer<typeof ClickerMove>;

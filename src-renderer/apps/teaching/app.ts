@@ -11,7 +11,14 @@ import {
   ToFailoverLesson,
   ToLessons,
 } from './lesson/index.ts';
-import { Audience, PresenterDock, presenterOffers, togglePresenter, toggleSpotlight } from './presenter/index.ts';
+import {
+  Audience,
+  CaptionRow,
+  PresenterDock,
+  presenterOffers,
+  togglePresenter,
+  toggleSpotlight,
+} from './presenter/index.ts';
 
 /** Lessons for one person, lectures for a class. */
 export const teaching: WindowApp = {
@@ -28,5 +35,5 @@ export const teaching: WindowApp = {
     { what: 'The presenter panel', at: 'after', component: PresenterDock },
   ],
   audience: Audience,
-  slots: { 'steps.more': ToLessons, 'failover.more': ToFailoverLesson },
+  slots: { 'steps.more': ToLessons, 'failover.more': ToFailoverLesson, 'screen.below': CaptionRow },
 };

@@ -7,6 +7,7 @@ import { BarLinks } from '../../ui/BarLinks.tsx';
 import { Button } from '../../ui/Button.tsx';
 import { Chip } from '../../ui/Chip.tsx';
 import { BarDivider, ScreenBar } from '../../ui/ScreenBar.tsx';
+import { showFailover } from '../failover/index.ts';
 import { SplitMenu } from '../fault/index.ts';
 import { saveLabState, showLabStates } from '../lab-state/index.ts';
 import { startLoad } from '../load/index.ts';
@@ -20,34 +21,36 @@ export function ClusterBar({ cluster }: { cluster: Cluster }) {
   const path = usePath();
   const stream = cluster.group?.stream ?? null;
   return (
-    <ScreenBar
-      title="Cluster"
-      actions={
-        <>
-          <SplitMenu nodes={cluster.nodes.map(({ name }) => name)} sites={cluster.lab.sites ?? []} />
-          <ActionButton action={startLoad} context={{ stream }} words="label" {...pointMark('cluster.startLoad')} />
-          <ClusterMenu cluster={cluster} />
-        </>
-      }
-    >
-      <BarDivider />
-      <span className={styles.caption}>Show roles for</span>
-      <GroupPicker groups={cluster.groups} chosen={cluster.group} />
-      <BarLinks
-        label="Cluster view"
-        onGo={navigate}
-        links={[
-          { to: '/cluster', label: 'Stage', isCurrent: path !== RAFT_LOGS && !path.startsWith(ELECTION) },
-          { to: ELECTION, label: 'Election', isCurrent: path.startsWith(ELECTION) },
-          { to: RAFT_LOGS, label: 'Raft logs', isCurrent: path === RAFT_LOGS },
-        ]}
-      />
-      {cluster.lab.persistence === 'ephemeral' && (
-        <Chip kind="tolerant" title="Stored data is deleted when the cluster stops.">
-          Ephemeral
-        </Chip>
-      )}
-    </ScreenBar>
+    <div className="press-only">
+      <ScreenBar
+        title="Cluster"
+        actions={
+          <>
+            <SplitMenu nodes={cluster.nodes.map(({ name }) => name)} sites={cluster.lab.sites ?? []} />
+            <ActionButton action={startLoad} context={{ stream }} words="label" {...pointMark('cluster.startLoad')} />
+            <ClusterMenu cluster={cluster} />
+          </>
+        }
+      >
+        <BarDivider />
+        <span className={styles.caption}>Show roles for</span>
+        <GroupPicker groups={cluster.groups} chosen={cluster.group} />
+        <BarLinks
+          label="Cluster view"
+          onGo={navigate}
+          links={[
+            { to: '/cluster', label: 'Stage', isCurrent: path !== RAFT_LOGS && !path.startsWith(ELECTION) },
+            { to: ELECTION, label: 'Election', isCurrent: path.startsWith(ELECTION) },
+            { to: RAFT_LOGS, label: 'Raft logs', isCurrent: path === RAFT_LOGS },
+          ]}
+        />
+        {cluster.lab.persistence === 'ephemeral' && (
+          <Chip kind="tolerant" title="Stored data is deleted when the cluster stops.">
+            Ephemeral
+          </Chip>
+        )}
+      </ScreenBar>
+    </div>
   );
 }
 
@@ -60,6 +63,7 @@ function ClusterMenu({ cluster }: { cluster: Cluster }) {
       placement="bottom end"
       groups={(tools) => [
         { entries: [entry(startAll, tools), entry(stopAll, tools)] },
+        { entries: [entry(showFailover, tools)] },
         { entries: [entry(saveLabState, tools), entry(showLabStates, tools)] },
         { entries: [entry(copyUrls, tools), entry(runElsewhere, tools), entry(other, tools)] },
         {

@@ -1,17 +1,15 @@
-import { Suspense } from 'react';
 import { ActionButton, runAction, useAvailability, useToolsNow, type Action } from '../../actions/index.ts';
 import { useTopic } from '../../host/index.ts';
 import { useShownMoment } from '../../state/now.ts';
 import { NEW_STREAM_FOR_STAGE } from '../../state/paths.ts';
 import { pointMark } from '../../state/points.ts';
-import { isAudience } from '../../state/presenter.ts';
 import { navigate } from '../../state/route.ts';
 import { Slot } from '../../state/slots.tsx';
 import { Button } from '../../ui/Button.tsx';
 import { cx } from '../../ui/cx.ts';
 import { IconButton } from '../../ui/IconButton.tsx';
 import { clock } from '../../ui/times.ts';
-import { FailoverGuide, showFailover } from '../failover/index.ts';
+import { showFailover } from '../failover/index.ts';
 import { showLabStates } from '../lab-state/index.ts';
 import { pauseLoad, resumeLoad, startLoad, stopLoad } from '../load/index.ts';
 import { viewLoad, type LoadView } from './load-view.ts';
@@ -32,7 +30,6 @@ export function LoadPanel({ place, stream, cluster: { isLive, hasFigures } }: Lo
   const load = useTopic(hasFigures ? 'load.status' : null, null);
   const streams = useTopic(hasFigures ? 'stream.list' : null, null);
   const now = useShownMoment(250);
-  const canStart = isLive && !isAudience;
   return (
     <section
       className={styles.corner}
@@ -46,8 +43,13 @@ export function LoadPanel({ place, stream, cluster: { isLive, hasFigures } }: Lo
             <h2>Publish load</h2>
           </header>
           <p className={styles.idle}>{idleWords(isLive, hasFigures, streams?.length)}</p>
-          {canStart && streams?.length === 0 && <FirstSteps />}
-          {canStart && (streams?.length ?? 0) > 0 && <ActionButton action={startLoad} context={{ stream }} size="sm" />}
+          {isLive && streams?.length === 0 && <FirstSteps />}
+          {isLive && (streams?.length ?? 0) > 0 && (
+            <div className="chips">
+              <ActionButton action={startLoad} context={{ stream }} size="sm" />
+              <ActionButton action={showFailover} context={null} size="sm" />
+            </div>
+          )}
         </>
       ) : (
         <Running
@@ -126,7 +128,6 @@ function Running({ view, end, at, stream, failure }: RunningProps) {
         ))}
       </p>
       {failure && <p className={styles.failure}>{failure}</p>}
-      <Suspense fallback={null}>{end === 'now' && <FailoverGuide />}</Suspense>
     </>
   );
 }

@@ -15,6 +15,8 @@ import { NodeMetrics } from './NodeMetrics.tsx';
 import { NodeRoles } from './NodeRoles.tsx';
 import { NodeStrip } from './NodeStrip.tsx';
 import { memberWords } from './raft-view.ts';
+import { roomWord } from './room-view.ts';
+import { RoomFace } from './RoomFace.tsx';
 import type { ShownNode } from './shown-cluster.ts';
 import type { Box } from './stage-boxes.ts';
 import { NODE_SHORTCUTS } from './stage-keys.ts';
@@ -26,12 +28,13 @@ interface NodeCardProps {
   place: Box;
   cluster: Cluster;
   history: NodeHistory | undefined;
+  isRoom: boolean;
   isSelected: boolean;
   isTabStop: boolean;
 }
 
 /** One node: name, state, roles, figures and actions. */
-export function NodeCard({ ref, node, place, cluster, history, isSelected, isTabStop }: NodeCardProps) {
+export function NodeCard({ ref, node, place, cluster, history, isRoom, isSelected, isTabStop }: NodeCardProps) {
   const select = useClusterView((state) => state.select);
   const view = node.isKnown
     ? viewNode(node.state, node.vitals?.startedAt ?? null, cluster.now, goesOnAt(node.name, cluster.faults))
@@ -63,6 +66,7 @@ export function NodeCard({ ref, node, place, cluster, history, isSelected, isTab
         className={cx(
           styles.card,
           isGone && (node.isKnown ? styles.gone : styles.unknown),
+          isRoom && styles.room,
           isSelected && styles.selected,
         )}
         {...nodeMark(node.name)}
@@ -73,28 +77,38 @@ export function NodeCard({ ref, node, place, cluster, history, isSelected, isTab
           choose();
         }}
       >
-        <header className={styles.head}>
-          <Plate name={node.name} size="lg" role={plateRole(view, member?.role)} />
-          <div className={styles.state}>
-            <span className={styles.first}>
-              <span className={cx(styles.word, `text-${view.tone}`)} title={view.detail ?? undefined}>
-                <Icon name={view.icon} size={14} />
-                {view.word}
-              </span>
-              {marks.length > 0 && !isGone && <span className={styles.port}>:{node.ports.client}</span>}
-              {/* A card without a process says so itself. */}
-              {!isGone && <HealthMark about={{ kind: 'node', node: node.name }} />}
-            </span>
-            {marks.length > 0 ? <Marks marks={marks} /> : <span className={styles.port}>:{node.ports.client}</span>}
-          </div>
-          <div className={styles.aside}>
-            <span className={styles.caption}>{view.aside.caption}</span>
-            <span className={styles.value}>{view.aside.value}</span>
-          </div>
-          <NodeMenu node={node.name} />
-        </header>
-        <NodeRoles node={node} view={view} cluster={cluster} />
-        <NodeMetrics node={node} history={history} isGone={isGone} />
+        {isRoom ? (
+          <RoomFace
+            name={node.name}
+            word={roomWord(view, marks, member)}
+            isLeader={plateRole(view, member?.role) === 'leader'}
+          />
+        ) : (
+          <>
+            <header className={styles.head}>
+              <Plate name={node.name} size="lg" role={plateRole(view, member?.role)} />
+              <div className={styles.state}>
+                <span className={styles.first}>
+                  <span className={cx(styles.word, `text-${view.tone}`)} title={view.detail ?? undefined}>
+                    <Icon name={view.icon} size={14} />
+                    {view.word}
+                  </span>
+                  {marks.length > 0 && !isGone && <span className={styles.port}>:{node.ports.client}</span>}
+                  {/* A card without a process says so itself. */}
+                  {!isGone && <HealthMark about={{ kind: 'node', node: node.name }} />}
+                </span>
+                {marks.length > 0 ? <Marks marks={marks} /> : <span className={styles.port}>:{node.ports.client}</span>}
+              </div>
+              <div className={styles.aside}>
+                <span className={styles.caption}>{view.aside.caption}</span>
+                <span className={styles.value}>{view.aside.value}</span>
+              </div>
+              <NodeMenu node={node.name} />
+            </header>
+            <NodeRoles node={node} view={view} cluster={cluster} />
+            <NodeMetrics node={node} history={history} isGone={isGone} />
+          </>
+        )}
         <NodeStrip
           node={node}
           isGone={isGone}

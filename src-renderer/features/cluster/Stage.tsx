@@ -3,9 +3,11 @@ import { useToolsNow } from '../../actions/index.ts';
 import { useTopic } from '../../host/index.ts';
 import { useClusterView } from '../../state/cluster-view.ts';
 import { pointMark } from '../../state/points.ts';
-import { useSize } from '../../ui/use-size.ts';
+import { cx } from '../../ui/cx.ts';
+import { useSize, type Size } from '../../ui/use-size.ts';
 import { ElectionLayer } from '../election/index.ts';
 import { markLink } from '../fault/index.ts';
+import { usePointed } from '../point/index.ts';
 import { CatchUpProgress } from './CatchUpProgress.tsx';
 import { CutPreview } from './CutPreview.tsx';
 import { ElectionCallout } from './ElectionCallout.tsx';
@@ -15,20 +17,27 @@ import { LinkLabel } from './LinkLabel.tsx';
 import { LinkLines } from './LinkLines.tsx';
 import { LoadPanel } from './LoadPanel.tsx';
 import { NodeCard } from './NodeCard.tsx';
+import { QuorumLine } from './QuorumLine.tsx';
 import { RaftTable } from './RaftTable.tsx';
+import { isOfClass } from './room-view.ts';
+import { RoomFigure, RoomGroup } from './RoomCorners.tsx';
 import { SiteFrames } from './SiteFrames.tsx';
 import { SplitCaption } from './SplitCaption.tsx';
-import { layoutStage, stageFit } from './stage-geometry.ts';
+import { layoutStage, stageFit, wholeFit } from './stage-geometry.ts';
 import { pressOnStage } from './stage-keys.ts';
 import { layoutSites, sitesFit } from './stage-sites.ts';
 import { nextStop, type Direction, type Stop } from './stage-stops.ts';
 import styles from './Stage.module.css';
 import type { Cluster } from './use-cluster.ts';
 import { useCutDrag } from './use-cut-drag.ts';
+import { useIsRoom } from './use-room.ts';
 
 const ARROWS: Record<string, Direction> = { ArrowUp: 'up', ArrowDown: 'down', ArrowLeft: 'left', ArrowRight: 'right' };
 
-/** Nodes and the links between them, with the Raft groups, the load and the last election around them. */
+/**
+ * Nodes and the links between them, with the Raft groups, the load and the last election around them. A room gets only the
+ * nodes, one group and one figure, as large as they fit.
+ */
 export function Stage({ cluster }: { cluster: Cluster }) {
   const [ref, size] = useSize<HTMLDivElement>();
   const stops = useRef(new Map<string, HTMLElement>());
@@ -37,14 +46,19 @@ export function Stage({ cluster }: { cluster: Cluster }) {
   const { nodes, links, joins, lab } = cluster;
   const { sites } = lab;
   const names = nodes.map((n) => n.name).join(' ');
-  // Beside an inspector, a lesson or a scene the stage gets smaller, so that nobody has to scroll. Projector mode enlarges
-  // by 25%.
-  const isProjector = document.documentElement.hasAttribute('data-projector');
-  const fit = sites ? sitesFit(size, sites) : stageFit(size, names.split(' '), isProjector ? 0.7 : 0.9);
-  const geometry = useMemo(() => {
-    const room = { width: size.width / fit, height: size.height / fit };
-    return sites ? layoutSites(room, sites, links, joins) : layoutStage(room, names.split(' '), links);
-  }, [size, fit, names, links, joins, sites]);
+  const pointed = usePointed((state) => state.point);
+  const hasRoom = useIsRoom();
+  // Only the whole stage has the Raft table.
+  const isRoom = hasRoom && pointed !== 'cluster.raft';
+  // What a lesson or a presenter speaks of must be in view, so the stage shrinks where it would scroll at a desk.
+  const isWhole = hasRoom || document.documentElement.matches('[data-narrowed], [data-presenting]');
+  const { fit, geometry } = useMemo(() => {
+    const layout = (room: Size) =>
+      sites ? layoutSites(room, sites, links, joins) : layoutStage(room, names.split(' '), links, isRoom);
+    const atDesk = sites ? sitesFit(size, sites) : stageFit(size, names.split(' '), 0.9);
+    const scale = isWhole ? wholeFit(size, layout({ width: 0, height: 0 }), isRoom ? Infinity : 1) || 1 : atDesk;
+    return { fit: scale, geometry: layout({ width: size.width / scale, height: size.height / scale }) };
+  }, [size, names, links, joins, sites, isRoom, isWhole]);
   const views = new Map([
     ...joins.map((join) => [join.id, viewJoin(join, cluster)] as const),
     ...links.map((link) => {
@@ -73,13 +87,15 @@ export function Stage({ cluster }: { cluster: Cluster }) {
     event.preventDefault();
     stops.current.get(nextStop(places, from, direction))?.focus();
   };
+  const inset = sites ? 16 : geometry.raft.x;
   const isMeasured = size.width > 0;
   return (
-    <div ref={ref} className={styles.stage} {...pointMark('stage')}>
+    <div ref={ref} className={cx(styles.stage, isWhole && styles.whole)} {...pointMark('stage')}>
       {isMeasured && (
         <div
           className={styles.canvas}
-          style={{ width: geometry.width, height: geometry.height, ...(fit < 1 && { zoom: fit }) }}
+          style={{ width: geometry.width, height: geometry.height, ...(fit !== 1 && { zoom: fit }) }}
+          data-room={isRoom ? (sites || nodes.length > 3 ? 'tight' : 'wide') : undefined}
           {...cutDrag.handlers}
         >
           <SiteFrames frames={geometry.sites} />
@@ -102,6 +118,7 @@ export function Stage({ cluster }: { cluster: Cluster }) {
                     place={place}
                     cluster={cluster}
                     history={history?.[place.node]}
+                    isRoom={isRoom}
                     isSelected={selected === place.node}
                     isTabStop={tabStop === place.node}
                   />
@@ -136,12 +153,28 @@ export function Stage({ cluster }: { cluster: Cluster }) {
             height={geometry.height}
             isTight={sites !== undefined}
           />
-          <RaftTable cluster={cluster} place={geometry.raft} />
-          <LoadPanel place={geometry.load} stream={cluster.group?.stream ?? null} cluster={cluster} />
-          <ElectionCallout cluster={cluster} place={geometry.callout} />
-          <CatchUpProgress cluster={cluster} place={geometry.progress} />
-          <SplitCaption cluster={cluster} place={geometry.progress} />
-          <Legend inset={sites ? 16 : geometry.raft.x} isLive={cluster.isLive} />
+          {isRoom ? (
+            <>
+              <RoomGroup cluster={cluster} place={geometry.raft} />
+              <RoomFigure cluster={cluster} place={geometry.load} />
+            </>
+          ) : (
+            <>
+              <RaftTable
+                cluster={hasRoom ? { ...cluster, groups: cluster.groups.filter(isOfClass) } : cluster}
+                place={geometry.raft}
+              />
+              <LoadPanel place={geometry.load} stream={cluster.group?.stream ?? null} cluster={cluster} />
+              <ElectionCallout cluster={cluster} place={geometry.callout} />
+              <CatchUpProgress cluster={cluster} place={geometry.progress} />
+              <SplitCaption cluster={cluster} place={geometry.progress} />
+              {cluster.isLive && lab.phase === 'no-quorum' ? (
+                <QuorumLine cluster={cluster} inset={inset} />
+              ) : (
+                <Legend inset={inset} isLive={cluster.isLive} />
+              )}
+            </>
+          )}
           {cutDrag.drawn && (
             <CutPreview
               drawn={cutDrag.drawn}

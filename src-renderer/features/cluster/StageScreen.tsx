@@ -1,5 +1,7 @@
+import { Suspense } from 'react';
 import type { LabSnapshot } from '#domain/lab/lab.ts';
 import { useView } from '../../state/view.ts';
+import { FailoverGuide } from '../failover/index.ts';
 import { useRttRecorder } from '../fault/index.ts';
 import { ClusterBar } from './ClusterBar.tsx';
 import { ClusterNotices } from './ClusterNotices.tsx';
@@ -24,6 +26,7 @@ export function StageScreen({ lab, isToldByEvents = false }: StageScreenProps) {
       <div className={styles.body}>
         <ClusterBar cluster={cluster} />
         <ClusterNotices cluster={cluster} />
+        <Suspense fallback={null}>{cluster.isLive && <FailoverGuide />}</Suspense>
         <Stage cluster={cluster} />
       </div>
       {isInspectorOpen && <ClusterInspector cluster={cluster} />}

@@ -3,6 +3,8 @@ import { lazy } from 'react';
 
 export { clusterOffers, showRaftLogs } from './cluster-offers.ts';
 export { ClusterScreen } from './ClusterScreen.tsx';
+export { useStageGroup } from './use-cluster.ts';
+export { useIsRoom } from './use-room.ts';
 export const RemoteClusterScreen = lazy(async () => ({
   default: (await import('./remote/RemoteClusterScreen.tsx')).RemoteClusterScreen,
 }));

@@ -1,3 +1,4 @@
+import type { Size } from '../../ui/use-size.ts';
 import { CARD, LABEL_HEIGHT, TUCK, type Box, type LinkLine, type StageGeometry } from './stage-boxes.ts';
 import { FIVE_HEIGHT, layoutFive } from './stage-five.ts';
 
@@ -10,6 +11,9 @@ const MIN_ROW_GAP = 64;
 /** The callout's four lines need this much between the rows, else it becomes one strip. */
 const FULL_CALLOUT_GAP = 184;
 
+/** Two cards with a label between them, or one with a figure at each side. */
+const ROOM_WIDTH = 840;
+
 interface LinkEnds {
   id: string;
   from: string;
@@ -20,8 +24,14 @@ interface LinkEnds {
  * The scale factor for everything on the stage, so that it does not need to scroll sideways: 1 if there is enough room,
  * and never below `least`.
  */
-export function stageFit(size: { width: number; height: number }, nodes: string[], least: number): number {
+export function stageFit(size: Size, nodes: string[], least: number): number {
   return Math.max(least, Math.min(1, size.width / leastWidth(nodes, 16)));
+}
+
+/** The scale factor at which a stage of the least size is whole in both directions, and at most `most`. */
+export function wholeFit(size: Size, least: Size, most: number): number {
+  // Rounded down, so that rounding never brings a scroll bar.
+  return Math.floor(100 * Math.min(most, size.width / least.width, size.height / least.height)) / 100;
 }
 
 /**
@@ -32,19 +42,18 @@ export function stageFit(size: { width: number; height: number }, nodes: string[
  *           [ n2 ] ---- link ---- [ n3 ]
  *                    progress
  *     legend
+ *
+ * @param isRoom the corners hold a few words only, and there is no legend, so the nodes can be larger
  */
-export function layoutStage(
-  size: { width: number; height: number },
-  nodes: string[],
-  links: LinkEnds[],
-): StageGeometry {
-  const roomy = size.height >= 600 && size.width >= 1000;
+export function layoutStage(size: Size, nodes: string[], links: LinkEnds[], isRoom = false): StageGeometry {
+  const roomy = !isRoom && size.height >= 600 && size.width >= 1000;
   const pad = roomy ? 28 : 16;
   const top = roomy ? 20 : 16;
-  const width = Math.max(size.width, leastWidth(nodes, pad));
+  const width = Math.max(size.width, isRoom ? ROOM_WIDTH : leastWidth(nodes, pad));
+  const foot = isRoom ? top : LEGEND_HEIGHT + 4;
   const isFive = nodes.length === 5;
   const rows = isFive ? FIVE_HEIGHT : 2 * CARD.height + MIN_ROW_GAP;
-  const height = Math.max(size.height, top + rows + LEGEND_HEIGHT + 4);
+  const height = Math.max(size.height, top + rows + foot);
   const content = Math.min(width, MAX_CONTENT);
   const left = (width - content) / 2;
 
@@ -55,12 +64,12 @@ export function layoutStage(
     load: { x: left + content - pad - cornerWidth, y: top, width: cornerWidth, height: cornerHeight },
   });
   if (isFive) {
-    const frame = { left: left + pad, right: left + content - pad, top, centre, bottom: height - LEGEND_HEIGHT - 4 };
+    const frame = { left: left + pad, right: left + content - pad, top, centre, bottom: height - foot };
     const { cornerHeight, ...five } = layoutFive(nodes, links, frame);
     return { width, height, sites: [], ...five, ...corner(cornerHeight) };
   }
 
-  const bottomGap = Math.min(80, Math.max(LEGEND_HEIGHT + 4, height * 0.119));
+  const bottomGap = Math.min(80, Math.max(foot, isRoom ? 0 : height * 0.119));
   const bottomTop = Math.max(top + CARD.height + MIN_ROW_GAP, height - bottomGap - CARD.height);
   const cards = placeCards(nodes, { left: left + pad, width: content - 2 * pad, top, bottomTop, centre });
   const lines = links.flatMap((link) => drawLink(link, cards, centre));

@@ -13,6 +13,7 @@ import { clusterAt } from '../timeline/index.ts';
 import { groupsIn } from './lab-frame.ts';
 import { orderGroups, shownGroup } from './raft-view.ts';
 import { liveCluster, pastCluster, type ShownCluster } from './shown-cluster.ts';
+import { useIsRoom } from './use-room.ts';
 
 export interface Cluster extends ShownCluster {
   lab: LabSnapshot;
@@ -35,12 +36,10 @@ export function useCluster(lab: LabSnapshot, isToldByEvents = false): Cluster {
   const shownGroups = useTopic('raft.groups', null);
   const liveGroups = useLiveTopic('raft.groups', null);
   const groups = (isToldByEvents ? liveGroups : shownGroups) ?? NO_GROUPS;
-  const loaded = useTopicPart('load.status', null, (load) => (load && load.at !== 'idle' ? load.plan.stream : null));
   const shownFaults = useTopic('fault.injections', null);
   const liveFaults = useLiveTopic('fault.injections', null);
   const injections = (isToldByEvents ? liveFaults : shownFaults) ?? NO_FAULTS;
   const isForeign = useReplay((state) => state.opened !== null);
-  const chosen = useClusterView((state) => state.group);
   const moment = useMoment((state) => state.moment);
   const events = useTimeline((state) => state.log.events);
   const now = useShownMoment();
@@ -55,13 +54,29 @@ export function useCluster(lab: LabSnapshot, isToldByEvents = false): Cluster {
     if (!isToldByEvents) return injections.filter(isSetFault);
     return isForeign ? NO_FAULTS : setAt(injections, now);
   }, [injections, isToldByEvents, isForeign, now]);
+  const group = useGroupOf(shown.groups);
   return {
     ...shown,
     lab,
     faults,
-    group: shownGroup(shown.groups, chosen, loaded),
+    group,
     now,
     isLive: moment.at === 'live',
     hasFigures: !isToldByEvents,
   };
+}
+
+/** The group whose roles the stage shows, also while another screen is open. */
+export function useStageGroup(): RaftGroup | null {
+  const groups = useTopic('raft.groups', null) ?? NO_GROUPS;
+  return useGroupOf(useMemo(() => orderGroups(groups), [groups]));
+}
+
+function useGroupOf(groups: readonly RaftGroup[]): RaftGroup | null {
+  const chosen = useClusterView((state) => state.group);
+  const loaded = useTopicPart('load.status', null, (load) => (load && load.at !== 'idle' ? load.plan.stream : null));
+  const isRoom = useIsRoom();
+  // Until the stream of a scene is there, a room must not see one of the presenter's own in its place.
+  if (isRoom && chosen !== null) return groups.find(({ id }) => id === chosen) ?? null;
+  return shownGroup(groups, chosen, loaded);
 }

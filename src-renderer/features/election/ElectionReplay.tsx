@@ -68,7 +68,9 @@ function Replay({ election, label }: { election: Election; label: string }) {
       <div className={styles.main}>
         <header className={styles.head}>
           <h2 className="fs-15 fw-semi">{title}</h2>
-          <span className="text-2">{clockMs(first)}</span>
+          <span className="text-2">
+            {clockMs((steps.findLast(({ kind }) => kind === 'leader' || kind === 'request') ?? step).at)}
+          </span>
           <span className={cx('line end', 'press-only')}>
             <Menu
               label="Save for a slide"

@@ -8,37 +8,37 @@ import { length } from '../../ui/times.ts';
 import { PointRing } from '../point/index.ts';
 import { failoverStep, type FailoverStep } from './failover-step.ts';
 import styles from './FailoverGuide.module.css';
-import { GROUP, useFailover } from './show-failover.ts';
+import { useFailover } from './show-failover.ts';
 
 /** Leads through a first failover: which button to hold, what happens then, and what to do next. */
 export function FailoverGuide() {
-  const begunAt = useFailover((state) => state.begunAt);
-  return begunAt !== null && <Guide begunAt={begunAt} />;
+  const begun = useFailover((state) => state.begun);
+  return begun !== null && <Guide begunAt={begun.at} stream={begun.stream} />;
 }
 
-function Guide({ begunAt }: { begunAt: number }) {
-  const group = useTopic('raft.groups', null)?.find(({ id }) => id === GROUP);
+function Guide({ begunAt, stream }: { begunAt: number; stream: string }) {
+  const group = useTopic('raft.groups', null)?.find(({ id }) => id === `stream/${stream}`);
   const faults = useTopic('fault.injections', null) ?? [];
   const load = useTopic('load.status', null);
   const step = failoverStep(begunAt, { group, faults, load });
-  if (step === null) return null;
+  if (step === null || load?.at !== 'running' || load.plan.stream !== stream) return null;
   return (
-    <div className={styles.guide} role="status">
-      <p>{wordsOf(step)}</p>
+    <div className={styles.guide} role="status" aria-label="Failover guide">
+      <p className="grow">{wordsOf(step, stream)}</p>
       {step.at === 'kill' && (
         <PointRing points={[`node.${step.leader}.kill` as PointName]} label="Hold to kill" onTaken={ignore} />
       )}
       {step.at === 'over' && (
-        <p className={styles.next}>
+        <>
           <ActionButton action={startNode} context={{ node: step.killed }} size="sm" />
           <Slot name="failover.more" />
-        </p>
+        </>
       )}
       <IconButton
         icon="close"
         label="Close the guide"
         size="sm"
-        onPress={() => useFailover.setState({ begunAt: null })}
+        onPress={() => useFailover.setState({ begun: null })}
       />
     </div>
   );
@@ -46,15 +46,15 @@ function Guide({ begunAt }: { begunAt: number }) {
 
 const ignore = () => undefined;
 
-function wordsOf(step: FailoverStep): string {
+function wordsOf(step: FailoverStep, stream: string): string {
   switch (step.at) {
     case 'kill':
-      return `${step.leader} leads ORDERS. Hold its Kill −9 button.`;
+      return `${step.leader} leads ${stream}. Hold its Kill −9 button.`;
     case 'follower':
-      return `${step.killed} did not lead ORDERS, so publishing goes on. Start ${step.killed}, then kill ${step.leader}.`;
+      return `${step.killed} did not lead ${stream}, so publishing goes on. Start ${step.killed}, then kill ${step.leader}.`;
     case 'election':
       return `${step.killed} is dead. The other nodes elect a new leader, which takes 4 to 9 s. Publishers wait.`;
     case 'over':
-      return `${step.leader} leads ORDERS now. Publishers waited ${length(step.waitedMs)}.`;
+      return `${step.leader} leads ${stream} now. Publishers waited ${length(step.waitedMs)}.`;
   }
 }

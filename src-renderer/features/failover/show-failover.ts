@@ -1,39 +1,83 @@
 import { create } from 'zustand';
-import { defineAction, offer, type Offer } from '../../actions/index.ts';
+import { nanos } from '#domain/text/duration.ts';
+import { availability, defineAction, offer, type Offer } from '../../actions/index.ts';
+import { startAll } from '../../actions/lab/index.ts';
+import type { HostClient } from '../../host/index.ts';
 import { useClusterView } from '../../state/cluster-view.ts';
 import { isLoadActive } from '../../state/load.ts';
 import { navigate } from '../../state/route.ts';
-import type { World } from '../../state/world.ts';
+import { worldOf, type World } from '../../state/world.ts';
 import { ordersExample } from '../stream/index.ts';
 
-const { name: STREAM } = ordersExample;
-export const GROUP = `stream/${STREAM}`;
+/** Beside streams of the user, the load goes to a stream of its own that stays small. */
+const OWN = {
+  ...ordersExample,
+  name: 'FAILOVER',
+  subjects: ['jetlab-failover.>'],
+  max_age: nanos({ minutes: 10 }),
+};
 
-/** When the user asked for a failover; `null` if nobody did, or the user closed the guide. */
-export const useFailover = create<{ begunAt: number | null }>(() => ({ begunAt: null }));
+const START_MS = 60_000;
 
-/** Creates a stream with load. The guide then points at the leader's Kill. */
+/** Since when the guide shows the failover of which stream; `null` if nobody asked, or the user closed the guide. */
+export const useFailover = create<{ begun: { at: number; stream: string } | null }>(() => ({ begun: null }));
+
+/** Brings any lab to a replicated stream under load. The guide then points at the leader's Kill. */
 export const showFailover = defineAction({
   id: 'failover.show',
   icon: 'play',
   kind: 'plain',
   label: 'Show me a failover',
   title: () => 'Show me a failover',
-  detail: () => 'creates a stream with load, then you kill its leader',
-  available(_, { lab, load, streams }) {
-    if (streams?.some(({ name }) => name === STREAM)) return `The stream ${STREAM} already exists. Put load on it.`;
-    if (isLoadActive(load)) return 'Stop the load first.';
-    return (lab?.phase === 'ready' && lab.nodes.length >= 3) || 'This needs three running nodes.';
+  detail(_, world) {
+    const loaded = loadedStream(world);
+    if (loaded !== null) return `you kill the leader of ${loaded}, which has load`;
+    return `${isLoadActive(world.load) ? 'replaces the load' : 'puts load on a stream of its own'}, then you kill its leader`;
   },
-  async run(_, { host }) {
-    await host.call('stream.create', ordersExample);
-    await host.call('load.start', { stream: STREAM, subjects: ['orders.created'], rate: 500, size: 256 });
-    useFailover.setState({ begunAt: Date.now() });
-    useClusterView.getState().chooseGroup(GROUP);
+  available(_, { lab }) {
+    if (!lab) return 'This needs the lab.';
+    return lab.phase === 'off' || lab.nodes.length >= 3 || 'This needs a lab of three nodes or more.';
+  },
+  async run(_, { host, world }) {
     navigate('/cluster');
+    if (availability(startAll, null, world) === true) await startNodes(host);
+    const stream = loadedStream(world) ?? (await startLoad(host, worldOf(host).current()));
+    useFailover.setState({ begun: { at: Date.now(), stream } });
+    useClusterView.getState().chooseGroup(`stream/${stream}`);
   },
 });
 
 export function failoverOffers(world: World): Offer[] {
   return offer(showFailover, null, world, { words: 'kill leader election demo first start' });
+}
+
+/** Resolves when the lab is ready and has told its streams, or has stopped trying. Then the next call names the cause. */
+async function startNodes(host: HostClient): Promise<void> {
+  await host.call('lab.start', null);
+  const source = worldOf(host);
+  const { promise, resolve } = Promise.withResolvers<void>();
+  const look = () => {
+    const { lab, streams } = source.current();
+    if (lab?.phase === 'failed' || (lab?.phase === 'ready' && streams !== undefined)) resolve();
+  };
+  const [stop, late] = [source.subscribe(look), setTimeout(resolve, START_MS)];
+  look();
+  await promise;
+  stop();
+  clearTimeout(late);
+}
+
+/** The stream of the running load, if it can survive its leader. */
+function loadedStream({ load, groups }: World): string | null {
+  if (load?.at !== 'running') return null;
+  return (groups?.find(({ id }) => id === `stream/${load.plan.stream}`)?.replicas ?? 0) >= 3 ? load.plan.stream : null;
+}
+
+/** In an empty lab the stream is the example that the manual goes on with. */
+async function startLoad(host: HostClient, { load, streams }: World): Promise<string> {
+  if (isLoadActive(load)) await host.call('load.stop', null);
+  const [config, subject] = streams?.length === 0 ? [ordersExample, 'orders.created'] : [OWN, 'jetlab-failover.tick'];
+  if (!streams?.some(({ name }) => name === config.name)) await host.call('stream.create', config);
+  await host.call('load.start', { stream: config.name, subjects: [subject], rate: 500, size: 256 });
+  return config.name;
 }

@@ -3,6 +3,7 @@ import { createPortal } from 'react-dom';
 import type { PointName } from '#domain/lab/points.ts';
 import { findPoint } from '../../state/points.ts';
 import { cx } from '../../ui/cx.ts';
+import { usePointed } from './pointed.ts';
 import styles from './PointRing.module.css';
 import { usePointBox } from './use-point-box.ts';
 
@@ -19,6 +20,10 @@ export function PointRing({ points, label, onTaken }: PointRingProps) {
   const ring = useRef<HTMLDivElement>(null);
   usePointBox(ring, points, onTaken);
   const [first] = points;
+  useEffect(() => {
+    usePointed.setState({ point: first ?? null });
+    return () => usePointed.setState({ point: null });
+  }, [first]);
   useEffect(() => {
     // Scrolls the element into view, once for each step.
     if (first) findPoint(first)?.scrollIntoView({ block: 'nearest', inline: 'nearest' });

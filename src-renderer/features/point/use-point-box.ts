@@ -42,7 +42,10 @@ export function usePointBox(
       if (!target?.isConnected || target.dataset['point'] !== taken) find();
       const box = target === null ? null : seenBox(target);
       const seen = box === null ? null : taken;
-      if (seen !== told) onTaken((told = seen));
+      if (seen !== told) {
+        onTaken((told = seen));
+        ring.current?.setAttribute('data-lesson-ring', seen ?? '');
+      }
       const next = box === null ? '' : [box.x, box.y, box.width, box.height].map(Math.round).join(' ');
       if (next === shown || !ring.current) return;
       shown = next;

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { PresenterView } from '#domain/lesson/presenter.ts';
-import { command, topic } from '../../contract.ts';
+import { ClickerMove, PresenterView } from '#domain/lesson/presenter.ts';
+import { command, feed, topic } from '../../contract.ts';
 
 export const presenter = {
   /** `null` while there is no presenter. `audience` is the number of windows that follow. */
@@ -15,5 +15,9 @@ export const presenter = {
     input: z.object({ view: PresenterView, takesOver: z.boolean() }),
     output: z.object({ leads: z.boolean() }),
   }),
+  /** A key of the clicker, while the audience's window has the focus. */
+  'presenter.press': command({ input: z.object({ move: ClickerMove }), output: z.null() }),
+  /** These keys, for the presenter's window. */
+  'presenter.presses': feed({ params: z.null(), item: ClickerMove }),
   'presenter.end': command({ input: z.object({ window: z.string().max(64) }), output: z.null() }),
 };

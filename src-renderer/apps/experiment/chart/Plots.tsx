@@ -28,11 +28,9 @@ export function Plots({ view, size }: PlotsProps) {
         <path d={view.latency.p50} className={styles.p50} />
         <Marks marks={view.marks} height={latencyHeight} />
       </svg>
-      {view.marks
-        .filter((mark) => mark.hasLabel)
-        .map((mark) => (
-          <MarkLabel key={mark.key} mark={mark} top={top} width={width} />
-        ))}
+      {view.marks.map((mark) => (
+        <MarkLabel key={mark.key} mark={mark} top={top} />
+      ))}
       <span className={styles.title} style={{ left: AXIS.left, top: rateTop - 26 }}>
         Acked msg/s
       </span>
@@ -121,12 +119,13 @@ const MARK_ICONS = {
   slept: 'pause',
 } as const;
 
-function MarkLabel({ mark, top, width }: { mark: PlacedMark; top: number; width: number }) {
-  const isLate = mark.x > width * 0.8;
+function MarkLabel({ mark, top }: { mark: PlacedMark; top: number }) {
+  if (mark.label === null) return null;
+  const { row, isBefore } = mark.label;
   return (
     <span
-      className={cx(styles.markLabel, isLate && styles.late)}
-      style={{ left: AXIS.left + mark.x, top: top + 2 }}
+      className={cx(styles.markLabel, isBefore && styles.late)}
+      style={{ left: AXIS.left + mark.x, top: top + 2 + row * AXIS.row }}
       title={mark.title}
     >
       <Icon name={MARK_ICONS[mark.kind]} size={12} />

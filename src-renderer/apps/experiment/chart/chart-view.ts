@@ -56,7 +56,7 @@ export interface PlacedMark {
   kind: Mark['kind'];
   title: string;
   /** Labels are shown only if there is room. The text summary and the list have all of them. */
-  hasLabel: boolean;
+  label: { row: number; isBefore: boolean } | null;
 }
 
 export interface ChartView {
@@ -78,6 +78,7 @@ export const AXIS = { left: 54, right: 12, foot: 22, gap: 46, row: 19 };
 /** Rows of labels above the chart; further faults share the last. */
 const MOST_ROWS = 3;
 const LABEL_ROOM = 150;
+const MARK_ROWS = [0, 1, 2, 3, 4];
 
 export function scalesOf(runs: readonly ChartedRun[]): ChartScales {
   const samples = runs.flatMap((run) => run.samples);
@@ -118,7 +119,7 @@ export function chartView(run: ChartedRun, scales: ChartScales, size: ChartSize)
     leaderless: run.bands.flatMap((band, i) =>
       band.kind === 'no-leader' ? [placeBand(band, i, run, x, size.width)] : [],
     ),
-    marks: placeMarks(run.marks, x),
+    marks: placeMarks(run.marks, x, size.width),
     now: run.at === 'ended' ? null : { x: x(run.lengthMs), label: `${(run.lengthMs / 1_000).toFixed(1)} s` },
   };
 }
@@ -176,20 +177,29 @@ function widthOf(label: string): number {
   return label.length * 6 + 14;
 }
 
-/** Elections and lost quorums get their labels first. Labels of client events use the remaining room. */
-function placeMarks(marks: readonly Mark[], x: (ms: number) => number): PlacedMark[] {
-  const placed = marks.map((mark, i) => ({
-    key: `${mark.kind} ${i}`,
-    x: x(mark.at),
-    kind: mark.kind,
-    title: mark.title,
-  }));
-  const [clients, others] = [placed.filter(isOfClient), placed.filter((one) => !isOfClient(one))];
-  const labelled: typeof placed = [];
-  for (const one of [...others, ...clients]) {
-    if (labelled.every((other) => Math.abs(other.x - one.x) >= LABEL_ROOM)) labelled.push(one);
+/**
+ * Each election and lost quorum gets a label that begins at its line, in the first row with room. Events of clients get what is
+ * left of the first row. The election that created a stream was before the run, and is left out.
+ */
+function placeMarks(marks: readonly Mark[], x: (ms: number) => number, width: number): PlacedMark[] {
+  const placed = marks
+    .filter((mark) => mark.kind !== 'elected' || mark.at > 0)
+    .map(({ kind, at, title }, i): PlacedMark => ({ key: `${kind} ${i}`, x: x(at), kind, title, label: null }));
+  const lines = placed.filter((one) => !isOfClient(one));
+  const taken: { row: number; from: number; to: number }[] = [];
+  for (const one of [...lines, ...placed.filter(isOfClient)]) {
+    const reach = Math.min(LABEL_ROOM, widthOf(one.title) + 12);
+    const isCrossed = (from: number) => lines.some(({ x: at }) => at !== one.x && at >= from && at <= from + reach);
+    // A label that ends at the next line would seem to belong to it.
+    const isBefore = one.x + reach > width || (isCrossed(one.x) && one.x >= reach && !isCrossed(one.x - reach));
+    const from = isBefore ? one.x - reach : one.x;
+    const isFree = (row: number) => taken.every((at) => at.row !== row || at.to <= from || at.from >= from + reach);
+    const row = (isOfClient(one) ? [0] : MARK_ROWS).find(isFree);
+    if (row === undefined) continue;
+    taken.push({ row, from, to: from + reach });
+    one.label = { row, isBefore };
   }
-  return placed.map((one) => ({ ...one, hasLabel: labelled.includes(one) }));
+  return placed;
 }
 
 function isOfClient({ kind }: Pick<Mark, 'kind'>): boolean {

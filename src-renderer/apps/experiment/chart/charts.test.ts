@@ -43,7 +43,7 @@ test('draws faults and times without a leader at their place on the time axis', 
 
   expect(view.faults).toMatchObject([{ left: 100, width: 100, label: 'n1 killed, 10.0 s', isProved: true }]);
   expect(view.leaderless).toMatchObject([{ left: 100, width: 50 }]);
-  expect(view.marks).toMatchObject([{ x: 150, hasLabel: true }]);
+  expect(view.marks).toMatchObject([{ x: 150, label: { row: 0, isBefore: false } }]);
   expect(view.now).toEqual({ x: 250, label: '25.0 s' });
 });
 
@@ -82,15 +82,25 @@ test('puts the label of a fault before it if there is no room after it', () => {
   expect(chartView(run, scalesOf([run]), size).faults).toMatchObject([{ labelAt: 'before' }]);
 });
 
-test('labels the election if an election and a client event are close together', () => {
+test('labels each election of the run, and no label ends at the line of another one', () => {
+  const elected = (leader: string, at: number) =>
+    ({ kind: 'elected', title: `ORDERS → ${leader}`, at, group: 'stream/ORDERS', leader }) as const;
   const run = sampleRun({
     marks: [
+      elected('n1', 0),
+      elected('n3', 12_000),
       { kind: 'client', title: 'p1 is on n2', at: 14_900, group: null, leader: null },
-      { kind: 'elected', title: 'n3 elected', at: 15_000, group: 'stream/ORDERS', leader: 'n3' },
+      elected('n2', 15_000),
+      elected('n1', 15_500),
     ],
   });
 
-  expect(chartView(run, scalesOf([run]), size).marks.map((mark) => mark.hasLabel)).toEqual([false, true]);
+  expect(chartView(run, scalesOf([run]), size).marks.map(({ title, label }) => [title, label])).toEqual([
+    ['ORDERS → n3', { row: 0, isBefore: true }],
+    ['p1 is on n2', null],
+    ['ORDERS → n2', { row: 0, isBefore: false }],
+    ['ORDERS → n1', { row: 1, isBefore: false }],
+  ]);
 });
 
 test('runs side by side share their scales', () => {

@@ -46,3 +46,10 @@ export function useLectureStage(leads: boolean): LectureRun | null {
   }, [replayed, speed]);
   return run;
 }
+
+/** Whether the audience gets the figures of the scene in place of its screen: one with tables, which a room cannot read. */
+export function showsFigures(run: LectureRun | null, path: string): boolean {
+  if (run === null || run.isTrial || run.at === 'over' || run.at === 'restoring') return false;
+  const { figures, path: meant } = run.scene;
+  return figures.length > 0 && !meant.startsWith('/cluster') && path.startsWith(meant);
+}

@@ -1,44 +1,51 @@
-import { Suspense, useEffect, type ComponentType } from 'react';
+import { Suspense, type ComponentType } from 'react';
 import { TimelineDock } from '../../../features/timeline/index.ts';
-import { useView } from '../../../state/view.ts';
-import { LectureCard } from '../lecture/index.ts';
+import { useTopic } from '../../../host/index.ts';
+import { usePath } from '../../../state/route.ts';
+import { useSize } from '../../../ui/use-size.ts';
+import { LectureCard, SceneFigures, showsFigures } from '../lecture/index.ts';
+import { useRootMark } from '../use-root-mark.ts';
 import { Blank } from './Blank.tsx';
-import { Caption } from './Caption.tsx';
+import { CaptionRow } from './Caption.tsx';
 import styles from './Presenter.module.css';
+import { useAudienceClicker } from './use-clicker.ts';
 import { useFollow } from './use-follow.ts';
 import { useSpotlight } from './use-spotlight.ts';
 
-/**
- * The audience's window: the screen that the presenter shows, the timeline and captions, at the size of a projector, and
- * nothing to press.
- */
+/** 1280 x 720 in projector mode. A larger window shows the same picture larger, like a slide. */
+const SLIDE = { width: 1_024, height: 576 };
+
+/** The audience's window: what the presenter shows, the scene, and one sentence. It has nothing to press. */
 export function Audience({ screen: Screen, title }: { screen: ComponentType; title: string }) {
   const following = useFollow();
+  const run = useTopic('lecture.run', null) ?? null;
+  const hasFigures = showsFigures(run, usePath());
+  const [ref, { width, height }] = useSize<HTMLDivElement>();
   useSpotlight();
-  useEffect(() => {
-    useView.getState().showInspector(false);
-    document.documentElement.toggleAttribute('data-audience', true);
-  }, []);
+  useAudienceClicker(following !== 'nobody');
+  useRootMark('data-audience', true);
   return (
-    <div className={styles.audience}>
-      <main className="fill-row" aria-label={title} inert>
-        <Suspense fallback={null}>
-          <Screen />
-        </Suspense>
-        <Suspense fallback={null}>
-          <LectureCard />
-        </Suspense>
-      </main>
-      <div className={styles.below} inert>
-        <Caption />
-        <TimelineDock transport={null} tools={null} />
+    <div ref={ref} className={styles.window}>
+      <div className={styles.audience} style={{ zoom: Math.min(width / SLIDE.width, height / SLIDE.height) || 1 }}>
+        <main className="fill-row" aria-label={title} inert>
+          <Suspense fallback={null}>{run && hasFigures ? <SceneFigures run={run} /> : <Screen />}</Suspense>
+          <Suspense fallback={null}>
+            <LectureCard hasFigures={!hasFigures} />
+          </Suspense>
+        </main>
+        {following === 'same' ? (
+          <CaptionRow />
+        ) : (
+          <p className={styles.captionRow}>
+            {following === 'nobody' ? 'Waiting for the presenter’s window.' : 'Opening the presenter’s recording.'}
+          </p>
+        )}
+        {/* Too small for a room, but it brings the events for the captions. */}
+        <div hidden>
+          <TimelineDock transport={null} />
+        </div>
+        <Blank says={false} />
       </div>
-      <Blank says={false} />
-      {following !== 'same' && (
-        <p className={styles.waiting}>
-          {following === 'nobody' ? 'Waiting for the presenter’s window.' : 'Opening the presenter’s recording.'}
-        </p>
-      )}
     </div>
   );
 }

@@ -1,4 +1,3 @@
-import { useEffect } from 'react';
 import { ActionButton } from '../../../actions/index.ts';
 import { useTopic } from '../../../host/index.ts';
 import { usePresenter } from '../../../state/presenter.ts';
@@ -7,6 +6,7 @@ import { counted } from '../../../ui/figures.ts';
 import { IconButton } from '../../../ui/IconButton.tsx';
 import { LecturePanel } from '../lecture/index.ts';
 import { BlockText } from '../lesson/index.ts';
+import { useRootMark } from '../use-root-mark.ts';
 import { openAudienceView, toggleBlank } from './presenter-actions.ts';
 import styles from './Presenter.module.css';
 import { StateNotes } from './StateNotes.tsx';
@@ -16,10 +16,7 @@ import { useSteps } from './use-clicker.ts';
 export function PresenterPanel({ audience }: { audience: number }) {
   const { blank, spotlight, setSpotlight, present, setBlank } = usePresenter();
   const lecture = useTopic('lecture.run', null) ?? null;
-  useEffect(() => {
-    document.documentElement.toggleAttribute('data-presenting', true);
-    return () => document.documentElement.removeAttribute('data-presenting');
-  }, []);
+  useRootMark('data-presenting', true);
   const end = () => {
     setBlank(false);
     present(false);
@@ -43,7 +40,8 @@ export function PresenterPanel({ audience }: { audience: number }) {
       </div>
       {lecture && !lecture.isTrial ? <LecturePanel run={lecture} /> : <LessonSteps />}
       <p className="text-2 fs-12">
-        Clicker keys: Page Down to go on, Page Up to go back, B to blank the stage, F5 to return to live, Esc to end.
+        Clicker keys, in every window: Page Down to go on, Page Up to go back, B to blank the stage, F5 to return to
+        live, Esc twice to end a lecture.
       </p>
       <StateNotes />
     </aside>

@@ -1,6 +1,6 @@
-/** What a key means while presenting. Clickers send what slide shows take: Page Down, Page Up, B or a full stop, F5, Escape. */
-export type ClickerMove = 'next' | 'previous' | 'blank' | 'start' | 'leave';
+import type { ClickerMove } from '#domain/lesson/presenter.ts';
 
+/** Clickers send what slide shows take. */
 const MOVES: Record<string, ClickerMove> = {
   PageDown: 'next',
   PageUp: 'previous',

@@ -2,3 +2,4 @@
 export { Audience } from './Audience.tsx';
 export { presenterOffers, togglePresenter, toggleSpotlight } from './presenter-actions.ts';
 export { PresenterDock } from './PresenterDock.tsx';
+export { CaptionRow } from './Caption.tsx';

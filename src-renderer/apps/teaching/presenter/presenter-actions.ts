@@ -11,7 +11,7 @@ export const openAudienceView = defineAction({
   kind: 'plain',
   worksInPast: true,
   title: () => 'Open the audience window',
-  detail: () => 'shows stage, timeline and captions, follows this window',
+  detail: () => 'shows stage, scene and captions, follows this window',
   run() {
     if (openAudience()) {
       usePresenter.getState().present(true);

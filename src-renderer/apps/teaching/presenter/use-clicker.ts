@@ -1,13 +1,18 @@
-import { useEffect, useEffectEvent } from 'react';
+import { useEffect, useEffectEvent, useRef } from 'react';
 import { importanceOf } from '#domain/lab/caption.ts';
 import type { LessonRun } from '#domain/lesson/lesson.ts';
+import type { ClickerMove } from '#domain/lesson/presenter.ts';
 import { chooseEvent, useTimeView } from '../../../features/timeline/index.ts';
-import { useHost, useTopic } from '../../../host/index.ts';
-import { useMoment } from '../../../state/moment.ts';
+import { useFeed, useHost, useTopic } from '../../../host/index.ts';
+import { isLive, useMoment } from '../../../state/moment.ts';
 import { usePresenter } from '../../../state/presenter.ts';
 import { useTimeline } from '../../../state/timeline.ts';
-import { clickerMove, type ClickerMove } from './clicker.ts';
+import { toast } from '../../../ui/toasts.ts';
+import { clickerMove } from './clicker.ts';
 import { stepMoment } from './step-moment.ts';
+
+/** Some clickers send Escape with every second press of one button, so one alone must not end a lecture. */
+const SECOND_ESCAPE_MS = 3_000;
 
 /** Presses of a lecture or steps of a lesson while one is open, else moments of the timeline. */
 export function useSteps(): { isLesson: boolean; step(by: 1 | -1): void } {
@@ -20,7 +25,8 @@ export function useSteps(): { isLesson: boolean; step(by: 1 | -1): void } {
     isLesson,
     step(by) {
       // The speaker's panel says why a press does nothing yet.
-      if (lecture) host.call(by === 1 ? 'lecture.next' : 'lecture.back', null).catch(() => {});
+      if (lecture?.at === 'over' && by === 1) host.call('lecture.end', null).catch(() => {});
+      else if (lecture) host.call(by === 1 ? 'lecture.next' : 'lecture.back', null).catch(() => {});
       else if (isLesson) stepLesson(lesson, by, host).catch(() => {});
       else
         stepTimeline(
@@ -31,9 +37,11 @@ export function useSteps(): { isLesson: boolean; step(by: 1 | -1): void } {
   };
 }
 
-/** Refusals (a step that is not done yet) are shown by the panel of the lesson. */
+/** A press does a step that is not done yet. The panel of the lesson shows refusals. */
 function stepLesson(run: LessonRun, by: 1 | -1, host: ReturnType<typeof useHost>): Promise<null> {
   const before = run.steps[run.index - 1];
+  const { id, forMe, doneBy } = run.step;
+  if (by === 1 && forMe?.state === 'offered' && doneBy === null) return host.call('lesson.doForMe', { step: id });
   if (by === 1) return host.call('lesson.next', null);
   return before ? host.call('lesson.goTo', { step: before.id }) : Promise.resolve(null);
 }
@@ -54,17 +62,46 @@ function stepTimeline(by: 1 | -1, marks: readonly number[]): void {
   if (event) chooseEvent(event);
 }
 
-/** Listens for a clicker while projector mode is on or this window presents. */
-export function useClicker(isArmed: boolean): void {
+/**
+ * Listens for a clicker in a window with controls.
+ *
+ * @param isPresenting also takes the keys that the audience's window gets
+ */
+export function useClicker(isArmed: boolean, isPresenting: boolean): void {
+  const move = useMoves();
+  useKeys(isArmed, move);
+  useFeed(isPresenting ? 'presenter.presses' : null, null, ({ items }) => items.forEach(move));
+}
+
+/** The audience's window passes the keys on to the presenter's. Without one it takes them itself. */
+export function useAudienceClicker(hasPresenter: boolean): void {
+  const host = useHost();
+  const own = useMoves();
+  useKeys(true, (move) => {
+    if (!hasPresenter) return own(move);
+    host.call('presenter.press', { move }).catch(() => {});
+    return true;
+  });
+}
+
+/** Does a move, and returns whether it meant something. */
+function useMoves(): (move: ClickerMove) => boolean {
+  const host = useHost();
   const { step } = useSteps();
-  const onMove = useEffectEvent((move: ClickerMove): boolean => {
+  const lecture = useTopic('lecture.run', null) ?? null;
+  const escapedAt = useRef(-Infinity);
+  const leaveLecture = () => {
+    const isSecond = performance.now() - escapedAt.current < SECOND_ESCAPE_MS;
+    escapedAt.current = isSecond ? -Infinity : performance.now();
+    if (isSecond) host.call('lecture.end', null).catch(() => {});
+    else toast({ tone: 'plain', title: 'Press Esc again to end the lecture' });
+  };
+  return (move) => {
     const { blank, spotlight, setBlank, setSpotlight } = usePresenter.getState();
     switch (move) {
       case 'next':
-        step(1);
-        return true;
       case 'previous':
-        step(-1);
+        step(move === 'next' ? 1 : -1);
         return true;
       case 'blank':
         setBlank(!blank);
@@ -74,31 +111,37 @@ export function useClicker(isArmed: boolean): void {
         useTimeView.getState().follow();
         return true;
       case 'leave':
-        // Other meanings of the key stay: it returns to live, or closes a dialog or menu.
         if (blank) setBlank(false);
         else if (spotlight) setSpotlight(false);
-        return blank || spotlight;
+        else if (!isLive()) useTimeView.getState().follow();
+        else if (lecture !== null && !lecture.isTrial) leaveLecture();
+        else return false;
+        return true;
     }
+  };
+}
+
+function useKeys(isArmed: boolean, take: (move: ClickerMove) => boolean): void {
+  const onKey = useEffectEvent((event: KeyboardEvent) => {
+    const move = clickerMove(event);
+    if (move === null || event.defaultPrevented || isBusy(event, move) || !take(move)) return;
+    event.preventDefault();
+    event.stopPropagation();
   });
   useEffect(() => {
     if (!isArmed) return undefined;
-    const onKey = (event: KeyboardEvent) => {
-      if (event.defaultPrevented || isBusy(event)) return;
-      const move = clickerMove(event);
-      if (move === null || !onMove(move)) return;
-      event.preventDefault();
-      event.stopPropagation();
-    };
+    const listener = (event: KeyboardEvent) => onKey(event);
     // Before tables and the timeline take Page Down for themselves.
-    addEventListener('keydown', onKey, { capture: true });
-    return () => removeEventListener('keydown', onKey, { capture: true });
+    addEventListener('keydown', listener, { capture: true });
+    return () => removeEventListener('keydown', listener, { capture: true });
   }, [isArmed]);
 }
 
-/** The user is typing, or a dialog or menu has its own keys. */
-function isBusy(event: KeyboardEvent): boolean {
+/** A dialog or menu has its own keys, or the user is typing. A field of one line has no use for Page Down. */
+function isBusy(event: KeyboardEvent, move: ClickerMove): boolean {
+  if (document.querySelector('[role="dialog"], [role="alertdialog"], [role="menu"]') !== null) return true;
   const target = event.composedPath()[0];
-  const isTyping =
-    target instanceof HTMLElement && (target.isContentEditable || /^(INPUT|TEXTAREA|SELECT)$/.test(target.tagName));
-  return isTyping || document.querySelector('[role="dialog"], [role="alertdialog"], [role="menu"]') !== null;
+  if (!(target instanceof HTMLElement)) return false;
+  if (target.tagName === 'INPUT') return move !== 'next' && move !== 'previous';
+  return target.isContentEditable || /^(TEXTAREA|SELECT)$/.test(target.tagName);
 }

@@ -77,6 +77,7 @@ function sceneView(state: LectureState, scene: Scene, facts: Facts | null): Omit
     figures: scene.figures.map((figure) => ({
       label: figure.label,
       value: valueOf(facts === null ? null : readFact(figure, facts), unitOf(figure)),
+      isOnStage: pathOf(shows) === '/cluster' && isOnStage(figure, groupOf(file, shows)),
     })),
     question: question ? { question: question.ask, asks: asksOf(question), isOpen: beat === 'ask' } : null,
     act: act?.do.map(actionWords) ?? [],
@@ -91,6 +92,11 @@ function sceneView(state: LectureState, scene: Scene, facts: Facts | null): Omit
     right: question && isAnswered ? rightOf(state, question) : null,
     replay: isOpen && beat === 'replay' ? replayOf(scene, actedAt, facts) : null,
   };
+}
+
+function isOnStage(figure: Scene['figures'][number], group: string | null): boolean {
+  if (figure.see === 'leader') return groupId(figure.group) === group;
+  return ['nodes.ready', 'load.perSecond', 'load.gapNow'].includes(figure.see);
 }
 
 function asksOf({ choices, number }: NonNullable<Scene['question']>) {

@@ -1,7 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
-import { type PresenterView } from '#domain/lesson/presenter.ts';
+import { type ClickerMove, type PresenterView } from '#domain/lesson/presenter.ts';
 import { presenter as presenterPart } from '../../../../contract/apps/teaching/presenter.ts';
 import { Cell } from '../../../ground/serve/cell.ts';
+import { ItemFeed } from '../../../ground/serve/item-feed.ts';
 import { serve, type Served } from '../../../ground/serve/serve.ts';
 
 /** Sends the view of the presenter's window to the windows of the audience. Kept while the host is running. */
@@ -9,6 +10,7 @@ export class PresenterService {
   readonly served: Served<typeof presenterPart>;
   readonly #told = new Cell<{ view: PresenterView | null; audience: number }>({ view: null, audience: 0 });
   readonly #audience = new Cell<PresenterView | null>(null);
+  readonly #presses = new ItemFeed<ClickerMove>({ held: () => [], bound: 10, everyMs: 0 });
 
   constructor() {
     this.served = serve(presenterPart, {
@@ -32,6 +34,8 @@ export class PresenterService {
         this.#tell({ view });
         return { leads: true };
       },
+      'presenter.press': ({ move }) => this.#presses.push(move),
+      'presenter.presses': () => this.#presses,
       'presenter.end': ({ window }) => {
         if (this.#told.value.view?.window === window) this.#tell({ view: null });
       },

@@ -1,48 +1,55 @@
+import type { ReactNode } from 'react';
 import type { LectureRun } from '#domain/lecture/lecture.ts';
+import type { LessonValue } from '#domain/lesson/lesson.ts';
 import { useTopic } from '../../../../host/index.ts';
 import { counted } from '../../../../ui/figures.ts';
 import { SafeText } from '../../../../ui/SafeText.tsx';
 import { BlockText } from '../../lesson/index.ts';
+import { useFittedText } from '../../use-fitted-text.ts';
 import { ClassCode } from '../class/ClassCode.tsx';
 import { GuessBars } from './GuessBars.tsx';
 import styles from './LectureCard.module.css';
 
-/** Beside the stage, for the room: what the scene is about, the question, and the answer. */
-export function LectureCard() {
+/**
+ * Beside the stage, for the room: what the scene is about, the question, and the answer.
+ *
+ * @param props.hasFigures `false` while they stand in the place of the stage
+ */
+export function LectureCard({ hasFigures }: { hasFigures: boolean }) {
   const run = useTopic('lecture.run', null);
   const room = useTopic('class.room', null) ?? null;
   if (!run || run.isTrial || run.at === 'over' || run.at === 'restoring') return null;
   if (room?.showsCode) {
     return (
-      <aside className={styles.card} aria-label="Join the class">
-        <h2>Guess with us</h2>
+      <Card label="Join the class" title="Guess with us">
         <ClassCode room={room} />
-      </aside>
+      </Card>
     );
   }
   const { scene, beat, scenes, index } = run;
-  const { question, answer, figures } = scene;
+  const { question, answer } = scene;
+  const figures = scene.figures.filter(({ isOnStage }) => !isOnStage);
   const isAsked = question !== null && beat !== 'show';
+  const isOpen = isAsked && scene.right === null;
+  const guesses = room?.guesses ?? [];
   return (
-    <aside className={styles.card} aria-label="Scene">
-      <h2>
-        <SafeText text={scenes[index]?.title ?? ''} />
-      </h2>
-      {!isAsked && <BlockText blocks={scene.text} className={styles.text} />}
-      {isAsked && (
+    <Card label="Scene" title={scenes[index]?.title ?? ''}>
+      {!isAsked && answer === null && <BlockText blocks={scene.text} className={styles.text} />}
+      {/* The answer needs the room of the question. */}
+      {isAsked && answer === null && (
         <p className={styles.question}>
           <SafeText text={question.question} />
         </p>
       )}
-      {isAsked && scene.right === null && <Choices question={question} />}
-      {isAsked && scene.right === null && room && (
-        <p className="text-3" role="status">
-          {counted(room.guesses.length, 'guess', 'guesses')}
+      {isOpen && <Choices question={question} />}
+      {isOpen && room && (
+        <p className="text-2" role="status">
+          {counted(guesses.length, 'guess', 'guesses')}
         </p>
       )}
-      {figures.length > 0 && answer === null && <Rows rows={figures} />}
-      {question && scene.right !== null && room && room.guesses.length > 0 && (
-        <GuessBars question={question} guesses={room.guesses} right={scene.right} />
+      {hasFigures && answer === null && beat !== 'ask' && <Rows rows={figures} />}
+      {question && scene.right !== null && guesses.length > 0 && (
+        <GuessBars question={question} guesses={guesses} right={scene.right} />
       )}
       {answer && (
         <>
@@ -50,6 +57,18 @@ export function LectureCard() {
           <BlockText blocks={answer.text} className={styles.text} />
         </>
       )}
+    </Card>
+  );
+}
+
+function Card({ label, title, children }: { label: string; title: string; children: ReactNode }) {
+  const box = useFittedText<HTMLElement>();
+  return (
+    <aside ref={box} className={styles.card} aria-label={label}>
+      <h2>
+        <SafeText text={title} />
+      </h2>
+      {children}
     </aside>
   );
 }
@@ -67,7 +86,7 @@ function Choices({ question: { asks } }: { question: NonNullable<LectureRun['sce
   );
 }
 
-function Rows({ rows }: { rows: LectureRun['scene']['figures'] }) {
+export function Rows({ rows }: { rows: readonly { label: string; value: LessonValue }[] }) {
   if (rows.length === 0) return null;
   return (
     <dl className={styles.rows}>

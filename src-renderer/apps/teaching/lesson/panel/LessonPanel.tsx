@@ -1,13 +1,16 @@
 import { Suspense, useCallback, useEffect, useRef, useState } from 'react';
 import type { PointName } from '#domain/lab/points.ts';
 import type { LessonRun } from '#domain/lesson/lesson.ts';
+import { groupId } from '#domain/lesson/names.ts';
 import { runAction, shownKeys, useToolsNow } from '../../../../actions/index.ts';
 import { PointRing } from '../../../../features/point/index.ts';
+import { useClusterView } from '../../../../state/cluster-view.ts';
 import { useView } from '../../../../state/view.ts';
 import { cx } from '../../../../ui/cx.ts';
 import { Icon } from '../../../../ui/Icon.tsx';
 import { IconButton } from '../../../../ui/IconButton.tsx';
 import { SafeText } from '../../../../ui/SafeText.tsx';
+import { useRootMark } from '../../use-root-mark.ts';
 import { foldPanel } from '../lesson-actions.ts';
 import { heldPlaces, useLessonView } from '../lesson-view.ts';
 import { resolvedPoint, stepSentence, wayTo } from '../lesson-words.ts';
@@ -30,6 +33,7 @@ export function LessonPanel({ run }: { run: LessonRun }) {
   const take = useCallback((point: PointName | null) => setRinged(point), []);
   useLessonNews(run, panel);
   useRoom(!isFolded);
+  useOwnGroup(run);
   const asked = pointed(run);
   const point = asked === null ? null : resolvedPoint(asked, places);
   return (
@@ -114,15 +118,24 @@ const ROOM_FOR_BOTH = 1640;
 
 /** The panel makes the screen narrow, and an inspector would cover it. So inspectors that nobody opened stay closed. */
 function useRoom(isOpen: boolean): void {
+  useRootMark('data-narrowed', isOpen);
   useEffect(() => {
     if (!isOpen) return undefined;
-    document.documentElement.toggleAttribute('data-narrowed', true);
     const { isInspectorOpen, showInspector } = useView.getState();
     const putAway = isInspectorOpen && innerWidth < ROOM_FOR_BOTH;
     if (putAway) showInspector(false);
     return () => {
-      document.documentElement.removeAttribute('data-narrowed');
       if (putAway) showInspector(true);
     };
   }, [isOpen]);
+}
+
+/** The stage shows the roles for the stream of the step, whatever else the lab has. Afterwards it shows what it did before. */
+function useOwnGroup({ places: { stream, bucket } }: LessonRun): void {
+  const group = groupId(stream ?? (bucket === null ? 'meta' : `KV_${bucket}`));
+  useEffect(() => {
+    const before = useClusterView.getState().group;
+    useClusterView.setState({ group });
+    return () => useClusterView.setState({ group: before });
+  }, [group]);
 }

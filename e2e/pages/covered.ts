@@ -1,0 +1,74 @@
+import type { Page } from '@playwright/test';
+
+/** A small projector of each shape, and a laptop. */
+export const SIZES = [
+  { width: 1_024, height: 768 },
+  { width: 1_280, height: 720 },
+  { width: 1_440, height: 900 },
+];
+
+/**
+ * What keeps the elements from being seen, in sentences: something is painted over one, or it is cut off. Of an element with a
+ * scroll bar of its own or of a parent, such as a long list, the part in view counts, if it is a good part.
+ */
+export function whatCovers(page: Page, selector: string): Promise<string[]> {
+  return page.evaluate((wanted) => {
+    const targets = [...document.querySelectorAll<HTMLElement>(wanted)].filter((one) => one.checkVisibility());
+    if (targets.length === 0) return [`${wanted} is not there`];
+    const nameOf = (one: Element) =>
+      `${one.getAttribute('data-point') ?? one.getAttribute('aria-label') ?? one.tagName} “${one.textContent.slice(0, 40)}”`;
+    const paints = (one: Element) =>
+      !/^rgba\(.*, 0\)$/.test(getComputedStyle(one).backgroundColor) ||
+      [...one.childNodes].some((node) => node.nodeType === Node.TEXT_NODE && node.textContent?.trim());
+
+    // What takes no pointer is painted all the same.
+    const sheet = new CSSStyleSheet();
+    sheet.replaceSync('* { pointer-events: auto !important }');
+    document.adoptedStyleSheets.push(sheet);
+    const inert = [...document.querySelectorAll<HTMLElement>('[inert]')];
+    for (const one of inert) one.inert = false;
+
+    const found = new Set<string>();
+    for (const target of targets) {
+      const box = target.getBoundingClientRect();
+      const shares = [0.06, 0.25, 0.5, 0.75, 0.94];
+      const spots = shares.flatMap((x) => shares.map((y) => [box.x + x * box.width, box.y + y * box.height] as const));
+      let seen = 0;
+      for (const [x, y] of spots) {
+        const stack = document.elementsFromPoint(x, y);
+        const at = stack.findIndex((one) => target.contains(one));
+        if (at >= 0) seen += 1;
+        const over = stack
+          .slice(0, Math.max(0, at))
+          .find((one) => paints(one) && !one.contains(target) && !one.closest('[data-lesson-ring]'));
+        if (over) found.add(`${nameOf(over)} covers ${nameOf(target)}`);
+      }
+      const isLong = box.height > 300 && !target.matches('[data-point="stage"], [data-point^="node."]');
+      if (seen < (isLong ? 10 : spots.length)) found.add(`${nameOf(target)} is cut off`);
+    }
+
+    for (const one of inert) one.inert = true;
+    document.adoptedStyleSheets.pop();
+    return [...found];
+  }, selector);
+}
+
+/** Texts inside the elements that are cut off, or whose letters are smaller than this share of the window's height. */
+export function whatIsUnreadable(page: Page, selector: string, leastShare: number): Promise<string[]> {
+  return page.evaluate(
+    ([wanted, least]) =>
+      [...document.querySelectorAll<HTMLElement>(wanted)].flatMap((box) => {
+        const isCut = box.scrollHeight > box.clientHeight + 1 || box.scrollWidth > box.clientWidth + 1;
+        const small = [...box.querySelectorAll<HTMLElement>('*')].flatMap((one) => {
+          const text = [...one.childNodes].find((node) => node.nodeType === Node.TEXT_NODE && node.textContent?.trim());
+          if (!text || !one.checkVisibility() || one.closest('.visually-hidden')) return [];
+          const size = parseFloat(getComputedStyle(one).fontSize) * one.currentCSSZoom;
+          // A window that is narrower than 16:9 shows the same picture with room to spare.
+          const height = Math.min(innerHeight, (innerWidth * 9) / 16);
+          return size < height * least ? [`“${text.textContent?.slice(0, 40)}” has ${size.toFixed(1)} px`] : [];
+        });
+        return [...(isCut ? [`“${box.textContent.slice(0, 40)}” is cut off`] : []), ...small.slice(0, 1)];
+      }),
+    [selector, leastShare] as const,
+  );
+}

@@ -1,0 +1,52 @@
+import { once } from 'node:events';
+import type { CommandName, InputOf, PlainTopic, ValueOf } from '../../src-main/contract/index.ts';
+import { HostFrame, type ClientFrame } from '../../src-main/contract/wire.ts';
+
+/** The socket of the web host, as a window has it: for a test that moves the lab on and only looks at the page. */
+export class HostLine {
+  readonly #socket: WebSocket;
+  readonly #takers = new Map<number, (frame: HostFrame) => void>();
+
+  private constructor(socket: WebSocket) {
+    this.#socket = socket;
+    socket.addEventListener('message', ({ data }) => {
+      const frame = HostFrame.parse(JSON.parse(String(data)));
+      if ('id' in frame) this.#takers.get(frame.id)?.(frame);
+    });
+  }
+
+  /** @param url the address that the host printed */
+  static async open(url: string): Promise<HostLine> {
+    const { host, hash } = new URL(url);
+    const socket = new WebSocket(`ws://${host}/control`);
+    await once(socket, 'open');
+    const line = new HostLine(socket);
+    line.#send({ t: 'hello', token: new URLSearchParams(hash.slice(1)).get('token') ?? '' });
+    await once(socket, 'message');
+    return line;
+  }
+
+  call<K extends CommandName>(name: K, input: InputOf<K>): Promise<void> {
+    return new Promise((resolve, reject) => {
+      const id = this.#take((frame) => (frame.t === 'refusal' ? reject(new Error(frame.error.message)) : resolve()));
+      this.#send({ t: 'call', id, name, input });
+    });
+  }
+
+  watch<K extends PlainTopic>(name: K, onValue: (value: ValueOf<K>) => void): void {
+    const id = this.#take((frame) => frame.t === 'value' && onValue(frame.value as ValueOf<K>));
+    this.#send({ t: 'watch', id, name, params: null });
+  }
+
+  close(): void {
+    this.#socket.close();
+  }
+
+  #take(taker: (frame: HostFrame) => void): number {
+    return this.#takers.set(this.#takers.size, taker).size - 1;
+  }
+
+  #send(frame: ClientFrame): void {
+    this.#socket.send(JSON.stringify(frame));
+  }
+}

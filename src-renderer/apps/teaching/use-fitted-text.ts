@@ -1,0 +1,30 @@
+import { useLayoutEffect, useRef, type RefObject } from 'react';
+
+const STEP = 0.05;
+const LEAST = 0.4;
+
+/**
+ * Makes the text of a box as much smaller as it needs to be whole, because a room cannot scroll. Sets `--fit`, from 1 down,
+ * which the font size of the box must use.
+ */
+export function useFittedText<T extends HTMLElement>(): RefObject<T | null> {
+  const ref = useRef<T>(null);
+  useLayoutEffect(() => {
+    const box = ref.current;
+    if (!box) return undefined;
+    const fit = () => {
+      for (let size = 1; size >= LEAST; size -= STEP) {
+        box.style.setProperty('--fit', size.toFixed(2));
+        if (box.scrollHeight <= box.clientHeight + 1 && box.scrollWidth <= box.clientWidth + 1) return;
+      }
+    };
+    const [sizes, changes] = [new ResizeObserver(fit), new MutationObserver(fit)];
+    sizes.observe(box);
+    changes.observe(box, { childList: true, characterData: true, subtree: true });
+    return () => {
+      sizes.disconnect();
+      changes.disconnect();
+    };
+  }, []);
+  return ref;
+}

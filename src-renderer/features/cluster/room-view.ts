@@ -1,0 +1,58 @@
+import type { LoadStatus } from '#domain/lab/load.ts';
+import type { RaftGroup, RaftMember } from '#domain/lab/raft.ts';
+import { count } from '../../ui/figures.ts';
+import type { IconName } from '../../ui/Icon.tsx';
+import { length } from '../../ui/times.ts';
+import type { NodeMark } from '../fault/index.ts';
+import type { NodeView, Tone } from './node-view.ts';
+
+/** One word about a node, large enough for the back row. */
+export interface RoomWord {
+  word: string;
+  icon: IconName;
+  tone: Tone;
+}
+
+const ROLES: Partial<Record<RaftMember['role'], RoomWord>> = {
+  leader: { word: 'Leader', icon: 'leader', tone: 'plain' },
+  follower: { word: 'Follower', icon: 'follower', tone: 'plain' },
+  'catching-up': { word: 'Catching up', icon: 'catching-up', tone: 'late' },
+};
+
+/** What is wrong with the process, else a fault on the node, else its role in the group. */
+export function roomWord(view: NodeView, marks: readonly NodeMark[], member: RaftMember | undefined): RoomWord {
+  if (view.tone !== 'ok') return view;
+  return marks[0] ?? (member && ROLES[member.role]) ?? { ...view, tone: 'plain' };
+}
+
+/** The length of a gap stays for this long after its end. */
+const GAP_SHOWN_MS = 8_000;
+
+/** The one figure of the stage: how long publishers wait or have just waited, else their acks. `null` without load. */
+export function roomFigure(
+  load: LoadStatus | undefined,
+  now: number,
+): { value: string; label: string; isDown: boolean } | null {
+  if (load === undefined || load.at === 'idle') return null;
+  if (load.at === 'ended') return { value: count(load.figures.acked), label: 'acked in all', isDown: false };
+  const gap = load.gaps.at(-1);
+  if (gap?.endedAt === null) {
+    return { value: length(Math.max(0, now - gap.startedAt)), label: 'without an ack', isDown: true };
+  }
+  if (gap && now - gap.endedAt < GAP_SHOWN_MS) {
+    return { value: length(gap.lengthMs), label: 'publishers waited', isDown: false };
+  }
+  return { value: count(Math.round(load.figures.ackedPerSecond)), label: 'acks per second', isDown: false };
+}
+
+/** The state of the group in a few words. */
+export function groupWords({ quorum, leader, replicas }: RaftGroup): { text: string; isDown: boolean } {
+  if (!quorum.held) return { text: 'No quorum', isDown: true };
+  if (leader === null) return { text: 'No leader', isDown: true };
+  return { text: replicas === 1 ? '1 replica' : `${replicas} replicas`, isDown: false };
+}
+
+/** Lessons and lectures work with these names only. The other groups are the presenter's own. */
+export function isOfClass({ kind, stream }: RaftGroup): boolean {
+  return kind === 'meta' || /^(?:KV_)?LAB_/.test(stream ?? '');
+}

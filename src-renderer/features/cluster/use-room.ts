@@ -1,0 +1,9 @@
+import { useTopic } from '../../host/index.ts';
+import { isAudience, usePresenter } from '../../state/presenter.ts';
+
+/** Whether a room of people looks at this window: it is the audience's, or in projector mode without the presenter's panel. */
+export function useIsRoom(): boolean {
+  const isProjector = useTopic('settings.value', null)?.projector ?? false;
+  const isPresenting = usePresenter((state) => state.isPresenting);
+  return isAudience || (isProjector && !isPresenting);
+}
