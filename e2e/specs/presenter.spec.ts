@@ -26,7 +26,6 @@ test('the audience window follows screen, spotlight, captions, replay and the bl
   await expect(audiencePage.locator('html')).not.toHaveAttribute('data-spotlight');
 
   await app.cluster.kill('n3');
-  await expect(page.getByTestId('caption')).toContainText('n3');
   await expect(audiencePage.getByTestId('caption')).toContainText('n3');
 
   await page.keyboard.press('PageUp');
@@ -35,7 +34,8 @@ test('the audience window follows screen, spotlight, captions, replay and the bl
   await page.keyboard.press('F5');
   await expect(audiencePage.getByText(/, not live/)).toHaveCount(0);
 
-  await page.keyboard.press('b');
+  // The clicker also works while the audience's window has the focus.
+  await audiencePage.keyboard.press('b');
   await expect(audiencePage.getByText('Blank', { exact: true })).toBeAttached();
   await page.keyboard.press('b');
   await expect(audiencePage.getByText('Blank', { exact: true })).toHaveCount(0);

@@ -125,6 +125,11 @@ for (const id of LECTURES) {
     }
     expect(run?.at).not.toBe('failed');
 
+    // Escape ends the spotlight, and then the lecture.
+    if (run?.at === 'ready') {
+      await expect.poll(async () => (await audience.keyboard.press('Escape'), run), { intervals: [300] }).toBeNull();
+    }
+
     // The checks can fail.
     await audience.evaluate(() => {
       const cover = Object.assign(document.createElement('p'), { textContent: 'In the way' });

@@ -1,5 +1,7 @@
 import { lazy, Suspense } from 'react';
+import { usePointed } from '../../../features/point/index.ts';
 import { useTopic } from '../../../host/index.ts';
+import { useMoment } from '../../../state/moment.ts';
 import { usePresenter } from '../../../state/presenter.ts';
 import { LectureCard, useLectureStage } from '../lecture/index.ts';
 import { useRootMark } from '../use-root-mark.ts';
@@ -21,6 +23,14 @@ export function PresenterDock() {
   useClicker(isProjector || isPresenting || isTalk, isPresenting);
   useSpotlight();
   useRootMark('data-audience', showsScene);
+  // The timeline has the events of all groups, in small letters, and the stage needs its room.
+  const isLesson = (useTopic('lesson.run', null) ?? null) !== null;
+  const needsTimeline = usePointed((state) => state.point === 'timeline');
+  const isLive = useMoment((state) => state.moment.at === 'live');
+  useRootMark(
+    'data-without-timeline',
+    showsScene || (isLesson && isProjector && !isPresenting && isLive && !needsTimeline),
+  );
   return (
     <>
       {/* The presenter can use a panel next to the stage, which the audience does not see. */}

@@ -7,12 +7,12 @@ import { useFeed, useHost, useTopic } from '../../../host/index.ts';
 import { isLive, useMoment } from '../../../state/moment.ts';
 import { usePresenter } from '../../../state/presenter.ts';
 import { useTimeline } from '../../../state/timeline.ts';
-import { toast } from '../../../ui/toasts.ts';
+import { dismissToast, toast } from '../../../ui/toasts.ts';
 import { clickerMove } from './clicker.ts';
 import { stepMoment } from './step-moment.ts';
 
 /** Some clickers send Escape with every second press of one button, so one alone must not end a lecture. */
-const SECOND_ESCAPE_MS = 3_000;
+const SECOND_ESCAPE_MS = 6_000;
 
 /** Presses of a lecture or steps of a lesson while one is open, else moments of the timeline. */
 export function useSteps(): { isLesson: boolean; step(by: 1 | -1): void } {
@@ -89,12 +89,16 @@ function useMoves(): (move: ClickerMove) => boolean {
   const host = useHost();
   const { step } = useSteps();
   const lecture = useTopic('lecture.run', null) ?? null;
-  const escapedAt = useRef(-Infinity);
+  const asked = useRef<{ at: number; toast: number } | null>(null);
   const leaveLecture = () => {
-    const isSecond = performance.now() - escapedAt.current < SECOND_ESCAPE_MS;
-    escapedAt.current = isSecond ? -Infinity : performance.now();
-    if (isSecond) host.call('lecture.end', null).catch(() => {});
-    else toast({ tone: 'plain', title: 'Press Esc again to end the lecture' });
+    const before = asked.current;
+    asked.current = null;
+    if (before) dismissToast(before.toast);
+    if (before && performance.now() - before.at < SECOND_ESCAPE_MS) host.call('lecture.end', null).catch(() => {});
+    else {
+      const id = toast({ tone: 'plain', title: 'Press Esc again to end the lecture' });
+      asked.current = { at: performance.now(), toast: id };
+    }
   };
   return (move) => {
     const { blank, spotlight, setBlank, setSpotlight } = usePresenter.getState();
