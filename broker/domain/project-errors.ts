@@ -27,6 +27,22 @@ export const projectErrors = {
     message: `Another program has changed ${d.path} since you opened it.`,
     help: 'Open the file again to see the other text, or save yours over it.',
   }),
+  'request-file-too-large': (d: { path: string; size: string }) => ({
+    message: `${d.path} has ${d.size}, and a request can have 200 kB.`,
+    help: 'Put the body into a file beside the request, and name it with bodyFile.',
+  }),
+  'environment-without-connection': (d: { name: string; context: string }) => ({
+    message: `The environment ${d.name} works on the connection ${d.context}, and this computer has none of that name.`,
+    help: `Make it with \`nats context add ${d.context}\`, or on the screen Connections. Nothing was sent.`,
+  }),
+  'keychain-missing': (d: { name: string }) => ({
+    message: 'The keychain of this computer does not answer.',
+    help: `Unlock it, or set the environment variable ${d.name} instead.`,
+  }),
+  'case-file-unreadable': (d: { path: string; reason: string }) => ({
+    message: `Jetlab cannot open the case ${d.path}: ${d.reason}.`,
+    help: 'Ask for the file again. `jetlab case save` writes one.',
+  }),
   'mock-missing': (d: { path: string }) => ({
     message: `There is no mock in ${d.path}.`,
     help: 'A mock is a YAML file that begins with jetlab: mock. See docs/projects.md.',

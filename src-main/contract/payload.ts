@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { JsonSchemas, SchemaVerdict, TrafficCheck } from '#domain/message/payload-schema.ts';
 import { DecodedPayload, Packing, PayloadForm, PayloadSource, SchemaFile } from '#domain/message/payload.ts';
 import { command, topic } from './contract.ts';
 
@@ -31,6 +32,13 @@ export const payload = {
     }),
     output: z.object({ base64: z.string(), size: z.number() }),
   }),
+  /** What the schema of the subject says about a payload; `null` if it has none. With `hasFields`, they are filled in first. */
+  'payload.check': command({
+    input: z.object({ subject: z.string().max(4_096), source: PayloadSource, hasFields: z.boolean().default(false) }),
+    output: SchemaVerdict.nullable(),
+  }),
+  /** Checks what is published while somebody watches: against all known schemas, or `only` against these. */
+  'payload.traffic': topic({ params: z.object({ only: JsonSchemas.nullable() }), value: TrafficCheck }),
   /** The .proto files kept in the workspace. */
   'payload.schemas': topic({ params: z.null(), value: z.array(SchemaFile) }),
   'payload.saveSchema': command({

@@ -22,6 +22,8 @@ export const Opened = z.discriminatedUnion('kind', [
   /** `path` is the part after `jetlab://open`, such as `/streams/ORDERS`. The page goes only to screens that exist. */
   z.object({ kind: z.literal('link'), path: z.string() }),
   z.object({ kind: z.literal('recording'), path: z.string() }),
+  /** A file that an app reads itself, such as a case. */
+  z.object({ kind: z.literal('file'), path: z.string() }),
   /** A design or an experiment. */
   z.object({ kind: z.literal('text'), name: z.string(), text: z.string() }),
   /** What a notification was about, `null` is the list of all findings; and the cluster, `null` is the lab. */

@@ -5,6 +5,7 @@ import type { Opened } from '../contract/window.ts';
 
 const LINK = 'jetlab://open/';
 const RECORDING = /\.jetlab-replay$/i;
+const CASE = /\.jetlab$/i;
 /** Designs and experiments are YAML. */
 const TEXT = /\.ya?ml$/i;
 const MOST_BYTES = 20_000_000;
@@ -18,8 +19,12 @@ const MOST_BYTES = 20_000_000;
 export function openedArguments(args: readonly string[], folder: string): string[] {
   return args
     .map(withoutUrl)
-    .filter((arg) => !arg.startsWith('-') && (arg.startsWith(LINK) || RECORDING.test(arg) || TEXT.test(arg)))
+    .filter((arg) => !arg.startsWith('-') && (arg.startsWith(LINK) || isKnown(arg)))
     .map((arg) => (arg.startsWith(LINK) ? arg : resolve(folder, arg)));
+}
+
+function isKnown(path: string): boolean {
+  return [RECORDING, CASE, TEXT].some((kind) => kind.test(path));
 }
 
 function withoutUrl(arg: string): string {
@@ -34,9 +39,10 @@ function withoutUrl(arg: string): string {
 /** Reads what was opened, for a page. Throws if the file cannot be read. */
 export async function readOpened(what: string): Promise<Opened> {
   if (what.startsWith(LINK)) return { kind: 'link', path: new URL(what).pathname };
-  if (!RECORDING.test(what) && !TEXT.test(what)) throw new Error('Jetlab does not know this kind of file');
+  if (!isKnown(what)) throw new Error('Jetlab does not know this kind of file');
   const { size } = await stat(what);
   if (RECORDING.test(what)) return { kind: 'recording', path: what };
+  if (CASE.test(what)) return { kind: 'file', path: what };
   if (size > MOST_BYTES) throw new Error(`It is larger than ${MOST_BYTES / 1_000_000} MB`);
   return { kind: 'text', name: basename(what), text: await readFile(what, 'utf8') };
 }

@@ -39,6 +39,7 @@ export function ConnectionSwitcher() {
       {(close) => (
         <>
           {connection === null ? <LabAddresses /> : <RemoteFacts />}
+          {connection === null && <Slot name="lab.more" onDone={close} />}
           <Others />
           <Button
             icon="plug"

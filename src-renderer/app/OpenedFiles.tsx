@@ -41,6 +41,13 @@ async function show(host: HostClient, item: Opened): Promise<void> {
     case 'recording':
       await showRecording(host, await host.call('recording.open', { path: item.path }));
       return;
+    case 'file': {
+      const ways = APPS.flatMap(({ opensFile }) => opensFile ?? []);
+      const way = ways.find(({ extension }) => item.path.toLowerCase().endsWith(extension));
+      if (way) await way.open(item.path);
+      else toast({ tone: 'late', title: 'Jetlab cannot read this file', text: item.path });
+      return;
+    }
     case 'text':
       await openText(host, item.name, item.text);
   }

@@ -68,6 +68,8 @@ export interface WindowApp {
   audience?: ComponentType<{ screen: ComponentType; title: string }>;
   /** Opens a text file from the system. The first app that `claims` it gets it, else the one that takes every text. */
   opens?: { claims?(text: string): boolean; open(host: HostClient, name: string, text: string): Promise<void> };
+  /** Opens a file from the system that it reads itself, if its name ends in this way. */
+  opensFile?: { extension: string; open(path: string): Promise<void> };
   /** What it puts into screens that leave a place open. */
   slots?: Partial<Slots>;
 }

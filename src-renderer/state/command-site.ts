@@ -23,10 +23,11 @@ export function commandHere({ site, lab }: Pick<World, 'site' | 'lab'>, command:
 
 function siteOf(site: SiteState | undefined): CommandSite | undefined {
   if (site === undefined) return undefined;
-  if (site.kind === 'lab') return { context: null, workspace: null };
+  const { workspace = null } = site;
+  if (site.kind === 'lab') return { context: null, workspace };
   const { id, label } = site.connection;
   // A context of the `nats` command line comes first where two connections have one name.
-  return { context: id.startsWith('context/') ? label : `${id.split('/')[0]}/${label}`, workspace: null };
+  return { context: id.startsWith('context/') ? label : `${id.split('/')[0]}/${label}`, workspace };
 }
 
 function natsOptions(site: SiteState, lab: World['lab']): string | null {

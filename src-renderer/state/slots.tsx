@@ -18,6 +18,8 @@ export interface SlotProps {
   'screen.below': object;
   /** After the name of the lab, at the top of the window. */
   'lab.name': object;
+  /** In the panel that opens there, after the addresses of the lab. */
+  'lab.more': { onDone: () => void };
   /** Beside the ways to open a recording. */
   'recordings.open': { onOpen: (read: () => Promise<Recording>) => void };
   /** Beside the ways to begin a stream, or a consumer of `stream`. */

@@ -39,11 +39,15 @@ export const Connection = z.object({
 });
 export type Connection = z.infer<typeof Connection>;
 
+/** The workspace, if it is that of a project. Outside the project's folder, commands must name it. */
+const ProjectWorkspace = z.string().optional();
+
 /** What a window works on, and how the connection to it is. */
 export const SiteState = z.discriminatedUnion('kind', [
-  z.object({ kind: z.literal('lab') }),
+  z.object({ kind: z.literal('lab'), workspace: ProjectWorkspace }),
   z.object({
     kind: z.literal('remote'),
+    workspace: ProjectWorkspace,
     connection: Connection,
     at: z.enum(['connecting', 'open', 'lost']),
     since: z.number(),

@@ -115,6 +115,8 @@ export const LiveRow = z.object({
   head: z.string().nullable(),
   /** Number of messages between the one before and this one that were not kept. */
   skippedBefore: z.number(),
+  /** What the schema of its subject finds wrong; missing if nothing is known to be. */
+  misfit: z.string().optional(),
 });
 export type LiveRow = z.infer<typeof LiveRow>;
 

@@ -19,6 +19,8 @@ export const MessageRow = z.object({
   preview: z.string().nullable(),
   /** The text for each selected column; `null` if its path finds nothing. */
   columns: z.array(z.string().nullable()),
+  /** What the schema of its subject finds wrong; missing if nothing is known to be. */
+  misfit: z.string().optional(),
 });
 export type MessageRow = z.infer<typeof MessageRow>;
 

@@ -36,6 +36,8 @@ export const PublishResult = z.discriminatedUnion('at', [
     error: z.string().nullable(),
     /** Other answers that came soon after this one; missing if nobody waited for them. */
     others: z.number().int().optional(),
+    /** The headers of the first of them; missing if there are none. */
+    otherHeaders: z.array(z.array(z.tuple([z.string(), z.string()]))).optional(),
   }),
   z.object({ at: z.literal('refused'), tookMs: z.number(), error: ErrorValue }),
   /** No answer, so the message may be stored or not. */

@@ -19,6 +19,8 @@ export const MockEntry = z.object({
   /** `null` if the file has a mistake. */
   subject: z.string().nullable(),
   problem: z.string().nullable(),
+  /** Identifies the text of the file. */
+  version: z.string(),
 });
 export type MockEntry = z.infer<typeof MockEntry>;
 
@@ -29,6 +31,8 @@ export const RunningMock = z.object({
   file: z.string(),
   name: z.string(),
   subject: z.string(),
+  /** That of the text with which it was started. */
+  version: z.string(),
   startedAt: z.number(),
   calls: z.number().int(),
   /** The last 50, newest first. */

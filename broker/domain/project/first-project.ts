@@ -16,6 +16,9 @@ ${found.design === null ? '# design: design.yaml' : `design: ${JSON.stringify(fo
 
 # messages: [first] # requests that are sent once to a new lab
 
+# schemas: # what payloads must be, besides what the design says
+#   - { subject: orders.*.created, file: order.schema.json } # or a .proto file
+
 # \`jetlab request run --env staging\` works on the connection of that name.
 # environments:
 #   staging: { context: staging, variables: { customer: test } }

@@ -18,6 +18,14 @@ const Environment = z.object({
   variables: Variables.default({}),
 });
 
+const Schema = z.object({
+  file: Path.describe('a JSON Schema, a .proto file, or an AsyncAPI document, which names its subjects itself'),
+  subject: z.string().min(1).max(4_096).optional().describe('wildcards are allowed'),
+  bucket: Bucket.shape.bucket.optional().describe('in place of subject: for the values of this bucket'),
+  key: z.string().min(1).max(4_096).default('>').describe('only for these keys; wildcards are allowed'),
+  type: z.string().min(1).max(512).optional().describe('the message of a .proto file, unless it has only one'),
+});
+
 /** `jetlab.yaml`: the lab of a folder, which everybody who has the folder can start. */
 export const ProjectFile = z.object({
   jetlab: z.literal('project'),
@@ -37,6 +45,7 @@ export const ProjectFile = z.object({
   design: Path.optional().describe('streams, consumers, mappings and roles'),
   buckets: z.array(Bucket).max(200).default([]),
   messages: z.array(Path).max(200).default([]).describe('requests that are sent once to a new lab: files or folders'),
+  schemas: z.array(Schema).max(2_000).default([]).describe('what payloads must be, besides what the design says'),
   requests: Path.default('requests'),
   mocks: Path.default('mocks'),
   environments: z

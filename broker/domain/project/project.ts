@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { CaseArrival } from './case.ts';
 
 /** What a window shows of the project of its workspace. */
 export const ProjectView = z.object({
@@ -7,9 +8,25 @@ export const ProjectView = z.object({
   file: z.string(),
   /** What is wrong with that file. Then nothing of it is used. */
   problems: z.array(z.object({ line: z.number(), column: z.number(), text: z.string() })),
-  environments: z.array(z.object({ name: z.string(), context: z.string().nullable() })),
+  /** What is probably a mistake in it, and the schemas that cannot be used, as sentences. */
+  remarks: z.array(z.string()),
+  /** The id of its design among those of the workspace; `null` without one. */
+  design: z.string().nullable(),
+  /** `null` unless the project came in a case. */
+  arrival: CaseArrival.nullable(),
 });
 export type ProjectView = z.infer<typeof ProjectView>;
+
+/** A project that was started on this computer, or the lab without a project. */
+export const KnownProject = z.object({
+  workspace: z.string(),
+  /** Both are `null` for the lab without a project. */
+  name: z.string().nullable(),
+  folder: z.string().nullable(),
+  isRunning: z.boolean(),
+  isCurrent: z.boolean(),
+});
+export type KnownProject = z.infer<typeof KnownProject>;
 
 /** What became of setting up the lab of a project. */
 export const SetUp = z.object({

@@ -29,6 +29,8 @@ export const RequestOutcome = z.object({
   /** Ends with the first step that is not as expected. */
   steps: z.array(StepOutcome),
   isMet: z.boolean(),
+  /** Missing if it was sent without one. */
+  environment: z.string().optional(),
 });
 export type RequestOutcome = z.infer<typeof RequestOutcome>;
 

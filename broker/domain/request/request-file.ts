@@ -2,6 +2,9 @@ import { z } from 'zod';
 import { PublishDraft } from '#domain/message/publish-draft.ts';
 import { WrittenDuration, WrittenText } from './written.ts';
 
+/** Of the text of a file. A large body belongs into a `bodyFile`. */
+export const MOST_REQUEST_CHARACTERS = 200_000;
+
 /** Fields of a text refer to it: `{{orderId}}`. */
 export const VariableName = z
   .string()

@@ -30,8 +30,31 @@ export type ServiceInstance = z.infer<typeof ServiceInstance>;
 export const ServiceView = z.object({ name: z.string(), instances: z.array(ServiceInstance) });
 export type ServiceView = z.infer<typeof ServiceView>;
 
-/** `lookedAt` is `null` until the services were asked, in milliseconds since the epoch after that. */
-export const FoundServices = z.object({ lookedAt: z.number().nullable(), services: z.array(ServiceView) });
+/** What one look found to be different from the look before. `since` and `at` are their times. */
+export const ServiceChange = z.object({ since: z.number(), at: z.number(), service: z.string(), text: z.string() });
+export type ServiceChange = z.infer<typeof ServiceChange>;
+
+/** What the instances of an endpoint did between two looks. */
+export const EndpointPoint = z.object({
+  at: z.number(),
+  requests: z.number(),
+  errors: z.number(),
+  /** `null` without a request. */
+  averageMs: z.number().nullable(),
+});
+export type EndpointPoint = z.infer<typeof EndpointPoint>;
+
+/** Times are milliseconds since the epoch. */
+export const FoundServices = z.object({
+  /** `null` until the services were asked. */
+  lookedAt: z.number().nullable(),
+  /** Why the last try to ask them failed. The list is then that of `lookedAt`. */
+  problem: z.string().nullable(),
+  services: z.array(ServiceView),
+  /** When Jetlab looked for the first time, and what has changed since, newest first. */
+  firstAt: z.number().nullable(),
+  changes: z.array(ServiceChange),
+});
 export type FoundServices = z.infer<typeof FoundServices>;
 
 /** The versions that run at the same time. */
@@ -61,6 +84,9 @@ export function totalsOf({ instances }: ServiceView): ServiceInstance['endpoints
   return [...all.values()];
 }
 
+/** A service whose instances come and go would have a list without end. */
+const MOST_GONE = 50;
+
 /**
  * What is known of all services after another look. An instance that did not answer stays on the list as gone, with the time of
  * its last answer.
@@ -77,6 +103,10 @@ export function afterLook(
   for (const { name, instances } of known) for (const one of instances) put(name, { ...one, isGone: true });
   for (const { name, instance } of found) put(name, instance);
   const age = ({ started }: ServiceInstance): string => started ?? '';
+  for (const instances of all.values()) {
+    const gone = [...instances.values()].filter(({ isGone }) => isGone).toSorted((a, b) => b.seenAt - a.seenAt);
+    for (const { id } of gone.slice(MOST_GONE)) instances.delete(id);
+  }
   return [...all]
     .map(([name, instances]) => ({
       name,

@@ -17,6 +17,7 @@ subjects:
     publishers: [worker]
     subscribers: [payments]
     durability: loss-tolerant
+    schema: { type: object, required: [id, total], properties: { id: { type: string }, total: { type: number } } }
 streams:
   - { name: ORDERS, subjects: [orders.*.created], num_replicas: 3 }
 consumers:

@@ -7,6 +7,10 @@ design: design.yaml
 buckets:
   - { bucket: settings, keys: settings.json }
 
+# The design has the schemas of the subjects.
+schemas:
+  - { bucket: settings, key: 'paid.*', file: schemas/paid.json }
+
 # Sent once to a new lab.
 messages: [first]
 

@@ -2,11 +2,19 @@
 import { jetstream } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';
 
-const client = await connect({ servers: process.env.NATS_URL, name: 'orders' });
+const client = await connect({ servers: process.env.NATS_URL.split(','), name: 'orders' });
 const streams = jetstream(client);
 
 for await (const request of client.subscribe('orders.create', { queue: 'orders' })) {
   const id = crypto.randomUUID();
-  await streams.publish(`orders.${id}.created`, JSON.stringify({ id, ...request.json() }), { msgID: id });
-  request.respond(JSON.stringify({ accepted: true, id }));
+  try {
+    await streams.publish(`orders.${id}.created`, JSON.stringify({ id, ...request.json() }), {
+      msgID: id,
+      timeout: 800,
+    });
+    request.respond(JSON.stringify({ accepted: true, id }));
+  } catch {
+    // A leader is being elected.
+    request.respond(JSON.stringify({ accepted: false, id }));
+  }
 }

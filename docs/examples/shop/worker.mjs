@@ -3,7 +3,7 @@ import { jetstream } from '@nats-io/jetstream';
 import { Kvm } from '@nats-io/kv';
 import { connect } from '@nats-io/transport-node';
 
-const client = await connect({ servers: process.env.NATS_URL, name: 'worker' });
+const client = await connect({ servers: process.env.NATS_URL.split(','), name: 'worker' });
 const streams = jetstream(client);
 const settings = await new Kvm(streams).open('settings');
 const consumer = await streams.consumers.get('ORDERS', 'worker');

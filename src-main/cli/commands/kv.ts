@@ -5,6 +5,7 @@ import { EXPORT_FORMATS, IMPORT_FORMATS, importFormatOf, requireImportSize } fro
 import type { KvExisting, KvExportFormat, KvImportFormat } from '#domain/kv/kv-bulk.ts';
 import type { KvExpect } from '#domain/kv/kv-entry.ts';
 import { ttlText } from '#domain/kv/kv-ttl.ts';
+import { subjectOfKey } from '#domain/message/schema-words.ts';
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { parseDuration } from '#domain/text/duration.ts';
 import type { ItemOf } from '../../contract/index.ts';
@@ -14,6 +15,7 @@ import type { Cli } from '../cli.ts';
 import { EXIT } from '../exit-codes.ts';
 import { endurance, followUntil } from '../follow-until.ts';
 import { valueOf, withLab, type Lab } from '../lab.ts';
+import { remarkMisfit } from '../remark-misfit.ts';
 import { readSavedFile, writeTextFile } from '../text-file.ts';
 import { bucketLines, historyLines, jobLines, keyLine, nameLines, planLines, type KeyLine } from '../words/kv-words.ts';
 import { addKvDiffCommand } from './kv-diff.ts';
@@ -98,6 +100,7 @@ export function kvCommand(kv: Command, cli: () => Cli): void {
         const ended = options.ttl === undefined && !options.create ? await ttlOf(lab, bucket, key) : '';
         const stored = await putBytes(lab, { bucket, key, expect: expectOf(options), ...ttl }, bytes);
         cli().out.answer({ key, ...stored }, () => `Stored ${key} as revision ${formatCount(stored.revision)}.`);
+        await remarkMisfit(cli(), lab, { subject: subjectOfKey(bucket, key), bytes });
         if (ended !== '')
           cli().out.remark(
             `The TTL of ${ended} has ended: ${key} now stays. To keep it, put the value with --ttl ${ended}.`,

@@ -8,6 +8,7 @@ import { integer, millis } from '../arguments.ts';
 import type { Cli } from '../cli.ts';
 import { EXIT } from '../exit-codes.ts';
 import { waitFor, withLab, type Lab } from '../lab.ts';
+import { remarkMisfit } from '../remark-misfit.ts';
 import { readBytes } from '../text-file.ts';
 import { resultLines } from '../words/publish-words.ts';
 
@@ -87,6 +88,9 @@ export function publishCommand(command: Command, cli: () => Cli): void {
           ? { body: body ?? '' }
           : { body: await readBody(lab, options.file), encoding: 'base64' as const };
       const draft = { ...draftOf(subject, options), ...content };
+      const hasFields = draft.encoding === 'text';
+      const bytes = Buffer.from(draft.body, hasFields ? 'utf8' : 'base64');
+      await remarkMisfit(cli(), lab, { subject, bytes, hasFields });
       const { count = null, rate = null } = options;
       const isOne = count === null && rate === null;
       const sent = isOne ? sendOne(lab, cli(), draft) : sendMany(lab, cli(), { draft, count, rate });

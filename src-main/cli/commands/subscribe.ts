@@ -22,7 +22,11 @@ export function subscribeCommand(command: Command, cli: () => Cli): void {
       for (let next = 0; !isOver;) {
         const { first, rows } = await lab.host.call('live.rows', { id, from: next, count: 500 });
         if (first > next) cli().out.remark(`${formatCount(first - next)} messages came too fast and are not shown.`);
-        for (const row of rows) cli().out.item(row, () => `${row.subject}  ${row.head ?? `${row.size} bytes`}`);
+        for (const row of rows)
+          cli().out.item(row, (style) => [
+            `${row.subject}  ${row.head ?? `${row.size} bytes`}`,
+            ...(row.misfit === undefined ? [] : [style.late(`  does not fit its schema: ${row.misfit}`)]),
+          ]);
         next = Math.max(first, (rows.at(-1)?.index ?? next - 1) + 1);
         if (rows.length < 500) await delay(LOOK_EVERY_MS);
       }

@@ -121,5 +121,5 @@ export async function openLabTools(
   // While something happens it is recorded as closely as if somebody looked.
   lab.watch.alsoWatchedBy(() => load.status.at === 'running' || faults.set.length > 0);
   lab.keepElectionsWhile(() => faults.set.length > 0 || elections.isWatched);
-  return { load, faults, versions, summary };
+  return { load, faults, versions, summary, metrics };
 }

@@ -15,7 +15,7 @@ export type OpenedServers = ReturnType<typeof openServers>;
 
 /** The services that work on any servers: once for the lab, and once for each other connection that is used. */
 export function openServers(
-  { options, workspace, board, ends }: Ground,
+  { options, workspace, project, board, ends }: Ground,
   { lab, account, listener }: OpenedLab,
   o: { plugs: readonly SitePlug[]; keychain: Keychain | undefined },
 ) {
@@ -45,8 +45,9 @@ export function openServers(
   lab.onDataReplaced(() => streams.forget());
   board.add(served);
   board.addEverywhere({ ...book.served, ...new CopyService({ lab, publish, remotes }).served });
+  const state: SiteState = { kind: 'lab', ...(project !== null && { workspace: workspace.files.root }) };
   board.add({
-    'site.state': { spec: contract['site.state'], handler: () => new Cell<SiteState>({ kind: 'lab' }) },
+    'site.state': { spec: contract['site.state'], handler: () => new Cell<SiteState>(state) },
     'site.servers': { spec: contract['site.servers'], handler: () => new Cell(null) },
   });
   return { remotes, streams, names, live, playground, publish };

@@ -15,18 +15,25 @@ import styles from './MocksView.module.css';
 export function MocksView({ tabs }: { tabs: ReactNode }) {
   const found = useTopic('mock.files', null);
   const running = useTopic('mock.running', null) ?? [];
+  const files = found?.files ?? [];
+  // Started on the command line, or from a file that is gone: they need a switch too.
+  const fileless = running.filter(({ file }) => found && !files.some(({ path }) => path === file));
+  const entries = [
+    ...files,
+    ...fileless.map(({ file, name, subject, version }) => ({ path: file, name, subject, version, problem: null })),
+  ];
   return (
     <div className="fill-column">
       <ScreenBar title="Requests">{tabs}</ScreenBar>
       <div className={styles.scroll}>
-        {found?.files.length === 0 && (
+        {found && entries.length === 0 && (
           <EmptyState icon="users" title="No mocks yet">
             A mock answers in place of a service that is not there. It is a YAML file in <code>{found.folder}</code>{' '}
             that begins with <code>jetlab: mock</code>.
           </EmptyState>
         )}
         <ul className={styles.list}>
-          {found?.files.map((entry) => (
+          {entries.map((entry) => (
             <Mock key={entry.path} entry={entry} running={running.find(({ file }) => file === entry.path)} />
           ))}
         </ul>
@@ -47,7 +54,11 @@ function Mock({ entry, running }: { entry: MockEntry; running: RunningMock | und
   return (
     <li className={styles.mock}>
       <div className="line">
-        <Switch isOn={running !== undefined} onChange={turn} isDisabled={problem !== null || start.isBusy}>
+        <Switch
+          isOn={running !== undefined}
+          onChange={turn}
+          isDisabled={(problem !== null && !running) || start.isBusy}
+        >
           <b>{name}</b>
         </Switch>
         <span className="mono text-2 ellipsis">{subject ?? path}</span>
@@ -63,6 +74,11 @@ function Mock({ entry, running }: { entry: MockEntry; running: RunningMock | und
             </Button>
           }
         />
+      )}
+      {running && running.version !== entry.version && (
+        <p className="text-late fs-12">
+          The file has changed. The mock answers as before until you switch it off and on.
+        </p>
       )}
       {running && running.others.length > 0 && (
         <p className="text-late fs-12">{running.others.join(' and ')} answers on this subject as well.</p>

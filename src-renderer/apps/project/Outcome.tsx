@@ -1,4 +1,5 @@
 import { useState } from 'react';
+import { whoAnswered } from '#domain/mock/who-answered.ts';
 import type { RequestOutcome, StepOutcome } from '#domain/request/outcome.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
 import { Button } from '../../ui/Button.tsx';
@@ -34,12 +35,12 @@ export function Outcome({ outcomes }: { outcomes: readonly RequestOutcome[] }) {
         <Chip kind={shown.isMet ? 'ok' : 'down'} icon={shown.isMet ? 'check' : 'error'}>
           {shown.isMet ? 'as expected' : 'not as expected'}
         </Chip>
-        <span className="text-2 fs-12">{formatLength(shown.tookMs)}</span>
+        <span className="text-2 fs-12">{[formatLength(shown.tookMs), shown.environment ?? []].flat().join(', ')}</span>
         <Select
           label="Run"
           size="sm"
           options={outcomes.map(({ at, isMet }) => ({
-            ...{ id: String(at), label: clock(at) },
+            ...{ id: String(at), label: runTime(at) },
             detail: isMet ? 'as expected' : 'not as expected',
           }))}
           value={String(shown.at)}
@@ -56,11 +57,18 @@ export function Outcome({ outcomes }: { outcomes: readonly RequestOutcome[] }) {
   );
 }
 
+/** With its day, unless that is today. */
+function runTime(at: number): string {
+  const dayOf = (time: number) => new Date(time).toLocaleDateString('en-GB', { day: 'numeric', month: 'short' });
+  return dayOf(at) === dayOf(Date.now()) ? clock(at) : `${dayOf(at)} ${clock(at)}`;
+}
+
 function Step({ step, before }: { step: StepOutcome; before: StepOutcome | undefined }) {
   const { name, subject, checks, answer, result } = step;
   const [isCompared, setCompared] = useState(false);
   const text = answer === null ? null : prettyAnswer(answer);
   const earlier = before?.answer == null ? null : prettyAnswer(before.answer);
+  const who = whoAnswered(result);
   const differs = text !== null && earlier !== null && text !== earlier;
   return (
     <li className={styles.step}>
@@ -84,6 +92,12 @@ function Step({ step, before }: { step: StepOutcome; before: StepOutcome | undef
           </li>
         ))}
       </ul>
+      {who !== null && (
+        <SafeText
+          text={who}
+          className={result?.at === 'replied' && result.others ? 'text-late fs-12' : 'text-2 fs-12'}
+        />
+      )}
       {result?.at === 'acked' && (
         <p className="text-2 fs-12">
           {result.ack.stream} stored it as message {result.ack.seq}.

@@ -1,9 +1,13 @@
-import { useState } from 'react';
+import { Suspense, useState, type KeyboardEvent } from 'react';
+import { fieldNamesIn } from '#domain/request/secret-fields.ts';
 import type { ValueOf } from '../../../src-main/contract/index.ts';
-import { useCall, useTopic } from '../../host/index.ts';
+import { matches } from '../../actions/index.ts';
+import { MergeDialog } from '../../features/kv/index.ts';
+import { useCall, useHost, useTopic } from '../../host/index.ts';
 import { navigate } from '../../state/route.ts';
-import { announce } from '../../ui/announcer.ts';
 import { Button } from '../../ui/Button.tsx';
+import { CopyValue } from '../../ui/CopyValue.tsx';
+import { EmptyState } from '../../ui/EmptyState.tsx';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { HoldButton } from '../../ui/HoldButton.tsx';
 import { Input } from '../../ui/Input.tsx';
@@ -11,76 +15,110 @@ import { Note } from '../../ui/Note.tsx';
 import { Select } from '../../ui/Select.tsx';
 import { YamlEditor } from '../shared/YamlEditor.tsx';
 import { useDrafts } from './drafts.ts';
+import { useEnvironment } from './Environment.tsx';
 import { Outcome } from './Outcome.tsx';
 import { pathOfRequest, REQUESTS_PATH } from './request-paths.ts';
 import styles from './RequestDetail.module.css';
-import { useRequestText } from './use-request-text.ts';
-
-const NO_ENVIRONMENT = ' ';
+import { SecretsButton } from './SecretsButton.tsx';
+import { useRequestText, type RequestText } from './use-request-text.ts';
 
 /** One request: its text, and beside it what it came to. */
 export function RequestDetail({ path, found }: { path: string; found: ValueOf<'request.files'> }) {
-  const { text, isChanged, theirs, checked, error, change, takeTheirs } = useRequestText(path, found.change);
+  const host = useHost();
+  const request = useRequestText(path, found);
+  const { text, isFile, isChanged, theirs, problems, remarks, error } = request;
   const outcomes = useTopic('request.outcomes', { path }) ?? [];
-  const [environment, setEnvironment] = useState(NO_ENVIRONMENT);
+  const environment = useEnvironment(found.environments, path);
+  const [isMerging, setMerging] = useState(false);
   const send = useCall('request.run');
-  const isNew = !found.files.includes(path);
+  const canSend = text !== null && problems.length === 0 && environment.elsewhere === null;
   const run = () => {
-    if (text === null) return;
-    void send.call({ path, text, environment: environment === NO_ENVIRONMENT ? null : environment });
+    if (canSend && !send.isBusy) void send.call({ path, text, environment: environment.name });
   };
+  const save = () => {
+    if (theirs) setMerging(true);
+    else if (text !== null && isChanged) void request.save(text);
+  };
+  const onKeyDown = (event: KeyboardEvent) => {
+    const act = matches(event.nativeEvent, 'Mod+Enter') ? run : matches(event.nativeEvent, 'Mod+S') ? save : null;
+    if (act === null || isMerging) return;
+    event.preventDefault();
+    act();
+  };
+  if (!isFile && text === null)
+    return (
+      <div className={styles.gone}>
+        <EmptyState icon="file" title={`There is no ${path}`}>
+          It was removed or renamed, or this branch does not have it. It is here again as soon as the file is.
+        </EmptyState>
+      </div>
+    );
+  const separator = found.folder.includes('\\') ? '\\' : '/';
+  const file = [found.folder, ...path.split('/')].join(separator);
   return (
-    <section className={styles.detail} aria-label={path}>
+    <section className={styles.detail} aria-label={path} onKeyDown={onKeyDown}>
       <header className={styles.bar}>
-        {isNew ? <NewName path={path} taken={found.files} /> : <span className="mono ellipsis grow">{path}</span>}
-        {found.environments.length > 0 && (
-          <Select
-            label="Variables of"
-            size="sm"
-            options={[
-              { id: NO_ENVIRONMENT, label: 'No environment' },
-              ...found.environments.map((name) => ({ id: name, label: name })),
-            ]}
-            value={environment}
-            onChange={setEnvironment}
-            className={styles.choice}
-          />
+        {isFile ? (
+          <span className={styles.file} title={file}>
+            <CopyValue value={file} label="path of the file">
+              {file
+                .split(separator)
+                .slice(-path.split('/').length - 2)
+                .join(separator)}
+            </CopyValue>
+          </span>
+        ) : (
+          <NewName path={path} taken={found.files} />
         )}
-        <SaveButtons path={path} text={text} isNew={isNew} isChanged={isChanged} />
-        <Button
-          variant="primary"
-          size="sm"
-          icon="send"
-          busy={send.isBusy}
-          isDisabled={checked.problems.length > 0}
-          onPress={run}
-        >
+        <SecretsButton names={fieldNamesIn(text ?? '', 'secret')} />
+        {environment.choice && (
+          <Select label="Environment" size="sm" className={styles.choice} {...environment.choice} />
+        )}
+        <SaveButtons path={path} request={request} onSave={save} />
+        <Button variant="primary" size="sm" icon="send" busy={send.isBusy} isDisabled={!canSend} onPress={run}>
           Send
         </Button>
       </header>
-      {error && <ErrorNote error={error} />}
-      {theirs && (
-        <Note
-          kind="late"
-          title="Another program has changed this file"
-          role="alert"
-          actions={
-            <Button size="sm" onPress={takeTheirs}>
-              Show its text
-            </Button>
-          }
-        >
-          Your text is not saved. Save writes it over the other one.
-        </Note>
-      )}
+      <div className={styles.notes}>
+        {error && <ErrorNote error={error} />}
+        {environment.elsewhere}
+        {theirs && (
+          <Note
+            kind="late"
+            title="Another program has changed this file"
+            role="alert"
+            actions={
+              <Button size="sm" onPress={() => setMerging(true)}>
+                Compare and merge
+              </Button>
+            }
+          >
+            Your text is not saved.
+          </Note>
+        )}
+        {request.isRemoved && (
+          <Note kind="late" title="Another program has removed this file" role="alert">
+            Your text is not saved. Save makes the file again.
+          </Note>
+        )}
+      </div>
       <div className={styles.halves}>
         <div className={styles.half}>
           {text !== null && (
-            <YamlEditor label={`Text of ${path}`} text={text} onChange={change} problems={checked.problems} />
+            <YamlEditor
+              label={`Text of ${path}`}
+              text={text}
+              onChange={request.change}
+              problems={problems}
+              // The editor works without it, and a banner says when the host is away.
+              complete={(written, position) =>
+                host.call('request.complete', { text: written, position }).catch(() => null)
+              }
+            />
           )}
-          {checked.remarks.length > 0 && (
+          {remarks.length > 0 && (
             <ul className={styles.remarks} aria-label="Remarks">
-              {checked.remarks.map((remark, i) => (
+              {remarks.map((remark, i) => (
                 <li key={i}>
                   Line {remark.line}: {remark.text}.
                 </li>
@@ -90,10 +128,42 @@ export function RequestDetail({ path, found }: { path: string; found: ValueOf<'r
         </div>
         <div className={styles.half} role="region" aria-label="Result" tabIndex={0}>
           {send.error && <ErrorNote error={send.error} />}
-          <Outcome outcomes={outcomes} />
+          <Outcome key={outcomes[0]?.at} outcomes={outcomes} />
         </div>
       </div>
+      {isMerging && <Conflict path={path} request={request} onClose={() => setMerging(false)} />}
     </section>
+  );
+}
+
+function Conflict({ path, request, onClose }: { path: string; request: RequestText; onClose: () => void }) {
+  const { text, base, theirs } = request;
+  if (theirs === null || text === null) return null;
+  const version = (written: string, detail: string) => ({ text: written, shown: written, detail });
+  const settle = (written: string | null) => {
+    if (written === null) request.discard();
+    else void request.save(written);
+    onClose();
+  };
+  return (
+    <Suspense>
+      <MergeDialog
+        // The merge begins again if the file changes once more.
+        key={theirs.version}
+        title={`Another program changed ${path}`}
+        what="text"
+        verb="Save"
+        base={version(base, 'when you began')}
+        mine={version(text, 'your edit')}
+        theirs={version(theirs.text, 'the file now')}
+        onTheirs={() => settle(null)}
+        onMine={() => settle(text)}
+        onMerged={settle}
+        onClose={onClose}
+      >
+        Jetlab has not saved your text. The file is different from the one that you began with.
+      </MergeDialog>
+    </Suspense>
   );
 }
 
@@ -122,50 +192,30 @@ function NewName({ path, taken }: { path: string; taken: readonly string[] }) {
   );
 }
 
-interface SaveButtonsProps {
-  path: string;
-  text: string | null;
-  isNew: boolean;
-  isChanged: boolean;
-}
-
-function SaveButtons({ path, text, isNew, isChanged }: SaveButtonsProps) {
-  const read = useCall('request.read');
-  const save = useCall('request.save');
+function SaveButtons({ path, request, onSave }: { path: string; request: RequestText; onSave: () => void }) {
   const remove = useCall('request.remove');
-  const saveText = async () => {
-    if (text === null) return;
-    // Over the present text: who saves has seen that it changed.
-    const present = isNew ? undefined : await read.call({ path });
-    if ((await save.call({ path, text, base: present?.version ?? null })) === undefined) return;
-    useDrafts.getState().drop(path);
-    announce(`Saved ${path}`);
-  };
   const discard = () => {
-    useDrafts.getState().drop(path);
-    if (isNew) navigate(REQUESTS_PATH);
+    request.discard();
+    if (!request.isFile) navigate(REQUESTS_PATH);
   };
   const removeFile = async () => {
-    if ((await remove.call({ path })) === undefined) return;
-    discard();
-    navigate(REQUESTS_PATH);
+    if ((await remove.call({ path })) !== undefined) navigate(REQUESTS_PATH);
   };
-  const error = save.error ?? remove.error;
+  if (!request.isChanged)
+    return (
+      <>
+        {remove.error && <ErrorNote error={remove.error} />}
+        <HoldButton label="Remove" hint={`remove ${path}`} size="sm" onHeld={removeFile} />
+      </>
+    );
   return (
     <>
-      {error && <ErrorNote error={error} />}
-      {isChanged ? (
-        <>
-          <Button size="sm" variant="quiet" onPress={discard}>
-            Discard
-          </Button>
-          <Button size="sm" busy={save.isBusy} onPress={() => void saveText()}>
-            Save
-          </Button>
-        </>
-      ) : (
-        <HoldButton label="Remove" hint={`remove ${path}`} size="sm" onHeld={removeFile} />
-      )}
+      <Button size="sm" variant="quiet" onPress={discard}>
+        Discard
+      </Button>
+      <Button size="sm" busy={request.isSaving} onPress={onSave}>
+        Save
+      </Button>
     </>
   );
 }

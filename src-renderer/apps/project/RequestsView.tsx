@@ -1,41 +1,43 @@
-import { useState, type ReactNode } from 'react';
-import { ActionButton } from '../../actions/index.ts';
-import { useCall, useTopic } from '../../host/index.ts';
-import { navigate } from '../../state/route.ts';
+import { useMemo, useState, type ReactNode } from 'react';
+import { useShallow } from 'zustand/react/shallow';
+import type { ProjectView } from '#domain/project/project.ts';
+import { ActionButton, menuEntry, useActionTools } from '../../actions/index.ts';
+import { toastRefusal } from '../../actions/toast-refusal.ts';
+import { showRecording } from '../../features/replay/index.ts';
+import { useHost, useTopic } from '../../host/index.ts';
+import { currentSite, navigate } from '../../state/route.ts';
 import { Button } from '../../ui/Button.tsx';
-import { DataTable, type Column, type Sort } from '../../ui/DataTable.tsx';
 import { EmptyState } from '../../ui/EmptyState.tsx';
-import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { FilterInput } from '../../ui/FilterInput.tsx';
+import { IconButton } from '../../ui/IconButton.tsx';
+import { Menu } from '../../ui/Menu.tsx';
 import { Note } from '../../ui/Note.tsx';
 import { ScreenBar } from '../../ui/ScreenBar.tsx';
 import { useDrafts } from './drafts.ts';
 import { newRequest } from './new-request.ts';
-import { setUpLab } from './request-actions.ts';
+import shared from './project.module.css';
+import { adoptTemplates, openCase, saveCase, setUpLab } from './request-actions.tsx';
 import { pathOfRequest } from './request-paths.ts';
+import { requestRows } from './request-rows.ts';
 import { RequestDetail } from './RequestDetail.tsx';
 import styles from './RequestsView.module.css';
-
-const columns: readonly Column<string>[] = [
-  {
-    id: 'file',
-    title: 'File',
-    width: 'minmax(0, 1fr)',
-    cell: (path) => <FileName path={path} />,
-    compare: (a, b) => a.localeCompare(b),
-  },
-];
+import { RequestTree } from './RequestTree.tsx';
 
 /** The files with requests, one of them open. */
 export function RequestsView({ tabs, open }: { tabs: ReactNode; open: string | null }) {
   const found = useTopic('request.files', null);
   const project = useTopic('project.value', null);
-  const drafts = useDrafts((state) => state.drafts);
+  const drafted = useDrafts(useShallow((state) => Object.keys(state.drafts)));
   const [filter, setFilter] = useState('');
-  const [sort, setSort] = useState<Sort>({ column: 'file', isDescending: false });
-  const files = [...new Set([...(found?.files ?? []), ...Object.keys(drafts)])];
-  const shown = files.filter((path) => path.toLowerCase().includes(filter.trim().toLowerCase()));
-  const opened = open ?? shown.toSorted((a, b) => a.localeCompare(b))[0] ?? null;
+  const files = useMemo(() => [...new Set([...(found?.files ?? []), ...drafted])], [found, drafted]);
+  const shown = useMemo(
+    () => files.filter((path) => path.toLowerCase().includes(filter.trim().toLowerCase())),
+    [files, filter],
+  );
+  const opened = useMemo(
+    () => open ?? requestRows(shown, new Set()).find(({ isOpen }) => isOpen === null)?.id ?? null,
+    [open, shown],
+  );
   const create = () => navigate(pathOfRequest(newRequest(files)));
   return (
     <div className="fill-column">
@@ -43,6 +45,7 @@ export function RequestsView({ tabs, open }: { tabs: ReactNode; open: string | n
         title="Requests"
         actions={
           <>
+            <MoreMenu />
             {project && <ActionButton action={setUpLab} context={null} words="label" />}
             <Button icon="plus" onPress={create}>
               New request
@@ -52,11 +55,7 @@ export function RequestsView({ tabs, open }: { tabs: ReactNode; open: string | n
       >
         {tabs}
       </ScreenBar>
-      {project && project.problems.length > 0 && (
-        <Note kind="late" title={`${project.file} has mistakes, so Jetlab uses nothing of it`} role="status">
-          {project.problems.map(({ line, text }) => `Line ${line}: ${text}.`).join(' ')}
-        </Note>
-      )}
+      {project && <ProjectNotes project={project} />}
       {found && files.length === 0 ? (
         <NoRequests folder={found.folder} onCreate={create} />
       ) : (
@@ -71,17 +70,8 @@ export function RequestsView({ tabs, open }: { tabs: ReactNode; open: string | n
                 className="grow"
               />
             </div>
-            <DataTable
-              label="Requests"
-              columns={columns}
-              rows={shown}
-              keyOf={(path) => path}
-              selected={opened}
-              onSelect={(path) => navigate(pathOfRequest(path))}
-              sort={sort}
-              onSort={setSort}
-              empty={<p className={styles.empty}>No request contains “{filter}”.</p>}
-            />
+            {found && shown.length === 0 && <p className={styles.empty}>No request contains “{filter}”.</p>}
+            {shown.length > 0 && <RequestTree paths={shown} opened={opened} />}
           </div>
           {opened !== null && found && <RequestDetail key={opened} path={opened} found={found} />}
         </div>
@@ -90,21 +80,58 @@ export function RequestsView({ tabs, open }: { tabs: ReactNode; open: string | n
   );
 }
 
-function FileName({ path }: { path: string }) {
-  const isChanged = useDrafts((state) => state.drafts[path] !== undefined);
-  const slash = path.lastIndexOf('/') + 1;
+function MoreMenu() {
+  const tools = useActionTools();
+  const more = [adoptTemplates, ...(currentSite() === null ? [saveCase, openCase] : [])].map((action) =>
+    menuEntry(action, null, tools),
+  );
   return (
-    <span className="ellipsis" title={path}>
-      <span className="text-3">{path.slice(0, slash)}</span>
-      {path.slice(slash).replace(/\.ya?ml$/i, '')}
-      {isChanged && <span className="text-3"> changed</span>}
-    </span>
+    <Menu label="More for requests" placement="bottom end" groups={[{ entries: more }]}>
+      <IconButton icon="more" label="More for requests" />
+    </Menu>
+  );
+}
+
+function ProjectNotes({ project: { file, problems, remarks, arrival } }: { project: ProjectView }) {
+  return (
+    <div className={shared.notes}>
+      {problems.length > 0 && (
+        <Note kind="late" title={`Jetlab uses nothing of ${file}`} role="status">
+          {problems.map(({ line, text }) => `Line ${line}: ${text}.`).join(' ')}
+        </Note>
+      )}
+      {remarks.length > 0 && <Note kind="late">{remarks.join(' ')}</Note>}
+      {arrival && <ArrivalNote arrival={arrival} />}
+    </div>
+  );
+}
+
+function ArrivalNote({ arrival }: { arrival: NonNullable<ProjectView['arrival']> }) {
+  const { savedAt, isOver, problems } = arrival;
+  const host = useHost();
+  const recording = useTopic('recording.list', null)?.find(({ id }) => id === arrival.recording);
+  const show = () =>
+    recording && void showRecording(host, recording).catch((error: unknown) => toastRefusal(error, 'recording.at'));
+  return (
+    <Note
+      kind={problems.length > 0 ? 'late' : 'plain'}
+      title={`This project came in a case of ${new Date(savedAt).toLocaleString('en-GB', { dateStyle: 'medium', timeStyle: 'short' })}`}
+      actions={
+        recording && (
+          <Button size="sm" onPress={show}>
+            Show its recording
+          </Button>
+        )
+      }
+    >
+      {isOver ? 'Runs before that time are those of its author.' : 'The lab gets its data as soon as it runs.'}{' '}
+      {problems.join(' ')}
+    </Note>
   );
 }
 
 function NoRequests({ folder, onCreate }: { folder: string; onCreate: () => void }) {
   const templates = useTopic('publish.saved', null)?.templates.length ?? 0;
-  const adopt = useCall('request.adoptTemplates');
   return (
     <div className={styles.empty}>
       <EmptyState
@@ -115,18 +142,13 @@ function NoRequests({ folder, onCreate }: { folder: string; onCreate: () => void
             <Button variant="primary" icon="plus" onPress={onCreate}>
               New request
             </Button>
-            {templates > 0 && (
-              <Button busy={adopt.isBusy} onPress={() => void adopt.call(null)}>
-                Use the templates of the Publish form
-              </Button>
-            )}
+            {templates > 0 && <ActionButton action={adoptTemplates} context={null} />}
           </>
         }
       >
         A request is a file: a message, and what it should lead to. The files are in <code>{folder}</code>, so that a
         team can share them.
       </EmptyState>
-      {adopt.error && <ErrorNote error={adopt.error} />}
     </div>
   );
 }

@@ -1,22 +1,35 @@
 import { useState, type ReactNode } from 'react';
-import { totalsOf, versionsOf, type ServiceView } from '#domain/service/service.ts';
+import { spentMsOf } from '#domain/service/between-looks.ts';
+import { totalsOf, versionsOf, type FoundServices, type ServiceView } from '#domain/service/service.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
-import { useTopic } from '../../host/index.ts';
+import { useAnswer, useTopic } from '../../host/index.ts';
+import { openDialog } from '../../state/dialogs.ts';
+import { Button } from '../../ui/Button.tsx';
 import { Chip } from '../../ui/Chip.tsx';
 import { DataTable, figureColumn, type Column, type Sort } from '../../ui/DataTable.tsx';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { Facts } from '../../ui/Facts.tsx';
 import { count, counted } from '../../ui/figures.ts';
 import { Inspector, Section } from '../../ui/Inspector.tsx';
+import { Note } from '../../ui/Note.tsx';
 import { SafeText } from '../../ui/SafeText.tsx';
 import { ScreenBar } from '../../ui/ScreenBar.tsx';
 import { clock } from '../../ui/times.ts';
+import { CallDialog } from './CallDialog.tsx';
+import shared from './project.module.css';
 import styles from './RequestsView.module.css';
+import { TimesChart } from './TimesChart.tsx';
 
 const text = (of: (row: ServiceView) => string) => (a: ServiceView, b: ServiceView) => of(a).localeCompare(of(b));
 const sum = (service: ServiceView, of: 'requests' | 'errors'): number =>
   totalsOf(service).reduce((total, one) => total + one[of], 0);
 const runningOf = ({ instances }: ServiceView): number => instances.filter(({ isGone }) => !isGone).length;
+
+/** Of all its endpoints; `null` before the first request. */
+function meanOf(service: ServiceView): number | null {
+  const requests = sum(service, 'requests');
+  return requests === 0 ? null : totalsOf(service).reduce((total, one) => total + spentMsOf(one), 0) / requests;
+}
 
 const columns: readonly Column<ServiceView>[] = [
   {
@@ -36,6 +49,10 @@ const columns: readonly Column<ServiceView>[] = [
   figureColumn('endpoints', 'Endpoints', '88px', (service) => totalsOf(service).length),
   figureColumn('requests', 'Requests', '96px', (service) => sum(service, 'requests')),
   figureColumn('errors', 'Errors', '80px', (service) => sum(service, 'errors')),
+  {
+    ...figureColumn('time', 'Mean time', '96px', (service: ServiceView) => meanOf(service) ?? 0),
+    cell: (service) => formatLength(meanOf(service)),
+  },
 ];
 
 function ServiceMark({ service }: { service: ServiceView }) {
@@ -62,6 +79,13 @@ export function ServicesView({ tabs }: { tabs: ReactNode }) {
   return (
     <div className="fill-column">
       <ScreenBar title="Requests">{tabs}</ScreenBar>
+      {found?.problem && (
+        <div className={shared.notes}>
+          <Note kind="late" role="status" title="Jetlab cannot ask the services now">
+            {found.problem} {found.services.length > 0 && 'The list shows what they said last.'}
+          </Note>
+        </div>
+      )}
       {found && found.lookedAt !== null && found.services.length === 0 ? (
         <div className={styles.empty}>
           <EmptyState icon="plug" title="No service answers">
@@ -70,28 +94,89 @@ export function ServicesView({ tabs }: { tabs: ReactNode }) {
         </div>
       ) : (
         <div className="fill-row">
-          <DataTable
-            label="Services"
-            columns={columns}
-            rows={found?.services ?? []}
-            keyOf={({ name }) => name}
-            selected={chosen}
-            onSelect={setChosen}
-            sort={sort}
-            onSort={setSort}
-          />
-          {service && <ServiceDetail service={service} onClose={() => setChosen(null)} />}
+          <div className="fill-column">
+            <DataTable
+              label="Services"
+              columns={columns}
+              rows={found?.services ?? []}
+              keyOf={({ name }) => name}
+              selected={chosen}
+              onSelect={setChosen}
+              sort={sort}
+              onSort={setSort}
+            />
+            {found && <Changes found={found} />}
+          </div>
+          {service && (
+            <ServiceDetail
+              key={service.name}
+              lookedAt={found?.lookedAt ?? null}
+              service={service}
+              onClose={() => setChosen(null)}
+            />
+          )}
         </div>
       )}
     </div>
   );
 }
 
-function ServiceDetail({ service, onClose }: { service: ServiceView; onClose: () => void }) {
+/** Jetlab asks only while somebody looks, so each change has the time between two looks. */
+function Changes({ found: { firstAt, changes } }: { found: FoundServices }) {
+  if (firstAt === null) return null;
+  return (
+    <section className={shared.changes} aria-label="Changes" tabIndex={0}>
+      <h2 className={shared.heading}>Changes since {clock(firstAt)}</h2>
+      {changes.length === 0 && <p className="text-3">None that Jetlab has seen.</p>}
+      <ol className={shared.lines}>
+        {changes.map(({ since, at, service, text: change }) => (
+          <li key={`${at} ${service} ${change}`}>
+            <span className="mono text-3 fs-12">
+              {clock(since)} to {clock(at)}
+            </span>{' '}
+            <b>{service}</b> <SafeText text={`${change}.`} />
+          </li>
+        ))}
+      </ol>
+    </section>
+  );
+}
+
+interface ServiceDetailProps {
+  service: ServiceView;
+  lookedAt: number | null;
+  onClose: () => void;
+}
+
+function ServiceDetail({ service, lookedAt, onClose }: ServiceDetailProps) {
+  const times = useAnswer('service.times', { service: service.name }, { again: lookedAt }).answer;
+  const site = useTopic('site.state', null);
+  const isReadOnly = site?.kind === 'remote' && !site.connection.mayChange;
+  const call = (endpoint: { name: string; subject: string }) =>
+    openDialog((close) => <CallDialog service={service.name} endpoint={endpoint} onClose={close} />);
   return (
     <Inspector label="Service" onClose={onClose} head={<h2 className="ellipsis">{service.name}</h2>}>
+      {isReadOnly && (
+        <Section>
+          <p className="text-2 fs-12">This connection is read-only, so Jetlab calls no endpoint.</p>
+        </Section>
+      )}
       {totalsOf(service).map((one) => (
-        <Section key={one.name} title={one.name}>
+        <Section
+          key={one.name}
+          title={one.name}
+          end={
+            <Button
+              size="sm"
+              icon="send"
+              aria-label={`Call ${one.name}`}
+              isDisabled={isReadOnly}
+              onPress={() => call(one)}
+            >
+              Call
+            </Button>
+          }
+        >
           <Facts
             rows={[
               ['Subject', one.subject],
@@ -102,12 +187,13 @@ function ServiceDetail({ service, onClose }: { service: ServiceView; onClose: ()
               one.lastError !== null && ['Last error', <SafeText key="error" text={one.lastError} />],
             ]}
           />
+          <TimesChart points={times?.find(({ endpoint }) => endpoint === one.name)?.points ?? []} />
         </Section>
       ))}
       <Section title={counted(service.instances.length, 'instance')}>
         <Facts
           rows={service.instances.map(({ id, version, isGone, seenAt }) => [
-            id.slice(0, 8),
+            id.slice(-8),
             `${version}${isGone ? `, no answer since ${clock(seenAt)}` : ''}`,
           ])}
         />

@@ -1,7 +1,8 @@
 import { lazyScreen } from '../../ui/lazy-screen.ts';
 import type { WindowApp } from '../app.ts';
 import { ProjectName } from './ProjectName.tsx';
-import { requestOffers } from './request-actions.ts';
+import { ProjectPanel } from './ProjectPanel.tsx';
+import { askAboutCase, requestOffers } from './request-actions.tsx';
 
 /** The lab of a folder, its requests and mocks, and the services that run. */
 export const project: WindowApp = {
@@ -12,5 +13,6 @@ export const project: WindowApp = {
     },
   ],
   offers: [requestOffers],
-  slots: { 'lab.name': ProjectName },
+  opensFile: { extension: '.jetlab', open: askAboutCase },
+  slots: { 'lab.name': ProjectName, 'lab.more': ProjectPanel },
 };

@@ -1,9 +1,9 @@
 import { create } from 'zustand';
 
-/** A text that was changed and not saved, and the version of the file that it began with; `null` for a new file. */
-export interface Draft {
+/** A text that was changed and not saved, and the file as it was at the first change; `null` for a new file. */
+interface Draft {
   text: string;
-  base: string | null;
+  base: { text: string; version: string } | null;
 }
 
 interface DraftState {

@@ -8,9 +8,9 @@ body:
 `;
 
 /** Begins a request under a free name. It is a file once it is saved. Returns its path. */
-export function newRequest(taken: readonly string[]): string {
-  let path = 'request.yaml';
-  for (let n = 2; taken.includes(path); n += 1) path = `request-${n}.yaml`;
-  useDrafts.getState().change(path, { text: FIRST_TEXT, base: null });
+export function newRequest(taken: readonly string[], name = 'request', text = FIRST_TEXT): string {
+  let path = `${name}.yaml`;
+  for (let n = 2; taken.includes(path); n += 1) path = `${name}-${n}.yaml`;
+  useDrafts.getState().change(path, { text, base: null });
   return path;
 }

@@ -1,74 +1,64 @@
 import { useEffect, useState } from 'react';
 import { toErrorData, type ErrorData } from '#domain/errors.ts';
-import type { OutputOf } from '../../../src-main/contract/index.ts';
-import { useHost } from '../../host/index.ts';
+import type { OutputOf, ValueOf } from '../../../src-main/contract/index.ts';
+import { useAnswer, useHost, useWork } from '../../host/index.ts';
+import { announce } from '../../ui/announcer.ts';
 import { useDrafts } from './drafts.ts';
 
 type Saved = OutputOf<'request.read'>;
-type Checked = OutputOf<'request.check'>;
 
 const CHECK_AFTER_MS = 250;
-const NOTHING: Checked = { problems: [], remarks: [] };
 
-interface RequestText {
-  /** The text on screen: the draft, else the file. `null` until the file was read. */
-  text: string | null;
-  isChanged: boolean;
-  /** The file, if another program has changed it since the draft began. */
-  theirs: Saved | null;
-  checked: Checked;
-  error: ErrorData | null;
-  change(text: string): void;
-  /** Begins again from the present file. */
-  takeTheirs(): void;
-}
+export type RequestText = ReturnType<typeof useRequestText>;
 
-/** The text of a request with unsaved changes, and what is wrong with it. @param change counts the changes of the folder */
-export function useRequestText(path: string, change: number): RequestText {
+/** The text of a request with unsaved changes, what is wrong with it, and what other programs have done to its file. */
+export function useRequestText(path: string, { files, change }: ValueOf<'request.files'>) {
   const host = useHost();
   const draft = useDrafts((state) => state.drafts[path]);
-  const [saved, setSaved] = useState<Saved | null>(null);
-  const [error, setError] = useState<ErrorData | null>(null);
-  const [checked, setChecked] = useState<Checked>(NOTHING);
+  const isFile = files.includes(path);
+  const [read, setRead] = useState<{ saved: Saved | null; error: ErrorData | null }>({ saved: null, error: null });
+  const saved = isFile ? read.saved : null;
+  /** The draft, else the file. `null` until the file was read. */
   const text = draft?.text ?? saved?.text ?? null;
+  const checked = useAnswer('request.check', text === null ? undefined : { text }, { quietMs: CHECK_AFTER_MS });
+  const saving = useWork('request.save');
 
   useEffect(() => {
+    if (!isFile) return undefined;
     let isOpen = true;
     host.call('request.read', { path }).then(
-      (read) => isOpen && setSaved(read),
-      // A new file is not there yet.
-      (thrown: unknown) =>
-        isOpen && useDrafts.getState().drafts[path] === undefined && setError(toErrorData(thrown, 'request.read')),
+      (found) => isOpen && setRead({ saved: found, error: null }),
+      (thrown: unknown) => isOpen && setRead({ saved: null, error: toErrorData(thrown, 'request.read') }),
     );
     return () => {
       isOpen = false;
     };
-  }, [host, path, change]);
-
-  useEffect(() => {
-    if (text === null) return undefined;
-    let isOpen = true;
-    const timer = setTimeout(() => {
-      host
-        .call('request.check', { text })
-        .then((found) => isOpen && setChecked(found))
-        // The host cannot be reached. The banner says so.
-        .catch(() => {});
-    }, CHECK_AFTER_MS);
-    return () => {
-      isOpen = false;
-      clearTimeout(timer);
-    };
-  }, [host, text]);
+  }, [host, path, isFile, change]);
 
   const { change: keep, drop } = useDrafts.getState();
+  const isChanged = draft !== undefined && draft.text !== saved?.text;
   return {
-    ...{ text, checked, error },
-    isChanged: draft !== undefined && draft.text !== saved?.text,
-    theirs:
-      draft !== undefined && saved !== null && draft.base !== saved.version && draft.text !== saved.text ? saved : null,
-    change: (next) =>
-      next === saved?.text ? drop(path) : keep(path, { text: next, base: draft?.base ?? saved?.version ?? null }),
-    takeTheirs: () => drop(path),
+    ...{ text, isFile, isChanged, base: draft?.base?.text ?? '', isSaving: saving.isBusy },
+    ...(checked.answer ?? { problems: [], remarks: [] }),
+    error: (isFile ? read.error : null) ?? saving.error ?? checked.error,
+    /** The file, if another program has changed it since the draft began. */
+    theirs: isChanged && saved !== null && draft.base?.version !== saved.version ? saved : null,
+    /** The draft began with a file that is not there any more. */
+    isRemoved: !isFile && draft !== undefined && draft.base !== null,
+    change: (next: string) =>
+      next === saved?.text ? drop(path) : keep(path, { text: next, base: draft ? draft.base : saved }),
+    discard: () => drop(path),
+    /** The host refuses it if the file is not the one that was read last. */
+    save: (written: string) =>
+      saving.run(async () => {
+        const { version } = await host.call('request.save', { path, text: written, base: saved?.version ?? null });
+        const now = { text: written, version };
+        const typed = useDrafts.getState().drafts[path]?.text;
+        setRead({ saved: now, error: null });
+        // What was typed in the meantime is a change of the new file.
+        if (typed === undefined || typed === text) drop(path);
+        else keep(path, { text: typed, base: now });
+        announce(`Saved ${path}`);
+      }),
   };
 }

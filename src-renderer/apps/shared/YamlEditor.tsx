@@ -1,6 +1,7 @@
 import { useMemo, useState } from 'react';
 import type { FileProblem } from '#domain/yaml/file-problem.ts';
 import { CodeEditor } from '../../ui/code-editor/CodeEditor.tsx';
+import type { CodeEditorProps } from '../../ui/code-editor/editor-text.ts';
 import { offsetOf, wordAt } from '../../ui/code-editor/text-place.ts';
 import { cx } from '../../ui/cx.ts';
 import { counted } from '../../ui/figures.ts';
@@ -12,10 +13,11 @@ interface YamlEditorProps {
   text: string;
   onChange: (text: string) => void;
   problems: readonly FileProblem[];
+  complete?: CodeEditorProps['complete'];
 }
 
 /** The text of a file, with its problems under it: each leads to its place. */
-export function YamlEditor({ label, text, onChange, problems }: YamlEditorProps) {
+export function YamlEditor({ label, text, onChange, problems, complete }: YamlEditorProps) {
   const [goTo, setGoTo] = useState<{ at: number } | null>(null);
   const marks = useMemo(
     () =>
@@ -28,7 +30,15 @@ export function YamlEditor({ label, text, onChange, problems }: YamlEditorProps)
   );
   return (
     <>
-      <CodeEditor label={label} language="yaml" value={text} onChange={onChange} problems={marks} goTo={goTo} />
+      <CodeEditor
+        label={label}
+        language="yaml"
+        value={text}
+        onChange={onChange}
+        problems={marks}
+        goTo={goTo}
+        complete={complete}
+      />
       <ProblemList problems={problems} onChoose={({ line, column }) => setGoTo({ at: offsetOf(text, line, column) })} />
     </>
   );

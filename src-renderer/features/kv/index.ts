@@ -1,3 +1,4 @@
+import { lazy } from 'react';
 import { lazyScreen } from '../../ui/lazy-screen.ts';
 
 /** The door of the feature: key-value buckets. */
@@ -5,3 +6,6 @@ export { kvOffers } from './kv-actions.tsx';
 
 /** Loaded when it is first shown. */
 export const KvScreen = lazyScreen(async () => (await import('./KvScreen.tsx')).KvScreen);
+
+/** For a conflict of any text. Loaded at the first one, so it needs a `Suspense` around it. */
+export const MergeDialog = lazy(async () => ({ default: (await import('./entry/MergeDialog.tsx')).MergeDialog }));

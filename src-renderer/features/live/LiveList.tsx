@@ -6,6 +6,7 @@ import { useView } from '../../state/view.ts';
 import { cx } from '../../ui/cx.ts';
 import { bytes, count } from '../../ui/figures.ts';
 import { clockMs } from '../../ui/times.ts';
+import { MisfitMark } from '../payload/index.ts';
 import { useLive } from './live-store.ts';
 import styles from './LiveList.module.css';
 import { useLiveRows } from './use-live-rows.ts';
@@ -143,6 +144,7 @@ function Cells({ row }: { row: LiveRow }) {
       </span>
       <span role="gridcell" title={row.subject}>
         {row.skippedBefore > 0 && <em className={styles.skipped}>{count(row.skippedBefore)} skipped</em>}
+        <MisfitMark misfit={row.misfit} />
         {row.subject}
       </span>
       <span role="gridcell" className="text-2">

@@ -1,6 +1,7 @@
-import { useRef, type ChangeEvent, type ReactNode } from 'react';
+import { useMemo, useRef, type ChangeEvent, type ReactNode } from 'react';
 import { TEMPLATE_FIELDS } from '#domain/message/message-template.ts';
 import { formatJson } from '#domain/text/json-text.ts';
+import { useAnswer } from '../../host/index.ts';
 import { base64Of } from '../../ui/base64.ts';
 import { Button } from '../../ui/Button.tsx';
 import { CodeEditor } from '../../ui/code-editor/CodeEditor.tsx';
@@ -11,6 +12,7 @@ import { Popover } from '../../ui/Popover.tsx';
 import { Segmented } from '../../ui/Segmented.tsx';
 import {
   convertDraft,
+  draftBytes,
   draftProblem,
   draftSize,
   draftState,
@@ -18,6 +20,7 @@ import {
   type PayloadDraft,
 } from './payload-draft.ts';
 import styles from './PayloadEditor.module.css';
+import { SchemaNote } from './SchemaNote.tsx';
 
 const FORMS: readonly { id: DraftForm; label: string }[] = [
   { id: 'json', label: 'JSON' },
@@ -38,6 +41,8 @@ interface PayloadEditorProps {
   forms?: readonly DraftForm[];
   /** The text can have fields such as `{{n}}`, which are filled in when it is sent. */
   hasFields?: boolean;
+  /** Where it goes. The schema of this subject checks it. */
+  subject?: string;
   /** What the caller has found; shown unless the text itself has a problem. */
   children?: ReactNode;
 }
@@ -47,10 +52,11 @@ interface PayloadEditorProps {
  * written in it.
  */
 export function PayloadEditor(props: PayloadEditorProps) {
-  const { label, value, onChange, lines, forms, hasFields = false, children } = props;
+  const { label, value, onChange, lines, forms, hasFields = false, subject, children } = props;
   const input = useRef<HTMLInputElement>(null);
   const options = forms === undefined ? FORMS : FORMS.filter(({ id }) => forms.includes(id));
   const problem = draftProblem(value, hasFields);
+  const verdict = useVerdict(problem === null ? subject : undefined, value, hasFields);
   const isPlain = !hasFields || !value.text.includes('{{');
   const isLayoutable = value.form === 'json' && problem === null && value.text.trim() !== '' && isPlain;
   const read = async (event: ChangeEvent<HTMLInputElement>) => {
@@ -118,8 +124,33 @@ export function PayloadEditor(props: PayloadEditorProps) {
       ) : (
         children
       )}
+      {verdict && (
+        <div className={styles.schema}>
+          <SchemaNote verdict={verdict} />
+        </div>
+      )}
     </section>
   );
+}
+
+const QUIET_MS = 200;
+/** Larger payloads do not fit into one call. */
+const MOST_CHECKED_BYTES = 600_000;
+
+/** What the schema says about the draft, a moment after the last key. */
+function useVerdict(subject: string | undefined, draft: PayloadDraft, hasFields: boolean) {
+  const { form, text } = draft;
+  const file = draft.form === 'file' ? draft.base64 : '';
+  const base64 = useMemo(() => {
+    if (!subject || text.length + file.length > MOST_CHECKED_BYTES) return '';
+    const bytes = form === 'file' ? null : draftBytes({ form, text });
+    return bytes === null || bytes.length > MOST_CHECKED_BYTES ? file : base64Of(bytes);
+  }, [subject, form, text, file]);
+  const source = { at: 'inline', base64 } as const;
+  const isText = form === 'json' || form === 'text';
+  const asked = subject && base64 !== '' ? { subject, source, hasFields: hasFields && isText } : undefined;
+  const { answer } = useAnswer('payload.check', asked, { quietMs: QUIET_MS });
+  return asked === undefined ? null : answer;
 }
 
 function FieldsHelp() {

@@ -1,6 +1,7 @@
 import { useMemo, useRef, useState, type KeyboardEvent } from 'react';
 import type { DecodedPayload, PayloadSource } from '#domain/message/payload.ts';
 import { matches } from '../../actions/index.ts';
+import { useAnswer } from '../../host/index.ts';
 import { announce } from '../../ui/announcer.ts';
 import { Button } from '../../ui/Button.tsx';
 import { copyText } from '../../ui/copy-text.ts';
@@ -16,6 +17,7 @@ import { cutWords, extensionOf, formWords, sizeWords } from './payload-words.ts'
 import { PayloadMenu } from './PayloadMenu.tsx';
 import { PayloadText } from './PayloadText.tsx';
 import styles from './PayloadView.module.css';
+import { SchemaNote } from './SchemaNote.tsx';
 import { useDecoded } from './use-decoded.ts';
 import { usePayloadFile } from './use-payload-file.ts';
 import { keepChoice, readChoice, type ViewChoice } from './view-choice.ts';
@@ -30,6 +32,8 @@ interface PayloadViewProps {
   scope: string;
   /** At the left of the bar; "Payload" unless given. */
   title?: string;
+  /** Of the message. Its schema checks the payload, and names the fields of Protobuf. */
+  subject?: string | undefined;
 }
 
 const FIRST_CHARS = 200_000;
@@ -40,8 +44,12 @@ const HEX_CHARS = 100_000;
  * A payload in its own or the chosen format: nested levels, bytes, or text. Shows its size and whether it is complete,
  * with search, copy and save. The host decodes it, so that no payload can freeze the window.
  */
-export function PayloadView({ source, label, fileName, scope, title = 'Payload' }: PayloadViewProps) {
-  const [choice, setChoice] = useState<ViewChoice>(() => readChoice(scope));
+export function PayloadView({ source, label, fileName, scope, title = 'Payload', subject }: PayloadViewProps) {
+  const [chosen, setChoice] = useState<ViewChoice>(() => readChoice(scope));
+  const checked = useAnswer('payload.check', subject === undefined ? undefined : { subject, source });
+  const verdict = checked.isCurrent ? checked.answer : null;
+  const type = chosen.form === 'auto' && checked.answer?.problems.length === 0 ? checked.answer.type : null;
+  const choice: ViewChoice = type === null ? chosen : { ...chosen, form: 'protobuf', type };
   const [whole, setWhole] = useState<string | null>(null);
   const [find, setFind] = useState<{ text: string; at: number } | null>(null);
   const saveFile = usePayloadFile(source);
@@ -64,7 +72,7 @@ export function PayloadView({ source, label, fileName, scope, title = 'Payload' 
   const current = find && found.length > 0 ? (found[find.at % found.length] ?? null) : null;
 
   const choose = (change: Partial<ViewChoice>) => {
-    const next = { ...choice, ...change };
+    const next = { ...chosen, ...change };
     setChoice(next);
     keepChoice(scope, next);
   };
@@ -113,7 +121,7 @@ export function PayloadView({ source, label, fileName, scope, title = 'Payload' 
         </span>
         <IconButton icon="copy" label="Copy payload" size="sm" isDisabled={!decoded} onPress={() => void copy()} />
         <IconButton icon="download" label="Save payload as file" size="sm" onPress={save} />
-        <PayloadMenu choice={choice} decoded={decoded} onChoose={choose} />
+        <PayloadMenu choice={chosen} decoded={decoded} onChoose={choose} />
       </div>
       {find && (
         <FindBar
@@ -129,6 +137,11 @@ export function PayloadView({ source, label, fileName, scope, title = 'Payload' 
         />
       )}
       {decoded && <State decoded={decoded} canLoadMore={maxChars < MOST_CHARS} onLoad={() => setWhole(key)} />}
+      {verdict && (
+        <div className={styles.note}>
+          <SchemaNote verdict={verdict} />
+        </div>
+      )}
       {shown.at === 'refused' && (
         <div className={styles.note}>
           <ErrorNote error={shown.error} />

@@ -9,4 +9,5 @@ export {
   looksLikeJson,
   type PayloadDraft,
 } from './payload-draft.ts';
+export { MisfitMark } from './SchemaNote.tsx';
 export { useDecodedPayload } from './use-decoded.ts';

@@ -7,13 +7,15 @@ interface InlinePayloadProps {
   label: string;
   /** Key for the saved format. */
   scope: string;
+  /** Of the message, for its schema. */
+  subject?: string;
 }
 
 /** Limit for one request, as a whole number of base64 groups. */
 const MOST = 899_996;
 
 /** A payload that the window has, however it came here. */
-export function InlinePayload({ payload, label, scope }: InlinePayloadProps) {
+export function InlinePayload({ payload, label, scope, subject }: InlinePayloadProps) {
   const isCut = payload.length > MOST;
   return (
     <>
@@ -28,6 +30,7 @@ export function InlinePayload({ payload, label, scope }: InlinePayloadProps) {
         label={label}
         fileName="payload"
         scope={scope}
+        subject={isCut ? undefined : subject}
       />
     </>
   );

@@ -22,7 +22,7 @@ import {
   type Command,
 } from '@codemirror/view';
 import { editorLook } from './editor-look.ts';
-import type { Complete, EditorLanguage } from './editor-text.ts';
+import type { CodeEditorProps, EditorLanguage } from './editor-text.ts';
 
 /** Keys that belong to the page: Ctrl Enter sends what was written. The editor would add a line. */
 const OF_PAGE = new Set(['Mod-Enter']);
@@ -69,11 +69,11 @@ export function languageOf(language: EditorLanguage): Extension {
 }
 
 /** Completion from a function of text and place; opens while typing, and by Ctrl Space. */
-export function completionFrom(complete: () => Complete | undefined): Extension {
+export function completionFrom(complete: () => CodeEditorProps['complete']): Extension {
   return autocompletion({
     override: [
-      ({ state, pos, explicit }) => {
-        const found = complete()?.(state.doc.toString(), pos);
+      async ({ state, pos, explicit }) => {
+        const found = await complete()?.(state.doc.toString(), pos);
         if (!found || found.options.length === 0 || (!explicit && found.from === pos)) return null;
         return { from: found.from, options: found.options.map((one) => ({ ...one })) };
       },

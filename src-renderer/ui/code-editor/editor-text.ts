@@ -17,10 +17,8 @@ export interface EditorCompletion {
 }
 
 /** Completions at a position. `from` is the start of the word that the user is typing. */
-export type Complete = (
-  text: string,
-  position: number,
-) => { from: number; options: readonly EditorCompletion[] } | null;
+export type Complete = (text: string, position: number) => Completed;
+type Completed = { from: number; options: readonly EditorCompletion[] } | null;
 
 export type EditorLanguage = 'json' | 'yaml' | 'text';
 
@@ -33,7 +31,8 @@ export interface CodeEditorProps {
   readOnly?: boolean;
   language?: EditorLanguage;
   problems?: readonly EditorProblem[];
-  complete?: Complete;
+  /** It may also ask the host. */
+  complete?: ((text: string, position: number) => Completed | Promise<Completed>) | undefined;
   /** Puts the caret at the offset and the focus into the editor, each time the object is a new one. */
   goTo?: { at: number } | null;
   /** Height in lines; without it the editor fills its parent. */

@@ -16,9 +16,14 @@ export const project: CommandGroup = {
       'answer in place of services that are not there, until you press Ctrl C',
       async () => (await import('./mock.ts')).mockCommand,
     ],
-    services: [
+    'services [options]': [
       'list the services that run, with their requests, errors and times',
       async () => (await import('./services.ts')).servicesCommand,
+    ],
+    secret: ['keep the secrets of requests in the keychain', async () => (await import('./secret.ts')).secretCommand],
+    case: [
+      'pack a failure into one file, or open the case of somebody else',
+      async () => (await import('./case.ts')).caseCommand,
     ],
   },
 };

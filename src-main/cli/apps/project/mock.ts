@@ -3,14 +3,13 @@ import type { Command } from 'commander';
 import { JetlabError } from '#domain/errors.ts';
 import type { RunningMock } from '#domain/mock/mock.ts';
 import { formatClock } from '#domain/text/elapsed.ts';
+import { isMock } from '../../../core/apps/project/mock/parse-mock.ts';
 import { readProject } from '../../../core/apps/project/read-project.ts';
 import { nameIn, readText, yamlFilesIn } from '../../../core/apps/project/request/request-files.ts';
 import { explainArguments } from '../../arguments.ts';
 import type { Cli } from '../../cli.ts';
 import { EXIT } from '../../exit-codes.ts';
 import { withLab } from '../../lab.ts';
-
-const IS_MOCK = /^["']?jetlab["']?\s*:\s*["']?mock\b/m;
 
 export function mockCommand(mock: Command, cli: () => Cli): void {
   explainArguments(mock, 'files or folders; all mocks of the project, unless given').action((paths: string[]) =>
@@ -62,7 +61,7 @@ function mocksAt(paths: readonly string[], project: string | null): { name: stri
     if (!stats.isDirectory()) return [{ name: path, text: readText(path) }];
     const found = yamlFilesIn(path)
       .map((file) => ({ name: nameIn(path, file), text: readText(file) }))
-      .filter(({ text }) => IS_MOCK.test(text));
+      .filter(({ text }) => isMock(text));
     if (found.length === 0) throw new JetlabError('mock-missing', { path });
     return found;
   });

@@ -1,7 +1,11 @@
-import { spawn, type ChildProcess } from 'node:child_process';
-import { cp, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
+import { once } from 'node:events';
+import { existsSync } from 'node:fs';
+import { cp, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { createServer, type AddressInfo, type Server } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { unzipSync } from 'fflate';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { RequestOutcome } from '#domain/request/outcome.ts';
 import type { ServiceView } from '#domain/service/service.ts';
@@ -10,10 +14,12 @@ import { findTestBlock, testServerProgram, until } from '../../../../broker/test
 const ROOT = join(import.meta.dirname, '../../../..');
 const ENTRY = join(ROOT, 'out/main/cli.js');
 
-/** The example, as somebody else gets it: a copy in an empty folder. */
+/** The example, as somebody else gets it: a clone in an empty folder. */
 let home: string;
 let shop: string;
 let env: NodeJS.ProcessEnv;
+/** The workspaces of the cases that were opened. */
+const opened: string[] = [];
 const running: ChildProcess[] = [];
 
 interface Answer {
@@ -33,15 +39,46 @@ function start(program: string, args: string[], extra: NodeJS.ProcessEnv = {}, c
 
 const jetlab = (...args: string[]): Promise<Answer> => start(process.execPath, [ENTRY, ...args]).ended;
 
+/** An experiment finds only the leader of its own stream, so this one names the node. */
+const killing = (node: string): string => `name: The leader of ORDERS dies
+hypothesis: The cluster is whole again afterwards.
+stream: { name: EXP_SHOP, subjects: [exp.shop], num_replicas: 3 }
+publishers: [{ name: probe, subjects: [exp.shop], rate: 20, window: 1 }]
+steps:
+  - { do: wait, for: steady, within: 30s }
+  - { do: inject, id: kill, fault: { kind: node.kill, aim: { by: node, node: ${node} } } }
+  - { do: pause, for: { from: 2s, to: 2s } }
+  - { do: heal, id: kill }
+  - { do: wait, for: whole, within: 60s }
+`;
+
+/** A port that a project can ask for, and that this test holds. */
+async function takenPort(): Promise<Server> {
+  for (let port = 2_100; ; port += 10) {
+    const server = createServer().listen(port, '127.0.0.1');
+    const isOurs = await once(server, 'listening').then(Boolean, () => false);
+    if (isOurs) return server;
+  }
+}
+
 beforeAll(async () => {
   home = await mkdtemp(join(tmpdir(), 'jetlab project-'));
   shop = join(home, 'shop');
-  await cp(join(ROOT, 'docs/examples/shop'), shop, { recursive: true });
+  const origin = join(home, 'origin');
+  await cp(join(ROOT, 'docs/examples/shop'), origin, { recursive: true });
+  const commit = ['-c', 'user.name=test', '-c', 'user.email=test@example.invalid', 'commit', '--message', 'Shop'];
+  for (const args of [['init'], ['add', '.'], commit, ['clone', '.', shop]])
+    execFileSync('git', args, { cwd: origin, env: { PATH: process.env['PATH'], HOME: home }, stdio: 'ignore' });
   const { base } = await findTestBlock(['n1', 'n2', 'n3']);
   const { JETLAB_WORKSPACE: _, ...usual } = process.env;
   env = {
     ...usual,
-    ...{ HOME: home, XDG_DATA_HOME: join(home, 'data'), LOCALAPPDATA: join(home, 'data') },
+    ...{
+      HOME: home,
+      XDG_CONFIG_HOME: join(home, 'config'),
+      XDG_DATA_HOME: join(home, 'data'),
+      LOCALAPPDATA: join(home, 'data'),
+    },
     ...{
       JETLAB_FIRST_PORT: String(base),
       JETLAB_NATS_SERVER: testServerProgram().path,
@@ -51,6 +88,7 @@ beforeAll(async () => {
 });
 afterAll(async () => {
   for (const child of running) child.kill();
+  for (const workspace of opened) await jetlab('down', '--workspace', workspace);
   await jetlab('down');
   await rm(home, { recursive: true, force: true, maxRetries: 5 });
 });
@@ -65,7 +103,7 @@ test('somebody who gets the folder of a project has its lab, its requests and it
   const hasOne = async () => /ORDERS +orders\.\*\.created +1 /.test((await jetlab('streams')).out);
   await until('the first message is in the list', hasOne, { everyMs: 500 });
 
-  const [url = ''] = /nats:\/\/\S+/.exec(up.out) ?? [];
+  const url = [...new Set(up.out.match(/nats:\/\/[\d.:]+/g))].join();
   const mock = start(process.execPath, [ENTRY, 'mock']);
   running.push(mock.child);
   await until('the mock answers', () => mock.told.out.includes('Payments answers'), { lastSeen: () => mock.told.err });
@@ -86,6 +124,20 @@ test('somebody who gets the folder of a project has its lab, its requests and it
   expect(JSON.parse(services.out) as ServiceView[]).toMatchObject([
     { name: 'payments', instances: [{ version: '1.0.0' }] },
   ]);
+
+  const streams = JSON.parse((await jetlab('streams', '--json')).out) as { name: string; leader: string }[];
+  await writeFile(join(shop, 'leader-dies.yaml'), killing(streams.find(({ name }) => name === 'ORDERS')?.leader ?? ''));
+  const during = await jetlab('request', 'run', '--during', 'leader-dies.yaml', '--json');
+  const { verdict, requests } = JSON.parse(during.out) as {
+    verdict: object | null;
+    requests: { outcome: RequestOutcome }[];
+  };
+  // Nobody can store an order for the seconds of the election, and the run says so.
+  expect(during.code).toBe(1);
+  expect(verdict).not.toBeNull();
+  expect(new Set(requests.map((one) => one.outcome.isMet))).toEqual(new Set([true, false]));
+  await until('the shop works again', async () => (await jetlab('request', 'run')).code === 0, { everyMs: 500 });
+
   mock.child.kill('SIGINT');
   expect(await mock.ended).toMatchObject({ code: 130 });
   expect(mock.told.out).toContain('payments.charge  answered');
@@ -99,8 +151,41 @@ test('a body that does not fit the schema of the design is named', async () => {
   );
 
   expect((await jetlab('request', 'run', 'schema.yaml')).out).toContain(
-    "The body fits its schema: it must have required property 'customer'; total must be number",
+    'The body fits its schema in the design shop: customer is missing; total must be a number',
   );
+  expect((await jetlab('kv', 'put', 'settings', 'paid.1', '"yes"')).err).toBe(
+    'The payload does not fit its schema in schemas/paid.json: it must be a boolean.\n',
+  );
+});
+
+test('check-traffic counts what does not fit, by subject and field', async () => {
+  const check = start(process.execPath, [ENTRY, 'design', 'check-traffic', '--for', '5m']);
+  running.push(check.child);
+  await until('it listens', () => check.told.err.includes('Listening'), { lastSeen: () => check.told.err });
+
+  const wrong = await jetlab('pub', 'payments.charge', '{"id":"{{uuid}}","total":"{{n}}"}', '--core', '--count', '3');
+  await jetlab('pub', 'payments.charge', '{"id":"{{uuid}}","total":{{n}}}', '--core');
+  check.child.kill('SIGINT');
+  const { code, out } = await check.ended;
+
+  expect(wrong.err).toContain('The payload does not fit its schema in the design shop: total must be a number.');
+  expect(code).toBe(10);
+  expect(out).toMatch(/payments\.charge +4 +3 +0 +the design shop/);
+  expect(out).toContain('3 × total must be a number');
+});
+
+test('a request of 5 MB is refused with the way out, and so is such a body', async () => {
+  const large = 'x'.repeat(5_000_000);
+  await writeFile(join(shop, 'large.yaml'), `jetlab: request\nsubject: a\nbody: ${large}\n`);
+  await writeFile(join(shop, 'large.txt'), large);
+  await writeFile(join(shop, 'beside.yaml'), 'jetlab: request\nsubject: a\nhow: core\nbodyFile: large.txt\n');
+
+  expect((await jetlab('request', 'run', 'large.yaml')).err).toMatch(
+    /large\.yaml has 5.* MB, and a request can have 200 kB[^]*bodyFile/,
+  );
+  expect((await jetlab('request', 'run', 'beside.yaml')).out).toMatch(/Jetlab can send the message: .*max_payload/);
+  await writeFile(join(shop, 'large.txt'), large.slice(0, 900_000));
+  expect(await jetlab('request', 'run', 'beside.yaml')).toMatchObject({ code: 0 });
 });
 
 test('a request that is not as expected ends with 1 and says why', async () => {
@@ -115,16 +200,20 @@ test('a request that is not as expected ends with 1 and says why', async () => {
   expect(out).toContain('total: expected 2, got 1');
 });
 
-test('a design that the lab refuses is not called made', async () => {
+test('a project whose ports are taken says so, and runs on others; a design that its lab refuses is not called made', async () => {
   const other = join(home, 'one');
   await cp(join(ROOT, 'docs/examples/shop'), other, { recursive: true });
   const file = join(other, 'jetlab.yaml');
-  await writeFile(file, `${await readFile(file, 'utf8')}lab: { nodes: 1 }\n`);
+  await using taken = await takenPort();
+  const { port } = taken.address() as AddressInfo;
+  await writeFile(file, `${await readFile(file, 'utf8')}lab: { nodes: 1, ports: ${port} }\n`);
   const inOther = (...args: string[]): Promise<Answer> => start(process.execPath, [ENTRY, ...args], {}, other).ended;
 
-  const { out } = await inOther('up', '--detach');
+  const refused = await inOther('up', '--detach');
+  const { out } = await inOther('up', '--detach', '--port-base', 'auto');
   await inOther('down');
 
+  expect(refused).toMatchObject({ code: 1, err: expect.stringMatching(`Port ${port} is in use[^]*--port-base auto`) });
   expect(out).toContain('Nothing of design.yaml was made. ORDERS: ');
   expect(out).not.toContain('the stream ORDERS');
   expect(out).toContain('Made the bucket settings, 1 key of settings.');
@@ -135,4 +224,65 @@ test('outside of a project, requests need a path, and an unknown environment is 
   expect((await outside.ended).err).toContain('There is no jetlab.yaml');
 
   expect((await jetlab('request', 'run', '--env', 'staging')).err).toContain('It has local.');
+});
+
+test('an environment whose context this computer lacks sends nothing, and says how to get it', async () => {
+  const file = join(shop, 'jetlab.yaml');
+  await writeFile(file, `${await readFile(file, 'utf8')}  staging: { context: shop-staging }\n`);
+
+  expect(await jetlab('request', 'run', '--env', 'staging')).toMatchObject({
+    ...{
+      code: 1,
+      out: '',
+      err: expect.stringMatching(/staging works on the connection shop-staging[^]*nats context add/),
+    },
+  });
+});
+
+test('somebody who opens a case sees the same failure, and nothing that was masked', async () => {
+  for (const child of running) child.kill();
+  await jetlab('pub', 'orders.bug.created', '{"email":"ada@example.org","token":"t-123456"}');
+  await jetlab('kv', 'put', 'settings', 'limit', '5');
+  await mkdir(join(shop, 'requests/bugs'));
+  await writeFile(
+    join(shop, 'requests/bugs/limit.yaml'),
+    'jetlab: request\nsubject: ping\nhow: core\nexpect: { keys: [{ bucket: settings, key: limit, value: 9 }], eventually: 1ms }\n',
+  );
+  const failure = 'settings has the key limit as expected: expected 9, got 5';
+  expect((await jetlab('request', 'run', 'requests/bugs')).out).toContain(failure);
+
+  const refused = await jetlab('case', 'save', join(home, 'exact.jetlab'));
+  expect(refused).toMatchObject({ code: 1, out: expect.stringContaining('ORDERS: the field token') });
+  expect(refused.out).toContain(`bugs/limit.yaml: ${failure}`);
+  expect(existsSync(join(home, 'exact.jetlab'))).toBe(false);
+  const masks = ['--mask', '$..token', '--mask', '$..email'];
+  expect(await jetlab('case', 'save', join(home, 'masked'), ...masks)).toMatchObject({ code: 0 });
+  expect(await jetlab('case', 'save', join(home, 'exact.jetlab'), '--anyway')).toMatchObject({ code: 0 });
+  await jetlab('down');
+
+  for (const name of ['masked', 'exact']) {
+    const path = join(home, `${name}.jetlab`);
+    const hasEmail = Object.values(unzipSync(await readFile(path))).some((bytes) => {
+      const text = Buffer.from(bytes).toString('latin1');
+      const decoded = [...text.matchAll(/"base64":"([^"]*)"/g)].map(([, one = '']) => atob(one));
+      return [text, ...decoded].some((one) => one.includes('ada@example.org'));
+    });
+    expect(hasEmail).toBe(name === 'exact');
+
+    const told = await start(process.execPath, [ENTRY, 'case', 'open', path, '--no-open', '--json'], {}, home).ended;
+    expect(told).toMatchObject({ code: 0 });
+    const { folder, workspace, problems } = JSON.parse(told.out) as { folder: string; workspace: string; problems: [] };
+    opened.push(workspace);
+    const there = (...args: string[]): Promise<Answer> => start(process.execPath, [ENTRY, ...args], {}, folder).ended;
+
+    expect(problems).toEqual([]);
+    expect((await there('services')).out).toBe('No service answers.\n');
+    expect((await there('request', 'run', 'requests/bugs')).out).toContain(failure);
+    const { figures } = JSON.parse((await there('consumer', 'info', 'ORDERS', 'worker', '--json')).out) as {
+      figures: { num_pending: number; num_ack_pending: number };
+    };
+    expect(figures.num_pending + figures.num_ack_pending).toBeGreaterThan(0);
+    expect((await there('recording', 'list', '--json')).out).toContain('"imported"');
+    await there('down');
+  }
 });

@@ -1,3 +1,4 @@
+import { whoAnswered } from '#domain/mock/who-answered.ts';
 import { failures, type RequestOutcome } from '#domain/request/outcome.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
@@ -15,12 +16,14 @@ interface Problem {
   text: string;
 }
 
-/** One line for a request, and one for each thing that is not as expected. */
+/** One line for a request, and one for each thing that is not as expected, and for each answer of a mock. */
 export function outcomeLines({ file, outcome }: Sent, style: Style): string[] {
   const { name, tookMs, steps, isMet } = outcome;
   const word = isMet ? style.good('ok    ') : style.bad('failed');
   const wrong = steps.flatMap((step) =>
-    failures(step).map((text) => `       ${steps.length > 1 ? `${step.name}: ` : ''}${text}`),
+    [...failures(step), ...[whoAnswered(step.result) ?? []].flat()].map(
+      (text) => `       ${steps.length > 1 ? `${step.name}: ` : ''}${text}`,
+    ),
   );
   return [`${word} ${style.strong(name)}  ${style.faint(`${file}, ${formatLength(tookMs)}`)}`, ...wrong];
 }
@@ -57,5 +60,5 @@ export function checkLines(
     ...problems.map(({ line, column, text }) => `${style.bad('error  ')} ${file}:${line}:${column}  ${text}.`),
     ...remarks.map(({ line, column, text }) => `${style.late('warning')} ${file}:${line}:${column}  ${text}.`),
   ]);
-  return lines.length > 0 ? lines : [`${formatCountOf(checked.length, 'request')} without mistakes.`];
+  return lines.length > 0 ? lines : [`${formatCountOf(checked.length, 'file')} without mistakes.`];
 }

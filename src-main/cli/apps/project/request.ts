@@ -1,23 +1,27 @@
-import { basename, dirname, relative } from 'node:path';
+import { existsSync } from 'node:fs';
+import { basename, dirname, relative, resolve } from 'node:path';
 import { InvalidArgumentError, type Command } from 'commander';
-import { JetlabError } from '#domain/errors.ts';
+import { isJetlabError, JetlabError } from '#domain/errors.ts';
 import { jsonOr } from '#domain/request/differences.ts';
 import { junitText } from '#domain/request/junit.ts';
 import type { RequestOutcome } from '#domain/request/outcome.ts';
 import type { RequestFile, Variables } from '#domain/request/request-file.ts';
 import { callOther, valueOfOther } from '../../../core/apps/project/call-other.ts';
-import { designOf } from '../../../core/apps/project/project-folders.ts';
-import { readProject, type Project } from '../../../core/apps/project/read-project.ts';
+import { isMock, parseMock } from '../../../core/apps/project/mock/parse-mock.ts';
+import { environmentOf, folderOf } from '../../../core/apps/project/project-folders.ts';
+import { parseProject, readProject, type Project } from '../../../core/apps/project/read-project.ts';
 import { parseRequest } from '../../../core/apps/project/request/parse-request.ts';
-import { requestTextsAt } from '../../../core/apps/project/request/request-files.ts';
-import { runRequest } from '../../../core/apps/project/request/run-request.ts';
+import { nameIn, readText, requestTextsAt, yamlFilesIn } from '../../../core/apps/project/request/request-files.ts';
+import { RequestHistory } from '../../../core/apps/project/request/request-history.ts';
+import { runRequest, type RunOptions } from '../../../core/apps/project/request/run-request.ts';
+import { Secrets } from '../../../core/apps/project/request/secrets.ts';
 import type { Cli } from '../../cli.ts';
 import { EXIT } from '../../exit-codes.ts';
 import { withLab, type Lab } from '../../lab.ts';
-import { writeTextFile } from '../../text-file.ts';
+import { readTextFile, writeTextFile } from '../../text-file.ts';
 import { checkLines, duringLines, outcomeLines, totalLine } from './request-words.ts';
 
-interface RunOptions {
+interface Flags {
   env?: string;
   var: Variables;
   junit?: string;
@@ -36,19 +40,26 @@ export function requestCommand(request: Command, cli: () => Cli): void {
     .option('--env <name>', 'an environment of jetlab.yaml: its servers and variables')
     .option('--var <name=value>', 'a variable for the fields; can be repeated', addVariable, {})
     .option('--junit <file>', 'also write the results for a build server')
-    .option('--during <experiment>', 'repeat the requests while this experiment runs')
-    .action(async (paths: string[], options: RunOptions) => {
-      const { out, project, context } = cli();
+    .option('--during <experiment>', 'repeat the requests while this experiment runs: one of the catalogue, or a file')
+    .action(async (paths: string[], options: Flags) => {
+      const { out, project, context, workspaceDir } = cli();
       const known = project === null ? null : readProject(project);
       const environment = environmentOf(known, options.env);
       const requests = requestsAt(pathsOr(paths, known)).map(valid);
-      const sends = { variables: { ...environment?.variables, ...options.var }, design: designOf(known) };
+      const sends = {
+        variables: { ...environment?.variables, ...options.var },
+        secrets: new Secrets(workspaceDir),
+        environment: options.env,
+      };
       const site = { ...cli(), context: environment?.context ?? context };
       const outcomes = await withLab(site, (lab) =>
         options.during === undefined
           ? sendAll(lab, requests, sends, (one) => out.item(one, (style) => outcomeLines(one, style)))
           : sendDuring(lab, cli(), options.during, requests, sends),
-      );
+      ).catch((error: unknown) => {
+        throw namingEnvironment(error, options.env, environment?.context);
+      });
+      if (site.context === null) remember(workspaceDir, outcomes);
       if (options.junit !== undefined) writeTextFile(options.junit, junitText(outcomes));
       if (!out.isJson) out.lines(totalLine(outcomes, out.style));
       if (outcomes.some(({ outcome }) => !outcome.isMet)) process.exitCode = EXIT.refused;
@@ -56,11 +67,14 @@ export function requestCommand(request: Command, cli: () => Cli): void {
 
   request
     .command('check [paths...]')
-    .description('check request files, and name secrets in them; needs no lab')
+    .description(
+      'check request files, and name secrets in them; without PATHS, also jetlab.yaml and the mocks; needs no lab',
+    )
     .action((paths: string[]) => {
       const { out, project } = cli();
       const known = project === null ? null : readProject(project);
-      const checked = requestsAt(pathsOr(paths, known)).map(({ path, read }) => ({
+      const others = paths.length > 0 || known === null ? [] : othersOf(known);
+      const checked = [...requestsAt(pathsOr(paths, known)), ...others].map(({ path, read }) => ({
         ...{ file: path, problems: read.problems },
         remarks: read.file === null ? [] : (read.remarks ?? []),
       }));
@@ -80,42 +94,56 @@ function requestsAt(paths: readonly string[]) {
   return paths.flatMap(requestTextsAt).map(({ path, text }) => ({ path, read: parseRequest(text) }));
 }
 
+/** jetlab.yaml and the mocks. */
+function othersOf({ file, mocks }: Project) {
+  const here = (path: string): string => relative(process.cwd(), path);
+  const texts = yamlFilesIn(mocks).map((path) => ({ path: here(path), text: readText(path) }));
+  return [
+    { path: here(file), read: parseProject(readText(file)) },
+    ...texts.filter(({ text }) => isMock(text)).map(({ path, text }) => ({ path, read: parseMock(text) })),
+  ];
+}
+
 /** @throws JetlabError `project-file-invalid` */
 function valid({ path, read }: ReturnType<typeof requestsAt>[number]): NamedRequest {
   if (read.file === null) throw new JetlabError('project-file-invalid', { file: path, problems: read.problems });
   return { path, file: read.file };
 }
 
-/** @throws JetlabError `environment-unknown`, `project-missing` */
-function environmentOf(project: Project | null, name: string | undefined) {
-  if (name === undefined) return null;
-  if (project === null) throw new JetlabError('project-missing', { folder: process.cwd() });
-  const found = Object.hasOwn(project.environments, name) ? project.environments[name] : undefined;
-  if (found === undefined)
-    throw new JetlabError('environment-unknown', { name, known: Object.keys(project.environments) });
-  return found;
+/** A connection of an environment is somebody else's name for it, so it is often missing. */
+function namingEnvironment(error: unknown, name: string | undefined, context: string | undefined): unknown {
+  const isMissing = isJetlabError(error, 'connection-unknown') && name !== undefined && context !== undefined;
+  return isMissing ? new JetlabError('environment-without-connection', { name, context }, { cause: error }) : error;
 }
 
-interface SendOptions {
-  variables: Variables;
-  /** The text of the project's design. */
-  design: string | null;
+/** Adds the runs of the project's requests to their history, which the window shows. */
+function remember(workspace: string, outcomes: Outcomes): void {
+  const [folder, history] = [folderOf(workspace, 'requests'), new RequestHistory(workspace)];
+  for (const file of new Set(outcomes.map((one) => one.file))) {
+    const path = nameIn(folder, resolve(file));
+    const runs = outcomes.flatMap((one) => (one.file === file ? [one.outcome] : []));
+    // Of many rounds, those that failed tell the most.
+    const failed = runs.filter(({ isMet }) => !isMet);
+    if (!path.startsWith('..')) history.add(path, (failed.length > 0 ? failed : runs).toReversed());
+  }
 }
+
+type SendOptions = Pick<RunOptions, 'variables' | 'secrets' | 'environment'>;
 
 type Outcomes = { file: string; outcome: RequestOutcome }[];
 
 async function sendAll(
   lab: Lab,
   requests: readonly NamedRequest[],
-  { variables, design }: SendOptions,
+  options: SendOptions,
   tell: (one: Outcomes[number]) => void,
 ): Promise<Outcomes> {
   const outcomes: Outcomes = [];
   for (const { path, file } of requests) {
     const outcome = await Promise.race([
       runRequest(file, {
-        ...{ host: lab.host, variables, env: process.env, name: basename(path).replace(/\.ya?ml$/i, '') },
-        ...{ folder: dirname(path), design },
+        ...options,
+        ...{ host: lab.host, name: basename(path).replace(/\.ya?ml$/i, ''), folder: dirname(path) },
       }),
       lab.lost,
     ]);
@@ -141,7 +169,9 @@ async function sendDuring(
 ): Promise<Outcomes> {
   type Status = { at: string; run: ExperimentEnd & { at: string; runId: string } };
   const file = experiment.endsWith('.yaml') ? experiment : `${experiment}.yaml`;
-  const { text } = await callOther<{ text: string }>(lab.host, 'experiment.read', { file, from: 'catalogue' });
+  const { text } = existsSync(file)
+    ? { text: readTextFile(file) }
+    : await callOther<{ text: string }>(lab.host, 'experiment.read', { file, from: 'catalogue' });
   const { runId } = await callOther<{ runId: string }>(lab.host, 'experiment.start', { text });
   let isOver = false;
   const over = valueOfOther<Status>(

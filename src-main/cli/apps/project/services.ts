@@ -1,24 +1,44 @@
-import type { Command } from 'commander';
-import { totalsOf, versionsOf, type ServiceView } from '#domain/service/service.ts';
+import { Option, type Command } from 'commander';
+import { JetlabError } from '#domain/errors.ts';
+import { writeSamples } from '#domain/metrics/sample.ts';
+import { serviceSamples } from '#domain/service/service-samples.ts';
+import { totalsOf, versionsOf, type FoundServices, type ServiceView } from '#domain/service/service.ts';
 import { formatCount } from '#domain/text/count.ts';
-import { formatLength } from '#domain/text/elapsed.ts';
+import { formatClock, formatLength } from '#domain/text/elapsed.ts';
 import type { Cli } from '../../cli.ts';
 import type { Style } from '../../format/style.ts';
 import { table } from '../../format/table.ts';
-import { waitFor, withLab } from '../../lab.ts';
-
-/** Jetlab waits until no more services answer. */
-const FIRST_LOOK_MS = 15_000;
+import { withLab } from '../../lab.ts';
 
 export function servicesCommand(services: Command, cli: () => Cli): void {
-  services.action(() =>
-    withLab(cli(), async (lab) => {
-      const { services: found } = await waitFor(lab, 'service.list', null, ({ lookedAt }) => lookedAt !== null, {
-        ...{ what: 'The answer of the services', withinMs: FIRST_LOOK_MS },
-      });
-      cli().out.answer(found, (style) => serviceLines(found, style));
-    }),
-  );
+  services
+    .addOption(new Option('--changes', 'say what has changed since the first look of this lab').conflicts('metrics'))
+    .option('--metrics', 'print the figures in the format of Prometheus')
+    .action((options: { changes?: boolean; metrics?: boolean }) =>
+      withLab(cli(), async ({ host }) => {
+        const { out } = cli();
+        const { services: found, problem, firstAt, changes } = await host.call('service.look', null);
+        if (problem !== null)
+          throw new JetlabError('not-allowed', {
+            reason: `Jetlab cannot ask the services: ${problem.replace(/\.$/, '')}`,
+            wayOut: 'Try again when the servers answer.',
+          });
+        if (options.changes) out.answer({ firstAt, changes }, (style) => changeLines({ firstAt, changes }, style));
+        else if (options.metrics)
+          out.answer(serviceSamples(found), () => writeSamples(serviceSamples(found)).trimEnd());
+        else out.answer(found, (style) => serviceLines(found, style));
+      }),
+    );
+}
+
+function changeLines({ firstAt, changes }: Pick<FoundServices, 'firstAt' | 'changes'>, style: Style): string[] {
+  if (changes.length === 0) return [`No look since ${formatClock(firstAt ?? Date.now())} has found a change.`];
+  return changes
+    .toReversed()
+    .map(
+      ({ since, at, service, text }) =>
+        `${style.faint(`${formatClock(since)} to ${formatClock(at)}`)}  ${style.strong(service)} ${text}.`,
+    );
 }
 
 function serviceLines(services: readonly ServiceView[], style: Style): string[] {
@@ -41,7 +61,11 @@ function serviceLines(services: readonly ServiceView[], style: Style): string[] 
     services.flatMap((service) => {
       const [versions, running] = [versionsOf(service), service.instances.filter(({ isGone }) => !isGone).length];
       const remark =
-        running === 0 ? style.bad('does not answer') : versions.length > 1 ? style.late('two versions') : '';
+        running === 0
+          ? style.bad(`no answer since ${formatClock(Math.max(...service.instances.map(({ seenAt }) => seenAt)))}`)
+          : versions.length > 1
+            ? style.late(`${versions.length} versions at once`)
+            : '';
       const endpoints = totalsOf(service);
       return (endpoints.length > 0 ? endpoints : [null]).map((one, i) => [
         ...(i === 0 ? [style.strong(service.name), versions.join(' '), formatCount(running)] : ['', '', '']),

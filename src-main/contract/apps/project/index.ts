@@ -1,3 +1,4 @@
+import { cases } from './case.ts';
 import { mock } from './mock.ts';
 import { project as folder } from './project.ts';
 import { request } from './request.ts';
@@ -9,4 +10,5 @@ export const project = {
   ...request,
   ...mock,
   ...service,
+  ...cases,
 };

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { ProjectView, SetUp } from '#domain/project/project.ts';
+import { KnownProject, ProjectView, SetUp } from '#domain/project/project.ts';
 import { command, topic } from '../../contract.ts';
 
 /** The project of the workspace: what its `jetlab.yaml` says. */
@@ -8,4 +8,14 @@ export const project = {
   'project.value': topic({ params: z.null(), value: ProjectView.nullable() }),
   /** Makes what the lab lacks: streams and consumers of the design, buckets with their keys, first messages. */
   'project.setUp': command({ input: z.null(), output: SetUp }),
+  /** The lab without a project first, then the projects by name. Those whose folder is gone are left out. */
+  'project.known': command({ input: z.null(), output: z.array(KnownProject) }),
+  /**
+   * Starts Jetlab for a workspace of `project.known`, unless it runs. `here` gives the address to which a page in a browser
+   * can go; `window` opens a window for it, and gives `null`.
+   */
+  'project.open': command({
+    input: z.object({ workspace: z.string(), how: z.enum(['here', 'window']) }),
+    output: z.object({ url: z.string().nullable() }),
+  }),
 };

@@ -1,5 +1,7 @@
 import { z } from 'zod';
 import { RequestOutcome } from '#domain/request/outcome.ts';
+import { MOST_REQUEST_CHARACTERS } from '#domain/request/request-file.ts';
+import { SECRET_FIELD_NAME } from '#domain/request/secret-fields.ts';
 import { command, topic } from '../../contract.ts';
 
 /** A file below the folder of requests: `orders/create.yaml`. */
@@ -10,7 +12,8 @@ const path = z
     /^(?!\/)(?!.*(?:^|\/)\.\.?(?:\/|$))[^\\:]+\.ya?ml$/i,
     'a path below the folder of requests, such as orders/create.yaml',
   );
-const text = z.string().max(200_000);
+const text = z.string().max(MOST_REQUEST_CHARACTERS);
+const secretName = z.string().regex(SECRET_FIELD_NAME, 'a name of letters, digits and _');
 const Problem = z.object({ line: z.number(), column: z.number(), field: z.string(), text: z.string() });
 
 /** Requests as files: of the project, or of the workspace where there is none. */
@@ -21,7 +24,7 @@ export const request = {
       folder: z.string(),
       files: z.array(z.string()),
       /** The environments of the project. */
-      environments: z.array(z.string()),
+      environments: z.array(z.object({ name: z.string(), context: z.string().nullable() })),
       /** Counts the changes of the folder, so that a window knows when to read a file again. */
       change: z.number().int(),
     }),
@@ -39,12 +42,32 @@ export const request = {
     input: z.object({ text }),
     output: z.object({ problems: z.array(Problem), remarks: z.array(Problem) }),
   }),
+  /** What can be written at a place of a text. It replaces the text between `from` and that place. */
+  'request.complete': command({
+    input: z.object({ text, position: z.number().int().min(0) }),
+    output: z.object({
+      from: z.number().int(),
+      options: z.array(
+        z.object({
+          label: z.string(),
+          detail: z.string().exactOptional(),
+          info: z.string().exactOptional(),
+          apply: z.string().exactOptional(),
+        }),
+      ),
+    }),
+  }),
+  /** Puts a secret of the requests into the keychain; `null` removes it. Nothing reads it but a request that is sent. */
+  'request.keepSecret': command({
+    input: z.object({ name: secretName, secret: z.string().min(1).max(20_000).nullable() }),
+    output: z.null(),
+  }),
   /** Sends the request as it is in `text`, with the variables of the environment. */
   'request.run': command({
     input: z.object({ path, text, environment: z.string().nullable() }),
     output: RequestOutcome,
   }),
-  /** What a request came to since Jetlab was started, newest first. */
+  /** What a request came to on these servers, here or on the command line: the last 20 runs, newest first. */
   'request.outcomes': topic({ params: z.object({ path }), value: z.array(RequestOutcome) }),
   /** Writes the templates of the Publish form as files. Those that have a file stay as they are. */
   'request.adoptTemplates': command({ input: z.null(), output: z.object({ files: z.array(z.string()) }) }),

@@ -1,6 +1,7 @@
 import { z } from 'zod';
-import { FoundServices } from '#domain/service/service.ts';
-import { topic } from '../../contract.ts';
+import { SchemaField } from '#domain/message/payload-schema.ts';
+import { EndpointPoint, FoundServices } from '#domain/service/service.ts';
+import { command, topic } from '../../contract.ts';
 
 export const service = {
   /**
@@ -8,4 +9,16 @@ export const service = {
    * longer answer stay on the list.
    */
   'service.list': topic({ params: z.null(), value: FoundServices }),
+  /** Asks them once. */
+  'service.look': command({ input: z.null(), output: FoundServices }),
+  /** What the endpoints of a service did from look to look, oldest first. */
+  'service.times': command({
+    input: z.object({ service: z.string() }),
+    output: z.array(z.object({ endpoint: z.string(), points: z.array(EndpointPoint) })),
+  }),
+  /** The fields of a request to an endpoint, by the schema of the subject or the one that the service tells, and whose it is. */
+  'service.form': command({
+    input: z.object({ service: z.string(), endpoint: z.string(), subject: z.string().max(4_096) }),
+    output: z.object({ from: z.string().nullable(), fields: z.array(SchemaField) }),
+  }),
 };

@@ -1,16 +1,29 @@
 import { existsSync } from 'node:fs';
+import { basename, dirname } from 'node:path';
 import { isJetlabError, JetlabError } from '#domain/errors.ts';
 import { DEFAULT_VERSIONS } from '#domain/lab/server-version.ts';
 import type { ProjectView } from '#domain/project/project.ts';
+import { serviceSamples } from '#domain/service/service-samples.ts';
 import { project as part } from '../../../contract/apps/project/project.ts';
 import { Cell } from '../../ground/serve/cell.ts';
 import { serve } from '../../ground/serve/serve.ts';
-import type { App } from '../app.ts';
+import { pageUrl } from '../../ground/workspace/run-file.ts';
+import type { App, Floors } from '../app.ts';
+import { Arrival } from './case/arrival.ts';
+import { serveCases } from './case/serve-cases.ts';
+import { knownProjects } from './known-projects.ts';
+import { runningHost, startDesktopApp, startWebHost } from './other-host.ts';
+import { linkDesign, projectOf } from './project-folders.ts';
 import { readProject, type Project } from './read-project.ts';
-import { setUp } from './set-up.ts';
+import { Secrets } from './request/secrets.ts';
+import { remarksOn, setUp } from './set-up.ts';
+import { watchFolders } from './watch-project.ts';
 
-/** The lab of a folder with a `jetlab.yaml`. */
-export const project: App = ({ project: file, workspace, board, lab }) => {
+/** The lab of a folder with a `jetlab.yaml`, the way to the other projects, and cases. */
+export const project: App = (floors) => {
+  const { project: file, workspace, board, lab, metrics, ends } = floors;
+  const { root } = workspace.files;
+  const arrival = new Arrival(floors, () => tell());
   if (file !== null && !existsSync(workspace.files.lab)) prepare(file);
 
   /** The lab has never run, so it can begin with what the project says. */
@@ -21,52 +34,84 @@ export const project: App = ({ project: file, workspace, board, lab }) => {
     const size = shape ?? nodes;
     if (size !== undefined) lab.useShape(size);
     if (server !== undefined) workspace.lab.write('versions', { ...DEFAULT_VERSIONS, all: server });
-    if (ports !== undefined) workspace.settings.update({ portBase: ports === 'auto' ? null : ports });
+    // A case runs beside the project that it was made of.
+    if (ports !== undefined && arrival.state === null)
+      workspace.settings.update({ portBase: ports === 'auto' ? null : ports });
   }
 
-  const value = new Cell<ProjectView | null>(file === null ? null : viewOf(file), {
-    onWatched: (isWatched) => {
-      if (isWatched && file !== null) value.set(viewOf(file));
-    },
+  const value = new Cell<ProjectView | null>(null, { onWatched: (isWatched) => isWatched && tell() });
+
+  function tell(): void {
+    if (file === null) return;
+    const design = linkDesign(root);
+    if (value.isWatched) value.set({ ...viewOf(file), design, arrival: arrival.state });
+  }
+
+  // Also without a window: the design can be another one after a switch of the branch.
+  if (file !== null) ends.defer(watchFolders(() => [file, projectOf(root)?.design ?? file].map(dirname), tell));
+  metrics.alsoRead(async () => {
+    const { services, problem } = await board.hostFor('app').call('service.look', null);
+    return problem === null ? serviceSamples(services) : [];
   });
-  board.add(
-    serve(part, {
+  board.add({
+    ...serve(part, {
       'project.value': () => value,
-      'project.setUp': (_, { actor }) => {
-        if (file === null) throw new JetlabError('project-missing', { folder: workspace.files.root });
+      'project.setUp': async (_, { actor }) => {
+        if (file === null) throw new JetlabError('project-missing', { folder: root });
+        await arrival.over;
         const { shape, nodes } = lab.board;
-        return setUp(board.hostFor(actor), readProject(file), { shape, nodes: nodes.length });
+        return setUp(board.hostFor(actor), readProject(file), {
+          shape,
+          nodes: nodes.length,
+          secrets: new Secrets(root),
+        });
       },
+      'project.known': () => knownProjects(root),
+      'project.open': async ({ workspace: other, how }) => ({ url: await open(floors, other, how) }),
     }),
-  );
+    ...serveCases(floors),
+  });
 };
+
+/** @throws JetlabError `project-missing`, `not-allowed` */
+async function open(
+  { workspace, options, ends }: Floors,
+  other: string,
+  how: 'here' | 'window',
+): Promise<string | null> {
+  if (!knownProjects(workspace.files.root).some((known) => known.workspace === other))
+    throw new JetlabError('project-missing', { folder: other });
+  if (how === 'window' && options.hostKind === 'desktop') {
+    startDesktopApp(other);
+    return null;
+  }
+  let run = how === 'here' ? runningHost(other) : null;
+  if (run === null) {
+    const started = await startWebHost(other, { entries: options.entries, opensBrowser: how === 'window' });
+    // Nobody has a terminal in which to end it.
+    ends.defer(started.end);
+    run = started.run;
+  }
+  if (how === 'window') return null;
+  if (run.servesPages) return pageUrl(run);
+  throw new JetlabError('not-allowed', {
+    reason: 'the desktop app has this project open',
+    wayOut: 'Go to its window.',
+  });
+}
 
 function tryRead(file: string): Project | JetlabError {
   try {
     return readProject(file);
   } catch (error) {
-    return error instanceof JetlabError ? error : new JetlabError('project-missing', { folder: file });
+    return error instanceof JetlabError ? error : new JetlabError('project-missing', { folder: dirname(file) });
   }
 }
 
-function viewOf(file: string): ProjectView {
+function viewOf(file: string): Omit<ProjectView, 'design' | 'arrival'> {
   const read = tryRead(file);
-  if (read instanceof JetlabError) {
-    const problems = isJetlabError(read, 'project-file-invalid') ? read.details.problems : [];
-    return {
-      name: file,
-      file,
-      problems: [...problems, ...(problems.length > 0 ? [] : [whole(read.message)])],
-      environments: [],
-    };
-  }
-  const environments = Object.entries(read.environments).map(([name, { context }]) => ({
-    name,
-    context: context ?? null,
-  }));
-  return { name: read.name, file, problems: [], environments };
-}
-
-function whole(text: string): ProjectView['problems'][number] {
-  return { line: 1, column: 1, text };
+  if (!(read instanceof JetlabError)) return { name: read.name, file, problems: [], remarks: remarksOn(read) };
+  const whole = [{ line: 1, column: 1, text: read.message.replace(/\.$/, '') }];
+  const problems = isJetlabError(read, 'project-file-invalid') ? read.details.problems : whole;
+  return { name: basename(dirname(file)), file, problems, remarks: [] };
 }

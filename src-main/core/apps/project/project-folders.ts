@@ -1,7 +1,9 @@
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { linkedProject } from '../../ground/workspace/project-folder.ts';
+import { JetlabError } from '#domain/errors.ts';
+import { workspaceFiles } from '../../ground/workspace/paths.ts';
+import { linkDesigns, linkedProject } from '../../ground/workspace/project-folder.ts';
 import { readProject, type Project } from './read-project.ts';
-import { readText } from './request/request-files.ts';
 
 /** The project of a workspace. `null` without one, and while its file has mistakes. */
 export function projectOf(workspace: string): Project | null {
@@ -18,12 +20,24 @@ export function folderOf(workspace: string, what: 'requests' | 'mocks'): string 
   return projectOf(workspace)?.[what] ?? join(workspace, what);
 }
 
-/** The text of the project's design; `null` without one that can be read. */
-export function designOf(project: Project | null): string | null {
-  if (project?.design === undefined) return null;
-  try {
-    return readText(project.design);
-  } catch {
-    return null;
-  }
+/** `null` without a name. @throws JetlabError `environment-unknown`, `project-missing` */
+export function environmentOf(project: Project | null, name: string | undefined) {
+  if (name === undefined) return null;
+  if (project === null) throw new JetlabError('project-missing', { folder: process.cwd() });
+  const found = Object.hasOwn(project.environments, name) ? project.environments[name] : undefined;
+  if (found === undefined)
+    throw new JetlabError('environment-unknown', { name, known: Object.keys(project.environments) });
+  return found;
+}
+
+/** Makes the design of the project one of the designs of its workspace. Returns its id there; `null` without one. */
+export function linkDesign(workspace: string): string | null {
+  if (linkedProject(workspace) === null) return null;
+  const { designs } = workspaceFiles(workspace);
+  const { name = '', design } = projectOf(workspace) ?? {};
+  const word = /[a-z0-9][a-z0-9-]{0,50}/.exec(name.toLowerCase().replaceAll(/[^a-z0-9]+/g, '-'))?.[0] ?? 'design';
+  // It must not hide a design that the workspace has.
+  const id = existsSync(join(designs, `${word}.yaml`)) ? `${word}-project` : word;
+  linkDesigns(designs, design === undefined ? {} : { [id]: design });
+  return design === undefined ? null : id;
 }

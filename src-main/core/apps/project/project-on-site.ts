@@ -1,18 +1,27 @@
 import { dirname } from 'node:path';
 import type { SitePlug } from '../../servers/site/site-services.ts';
 import { MockService } from './mock/mock-service.ts';
+import { linkDesign } from './project-folders.ts';
 import { RequestService } from './request/request-service.ts';
+import { projectSchemas } from './schema/project-schemas.ts';
 import { ServiceService } from './service/service-service.ts';
 
-/** Requests, services and mocks on any servers. */
+/** Requests, services, mocks and the schemas of the folder on any servers. */
 export const projectOnSite: SitePlug = ({ site, files }) => {
   // The same files for every connection, beside the designs.
   const workspace = dirname(files.designs);
+  linkDesign(workspace);
   return {
-    serve: ({ host }) => ({
-      ...new RequestService(workspace, host).served,
-      ...new ServiceService(site).served,
-      ...new MockService(workspace, site).served,
-    }),
+    schemas: projectSchemas(workspace),
+    serve({ host, schemas }) {
+      const services = new ServiceService(site, schemas);
+      const mocks = new MockService(workspace, site);
+      const served = () => [...services.subjects(), ...mocks.subjects()];
+      return {
+        ...new RequestService({ workspace, root: files.root, host, schemas, served }).served,
+        ...services.served,
+        ...mocks.served,
+      };
+    },
   };
 };

@@ -15,6 +15,8 @@ import type { Project } from './read-project.ts';
 import { parseRequest } from './request/parse-request.ts';
 import { readText, requestTextsAt } from './request/request-files.ts';
 import { runRequest } from './request/run-request.ts';
+import type { Secrets } from './request/secrets.ts';
+import { readSchemas } from './schema/project-schemas.ts';
 
 /** The most replicas that a bucket gets without a wish. */
 const USUAL_REPLICAS = 3;
@@ -26,8 +28,12 @@ const LOOK_EVERY_MS = 100;
  * Makes what the lab lacks. What is there already stays as it is, and first messages go only to a lab without streams: so this
  * can run at every start.
  */
-export async function setUp(host: Host, project: Project, lab: { shape: LabShape; nodes: number }): Promise<SetUp> {
-  const done: SetUp = { made: [], differs: [] };
+export async function setUp(
+  host: Host,
+  project: Project,
+  lab: { shape: LabShape; nodes: number; secrets: Secrets },
+): Promise<SetUp> {
+  const done: SetUp = { made: [], differs: remarksOn(project) };
   const wanted = project.lab.shape ?? project.lab.nodes ?? DEFAULT_SIZE;
   if (!isDeepStrictEqual(wanted, lab.shape))
     done.differs.push(
@@ -38,8 +44,17 @@ export async function setUp(host: Host, project: Project, lab: { shape: LabShape
   for (const bucket of project.buckets) {
     if (!before.has(`KV_${bucket.bucket}`)) await makeBucket(host, project.folder, bucket, lab.nodes, done);
   }
-  if (before.size === 0) await sendFirst(host, project, done);
+  if (before.size === 0) await sendFirst(host, project, lab.secrets, done);
   return done;
+}
+
+/** What is probably a mistake in jetlab.yaml, and the schemas that cannot be used, as sentences. */
+export function remarksOn(project: Project): string[] {
+  const { file, remarks } = project;
+  return [
+    ...remarks.map(({ line, text }) => `${basename(file)}, line ${line}: ${text}.`),
+    ...readSchemas(project).problems,
+  ];
 }
 
 /** What the designer tells of a comparison. */
@@ -111,15 +126,14 @@ async function makeBucket(
   if (stored < total) done.differs.push(`${bucket} has only ${stored} of the ${total} keys of ${keys}.`);
 }
 
-async function sendFirst(host: Host, project: Project, done: SetUp): Promise<void> {
+async function sendFirst(host: Host, project: Project, secrets: Secrets, done: SetUp): Promise<void> {
   const requests = project.messages.flatMap((path) => requestTextsAt(join(project.folder, path)));
   let sent = 0;
   for (const { path, text } of requests) {
     const read = parseRequest(text);
     if (read.file === null) throw new JetlabError('project-file-invalid', { file: path, problems: read.problems });
     const { steps, isMet } = await runRequest(read.file, {
-      ...{ host, name: basename(path), variables: {}, env: process.env },
-      ...{ folder: dirname(path), design: null },
+      ...{ host, secrets, name: basename(path), variables: {}, folder: dirname(path) },
     });
     sent += steps.filter((step) => failures(step).length === 0).length;
     if (!isMet) done.differs.push(sentence(`${basename(path)}: ${steps.flatMap(failures).join('; ')}`));

@@ -1,4 +1,13 @@
-import { closeSync, mkdirSync, openSync, readFileSync, readSync, realpathSync, writeFileSync } from 'node:fs';
+import {
+  closeSync,
+  mkdirSync,
+  openSync,
+  readFileSync,
+  readSync,
+  realpathSync,
+  renameSync,
+  writeFileSync,
+} from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 
 /** The name of the file that ties a lab to a folder. */
@@ -71,5 +80,27 @@ export function linkedProject(workspace: string): string | null {
     return typeof file === 'string' ? file : null;
   } catch {
     return null;
+  }
+}
+
+/** Among the designs of a workspace: where those are that belong to its project. */
+const ELSEWHERE = 'elsewhere.json';
+
+/** Says which files of other folders count as designs, by their ids. Writing it also tells those who watch the designs. */
+export function linkDesigns(designs: string, paths: Readonly<Record<string, string>>): void {
+  mkdirSync(designs, { recursive: true });
+  // A command and the host can write it at once, and neither may read half of it.
+  const [file, beside] = [join(designs, ELSEWHERE), join(designs, `${ELSEWHERE}.${process.pid}`)];
+  writeFileSync(beside, `${JSON.stringify(paths, null, 2)}\n`);
+  renameSync(beside, file);
+}
+
+/** The paths of the designs in other folders, by their ids. */
+export function linkedDesigns(designs: string): Map<string, string> {
+  try {
+    const paths = JSON.parse(readFileSync(join(designs, ELSEWHERE), 'utf8')) as Record<string, unknown>;
+    return new Map(Object.entries(paths).filter((one): one is [string, string] => typeof one[1] === 'string'));
+  } catch {
+    return new Map();
   }
 }

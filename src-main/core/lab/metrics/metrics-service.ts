@@ -1,6 +1,7 @@
 import { toErrorData } from '#domain/errors.ts';
 import { METRICS_PORT, type MetricsAddress } from '#domain/metrics/address.ts';
 import { ENDPOINTS, metricsText, type NodeReports } from '#domain/metrics/metrics-text.ts';
+import { writeSamples, type Sample } from '#domain/metrics/sample.ts';
 import { metrics as metricsPart } from '../../../contract/metrics.ts';
 import { Cell } from '../../ground/serve/cell.ts';
 import { serve, type Served } from '../../ground/serve/serve.ts';
@@ -26,6 +27,7 @@ export class MetricsService implements AsyncDisposable {
   readonly #lab: LabService;
   readonly #serve: ServeMetrics;
   readonly #address: Cell<MetricsAddress>;
+  readonly #others: (() => Promise<Sample[]>)[] = [];
   #wanted: Pick<MetricsAddress, 'isOn' | 'port'>;
   #server: MetricsServer | null = null;
   #retry: NodeJS.Timeout | undefined;
@@ -47,6 +49,11 @@ export class MetricsService implements AsyncDisposable {
       },
     });
     if (this.#wanted.isOn) void this.#open();
+  }
+
+  /** Adds figures that are not those of the nodes. If `read` rejects, they are left out. */
+  alsoRead(read: () => Promise<Sample[]>): void {
+    this.#others.push(read);
   }
 
   async [Symbol.asyncDispose](): Promise<void> {
@@ -92,6 +99,11 @@ export class MetricsService implements AsyncDisposable {
   }
 
   async #ask(): Promise<string> {
+    const others = Promise.all(this.#others.map((read) => read().catch(() => [])));
+    return (await this.#askNodes()) + writeSamples((await others).flat());
+  }
+
+  async #askNodes(): Promise<string> {
     const { board, runOrNull } = this.#lab;
     return metricsText(
       await Promise.all(

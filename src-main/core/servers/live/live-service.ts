@@ -4,6 +4,7 @@ import { type LiveFilter, type LiveSource, type LiveSourceState } from '#domain/
 import { checkSubject, describeSubjectProblem } from '#domain/subject/subject.ts';
 import { live as livePart } from '../../../contract/live.ts';
 import { serve, type Served } from '../../ground/serve/serve.ts';
+import type { SchemaBook } from '../payload/schema/schema-book.ts';
 import type { Site } from '../site/site.ts';
 import { nodeOfConnection, openTaskConnection } from '../site/task-connection.ts';
 import { WatchedSessions } from '../site/watched-sessions.ts';
@@ -19,9 +20,11 @@ const UNWATCHED_MS = 10 * 60_000;
 export class LiveService {
   readonly served: Served<typeof livePart>;
   readonly #site: Site;
+  readonly #schemas: () => SchemaBook;
   readonly #sessions: WatchedSessions<LiveSession>;
 
-  constructor(site: Site) {
+  constructor(site: Site, schemas: () => SchemaBook) {
+    this.#schemas = schemas;
     this.#site = site;
     this.#sessions = new WatchedSessions({
       site,
@@ -56,7 +59,7 @@ export class LiveService {
       'live.watchReplies': ({ id, isOn }) => this.#sessions.get(id).watchReplies(isOn),
       'live.clear': ({ id }) => this.#sessions.get(id).clear(),
       'live.status': ({ id }) => this.#sessions.get(id).status,
-      'live.rows': ({ id, from, count }) => this.#sessions.get(id).rows(from, count),
+      'live.rows': ({ id, from, count }) => this.#sessions.get(id).rows(from, count, this.#schemas()),
       'live.message': ({ id, index }) => this.#sessions.get(id).message(index),
       'live.exchanges': ({ id, count }) => this.#sessions.get(id).exchanges(count),
       'live.queueGroups': () => queueGroupsSource(this.#site),

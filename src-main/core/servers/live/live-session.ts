@@ -4,6 +4,7 @@ import type { NodeName } from '#domain/lab/node.ts';
 import type { LiveFilter, LiveRow, LiveSource, LiveSourceState, LiveStatus } from '#domain/message/live.ts';
 import type { OutputOf } from '../../../contract/index.ts';
 import { Cell } from '../../ground/serve/cell.ts';
+import type { SchemaBook } from '../payload/schema/schema-book.ts';
 import { Exchanges } from './exchanges.ts';
 import { FilteredView } from './filtered-view.ts';
 import { openSource, type LiveServers, type OpenSource, type SourceMessage } from './live-source.ts';
@@ -140,13 +141,14 @@ export class LiveSession {
     this.#tell();
   }
 
-  rows(from: number | 'end', count: number): OutputOf<'live.rows'> {
+  rows(from: number | 'end', count: number, schemas: SchemaBook): OutputOf<'live.rows'> {
     const { first, end } = this.#view;
     const start = Math.max(first, from === 'end' ? end - count : from);
     const rows: LiveRow[] = [];
     for (let index = start; index < Math.min(end, start + count); index++) {
       const row = this.#row(index);
-      if (row !== null) rows.push(row);
+      const payload = this.#ring.at(this.#view.ordinalOf(index) ?? -1)?.payload;
+      if (row !== null) rows.push({ ...row, ...(payload && schemas.misfitOf(row.subject, payload)) });
     }
     return { first, end, rows };
   }

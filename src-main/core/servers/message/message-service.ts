@@ -5,6 +5,7 @@ import type { InputOf } from '../../../contract/index.ts';
 import { message as messagePart } from '../../../contract/message.ts';
 import { Cell } from '../../ground/serve/cell.ts';
 import { serve, type Served, type ValueSource } from '../../ground/serve/serve.ts';
+import type { SchemaBook } from '../payload/schema/schema-book.ts';
 import { act, unheard, type ActionListener } from '../site/act.ts';
 import type { Site } from '../site/site.ts';
 import { columnReader } from './columns.ts';
@@ -27,13 +28,17 @@ export class MessageService {
   readonly served: Served<typeof messagePart>;
   readonly #site: Site;
   readonly #listener: ActionListener;
+  readonly #schemas: () => SchemaBook;
   readonly #pages = new PageCache();
+  /** The rows of the kept pages were checked against it. */
+  #book: SchemaBook | null = null;
   readonly #searches: Searches;
   readonly #watched = new Map<string, Cell<StreamFacts | null>>();
 
   /** @param o.searchEntry the file of the search thread */
-  constructor(o: { site: Site; searchEntry: string; listener?: ActionListener }) {
+  constructor(o: { site: Site; schemas: () => SchemaBook; searchEntry: string; listener?: ActionListener }) {
     this.#site = o.site;
+    this.#schemas = o.schemas;
     this.#listener = o.listener ?? unheard;
     this.#searches = new Searches(o.searchEntry);
     o.site.watch.alsoWatchedBy(() => this.#watched.size > 0);
@@ -115,6 +120,9 @@ export class MessageService {
     const facts = this.#facts(request.stream);
     const deleted = facts?.deleted ?? 0;
     const key = JSON.stringify([facts?.created, request]);
+    const book = this.#schemas();
+    if (book !== this.#book) this.#pages.clear();
+    this.#book = book;
     const kept = this.#pages.get(key, deleted);
     if (kept !== null) return kept;
     const bounds = { first: facts?.first_seq ?? 1, last: facts?.last_seq ?? 0 };
@@ -123,7 +131,10 @@ export class MessageService {
     const page = {
       from: result.from,
       to: result.to,
-      rows: result.messages.map((message) => messageRow(message, columns, request.withPreview)),
+      rows: result.messages.map((message) => ({
+        ...messageRow(message, columns, request.withPreview),
+        ...book.misfitOf(message.subject, message.data),
+      })),
       readFrom,
     };
     // Does not keep a page at the end of the stream, because new messages will change it.

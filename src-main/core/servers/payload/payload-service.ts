@@ -1,9 +1,13 @@
+import { parseTemplate } from '#domain/message/message-template.ts';
 import type { PayloadSource, SchemaFile } from '#domain/message/payload.ts';
 import { payload as payloadPart } from '../../../contract/payload.ts';
 import { Cell } from '../../ground/serve/cell.ts';
 import { serve, type Served } from '../../ground/serve/serve.ts';
+import type { Site } from '../site/site.ts';
 import { DecodeDesk } from './decode-desk.ts';
 import { SchemaFiles, type Schemas } from './schema-files.ts';
+import { trafficCheck } from './schema/check-traffic.ts';
+import { jsonRules, SchemaBook } from './schema/schema-book.ts';
 import { unpack } from './unpack.ts';
 
 const MOST_BYTES = 67_108_864;
@@ -37,7 +41,7 @@ class RecentBytes {
 /** Size limit for an unpacked payload that is saved. */
 const MOST_SAVED_BYTES = 268_435_456;
 
-/** Payloads from all sources as text and as bytes, and the .proto files with the names of their fields. */
+/** Payloads from all sources as text and as bytes, the .proto files with the names of their fields, and the schemas of subjects. */
 export class PayloadService {
   readonly served: Served<typeof payloadPart>;
   readonly #desk: DecodeDesk;
@@ -51,6 +55,8 @@ export class PayloadService {
     /** The file of the worker thread. */
     entry: string;
     schemaDir: string;
+    site: Site;
+    schemas(): SchemaBook;
     readMessage(stream: string, seq: number): Promise<Uint8Array>;
   }) {
     this.#desk = new DecodeDesk(o.entry);
@@ -63,7 +69,15 @@ export class PayloadService {
     });
     this.served = serve(payloadPart, {
       'payload.decode': async ({ source, ...request }) =>
-        this.#desk.decode(await this.#bytesOf(source), request, this.#known().shapes),
+        this.#desk.decode(await this.#bytesOf(source), request, o.schemas().withShapes(this.#known().shapes)),
+      'payload.check': async ({ subject, source, hasFields }) => {
+        const book = o.schemas();
+        const sent = hasFields ? filledIn(subject) : subject;
+        if (book.ruleOf(sent) === null) return null;
+        const bytes = await this.#bytesOf(source);
+        return book.check(sent, hasFields ? Buffer.from(filledIn(Buffer.from(bytes).toString('utf8'))) : bytes);
+      },
+      'payload.traffic': ({ only }) => trafficCheck(o.site, only ? new SchemaBook(jsonRules(only)) : o.schemas()),
       'payload.read': async ({ source, packing, offset, length }) => {
         const { bytes } = await unpack(await this.#bytesOf(source), packing, MOST_SAVED_BYTES);
         const part = bytes.subarray(offset, offset + length);
@@ -103,4 +117,9 @@ export class PayloadService {
     const key = `${source.stream} ${source.seq}`;
     return this.#recent.get(key) ?? this.#recent.keep(key, await this.#readMessage(source.stream, source.seq));
   }
+}
+
+/** One of the messages that a text with fields gives; always the same one. */
+function filledIn(text: string): string {
+  return parseTemplate(text).render({ index: 0, now: Date.now(), random: () => 0.5 });
 }

@@ -29,8 +29,12 @@ export class SchemaFiles {
     const shapes: ProtobufShapes = { messages: {}, enums: {} };
     for (const name of texts.keys()) {
       try {
-        const { root, types } = load(name, texts);
-        visit(root, (thing) => collect(thing, shapes));
+        const types = readProto(name, shapes, (path) => {
+          const file = basename(path);
+          const bytes = texts.get(file);
+          if (bytes === undefined) throw new Error(`it imports ${path}, which is not in the workspace`);
+          return { file, bytes };
+        });
         files.push({ name, types, problem: null });
       } catch (error) {
         files.push({ name, types: [], problem: error instanceof Error ? error.message : String(error) });
@@ -59,31 +63,39 @@ export class SchemaFiles {
   }
 }
 
-/** The file with its imports, and the messages that it defines itself. Throws with the number of the wrong line. */
-function load(name: string, texts: ReadonlyMap<string, Uint8Array>): { root: protobuf.Root; types: string[] } {
+/**
+ * Adds the types of a file and its imports to `shapes`. Returns the messages that the file defines itself. Throws with the
+ * number of the wrong line.
+ *
+ * @param find the file that a path names; throws if there is none
+ */
+export function readProto(
+  name: string,
+  shapes: ProtobufShapes,
+  find: (path: string) => { file: string; bytes: Uint8Array },
+): string[] {
   const root = new protobuf.Root();
   const seen = new Set<string>();
   const types: string[] = [];
   const add = (path: string): void => {
-    const file = basename(path);
+    const common: unknown = protobuf.common.get(path);
+    const { file, bytes } = isNamespace(common) ? { file: path, bytes: new Uint8Array() } : find(path);
     if (seen.has(file)) return;
     seen.add(file);
-    const common: unknown = protobuf.common.get(path);
     if (isNamespace(common)) {
       root.addJSON(common.nested);
       return;
     }
-    const text = texts.get(file);
-    if (text === undefined) throw new Error(`it imports ${path}, which is not in the workspace`);
-    const read = protobuf.parse(fileText(file, text, TextDecoder), root, { keepCase: true });
+    const read = protobuf.parse(fileText(file, bytes, TextDecoder), root, { keepCase: true });
     const { imports = [], weakImports = [] } = read;
     // Reads the first file without its imports, which are added next.
-    if (file === name) visit(root, (thing) => thing instanceof protobuf.Type && types.push(nameOf(thing)));
+    if (seen.size === 1) visit(root, (thing) => thing instanceof protobuf.Type && types.push(nameOf(thing)));
     for (const imported of [...imports, ...weakImports]) add(imported);
   };
   add(name);
   root.resolveAll();
-  return { root, types: types.toSorted() };
+  visit(root, (thing) => collect(thing, shapes));
+  return types.toSorted();
 }
 
 function isNamespace(common: unknown): common is { nested: Record<string, protobuf.AnyNestedObject> } {
@@ -118,6 +130,7 @@ function shapeOf(field: protobuf.Field): FieldShape {
   return {
     name: field.name,
     repeated: field.repeated,
+    isRequired: field.required,
     type: field.type,
     of: field.resolvedType === null ? null : nameOf(field.resolvedType),
     mapKey: field instanceof protobuf.MapField ? field.keyType : null,

@@ -37,7 +37,11 @@ export async function publishOne(message: Outgoing, to: PublishTo): Promise<Publ
     if (how === 'request' && to.isAlone) {
       const [first, ...others] = await answersOf(message, to);
       if (first === undefined) return { at: 'indeterminate', tookMs: took(), reason: NO_REPLY };
-      return { ...replied(first.answer, first.at - startedAt), others: others.length };
+      const otherHeaders = others.slice(0, MOST_TOLD_ANSWERS).map(({ answer }) => pairsOf(answer));
+      return {
+        ...{ ...replied(first.answer, first.at - startedAt), others: others.length },
+        ...(others.length > 0 && { otherHeaders }),
+      };
     }
     const answer =
       how === 'jetstream' && to.hasEdges
@@ -116,15 +120,18 @@ function askAll({ subject, payload, headers }: Outgoing, { connection, timeoutMs
 }
 
 function replied(answer: Msg, tookMs: number) {
-  const headers = answer.headers;
   return {
     at: 'replied' as const,
     tookMs,
     subject: answer.subject,
-    headers: headers?.keys().flatMap((name) => headers.values(name).map((v): [string, string] => [name, v])) ?? [],
+    headers: pairsOf(answer),
     payload: Buffer.from(answer.data).toString('base64'),
-    error: headers?.get('Nats-Service-Error') || null,
+    error: answer.headers?.get('Nats-Service-Error') || null,
   };
+}
+
+function pairsOf({ headers }: Msg): [string, string][] {
+  return headers?.keys().flatMap((name) => headers.values(name).map((v): [string, string] => [name, v])) ?? [];
 }
 
 /**
@@ -157,6 +164,7 @@ export function failure(
 
 const MORE_ANSWERS_MS = 150;
 const MOST_ANSWERS = 1_000;
+const MOST_TOLD_ANSWERS = 50;
 const NO_ACK =
   'No ack came in time. The message may be stored: look at the stream, or send it again with a message id.';
 const NO_REPLY = 'The subject has subscribers, but none of them answered in time.';

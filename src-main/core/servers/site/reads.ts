@@ -60,6 +60,7 @@ export const READS: ReadonlySet<string> = new Set<CommandName>([
   'object.resume',
   'object.save',
   'object.verifyBucket',
+  'payload.check',
   'payload.decode',
   'payload.read',
   'payload.removeSchema',

@@ -12,6 +12,7 @@ import { createHost } from '../../ground/serve/create-host.ts';
 import { serve, type Served } from '../../ground/serve/serve.ts';
 import type { SiteStore } from '../../ground/workspace/lab-store.ts';
 import type { WorkspaceFiles } from '../../ground/workspace/paths.ts';
+import { linkedProject } from '../../ground/workspace/project-folder.ts';
 import type { ConnectionBook } from '../connection/connection-book.ts';
 import type { ReportingSite } from '../health/alert-service.ts';
 import { RemoteHistory } from '../history/remote-history.ts';
@@ -147,6 +148,7 @@ export class RemoteSites {
     const { book, store, files, entries, shared, plugs } = this.#o;
     const forCommand = this.#o.lab === null ? { atOnce: AT_ONCE_FOR_COMMAND } : {};
     const site = new RemoteSite(book.find(id), () => book.accessTo(id), forCommand);
+    if (linkedProject(files.root) !== null) site.state.set({ ...site.state.value, workspace: files.root });
     const ends = new AsyncDisposableStack();
     const dir = join(files.root, 'sites', id);
     const services = siteServices(

@@ -18,6 +18,7 @@ import { LiveService } from '../live/live-service.ts';
 import { MessageService } from '../message/message-service.ts';
 import { ObjectService } from '../object/object-service.ts';
 import { PayloadService } from '../payload/payload-service.ts';
+import { schemasOf, type SchemaBook, type SchemaSource } from '../payload/schema/schema-book.ts';
 import { PlaygroundService } from '../playground/playground-service.ts';
 import { PublishService } from '../publish/publish-service.ts';
 import { SnapshotService } from '../snapshot/snapshot-service.ts';
@@ -53,10 +54,14 @@ export interface SiteServiceOptions {
 export type SitePlug = (site: Omit<SiteServiceOptions, 'plugs'>) => {
   /** Where the app renames subjects. */
   names?: SubjectNames;
+  /** Where the app knows what payloads must be. For the same pattern, the app that is plugged in later counts. */
+  schemas?: SchemaSource;
   /** Called when the other services are there. */
   serve(services: {
     snapshots: SnapshotService;
     losses: LossBook;
+    /** Those of all apps. */
+    schemas(): SchemaBook;
     /** All services of the site. */
     host: Host;
   }): Partial<Served<Contract>>;
@@ -73,6 +78,7 @@ export function siteServices(o: SiteServiceOptions, ends: AsyncDisposableStack) 
   const consumers = new ConsumerService({ site, losses, listener });
   const apps = o.plugs.map((plug) => plug(o));
   const names = apps.find((app) => app.names !== undefined)?.names ?? namesAsTheyAre;
+  const schemas = schemasOf(apps.flatMap((app) => app.schemas ?? []).toReversed());
   const snapshots = ends.use(new SnapshotService({ site, dir: files.snapshots, listener, renames: names }));
   const keepBefore = (stream: string, before: string) => snapshots.takeBeforeDeletion(stream, before);
   const streams = new StreamService({
@@ -80,7 +86,7 @@ export function siteServices(o: SiteServiceOptions, ends: AsyncDisposableStack) 
     transfers: ends.use(new Transfers(files.backups, names)),
     consumersOf: (stream) => consumers.of(stream),
   });
-  const live = new LiveService(site);
+  const live = new LiveService(site, schemas);
   const doctor = serveDoctor({
     site,
     streams: () => streams.list,
@@ -94,11 +100,11 @@ export function siteServices(o: SiteServiceOptions, ends: AsyncDisposableStack) 
     predict: async (of) => (await doctor['doctor.publish'].handler(of, { actor: 'app' })).outcome,
   });
   const playground = new PlaygroundService(site);
-  const messages = ends.use(new MessageService({ site, searchEntry: entries.searchWorker, listener }));
+  const messages = ends.use(new MessageService({ site, schemas, searchEntry: entries.searchWorker, listener }));
   const payloads = ends.use(
     new PayloadService({
       entry: entries.payloadWorker,
-      schemaDir: files.schemas,
+      ...{ site, schemas, schemaDir: files.schemas },
       readMessage: (stream, seq) => messages.payload(stream, seq),
     }),
   );
@@ -130,6 +136,6 @@ export function siteServices(o: SiteServiceOptions, ends: AsyncDisposableStack) 
   // Also has what the apps add, so that one can use the services of another.
   const served: typeof below & Partial<Served<Contract>> = { ...below };
   const host = createPartOfHost(served, { actor: 'app' });
-  Object.assign(served, ...apps.map((app) => app.serve({ snapshots, losses, host })));
+  Object.assign(served, ...apps.map((app) => app.serve({ snapshots, losses, schemas, host })));
   return { served, streams, names, live, playground, publish };
 }

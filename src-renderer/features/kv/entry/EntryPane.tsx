@@ -2,6 +2,7 @@ import { useState, type KeyboardEvent } from 'react';
 import { isJetlabError } from '#domain/errors.ts';
 import type { KvBucketSummary } from '#domain/kv/kv-bucket.ts';
 import { ttlText } from '#domain/kv/kv-ttl.ts';
+import { subjectOfKey } from '#domain/message/schema-words.ts';
 import { nanosFromWire, parseDuration } from '#domain/text/duration.ts';
 import { matches, shownKeys } from '../../../actions/index.ts';
 import { pointMark } from '../../../state/points.ts';
@@ -115,7 +116,12 @@ export function EntryPane(props: EntryPaneProps) {
       )}
       {entry.draft && (mode === 'edit' || isGone || current === null) && (
         <div className={styles.editor}>
-          <PayloadEditor label={`Value of ${keyName}`} value={entry.draft} onChange={entry.edit} />
+          <PayloadEditor
+            label={`Value of ${keyName}`}
+            value={entry.draft}
+            onChange={entry.edit}
+            subject={subjectOfKey(bucket, keyName)}
+          />
         </div>
       )}
       {entry.draft && mode === 'view' && current && !isGone && (
@@ -126,6 +132,7 @@ export function EntryPane(props: EntryPaneProps) {
             title="Value"
             fileName={keyName.replaceAll(/[^\w.-]/g, '_')}
             scope={`bucket ${bucket}`}
+            subject={subjectOfKey(bucket, keyName)}
           />
         </div>
       )}

@@ -1,5 +1,6 @@
 import { useState } from 'react';
 import { checkKey, proposeKey } from '#domain/kv/kv-key.ts';
+import { subjectOfKey } from '#domain/message/schema-words.ts';
 import { useHost, useTopic, useWork, type HostClient } from '../../../host/index.ts';
 import { openDialog } from '../../../state/dialogs.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -83,7 +84,13 @@ function NewKeyDialog({ bucket, prefix, onMade, onClose }: NewKey & { onClose: (
           Use {proposal}
         </Button>
       )}
-      <PayloadEditor label="Value of the new key" value={draft} onChange={setDraft} lines={8} />
+      <PayloadEditor
+        label="Value of the new key"
+        value={draft}
+        onChange={setDraft}
+        lines={8}
+        subject={subjectOfKey(bucket, key)}
+      />
       {draftProblem(draft) && <p>This is not valid {draft.form}. Jetlab stores the value exactly as written.</p>}
       {config && config.markerTtl > 0 && (
         <Field label="Time to live" help="For example 30s or 24h. Leave empty to use the bucket’s setting.">

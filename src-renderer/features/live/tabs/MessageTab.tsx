@@ -60,7 +60,12 @@ export function MessageTab({ session, index }: MessageTabProps) {
           <Facts rows={headers.map(([name, value]) => [name, value])} />
         </Section>
       )}
-      <InlinePayload payload={payload} label={`Payload of message ${count(row.n)}`} scope="live" />
+      <InlinePayload
+        payload={payload}
+        label={`Payload of message ${count(row.n)}`}
+        scope="live"
+        subject={row.subject}
+      />
     </>
   );
 }

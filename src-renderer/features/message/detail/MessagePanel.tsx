@@ -120,6 +120,7 @@ function Body({ stream, message }: { stream: string; message: MessageDetail }) {
         label={`Payload of message ${count(seq)}`}
         fileName={`${stream}-${seq}`}
         scope={`stream ${stream}`}
+        subject={message.subject}
       />
     </>
   );

@@ -3,6 +3,7 @@ import { cx } from '../../../ui/cx.ts';
 import { count, counted } from '../../../ui/figures.ts';
 import { Icon } from '../../../ui/Icon.tsx';
 import { SafeText } from '../../../ui/SafeText.tsx';
+import { MisfitMark } from '../../payload/index.ts';
 import { storedClock } from '../stored-time.ts';
 import type { ListItem, Mark } from './list-items.ts';
 import styles from './MessageList.module.css';
@@ -50,6 +51,7 @@ export const ItemLine = memo(function ItemLine(props: ItemLineProps) {
             {storedClock(item.row.time)}
           </span>
           <span role="gridcell" className={styles.subject}>
+            <MisfitMark misfit={item.row.misfit} />
             <SubjectText subject={item.row.subject} />
           </span>
           {Array.from({ length: props.columns }, (_, index) => (

@@ -28,7 +28,15 @@ export function BodyField({ draft, problems, onChange }: BodyFieldProps) {
     onChange({ encoding: form === 'base64' ? 'base64' : 'text', body: isMarked ? written.slice(1) : written });
   };
   return (
-    <PayloadEditor label="Payload" value={value} onChange={change} lines={8} forms={FORMS} hasFields>
+    <PayloadEditor
+      label="Payload"
+      value={value}
+      onChange={change}
+      lines={8}
+      forms={FORMS}
+      subject={draft.subject}
+      hasFields
+    >
       <FieldProblem problems={problems} field="body" />
     </PayloadEditor>
   );

@@ -1,44 +1,37 @@
 import { randomUUID } from 'node:crypto';
-import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { JetlabError } from '#domain/errors.ts';
-import { MockFile } from '#domain/mock/mock-file.ts';
+import { JetlabError, toErrorData } from '#domain/errors.ts';
 import type { MockCall, MockEntry, RunningMock } from '#domain/mock/mock.ts';
 import { subjectsCollide } from '#domain/subject/subject.ts';
 import { mock as part } from '../../../../contract/apps/project/mock.ts';
 import type { ValueOf } from '../../../../contract/index.ts';
 import { Cell } from '../../../ground/serve/cell.ts';
 import { serve, type Served } from '../../../ground/serve/serve.ts';
-import { readYamlFile, type ReadYaml } from '../../../ground/yaml/read-yaml-file.ts';
 import type { Site } from '../../../servers/site/site.ts';
 import { openTaskConnection } from '../../../servers/site/task-connection.ts';
-import { watchFolder } from '../../shared/watch-folder.ts';
 import { folderOf } from '../project-folders.ts';
-import { nameIn, readText, yamlFilesIn } from '../request/request-files.ts';
+import type { NamedSubject } from '../request/known-subjects.ts';
+import { nameIn, readText, versionOf, yamlFilesIn } from '../request/request-files.ts';
 import { findServices } from '../service/find-services.ts';
+import { folderCell } from '../watch-project.ts';
+import { isMock, parseMock } from './parse-mock.ts';
 import { runMock } from './run-mock.ts';
 
 const MOST_CALLS = 50;
 
-/** Reads the YAML of a mock. Problems are in the order of the text. */
-export function parseMock(text: string): ReadYaml<MockFile> {
-  return readYamlFile<MockFile>(
-    text,
-    MockFile,
-    () => [],
-    () => [],
-  );
-}
-
-/** Tells a mock from other YAML files beside it. */
-const IS_MOCK = /^["']?jetlab["']?\s*:\s*["']?mock\b/m;
-
 /** `null` for a file that is no mock. */
-function entryOf(path: string, text: string): MockEntry | null {
-  if (!IS_MOCK.test(text)) return null;
+function entryOf(folder: string, at: string): MockEntry | null {
+  const path = nameIn(folder, at);
+  let text: string;
+  try {
+    text = readText(at);
+  } catch (error) {
+    return { path, name: path, subject: null, version: '', problem: toErrorData(error, 'mock.files').message };
+  }
+  if (!isMock(text)) return null;
   const { file, problems } = parseMock(text);
   const problem = problems[0] ? `Line ${problems[0].line}: ${problems[0].text}` : null;
-  return { path, name: file?.name ?? path, subject: file?.subject ?? null, problem };
+  return { path, name: file?.name ?? path, subject: file?.subject ?? null, version: versionOf(text), problem };
 }
 
 /** Answers in place of services that are not there. */
@@ -52,21 +45,7 @@ export class MockService {
   constructor(workspace: string, site: Site) {
     this.#site = site;
     this.#workspace = workspace;
-    let stopWatching: (() => void) | null = null;
-    const files = new Cell<ValueOf<'mock.files'>>(
-      { folder: '', files: [] },
-      {
-        onWatched: (isWatched) => {
-          stopWatching?.();
-          stopWatching = null;
-          const { folder } = this.#look();
-          // Looking makes no folder in somebody's repository.
-          if (isWatched && existsSync(folder))
-            stopWatching = watchFolder(folder, () => files.set(this.#look()), { isDeep: true });
-          if (isWatched) files.set(this.#look());
-        },
-      },
-    );
+    const files = folderCell<ValueOf<'mock.files'>>({ folder: '', files: [] }, workspace, 'mocks', () => this.#look());
     site.beforeStop(async () => {
       await Promise.allSettled([...this.#ends.keys()].map((id) => this.#stop(id)));
     });
@@ -78,11 +57,16 @@ export class MockService {
     });
   }
 
+  /** Those of the files, whether they run or not. */
+  subjects(): NamedSubject[] {
+    return this.#look().files.flatMap(({ subject, name }) =>
+      subject === null ? [] : [{ subject, from: `the mock ${name}` }],
+    );
+  }
+
   #look(): ValueOf<'mock.files'> {
     const folder = folderOf(this.#workspace, 'mocks');
-    const files = existsSync(folder)
-      ? yamlFilesIn(folder).map((path) => entryOf(nameIn(folder, path), readText(path)))
-      : [];
+    const files = yamlFilesIn(folder).map((path) => entryOf(folder, path));
     return { folder, files: files.filter((one) => one !== null) };
   }
 
@@ -103,13 +87,19 @@ export class MockService {
     );
     const id = randomUUID();
     const { subject, name = given } = file;
-    const stop = await runMock(connection, file, (call) => this.#called(id, call));
+    const stop = await runMock(connection, { ...file, name }, (call) => this.#called(id, call)).catch(
+      async (error: unknown) => {
+        await connection.close();
+        const text = error instanceof Error ? error.message : String(error);
+        throw new JetlabError('project-file-invalid', { file: given, problems: [{ line: 1, column: 1, text }] });
+      },
+    );
     this.#ends.set(id, async () => {
       await stop().catch(() => undefined);
       await connection.close();
     });
     const started = {
-      ...{ id, file: given, name, subject, startedAt: Date.now() },
+      ...{ id, file: given, name, subject, version: versionOf(text), startedAt: Date.now() },
       calls: 0,
       last: [],
       others: [...new Set(others)],

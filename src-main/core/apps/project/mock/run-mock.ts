@@ -1,24 +1,33 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { Svcm, type ServiceMsg } from '@nats-io/services';
+import { Svcm } from '@nats-io/services';
 import type { Msg, NatsConnection } from '@nats-io/transport-node';
 import { chooseAnswer, variablesOf, type AskedMock } from '#domain/mock/choose-answer.ts';
 import type { MockAnswer, MockFile } from '#domain/mock/mock-file.ts';
 import type { MockCall } from '#domain/mock/mock.ts';
+import { MOCK_HEADER } from '#domain/mock/who-answered.ts';
 import { jsonOr } from '#domain/request/differences.ts';
 import { Filler, textOf } from '#domain/request/fill-in.ts';
 import { headersOf } from '../../../servers/publish/outgoing.ts';
 
 const SHOWN_CHARACTERS = 500;
 
+type NamedMock = MockFile & { name: string };
+
 /** Answers as the file says until the returned function is called. */
 export async function runMock(
   connection: NatsConnection,
-  file: MockFile,
+  file: NamedMock,
   onCall: (call: MockCall) => void,
 ): Promise<() => Promise<void>> {
   const used = file.answers.map(() => 0);
   const { subject, queue, service } = file;
-  const handle = (message: Msg): void => void answer(file, used, message).then(onCall);
+  const handle = (message: Msg): void => {
+    const body = new TextDecoder().decode(message.data);
+    const call = { at: Date.now(), subject: message.subject, body: body.slice(0, SHOWN_CHARACTERS) };
+    void answer(file, used, message, body)
+      .catch((error: unknown) => `could not answer: ${error instanceof Error ? error.message : String(error)}`)
+      .then((did) => onCall({ ...call, did }));
+  };
   if (service === undefined) {
     const heard = connection.subscribe(subject, {
       ...(queue !== undefined && { queue }),
@@ -40,54 +49,51 @@ export async function runMock(
   return async () => void (await running.stop());
 }
 
-/** One answer to one request. */
-async function answer(file: MockFile, used: number[], message: Msg): Promise<MockCall> {
-  const body = new TextDecoder().decode(message.data);
+/** One answer to one request. Returns what the mock did. */
+async function answer(file: NamedMock, used: number[], message: Msg, body: string): Promise<string> {
   const headers = Object.fromEntries(
     message.headers?.keys().map((name) => [name, message.headers?.get(name) ?? '']) ?? [],
   );
   const asked: AskedMock = { subject: message.subject, headers, body: jsonOr(body) };
-  const call = { at: Date.now(), subject: message.subject, body: body.slice(0, SHOWN_CHARACTERS) };
   const chosen = chooseAnswer(file.answers, asked, used);
   const how = file.answers[chosen];
   if (how === undefined) {
-    refuse(message, 400, 'no answer of the mock fits this request');
-    return { ...call, did: 'no answer fits' };
+    send(message, '', errorHeaders(400, 'no answer of the mock fits this request'), file.name);
+    return 'no answer fits';
   }
   const index = used[chosen] ?? 0;
   used[chosen] = index + 1;
-  if (how.silent) return { ...call, did: 'silent' };
+  if (how.silent) return 'silent';
   const filler = new Filler(
     { ...file.variables, ...variablesOf(asked) },
     { index, now: Date.now(), random: Math.random },
   );
   const waits = how.delay + Math.random() * how.jitter;
   if (waits > 0) await delay(waits);
-  return { ...call, did: respond(message, how, filler) };
+  return respond(message, how, filler, file.name);
 }
 
-function respond(message: Msg, { body, headers, error }: MockAnswer, filler: Filler): string {
-  if (error !== undefined) {
-    refuse(message, error.code, filler.text(error.description), body === undefined ? '' : textOf(filler.value(body)));
-    return `refused with ${error.code}`;
-  }
-  const pairs = Object.entries(headers).map(([name, value]): [string, string] => [name, filler.text(value)]);
+function respond(message: Msg, { body, headers, error }: MockAnswer, filler: Filler, name: string): string {
+  const pairs = Object.entries(headers).map(([header, value]): Pair => [header, filler.text(value)]);
   const text = body === undefined ? '' : textOf(filler.value(body));
-  const isHeard = message.respond(text, pairs.length > 0 ? { headers: headersOf(pairs) } : {});
-  return isHeard ? 'answered' : 'nobody asked for an answer';
+  const refusal = error === undefined ? [] : errorHeaders(error.code, filler.text(error.description));
+  const isHeard = send(message, text, [...pairs, ...refusal], name);
+  return !isHeard ? 'nobody asked for an answer' : error === undefined ? 'answered' : `refused with ${error.code}`;
 }
 
-/** As services of NATS do, so that their clients understand it. */
-function refuse(message: Msg, code: number, description: string, body = ''): void {
-  if (isServiceMessage(message)) message.respondError(code, description, body);
-  else message.respond(body, { headers: headersOf([...errorHeaders(code, description)]) });
+type Pair = [name: string, value: string];
+
+function send(message: Msg, body: string, pairs: readonly Pair[], name: string): boolean {
+  // A field of the request can bring a line break, which no header may have.
+  const headers = [...pairs, [MOCK_HEADER, name] as const].map(([header, value]): Pair => [
+    header,
+    value.replaceAll(/[\r\n]+/g, ' '),
+  ]);
+  return message.respond(body, { headers: headersOf(headers) });
 }
 
-function isServiceMessage(message: Msg): message is ServiceMsg {
-  return 'respondError' in message;
-}
-
-function errorHeaders(code: number, description: string): [string, string][] {
+/** As services of NATS refuse, so that their clients understand it. */
+function errorHeaders(code: number, description: string): Pair[] {
   return [
     ['Nats-Service-Error-Code', String(code)],
     ['Nats-Service-Error', description],

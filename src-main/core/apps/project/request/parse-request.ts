@@ -1,6 +1,6 @@
-import { SECRET_NAME } from '#domain/message/secret-name.ts';
 import { RequestSequence, SingleRequest, type RequestFile, type RequestStep } from '#domain/request/request-file.ts';
 import { readYamlFile, type ReadYaml, type Wrong } from '../../../ground/yaml/read-yaml-file.ts';
+import { plainSecrets } from './plain-secrets.ts';
 
 type Sequence = typeof RequestSequence._output;
 type Single = typeof SingleRequest._output;
@@ -8,27 +8,25 @@ type Single = typeof SingleRequest._output;
 /** Reads the YAML of a request. Problems are in the order of the text. If there are any, there is no request. */
 export function parseRequest(text: string): ReadYaml<RequestFile> {
   if (!/^["']?steps["']?\s*:/m.test(text)) {
-    const read = readYamlFile<Single>(text, SingleRequest, (step) => wrongIn(step, []), remarksOnSingle);
+    const read = readYamlFile<Single>(
+      text,
+      SingleRequest,
+      (step) => wrongIn(step, []),
+      (file) => plainSecrets(file, []),
+    );
     return read.file === null ? read : { ...read, file: { ...headOf(read.file), steps: [read.file] } };
   }
   const read = readYamlFile<Sequence>(
     text,
     RequestSequence,
     ({ steps }) => steps.flatMap((step, i) => wrongIn(step, ['steps', i])),
-    ({ variables, steps }) => [
-      ...plainSecrets(variables, ['variables']),
-      ...steps.flatMap(({ headers }, i) => plainSecrets(headers, ['steps', i, 'headers'])),
-    ],
+    (file) => plainSecrets(file, []),
   );
   return read.file === null ? read : { ...read, file: { ...headOf(read.file), steps: read.file.steps } };
 }
 
 function headOf({ name, about, variables }: Omit<Sequence, 'steps'>): Omit<RequestFile, 'steps'> {
   return { name: name ?? null, about: about ?? null, variables };
-}
-
-function remarksOnSingle({ variables, headers }: Single): Wrong[] {
-  return [...plainSecrets(variables, ['variables']), ...plainSecrets(headers, ['headers'])];
 }
 
 function wrongIn({ body, bodyFile, how, expect }: RequestStep, path: PropertyKey[]): Wrong[] {
@@ -44,14 +42,4 @@ function wrongIn({ body, bodyFile, how, expect }: RequestStep, path: PropertyKey
       say(`expect.${field}`, 'Only a stream sends an ack. Leave out how');
   }
   return wrong;
-}
-
-function plainSecrets(values: Record<string, unknown>, path: PropertyKey[]): Wrong[] {
-  const isPlain = (value: unknown): boolean => typeof value === 'string' && value !== '' && !value.includes('{{');
-  return Object.entries(values)
-    .filter(([name, value]) => SECRET_NAME.test(name) && [value].flat().some(isPlain))
-    .map(([name]) => ({
-      path: [...path, name],
-      text: `${name} is a secret, and everybody with this file can read it. Write {{env.NAME}} and set the variable NAME`,
-    }));
 }

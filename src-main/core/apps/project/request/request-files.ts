@@ -1,6 +1,9 @@
-import { opendirSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { createHash } from 'node:crypto';
+import { readdirSync, readFileSync, realpathSync, statSync, type Dirent } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
 import { JetlabError } from '#domain/errors.ts';
+import { MOST_REQUEST_CHARACTERS } from '#domain/request/request-file.ts';
+import { formatBytes } from '#domain/text/bytes.ts';
 import { fileText } from '#domain/text/file-text.ts';
 
 /** More files are no folder of requests, but somebody's whole disk. */
@@ -9,24 +12,36 @@ const IS_YAML = /\.ya?ml$/i;
 /** Tells a request from other YAML files beside it, such as data that it sends. */
 const IS_REQUEST = /^["']?jetlab["']?\s*:\s*["']?request\b/m;
 
-/** The YAML files of a folder and the folders in it, by name. Hidden folders and installed packages do not count. */
+/** The YAML files of a folder and the folders in it, by name. */
 export function yamlFilesIn(folder: string): string[] {
-  const found: string[] = [];
+  return entriesIn(folder).files.filter((file) => IS_YAML.test(file));
+}
+
+/** All that is below a folder, by name. Hidden entries, links and installed packages do not count. */
+export function entriesIn(folder: string): { files: string[]; folders: string[] } {
+  const [files, folders]: [string[], string[]] = [[], []];
   const look = (dir: string): void => {
-    const open = opendirSync(dir);
-    try {
-      for (let one = open.readSync(); one !== null && found.length < MOST_FILES; one = open.readSync()) {
-        if (one.name.startsWith('.') || one.name === 'node_modules') continue;
-        const path = join(dir, one.name);
-        if (one.isDirectory()) look(path);
-        else if (one.isFile() && IS_YAML.test(one.name)) found.push(path);
-      }
-    } finally {
-      open.closeSync();
+    for (const one of entriesOf(dir)) {
+      if (files.length + folders.length >= MOST_FILES) return;
+      if (one.name.startsWith('.') || one.name === 'node_modules') continue;
+      const path = `${dir}${sep}${one.name}`;
+      if (one.isFile()) files.push(path);
+      if (!one.isDirectory()) continue;
+      folders.push(path);
+      look(path);
     }
   };
-  look(folder);
-  return found.toSorted();
+  look(join(folder, '.').replace(/(?<=.)[\\/]$/, ''));
+  return { files: files.toSorted(), folders };
+}
+
+function entriesOf(dir: string): Dirent[] {
+  try {
+    return readdirSync(dir, { withFileTypes: true });
+  } catch {
+    // Not there, or gone a moment ago.
+    return [];
+  }
 }
 
 /** A request file that somebody named, or those of a folder. @throws JetlabError `file-unreadable`, `request-missing` */
@@ -34,10 +49,10 @@ export function requestTextsAt(path: string): { path: string; text: string }[] {
   const stats = statSync(path, { throwIfNoEntry: false });
   if (stats === undefined)
     throw new JetlabError('file-unreadable', { path, reason: 'there is no such file or folder' });
-  if (!stats.isDirectory()) return [{ path, text: readText(path) }];
+  if (!stats.isDirectory()) return [{ path, text: requireSmall(path, readText(path)) }];
   const texts = yamlFilesIn(path).flatMap((file) => {
     const text = readText(file);
-    return IS_REQUEST.test(text) ? [{ path: file, text }] : [];
+    return IS_REQUEST.test(text) ? [{ path: file, text: requireSmall(file, text) }] : [];
   });
   if (texts.length === 0) throw new JetlabError('request-missing', { path });
   return texts;
@@ -59,8 +74,23 @@ export function readBeside(folder: string, name: string): Buffer {
   throw new JetlabError('file-unreadable', { path, reason: 'it is not in the folder of the request' });
 }
 
+/** @throws JetlabError `file-unreadable`, `file-not-text` */
 export function readText(path: string): string {
+  if (!statSync(path, { throwIfNoEntry: false })?.isFile())
+    throw new JetlabError('file-unreadable', { path, reason: 'there is no such file' });
   return fileText(path, readFileSync(path), TextDecoder);
+}
+
+/** @throws JetlabError `request-file-too-large` */
+export function requireSmall(path: string, text: string): string {
+  if (text.length > MOST_REQUEST_CHARACTERS)
+    throw new JetlabError('request-file-too-large', { path, size: formatBytes(Buffer.byteLength(text)) });
+  return text;
+}
+
+/** Identifies a text. */
+export function versionOf(text: string): string {
+  return createHash('sha256').update(text).digest('hex').slice(0, 16);
 }
 
 /** A path as people write it on every system. */

@@ -1,4 +1,3 @@
-import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { JetlabError } from '#domain/errors.ts';
@@ -7,18 +6,33 @@ import { request as part } from '../../../../contract/apps/project/request.ts';
 import type { Host, ValueOf } from '../../../../contract/index.ts';
 import { Cell } from '../../../ground/serve/cell.ts';
 import { serve, type Served } from '../../../ground/serve/serve.ts';
+import type { SchemaBook } from '../../../servers/payload/schema/schema-book.ts';
 import { watchFolder } from '../../shared/watch-folder.ts';
-import { designOf, folderOf, projectOf } from '../project-folders.ts';
+import { environmentOf, folderOf, projectOf } from '../project-folders.ts';
+import { folderCell } from '../watch-project.ts';
+import { completeRequest } from './complete-request.ts';
+import { knownSubjects, type NamedSubject } from './known-subjects.ts';
 import { parseRequest } from './parse-request.ts';
-import { nameIn, readText, yamlFilesIn } from './request-files.ts';
+import { nameIn, readText, requireSmall, versionOf, yamlFilesIn } from './request-files.ts';
+import { RequestHistory } from './request-history.ts';
 import { runRequest } from './run-request.ts';
+import { Secrets } from './secrets.ts';
 import { templateText } from './template-text.ts';
-
-const MOST_OUTCOMES = 20;
 
 type Files = ValueOf<'request.files'>;
 /** Nobody reads a large folder before a window shows it. */
 const NOT_LOOKED: Files = { folder: '', files: [], environments: [], change: 0 };
+
+interface RequestServiceOptions {
+  workspace: string;
+  /** The folder for what belongs to these servers only. */
+  root: string;
+  /** Of the servers that get the messages. */
+  host: Host;
+  schemas(): SchemaBook;
+  /** The subjects on which services and mocks answer. */
+  served(): NamedSubject[];
+}
 
 /** The requests of a workspace as files, and what they came to. */
 export class RequestService {
@@ -26,37 +40,44 @@ export class RequestService {
   readonly #host: Host;
   readonly #workspace: string;
   readonly #files: Cell<Files>;
+  readonly #secrets: Secrets;
+  readonly #history: RequestHistory;
+  /** Those that a window shows. */
   readonly #outcomes = new Map<string, Cell<RequestOutcome[]>>();
-  #stopWatching: (() => void) | null = null;
   #change = 0;
 
-  /** @param host of the servers that get the messages */
-  constructor(workspace: string, host: Host) {
+  constructor({ workspace, root, host, schemas, served }: RequestServiceOptions) {
     this.#workspace = workspace;
     this.#host = host;
-    this.#files = new Cell<Files>(NOT_LOOKED, {
-      onWatched: (isWatched) => {
-        this.#stopWatching?.();
-        this.#stopWatching = null;
-        if (isWatched) this.#tell();
-      },
-    });
+    this.#secrets = new Secrets(workspace);
+    this.#history = new RequestHistory(root);
+    this.#files = folderCell(NOT_LOOKED, workspace, 'requests', () => this.#look());
     this.served = serve(part, {
       'request.files': () => this.#files,
       'request.read': ({ path }) => {
-        const text = readText(this.#at(path));
+        const text = requireSmall(path, readText(this.#at(path)));
         return { text, version: versionOf(text) };
       },
       'request.save': ({ path, text, base }) => this.#save(path, text, base),
       'request.remove': ({ path }) => {
         rmSync(this.#at(path), { force: true });
+        this.#history.remove(path);
         this.#tell();
       },
       'request.check': ({ text }) => {
         const read = parseRequest(text);
         return { problems: read.problems, remarks: read.file === null ? [] : (read.remarks ?? []) };
       },
-      'request.run': ({ path, text, environment }) => this.#run(path, text, environment),
+      'request.complete': ({ text, position }) =>
+        completeRequest(text, position, {
+          subjects: (typed) => knownSubjects(typed, { host, schemas: schemas(), served: served() }),
+          fields: (subject) => schemas().fieldsOf(subject.replaceAll(/\{\{[^{}]*\}\}/g, '_')),
+          variables: Object.values(projectOf(workspace)?.environments ?? {}).flatMap((one) =>
+            Object.keys(one.variables),
+          ),
+        }),
+      'request.keepSecret': ({ name, secret }) => this.#secrets.write(name, secret),
+      'request.run': ({ path, text, environment }) => this.#run(path, text, environment ?? undefined),
       'request.outcomes': ({ path }) => this.#outcomesOf(path),
       'request.adoptTemplates': () => this.#adoptTemplates(),
     });
@@ -64,56 +85,66 @@ export class RequestService {
 
   #look(): Files {
     const folder = folderOf(this.#workspace, 'requests');
-    const files = existsSync(folder) ? yamlFilesIn(folder).map((file) => nameIn(folder, file)) : [];
+    const environments = Object.entries(projectOf(this.#workspace)?.environments ?? {});
     return {
       folder,
-      files,
-      environments: Object.keys(projectOf(this.#workspace)?.environments ?? {}),
-      change: this.#change,
+      files: yamlFilesIn(folder).map((file) => nameIn(folder, file)),
+      environments: environments.map(([name, { context = null }]) => ({ name, context })),
+      change: (this.#change += 1),
     };
   }
 
   #tell(): void {
-    this.#change += 1;
-    const found = this.#look();
-    // Looking makes no folder in somebody's repository. The first file that is saved does.
-    if (this.#files.isWatched && existsSync(found.folder))
-      this.#stopWatching ??= watchFolder(found.folder, () => this.#tell(), { isDeep: true });
-    this.#files.set(found);
+    if (this.#files.isWatched) this.#files.set(this.#look());
   }
 
   #at(path: string): string {
-    return join(this.#look().folder, path);
+    return join(folderOf(this.#workspace, 'requests'), path);
   }
 
   #save(path: string, text: string, base: string | null): { version: string } {
     const file = this.#at(path);
     const present = existsSync(file) ? versionOf(readText(file)) : null;
     if (present !== base && present !== versionOf(text)) throw new JetlabError('request-changed', { path });
-    mkdirSync(dirname(file), { recursive: true });
-    writeFileSync(file, text);
+    try {
+      mkdirSync(dirname(file), { recursive: true });
+      writeFileSync(file, text);
+    } catch (cause) {
+      throw new JetlabError('file-unwritable', { path: file, reason: (cause as Error).message }, { cause });
+    }
     this.#tell();
     return { version: versionOf(text) };
   }
 
-  async #run(path: string, text: string, environment: string | null): Promise<RequestOutcome> {
+  async #run(path: string, text: string, environment: string | undefined): Promise<RequestOutcome> {
     const { file, problems } = parseRequest(text);
     if (file === null) throw new JetlabError('project-file-invalid', { file: path, problems });
-    const variables =
-      environment === null ? {} : (projectOf(this.#workspace)?.environments[environment]?.variables ?? {});
+    const variables = environmentOf(projectOf(this.#workspace), environment)?.variables ?? {};
     const outcome = await runRequest(file, {
-      ...{ host: this.#host, variables, env: process.env, name: basename(path).replace(/\.ya?ml$/i, '') },
-      ...{ folder: dirname(this.#at(path)), design: designOf(projectOf(this.#workspace)) },
+      ...{ host: this.#host, variables, environment, secrets: this.#secrets },
+      ...{ name: basename(path).replace(/\.ya?ml$/i, ''), folder: dirname(this.#at(path)) },
     });
-    const cell = this.#outcomesOf(path);
-    cell.set([outcome, ...cell.value].slice(0, MOST_OUTCOMES));
+    this.#history.add(path, [outcome]);
+    this.#outcomes.get(path)?.set(this.#history.of(path));
     return outcome;
   }
 
   #outcomesOf(path: string): Cell<RequestOutcome[]> {
-    const known = this.#outcomes.get(path) ?? new Cell<RequestOutcome[]>([]);
-    this.#outcomes.set(path, known);
-    return known;
+    let stop = (): void => undefined;
+    const read = (): void => cell.set(this.#history.of(path));
+    const cell: Cell<RequestOutcome[]> =
+      this.#outcomes.get(path) ??
+      new Cell<RequestOutcome[]>([], {
+        onWatched: (isWatched) => {
+          stop();
+          if (!isWatched) return void this.#outcomes.delete(path);
+          this.#outcomes.set(path, cell);
+          // The command line adds its runs too.
+          stop = watchFolder(this.#history.dir, read);
+          read();
+        },
+      });
+    return cell;
   }
 
   async #adoptTemplates(): Promise<{ files: string[] }> {
@@ -135,8 +166,4 @@ function firstValue(host: Host): Promise<ValueOf<'publish.saved'>> {
       queueMicrotask(() => stop());
     });
   });
-}
-
-function versionOf(text: string): string {
-  return createHash('sha256').update(text).digest('hex').slice(0, 16);
 }

@@ -1,17 +1,19 @@
 import { Buffer } from 'node:buffer';
 import { isJetlabError, toErrorData } from '#domain/errors.ts';
 import { EMPTY_DRAFT } from '#domain/message/empty-draft.ts';
-import type { PublishDraft } from '#domain/message/publish-draft.ts';
+import { describeTooLarge, type PublishDraft } from '#domain/message/publish-draft.ts';
 import type { PublishResult } from '#domain/message/publish.ts';
+import { schemaName } from '#domain/message/schema-words.ts';
 import { jsonOr, partAt } from '#domain/request/differences.ts';
 import { Filler, textOf, withoutFields } from '#domain/request/fill-in.ts';
 import type { RequestCheck, RequestOutcome, StepOutcome } from '#domain/request/outcome.ts';
 import type { Expectation, RequestFile, RequestStep, Variables } from '#domain/request/request-file.ts';
+import { fieldNamesIn } from '#domain/request/secret-fields.ts';
 import type { Host } from '../../../../contract/index.ts';
-import { callOther } from '../call-other.ts';
 import { checksAfter, positionsOf } from './check-after.ts';
 import { checksOf } from './check-result.ts';
 import { readBeside } from './request-files.ts';
+import type { Secrets } from './secrets.ts';
 
 export interface RunOptions {
   /** The servers. */
@@ -19,55 +21,87 @@ export interface RunOptions {
   name: string;
   /** Those of the environment and of the command line. They come before those of the file. */
   variables: Variables;
-  /** For `{{env.NAME}}`. Its values are in no outcome. */
-  env: Record<string, string | undefined>;
-  /** The text of the project's design, whose schemas the messages must fit; `null` without one. */
-  design: string | null;
+  /** For `{{secret.NAME}}` and `{{env.NAME}}`. Their values are in no outcome. */
+  secrets: Secrets;
   /** Where the request is: files of its messages are beside it. */
   folder: string;
-  onStep?(step: StepOutcome): void;
+  /** The name of the environment, for the outcome. */
+  environment?: string | undefined;
 }
+
+const FILLED = 'Jetlab can fill in all fields';
 
 /** Sends the steps of a request one after the other, until one is not as expected. */
 export async function runRequest(file: RequestFile, o: RunOptions): Promise<RequestOutcome> {
+  const { variables, hidden, problems } = await variablesOf(file, o);
   const [at, startedAt] = [Date.now(), performance.now()];
   const kept: Variables = {};
   const steps: StepOutcome[] = [];
-  const fixed = variablesOf(file, o);
   for (const [index, step] of file.steps.entries()) {
-    const outcome = masked(await runStep(step, fixed, kept, { ...o, index }), o.env, file);
+    const outcome =
+      problems.length > 0
+        ? failed(unsent(step, step.subject), FILLED, problems.join(' '))
+        : masked(await runStep(step, variables, kept, { ...o, index }), hidden);
     steps.push(outcome);
-    o.onStep?.(outcome);
     if (outcome.checks.some(({ isMet }) => !isMet)) break;
   }
   const isMet = steps.length === file.steps.length && steps.every(({ checks }) => checks.every((check) => check.isMet));
-  return { name: file.name ?? o.name, at, tookMs: performance.now() - startedAt, steps, isMet };
+  const { environment, name } = o;
+  const tookMs = performance.now() - startedAt;
+  return { name: file.name ?? name, at, tookMs, steps, isMet, ...(environment !== undefined && { environment }) };
 }
 
-/** A variable with a generated value, such as `{{uuid}}`, has the same one in all steps. */
-function variablesOf(file: RequestFile, { variables, env }: RunOptions): Variables {
-  const all: Variables = Object.fromEntries(
-    Object.entries(env).flatMap(([name, value]) => (value === undefined ? [] : [[`env.${name}`, value]])),
-  );
-  for (const [name, value] of Object.entries({ ...file.variables, ...variables })) {
-    all[name] = new Filler(all, { index: 0, now: Date.now(), random: Math.random }).value(value);
+/** A variable with a generated value, such as `{{uuid}}`, has the same one in all steps. Unused ones ask for no secret. */
+async function variablesOf(file: RequestFile, { variables: given, secrets }: RunOptions) {
+  const all = Object.entries({ ...file.variables, ...given });
+  const used = new Set<string>();
+  let text = JSON.stringify(file.steps);
+  // A variable can name those before it.
+  for (const [name, value] of all.toReversed()) {
+    if (!new RegExp(String.raw`\{\{\s*${name}\s*\}\}`).test(text)) continue;
+    used.add(name);
+    text += JSON.stringify(value);
   }
-  return all;
+  const variables: Variables = {};
+  const problems: string[] = [];
+  for (const name of fieldNamesIn(text, 'env')) {
+    const value = secrets.env[name];
+    if (typeof value === 'string') variables[`env.${name}`] = value;
+    else problems.push(`There is no environment variable ${name}.`);
+  }
+  for (const name of fieldNamesIn(text, 'secret')) {
+    const value = await secrets.read(name);
+    if (value !== null) variables[`secret.${name}`] = value;
+    else problems.push(`The secret ${name} is neither in the keychain nor an environment variable.`);
+  }
+  const hidden = Object.values(variables).map(textOf);
+  for (const [name, value] of problems.length > 0 ? [] : all.filter(([one]) => used.has(one))) {
+    const filler = new Filler(variables, { index: 0, now: Date.now(), random: Math.random });
+    variables[name] = filler.value(value);
+    problems.push(...filler.problems);
+  }
+  return { variables, hidden, problems };
+}
+
+function unsent({ name }: RequestStep, subject: string): StepOutcome {
+  return { name: name ?? subject, subject, result: null, answer: null, checks: [] };
 }
 
 async function runStep(step: RequestStep, variables: Variables, kept: Variables, o: StepOptions): Promise<StepOutcome> {
   const sources = { index: o.index, now: Date.now(), random: Math.random };
   const filler = new Filler({ ...variables, ...kept }, sources);
   const subject = filler.text(step.subject);
-  const outcome: StepOutcome = { name: step.name ?? subject, subject, result: null, answer: null, checks: [] };
+  const outcome = unsent(step, subject);
   const { expect } = step;
   try {
     const draft = draftOf(step, subject, filler, o);
     const first = expect && { ...expect, ...filled(filler, firstOf(expect)) };
-    if (filler.problems.length > 0) return failed(outcome, 'Jetlab can fill in all fields', filler.problems.join(' '));
+    if (filler.problems.length > 0) return failed(outcome, FILLED, filler.problems.join(' '));
+    const refusal = await tooLarge(o.host, draft.body);
+    if (refusal !== null) return failed(outcome, 'Jetlab can send the message', refusal);
     // Who expects a refusal may send what is wrong.
     if (expect?.refused === undefined && expect?.error === undefined)
-      outcome.checks.push(...(await schemaChecks(o, subject, draft.body)));
+      outcome.checks.push(...(await schemaChecks(o.host, subject, draft.body)));
     const before = expect && (await positionsOf(o.host, expect));
     const result = await o.host.call('publish.send', { ...draft, isKept: false });
     outcome.answer = answerOf(result);
@@ -82,7 +116,7 @@ async function runStep(step: RequestStep, variables: Variables, kept: Variables,
     if (expect && before && outcome.checks.every(({ isMet }) => isMet)) {
       const later = new Filler({ ...variables, ...kept }, sources);
       const after = { ...expect, ...filled(later, afterOf(expect)) };
-      if (later.problems.length > 0) return failed(outcome, 'Jetlab can fill in all fields', later.problems.join(' '));
+      if (later.problems.length > 0) return failed(outcome, FILLED, later.problems.join(' '));
       outcome.checks.push(...(await checksAfter(o.host, after, before)));
     }
     return outcome;
@@ -93,20 +127,24 @@ async function runStep(step: RequestStep, variables: Variables, kept: Variables,
   }
 }
 
-/** Nothing without a schema, or without the designer. */
-async function schemaChecks({ host, design }: RunOptions, subject: string, base64: string): Promise<RequestCheck[]> {
-  if (design === null) return [];
-  const payload = Buffer.from(base64, 'base64').toString('utf8');
-  const input = { design: { text: design }, subject, payload };
-  const found = await callOther<{ hasSchema: boolean; problems: string[] }>(host, 'design.checkPayload', input).catch(
-    (error: unknown) => {
-      if (isJetlabError(error, 'unknown-command')) return { hasSchema: false, problems: [] };
-      throw error;
-    },
-  );
-  if (!found.hasSchema) return [];
-  const { problems } = found;
-  return [{ text: 'The body fits its schema', isMet: problems.length === 0, found: problems.join('; ') || null }];
+/** A larger body does not fit into the call that checks it. */
+const LARGE_BYTES = 600_000;
+
+/** Nothing without a schema. A schema that cannot be used fails the request, so that a build does not pass unchecked. */
+async function schemaChecks(host: Host, subject: string, base64: string): Promise<RequestCheck[]> {
+  if (Buffer.byteLength(base64, 'base64') > LARGE_BYTES) return [];
+  const verdict = await host.call('payload.check', { subject, source: { at: 'inline', base64 } });
+  if (verdict === null || verdict.unchecked === 'it is compressed') return [];
+  const found = verdict.unchecked ?? (verdict.problems.join('; ') || null);
+  return [{ text: `The body fits ${schemaName(verdict)}`, isMet: found === null, found }];
+}
+
+/** Why the servers would not take so large a body; `null` if they do. */
+async function tooLarge(host: Host, base64: string): Promise<string | null> {
+  const bytes = Buffer.byteLength(base64, 'base64');
+  if (bytes <= LARGE_BYTES) return null;
+  const { maxPayload } = await host.call('publish.place', { bytes });
+  return maxPayload !== null && bytes > maxPayload ? describeTooLarge(bytes, maxPayload) : null;
 }
 
 interface StepOptions extends RunOptions {
@@ -176,13 +214,13 @@ function valuesOf(result: PublishResult, answer: string | null): Variables[strin
 /** A shorter value is no secret, and would hide common words. */
 const SHORTEST_SECRET = 4;
 
-/** The outcome without the values of environment variables that the file uses. */
-function masked(outcome: StepOutcome, env: RunOptions['env'], file: RequestFile): StepOutcome {
-  const used = [...JSON.stringify(file).matchAll(/\{\{\s*env\.([^{}\s]+)\s*\}\}/g)]
-    .map(([, name = '']) => env[name] ?? '')
-    .filter((value) => value.length >= SHORTEST_SECRET);
-  if (used.length === 0) return outcome;
+/** The outcome without the secrets, also where JSON has written them with backslashes. */
+function masked(outcome: StepOutcome, secrets: readonly string[]): StepOutcome {
+  const forms = secrets
+    .filter((value) => value.length >= SHORTEST_SECRET)
+    .flatMap((value) => [value, JSON.stringify(value).slice(1, -1)]);
+  if (forms.length === 0) return outcome;
   const hide = (value: unknown): unknown =>
-    typeof value === 'string' ? used.reduce((text, secret) => text.replaceAll(secret, '•••'), value) : value;
+    typeof value === 'string' ? forms.reduce((text, secret) => text.replaceAll(secret, '•••'), value) : value;
   return JSON.parse(JSON.stringify(outcome), (_, value) => hide(value)) as StepOutcome;
 }

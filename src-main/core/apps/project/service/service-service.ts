@@ -1,56 +1,134 @@
 import type { NatsConnection } from '@nats-io/transport-node';
-import { afterLook, type FoundServices } from '#domain/service/service.ts';
+import { jsonOr } from '#domain/request/differences.ts';
+import { changesOf, workOf } from '#domain/service/between-looks.ts';
+import { afterLook, totalsOf, type EndpointPoint, type FoundServices } from '#domain/service/service.ts';
 import { service as part } from '../../../../contract/apps/project/service.ts';
+import type { OutputOf } from '../../../../contract/index.ts';
 import { Cell } from '../../../ground/serve/cell.ts';
 import { serve, type Served } from '../../../ground/serve/serve.ts';
+import type { SchemaBook } from '../../../servers/payload/schema/schema-book.ts';
+import { schemaFields } from '../../../servers/payload/schema/schema-fields.ts';
 import type { Site } from '../../../servers/site/site.ts';
 import { openTaskConnection } from '../../../servers/site/task-connection.ts';
-import { findServices } from './find-services.ts';
+import type { NamedSubject } from '../request/known-subjects.ts';
+import { findServices, type FoundInstance } from './find-services.ts';
 
 const LOOK_EVERY_MS = 2_000;
-const NOT_ASKED: FoundServices = { lookedAt: null, services: [] };
+/** About five minutes. */
+const MOST_POINTS = 150;
+const MOST_CHANGES = 200;
+const NOT_ASKED: FoundServices = { lookedAt: null, problem: null, services: [], firstAt: null, changes: [] };
 
 /** Finds the services of a site while somebody looks at them. */
 export class ServiceService {
   readonly served: Served<typeof part>;
   readonly #site: Site;
   readonly #list: Cell<FoundServices>;
+  /** By service and endpoint. */
+  readonly #points = new Map<string, Map<string, EndpointPoint[]>>();
+  #found: FoundInstance[] = [];
+  #lastAt = 0;
   #connection: Promise<NatsConnection> | null = null;
+  #looking: Promise<void> | null = null;
   #timer: NodeJS.Timeout | undefined;
 
-  constructor(site: Site) {
+  constructor(site: Site, schemas: () => SchemaBook) {
     this.#site = site;
     this.#list = new Cell<FoundServices>(NOT_ASKED, {
-      onWatched: (isWatched) => (isWatched ? void this.#look() : this.#rest()),
+      onWatched: (isWatched) => {
+        if (isWatched) return void this.#look();
+        // What was there is not what is there when somebody looks again.
+        this.#list.set({ ...this.#list.value, lookedAt: null, problem: null });
+        if (this.#looking === null) this.#rest();
+      },
     });
     site.onRun(() => {
       this.#connection = null;
       if (this.#list.isWatched) void this.#look();
     });
-    this.served = serve(part, { 'service.list': () => this.#list });
+    this.served = serve(part, {
+      'service.list': () => this.#list,
+      'service.look': async () => {
+        await this.#look();
+        return { ...this.#list.value, lookedAt: this.#lastAt || null };
+      },
+      'service.times': ({ service }) =>
+        [...(this.#points.get(service) ?? [])].map(([endpoint, points]) => ({ endpoint, points })),
+      'service.form': (wanted) => this.#form(wanted, schemas()),
+    });
   }
 
-  async #look(): Promise<void> {
+  /** Those of the endpoints that were found last. */
+  subjects(): NamedSubject[] {
+    return this.#list.value.services.flatMap((service) =>
+      totalsOf(service).map(({ subject }) => ({ subject, from: `the service ${service.name}` })),
+    );
+  }
+
+  /** The project's schema comes first, because the request is held against it. */
+  #form(
+    { service, endpoint, subject }: Record<'service' | 'endpoint' | 'subject', string>,
+    book: SchemaBook,
+  ): OutputOf<'service.form'> {
+    const rule = book.ruleOf(subject);
+    if (rule !== null) return { from: rule.from, fields: book.fieldsOf(subject) };
+    const told = this.#found.findLast(({ name, schemas }) => name === service && schemas.get(endpoint));
+    const schema = jsonOr(told?.schemas.get(endpoint) ?? '');
+    const fields = schemaFields({ schema, shared: {}, uri: 'file:///schema', files: {} });
+    return { from: fields.length > 0 ? `the service ${service}` : null, fields };
+  }
+
+  /** Who asks during a look gets that one. */
+  #look(): Promise<void> {
     clearTimeout(this.#timer);
+    return (this.#looking ??= this.#ask().finally(() => {
+      this.#looking = null;
+      if (this.#list.isWatched) this.#timer = setTimeout(() => void this.#look(), LOOK_EVERY_MS).unref();
+      else this.#rest();
+    }));
+  }
+
+  async #ask(): Promise<void> {
     try {
       this.#site.requireRunning();
       this.#connection ??= openTaskConnection(this.#site, { name: 'services' });
-      const found = await findServices(await this.#connection);
-      this.#list.set({ lookedAt: Date.now(), services: afterLook(this.#list.value.services, found) });
-    } catch {
-      // No server answers. The list stays as it was, and the next look tries again.
-      this.#connection = null;
+      const expected = this.#found.map(({ name, instance }) => ({ name, id: instance.id }));
+      const connection = await this.#connection;
+      const found = await findServices(connection, expected);
+      // Without a server nobody answers either, and that says nothing about the services.
+      await connection.rtt();
+      this.#take(found);
+    } catch (error) {
+      this.#rest();
+      this.#list.set({ ...this.#list.value, problem: error instanceof Error ? error.message : String(error) });
     }
-    clearTimeout(this.#timer);
-    if (this.#list.isWatched) this.#timer = setTimeout(() => void this.#look(), LOOK_EVERY_MS).unref();
+  }
+
+  #take(found: FoundInstance[]): void {
+    const { services: known, firstAt, changes } = this.#list.value;
+    const [at, since] = [Date.now(), this.#lastAt];
+    const services = afterLook(known, found);
+    const news = services.flatMap((service) => {
+      const before = known.find(({ name }) => name === service.name);
+      const points = this.#points.get(service.name) ?? new Map<string, EndpointPoint[]>();
+      this.#points.set(service.name, points);
+      for (const [endpoint, point] of workOf(before, service, at))
+        points.set(endpoint, [...(points.get(endpoint) ?? []), point].slice(-MOST_POINTS));
+      return firstAt === null
+        ? []
+        : changesOf(before, service).map((text) => ({ since, at, service: service.name, text }));
+    });
+    [this.#found, this.#lastAt] = [found, at];
+    this.#list.set({
+      ...{ lookedAt: this.#list.isWatched ? at : null, problem: null, services, firstAt: firstAt ?? at },
+      changes: [...news, ...changes].slice(0, MOST_CHANGES),
+    });
   }
 
   #rest(): void {
     clearTimeout(this.#timer);
     const connection = this.#connection;
     this.#connection = null;
-    // What was there is not what is there when somebody looks again.
-    this.#list.set({ ...this.#list.value, lookedAt: null });
     void connection?.then((open) => open.close()).catch(() => undefined);
   }
 }

@@ -12,6 +12,8 @@ export interface MessageShape {
 export interface FieldShape {
   name: string;
   repeated: boolean;
+  /** Only proto2 has such fields. */
+  isRequired?: boolean;
   /** A scalar type, or the kind of type that `of` names. */
   type: string;
   /** Full name of a known message or enum; `null` for scalars. */
@@ -154,7 +156,8 @@ function writeField(
   out.value(scalarWord(field, known));
 }
 
-function kindOf(known: FieldShape, shapes: ProtobufShapes): WireField['kind'] {
+/** How a value of the field is written. */
+export function kindOf(known: FieldShape, shapes: ProtobufShapes): WireField['kind'] {
   if (known.of !== null) return own(shapes.enums, known.of) ? 'varint' : 'bytes';
   if (known.type === 'string' || known.type === 'bytes') return 'bytes';
   if (known.type === 'double' || known.type === 'fixed64' || known.type === 'sfixed64') return 'fixed64';

@@ -1,0 +1,55 @@
+import { z } from 'zod';
+
+/** The JSON Schemas of one file, by the subjects that they describe. */
+export const JsonSchemas = z.object({
+  /** The name of the file, for people. */
+  from: z.string(),
+  /** A payload must fit one of `schemas`. */
+  rules: z.array(z.object({ pattern: z.string(), schemas: z.array(z.unknown()) })),
+  /** The parts of the file that a `$ref` can name, such as `components`. */
+  shared: z.record(z.string(), z.unknown()).optional(),
+});
+export type JsonSchemas = z.infer<typeof JsonSchemas>;
+
+/** What the schema of its subject says about a payload. */
+export const SchemaVerdict = z.object({
+  /** The file that has the schema. */
+  from: z.string(),
+  /** The Protobuf type; `null` for a JSON Schema. */
+  type: z.string().nullable(),
+  /** "total must be a number". Empty if it fits, and if it was not checked. */
+  problems: z.array(z.string()),
+  /** Why Jetlab could not check it; `null` if it did. */
+  unchecked: z.string().nullable(),
+});
+export type SchemaVerdict = z.infer<typeof SchemaVerdict>;
+
+/** A field of a JSON Schema, for forms and completion. The fields of an object follow it. */
+export const SchemaField = z.object({
+  path: z.array(z.string()),
+  /** `json` is anything else, such as a list. */
+  type: z.enum(['string', 'number', 'integer', 'boolean', 'object', 'json']),
+  isRequired: z.boolean(),
+  choices: z.array(z.json()),
+  about: z.string(),
+});
+export type SchemaField = z.infer<typeof SchemaField>;
+
+/** The messages that were published since somebody began to look, by the patterns that have a schema. */
+export const TrafficCheck = z.object({
+  at: z.enum(['connecting', 'listening', 'failed']),
+  /** Why it failed. */
+  problem: z.string().nullable(),
+  subjects: z.array(
+    z.object({
+      pattern: z.string(),
+      from: z.string(),
+      messages: z.number().int(),
+      misfits: z.number().int(),
+      unchecked: z.number().int(),
+      /** The most frequent first, each with a subject on which it was seen. */
+      problems: z.array(z.object({ text: z.string(), count: z.number().int(), subject: z.string() })),
+    }),
+  ),
+});
+export type TrafficCheck = z.infer<typeof TrafficCheck>;

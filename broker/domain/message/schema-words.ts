@@ -1,0 +1,19 @@
+import type { SchemaVerdict } from './payload-schema.ts';
+
+/** One sentence about a payload that does not fit, or that was not checked; `null` if there is nothing to say. */
+export function misfitWords(verdict: SchemaVerdict | null): string | null {
+  if (verdict === null) return null;
+  if (verdict.unchecked !== null) return `Not checked against ${schemaName(verdict)}: ${verdict.unchecked}.`;
+  if (verdict.problems.length === 0) return null;
+  return `The payload does not fit ${schemaName(verdict)}: ${verdict.problems.join('; ')}.`;
+}
+
+/** "its schema in design.yaml", "shop.Order of shop.proto". */
+export function schemaName({ from, type }: SchemaVerdict): string {
+  return type === null ? `its schema in ${from}` : `${type} of ${from}`;
+}
+
+/** The subject under which a bucket stores a key. Schemas of values have it as their pattern. */
+export function subjectOfKey(bucket: string, key: string): string {
+  return `$KV.${bucket}.${key}`;
+}

@@ -1,0 +1,49 @@
+import { z } from 'zod';
+
+export const CASE_EXTENSION = '.jetlab';
+
+/** What is in a case, for those who write it and those who open it. */
+export const CaseContents = z.object({
+  /** That of the project. */
+  name: z.string().max(200),
+  /** Sizes are before compression; `null` where Jetlab knows it only afterwards. */
+  parts: z.array(z.object({ what: z.string(), bytes: z.number().nullable() })),
+  /** The files of the project. */
+  files: z.array(z.object({ path: z.string(), bytes: z.number() })),
+  /** The requests whose last run was not as expected, with the reasons. */
+  failures: z.array(z.object({ path: z.string(), reasons: z.array(z.string()) })),
+  masks: z.array(z.string()),
+  /** Where something looks like a secret. Never its value. */
+  secrets: z.array(z.string()),
+  /** What is left out or different, as sentences. */
+  notes: z.array(z.string()),
+});
+export type CaseContents = z.infer<typeof CaseContents>;
+
+/** The file `case.json` of a case. */
+export const CaseAbout = CaseContents.extend({
+  jetlab: z.literal('case'),
+  version: z.literal(1),
+  /** Milliseconds since the epoch. */
+  savedAt: z.number().min(0).max(8.64e15),
+});
+export type CaseAbout = z.infer<typeof CaseAbout>;
+
+export const CaseWish = z.object({
+  /** JSONPaths of fields, which begin with `$`, and names of headers. */
+  masks: z.array(z.string().trim().min(1).max(500)).max(100).default([]),
+  withData: z.boolean().default(true),
+  withRecording: z.boolean().default(true),
+});
+export type CaseWish = z.infer<typeof CaseWish>;
+
+/** How far the lab of a case has got its data and its recording. */
+export const CaseArrival = z.object({
+  savedAt: z.number(),
+  isOver: z.boolean(),
+  /** The id of its recording in this workspace; `null` without one. */
+  recording: z.string().nullable(),
+  /** What could not be put into the lab, as sentences. */
+  problems: z.array(z.string()),
+});
+export type CaseArrival = z.infer<typeof CaseArrival>;

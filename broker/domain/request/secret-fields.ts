@@ -1,0 +1,8 @@
+/** Also that of an environment variable. */
+export const SECRET_FIELD_NAME = /^[A-Za-z_]\w{0,99}$/;
+
+/** The names after `secret.` or `env.` in the fields of a text, each once. */
+export function fieldNamesIn(text: string, of: 'secret' | 'env'): string[] {
+  const fields = text.matchAll(new RegExp(String.raw`\{\{\s*${of}\.([^{}\s]+)\s*\}\}`, 'g'));
+  return [...new Set([...fields].map(([, name = '']) => name))];
+}

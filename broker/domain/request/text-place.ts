@@ -1,0 +1,78 @@
+/** A place in a YAML text that somebody is writing, so that a parser would refuse it. */
+export interface TextPlace {
+  /** The keys that lead there, without the places in lists. For a value, its own key is the last one. */
+  path: string[];
+  isValue: boolean;
+  /** The word before the place. */
+  typed: string;
+  /** The keys that its mapping has before it. */
+  siblings: string[];
+  /** The subject of the step, as it is written; empty without one. */
+  subject: string;
+}
+
+/** A mapping that has not ended yet. */
+interface Level {
+  /** Where its keys begin; `null` between braces. */
+  column: number | null;
+  keys: string[];
+  /** Whether the value of its last key has not ended. */
+  isInValue: boolean;
+  subject: string;
+}
+
+/** A key, a text in quotes, a remark, a sign, or a word. Fields such as `{{id}}` belong to their word. */
+const TOKEN =
+  /["']?([\w$@.-]+)["']?:(?=\s|$)|"(?:[^"\\\n]|\\.)*"?|'[^'\n]*'?|#.*|\n|-(?= )|(?:\{\{[^{}\n]*\}\}|[^\s,{}[\]])+|[,{}[\]]/g;
+
+export function placeIn(text: string, position: number): TextPlace {
+  const typed = /[^\s,{}[\]"']*$/.exec(text.slice(Math.max(0, position - 500), position))?.[0] ?? '';
+  const before = text.slice(0, position - typed.length).replace(/["']$/, '');
+  const line = before.slice(before.lastIndexOf('\n') + 1);
+  // At the beginning of a line, a key shows where the place belongs.
+  const isKey = /^[\s-]*$/.test(line);
+  const levels = walk(isKey ? `${before}-:` : before, () => undefined);
+  const last = levels.at(-1);
+  const isValue = !isKey && (last?.isInValue ?? false);
+  const path = levels.flatMap(({ keys }, i) => (i < levels.length - 1 || isValue ? keys.slice(-1) : []));
+  const siblings = last?.keys.slice(0, isKey ? -1 : undefined) ?? [];
+  const step = levels[path[0] === 'steps' ? levels.findIndex(({ keys }, i) => i > 0 && keys.length > 0) : 0];
+  return { path, isValue, typed, siblings, subject: step?.subject ?? '' };
+}
+
+/** Every key of a text, with those that lead to it. */
+export function keysIn(text: string): { name: string; above: string[] }[] {
+  const all: { name: string; above: string[] }[] = [];
+  walk(text, (name, levels) => all.push({ name, above: levels.slice(0, -1).flatMap(({ keys }) => keys.slice(-1)) }));
+  return all;
+}
+
+/** The mappings and lists that are open at the end of the text, the outermost first. */
+function walk(text: string, onKey: (name: string, levels: readonly Level[]) => void): Level[] {
+  const levels: Level[] = [];
+  const open = (column: number | null): number => levels.push({ column, keys: [], isInValue: false, subject: '' });
+  const closeBeyond = (column: number): void => {
+    while ((levels.at(-1)?.column ?? -1) > column) levels.pop();
+  };
+  let lineStart = 0;
+  for (const { 0: token, 1: key, index } of text.matchAll(TOKEN)) {
+    const [column, last] = [index - lineStart, levels.at(-1)];
+    if (token === '\n') lineStart = index + 1;
+    else if (token === '{' || token === '[') open(null);
+    else if (token === '}' || token === ']') {
+      if (last?.column === null) levels.pop();
+    } else if (token === ',') {
+      if (last?.column === null) last.isInValue = false;
+    } else if (token === '-') closeBeyond(column);
+    else if (key !== undefined) {
+      closeBeyond(column);
+      if (levels.at(-1)?.column !== null && levels.at(-1)?.column !== column) open(column);
+      const level = levels.at(-1);
+      level?.keys.push(key);
+      if (level) level.isInValue = true;
+      onKey(key, levels);
+    } else if (last?.keys.at(-1) === 'subject' && last.subject === '')
+      last.subject = token.replaceAll(/^["']|["']$/g, '');
+  }
+  return levels;
+}

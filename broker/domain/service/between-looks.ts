@@ -1,0 +1,66 @@
+import { formatCountOf } from '#domain/text/count.ts';
+import { totalsOf, versionsOf, type EndpointPoint, type ServiceInstance, type ServiceView } from './service.ts';
+
+/** What has become of a service, as words after its name. @param before missing if it is new */
+export function changesOf(before: ServiceView | undefined, after: ServiceView): string[] {
+  const [earlier, present] = [running(before), running(after)];
+  if (present.length === 0) return earlier.length === 0 ? [] : ['stopped answering'];
+  const versions = versionsOf(after).join(' and ');
+  if (before === undefined || earlier.length === 0)
+    return [
+      `${before ? 'answers again' : 'appeared'}, with ${formatCountOf(present.length, 'instance')} of ${versions}`,
+    ];
+  const lacking = <T>(all: T[], others: T[]): T[] => all.filter((one) => !others.includes(one));
+  const [oldIds, ids] = [earlier.map(({ id }) => id), present.map(({ id }) => id)];
+  const [came, went] = [lacking(ids, oldIds).length, lacking(oldIds, ids).length];
+  const [oldEnds, ends] = [endpointsOf(before), endpointsOf(after)];
+  const oldVersions = versionsOf(before).join(' and ');
+  return [
+    ...(came > 0 ? [`has ${formatCountOf(came, 'new instance')}`] : []),
+    ...(went > 0 ? [`has ${formatCountOf(went, 'instance')} that stopped answering`] : []),
+    ...(versions === oldVersions ? [] : [`runs ${versions}, before ${oldVersions}`]),
+    ...lacking(ends, oldEnds).map((one) => `has the new endpoint ${one}`),
+    ...lacking(oldEnds, ends).map((one) => `no longer has the endpoint ${one}`),
+  ];
+}
+
+/**
+ * What each endpoint did between two looks, by its name. Each instance counts from its own start, so those that come and go
+ * do not disturb it. One that answered only one of the looks is left out.
+ */
+export function workOf(before: ServiceView | undefined, after: ServiceView, at: number): Map<string, EndpointPoint> {
+  const sums = new Map<string, { requests: number; errors: number; spentMs: number }>();
+  const earlier = new Map(running(before).map((one) => [one.id, one]));
+  for (const { id, endpoints } of running(after)) {
+    for (const now of endpoints) {
+      const then = earlier.get(id)?.endpoints.find(({ name }) => name === now.name);
+      // A service can reset its figures.
+      if (then === undefined || now.requests < then.requests) continue;
+      const sum = sums.get(now.name) ?? { requests: 0, errors: 0, spentMs: 0 };
+      sums.set(now.name, {
+        requests: sum.requests + now.requests - then.requests,
+        errors: sum.errors + Math.max(0, now.errors - then.errors),
+        spentMs: sum.spentMs + Math.max(0, spentMsOf(now) - spentMsOf(then)),
+      });
+    }
+  }
+  return new Map(
+    [...sums].map(([name, { requests, errors, spentMs }]) => [
+      name,
+      { at, requests, errors, averageMs: requests === 0 ? null : spentMs / requests },
+    ]),
+  );
+}
+
+/** The time of all its answers. */
+export function spentMsOf({ averageMs, requests }: ServiceInstance['endpoints'][number]): number {
+  return (averageMs ?? 0) * requests;
+}
+
+function running(service: ServiceView | undefined): ServiceInstance[] {
+  return service?.instances.filter(({ isGone }) => !isGone) ?? [];
+}
+
+function endpointsOf(service: ServiceView): string[] {
+  return totalsOf(service).map(({ name, subject }) => `${name} on ${subject}`);
+}

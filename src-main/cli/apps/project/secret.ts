@@ -1,0 +1,37 @@
+import { readFileSync } from 'node:fs';
+import { InvalidArgumentError, type Command } from 'commander';
+import { JetlabError } from '#domain/errors.ts';
+import { SECRET_FIELD_NAME } from '#domain/request/secret-fields.ts';
+import { Secrets } from '../../../core/apps/project/request/secrets.ts';
+import { readSecret } from '../../ask-secret.ts';
+import type { Cli } from '../../cli.ts';
+
+export function secretCommand(secret: Command, cli: () => Cli): void {
+  secret
+    .command('set')
+    .argument('<name>', 'as in {{secret.NAME}}', secretName)
+    .description('ask for a secret of this project, or read it from standard input; needs no lab')
+    .action(async (name: string) => {
+      const { out, interrupt, workspaceDir } = cli();
+      const value = process.stdin.isTTY
+        ? await readSecret(`${name}: `, interrupt)
+        : readFileSync(0, 'utf8').replace(/\r?\n$/, '');
+      if (value === '') throw new JetlabError('bad-input', { name: 'secret set', issues: ['the secret is empty'] });
+      await new Secrets(workspaceDir).write(name, value);
+      out.answer({ name }, () => `The keychain has ${name} now. Write {{secret.${name}}} in a request.`);
+    });
+
+  secret
+    .command('remove')
+    .argument('<name>', 'as in {{secret.NAME}}', secretName)
+    .description('remove a secret of this project from the keychain')
+    .action(async (name: string) => {
+      await new Secrets(cli().workspaceDir).write(name, null);
+      cli().out.answer({ name }, () => `The keychain has no ${name} now.`);
+    });
+}
+
+function secretName(text: string): string {
+  if (SECRET_FIELD_NAME.test(text)) return text;
+  throw new InvalidArgumentError('Write a name of letters, digits and _, such as API_TOKEN.');
+}

@@ -1,0 +1,115 @@
+import { createReadStream, readFileSync, statSync } from 'node:fs';
+import { basename, dirname } from 'node:path';
+import { unzipSync, Zip, ZipDeflate } from 'fflate';
+import { JetlabError } from '#domain/errors.ts';
+import { CaseAbout } from '#domain/project/case.ts';
+import { formatBytes } from '#domain/text/bytes.ts';
+import { NewFile } from '../../../ground/files/new-file.ts';
+
+/*
+ * A case is a ZIP archive:
+ *
+ *     case.json                 what is in it
+ *     project/…                 jetlab.yaml and the files that it names
+ *     runs.json                 what the requests came to
+ *     recording.jetlab-replay
+ *     state/…                   a saved state of the lab; or, with masks,
+ *     streams/…                 a copy of each stream
+ */
+export const PARTS = {
+  ...{ about: 'case.json', project: 'project/', runs: 'runs.json' },
+  ...{ recording: 'recording.jetlab-replay', state: 'state/', streams: 'streams/' },
+} as const;
+
+/** Unpacked. Who opens a case has all of it in memory. */
+const MOST_CASE_BYTES = 1_000_000_000;
+const MOST_ENTRIES = 60_000;
+
+/** A file of the archive: its text, or the path of the file to pack. */
+export type CaseEntry = { name: string; text: string } | { name: string; path: string };
+
+/** Never replaces a file. Returns the path that it got. @throws JetlabError `file-unwritable` */
+export async function writeCase(path: string, entries: readonly CaseEntry[]): Promise<string> {
+  const sizes = entries.map((one) => ('text' in one ? Buffer.byteLength(one.text) : statSync(one.path).size));
+  const tooMuch = pastLimits(
+    sizes.reduce((sum, size) => sum + size, 0),
+    entries.length,
+  );
+  if (tooMuch !== null)
+    throw new JetlabError('not-allowed', {
+      reason: tooMuch,
+      wayOut: 'Purge what the failure does not need, or leave out the data.',
+    });
+  const file = await NewFile.open(dirname(path), basename(path));
+  const packed: Uint8Array[] = [];
+  const zip = new Zip((error, bytes) => {
+    if (error) throw error;
+    packed.push(bytes);
+  });
+  const flush = (): Promise<void> => file.write(Buffer.concat(packed.splice(0)));
+  try {
+    for (const entry of entries) {
+      const part = new ZipDeflate(entry.name, { level: 3 });
+      zip.add(part);
+      for await (const bytes of 'text' in entry ? [Buffer.from(entry.text)] : createReadStream(entry.path)) {
+        part.push(bytes as Buffer);
+        await flush();
+      }
+      part.push(new Uint8Array(), true);
+    }
+    zip.end();
+    await flush();
+  } catch (error) {
+    await file.discard();
+    throw error;
+  }
+  return file.keep();
+}
+
+/**
+ * The files of a case by their names. No name leads out of a folder, and the project has no hidden files, from which git or
+ * an editor would run something.
+ *
+ * @param only unpacks nothing but what the case says of itself
+ * @throws JetlabError `case-file-unreadable`, `file-unreadable`
+ */
+export function readCase(path: string, only?: 'about'): { about: CaseAbout; files: Map<string, Uint8Array> } {
+  const refusal = (reason: string, cause?: unknown) =>
+    new JetlabError('case-file-unreadable', { path, reason }, { cause });
+  const stats = statSync(path, { throwIfNoEntry: false });
+  if (!stats?.isFile()) throw new JetlabError('file-unreadable', { path, reason: 'there is no such file' });
+  let [bytes, count] = [0, 0];
+  const filter = ({ name, originalSize }: { name: string; originalSize: number }): boolean => {
+    const tooMuch = pastLimits((bytes += originalSize), (count += 1));
+    if (tooMuch !== null) throw refusal(tooMuch);
+    if (name.endsWith('/')) return false;
+    if (!isPackable(name)) throw refusal(`it has a file with the name ${JSON.stringify(name)}`);
+    return only === undefined || name === PARTS.about;
+  };
+  const tooLarge = pastLimits(stats.size, 0);
+  if (tooLarge !== null) throw refusal(tooLarge);
+  let files: Map<string, Uint8Array>;
+  let told: unknown;
+  try {
+    files = new Map(Object.entries(unzipSync(readFileSync(path), { filter })));
+    told = JSON.parse(new TextDecoder().decode(files.get(PARTS.about)));
+  } catch (error) {
+    throw error instanceof JetlabError ? error : refusal('it is no case, or a part of it is missing', error);
+  }
+  const { data: about } = CaseAbout.safeParse(told);
+  if (about) return { about, files };
+  const isNewer = Number((told as { version?: unknown } | null)?.version) > 1;
+  throw refusal(isNewer ? 'a newer Jetlab has written it' : `its ${PARTS.about} is not that of a case`);
+}
+
+/** Whether every system can have a file of this name, below the folder into which it is unpacked. */
+export function isPackable(name: string): boolean {
+  const steps = name.split('/');
+  const isHidden = name.startsWith(PARTS.project) && steps.some((step) => step.startsWith('.') || /~\d/.test(step));
+  return !isHidden && !/[\\:\p{Cc}]/u.test(name) && steps.every((step) => !/^[. ]*$/.test(step));
+}
+
+function pastLimits(bytes: number, count: number): string | null {
+  if (count > MOST_ENTRIES) return `a case can have ${MOST_ENTRIES} files, and this one has more`;
+  return bytes > MOST_CASE_BYTES ? `a case can have ${formatBytes(MOST_CASE_BYTES)}, and this one has more` : null;
+}

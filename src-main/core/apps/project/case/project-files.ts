@@ -1,0 +1,78 @@
+import { lstatSync, readFileSync, realpathSync } from 'node:fs';
+import { join } from 'node:path';
+import { SECRET_NAME } from '#domain/message/secret-name.ts';
+import { encodingOf } from '#domain/text/file-text.ts';
+import { linkedProject, PROJECT_FILE } from '../../../ground/workspace/project-folder.ts';
+import { readProject } from '../read-project.ts';
+import { entriesIn, nameIn } from '../request/request-files.ts';
+import { readSchemas } from '../schema/project-schemas.ts';
+import { isPackable, PARTS, type CaseEntry } from './case-file.ts';
+
+/** Larger files are not searched for secrets. */
+const MOST_SEARCHED_BYTES = 5_000_000;
+
+interface PackedProject {
+  name: string;
+  entries: CaseEntry[];
+  files: { path: string; bytes: number }[];
+  secrets: string[];
+  notes: string[];
+}
+
+/**
+ * jetlab.yaml and what it names, and nothing else of the repository. A workspace without a project has its requests and
+ * mocks.
+ *
+ * @throws JetlabError `project-file-invalid`
+ */
+export function projectFiles(workspace: string): PackedProject {
+  const file = linkedProject(workspace);
+  const project = file === null ? null : readProject(file);
+  const folder = project?.folder ?? workspace;
+  const named =
+    project === null
+      ? ['requests', 'mocks'].map((name) => join(folder, name))
+      : [
+          ...[project.file, project.design ?? [], project.requests, project.mocks, readSchemas(project).files].flat(),
+          ...[...project.messages, ...project.buckets.flatMap(({ keys }) => keys ?? [])].map((path) =>
+            join(folder, path),
+          ),
+        ];
+  const packed: PackedProject = { name: project?.name ?? 'lab', entries: [], files: [], secrets: [], notes: [] };
+  if (project === null) packed.entries.push({ name: PARTS.project + PROJECT_FILE, text: 'jetlab: project\n' });
+  for (const path of new Set(named.flatMap((one) => [one, ...entriesIn(one).files]))) {
+    const stats = lstatSync(path, { throwIfNoEntry: false });
+    if (stats === undefined || stats.isDirectory()) continue;
+    const name = nameIn(folder, path);
+    // A link can lead anywhere.
+    if (!stats.isFile() || !isPackable(PARTS.project + nameIn(realpathSync(folder), realpathSync(path)))) {
+      packed.notes.push(`${name} is left out: it is hidden, a link, or outside the folder of the project.`);
+      continue;
+    }
+    packed.entries.push({ name: PARTS.project + name, path });
+    packed.files.push({ path: name, bytes: stats.size });
+    if (stats.size > MOST_SEARCHED_BYTES) packed.notes.push(`${name} is too large to be searched for secrets.`);
+    else
+      packed.secrets.push(...secretsIn(readFileSync(path)).map(({ line, what }) => `${name}, line ${line}: ${what}`));
+  }
+  return packed;
+}
+
+/** `name: value`, `"name": "value"` or `name=value`, with the beginning of the value. */
+const ASSIGNED = /(?<![\w.-])([\w.-]{1,80})["']?[ \t]*[:=](?=[ \t]*([^,]{0,60}))/g;
+/** Nothing, an object, a yes or no, a field, or what a mask has left. */
+const NO_SECRET = /^(?:\s*$|""|''|[{[]|"\*\*\*"|(?:true|false|null|0)\b(?![.\w]))|\{\{/;
+const PRIVATE = /BEGIN [A-Z ]*(?:PRIVATE KEY|NKEY SEED)|\bS[UAO][A-Z2-7]{56}\b|\/\/[^\s/:@]{1,100}:[^\s/@{]{1,100}@/g;
+
+/** What looks like a secret in a text: the name of its field, or its kind. */
+export function secretsIn(bytes: Uint8Array): { line: number; what: string; isField: boolean }[] {
+  const lines = new TextDecoder(encodingOf(bytes)).decode(bytes).split('\n');
+  return lines.flatMap((text, i) => [
+    ...[...text.matchAll(ASSIGNED)].flatMap(([, what = '', value = '']) =>
+      SECRET_NAME.test(what) && !NO_SECRET.test(value) ? [{ line: i + 1, what, isField: true }] : [],
+    ),
+    ...(text.search(PRIVATE) === -1
+      ? []
+      : [{ line: i + 1, what: 'a private key, or a password in an address', isField: false }]),
+  ]);
+}

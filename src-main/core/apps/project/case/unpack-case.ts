@@ -1,0 +1,84 @@
+import { existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { z } from 'zod';
+import { JetlabError } from '#domain/errors.ts';
+import { LabState } from '#domain/lab/lab-state.ts';
+import { CASE_EXTENSION, type CaseAbout } from '#domain/project/case.ts';
+import { safeSegment } from '../../../ground/files/file-name.ts';
+import { workspaceFiles } from '../../../ground/workspace/paths.ts';
+import { linkProject, PROJECT_FILE, projectWorkspace } from '../../../ground/workspace/project-folder.ts';
+import { KeptRuns, RequestHistory } from '../request/request-history.ts';
+import { ARRIVING, writeArrival } from './arrival-file.ts';
+import { PARTS, readCase } from './case-file.ts';
+
+/**
+ * Writes the project of a case into a new folder, and gives it a workspace. Its lab takes the data at its first start. Starts
+ * nothing.
+ *
+ * @param root the workspace without a project
+ * @param wanted the folder for the project; `null` for one below `root`
+ * @throws JetlabError `case-file-unreadable`, `file-unwritable`
+ */
+export function unpackCase(
+  path: string,
+  root: string,
+  wanted: string | null,
+): { about: CaseAbout; folder: string; workspace: string } {
+  const { about, files } = readCase(path);
+  const json = <T>(name: string, schema: z.ZodType<T>): T => {
+    try {
+      return schema.parse(JSON.parse(new TextDecoder().decode(files.get(name))));
+    } catch (cause) {
+      throw new JetlabError('case-file-unreadable', { path, reason: `its ${name} is damaged` }, { cause });
+    }
+  };
+  if (!files.has(PARTS.project + PROJECT_FILE))
+    throw new JetlabError('case-file-unreadable', { path, reason: `it has no ${PROJECT_FILE}` });
+  const runs = json(PARTS.runs, z.array(KeptRuns));
+  const stateFile = `${PARTS.state}state.json`;
+  const state = files.has(stateFile) ? json(stateFile, z.object({ state: LabState })).state : null;
+
+  const { folder, workspace } = placeFor(path, root, wanted);
+  const places = [
+    [PARTS.project, folder],
+    [PARTS.streams, join(workspace, ARRIVING, PARTS.streams)],
+    ...(state === null ? [] : [[PARTS.state, join(workspaceFiles(workspace).labStates, state.id)] as const]),
+  ] as const;
+  try {
+    mkdirSync(workspace, { recursive: true, mode: 0o700 });
+    for (const [name, bytes] of files) {
+      const [prefix, dir] = places.find(([one]) => name.startsWith(one)) ?? ['', join(workspace, ARRIVING)];
+      if (prefix === '' && name !== PARTS.recording) continue;
+      const file = join(dir, name.slice(prefix.length));
+      mkdirSync(dirname(file), { recursive: true });
+      writeFileSync(file, bytes, { flag: 'wx' });
+    }
+    const history = new RequestHistory(workspace);
+    for (const run of runs) history.add(run.path, run.outcomes);
+    writeArrival(workspace, { savedAt: about.savedAt, isOver: false, recording: null, problems: [], state });
+    linkProject(workspace, join(folder, PROJECT_FILE));
+  } catch (cause) {
+    // Both were empty before.
+    for (const dir of [folder, workspace]) rmSync(dir, { recursive: true, force: true });
+    throw new JetlabError('file-unwritable', { path: folder, reason: (cause as Error).message }, { cause });
+  }
+  return { about, folder, workspace };
+}
+
+/** An empty folder that never had a lab. */
+function placeFor(path: string, root: string, wanted: string | null): { folder: string; workspace: string } {
+  const name = safeSegment(basename(path, CASE_EXTENSION));
+  for (let n = 1; ; n += 1) {
+    const folder = wanted ?? join(root, 'cases', n === 1 ? name : `${name}-${n}`);
+    mkdirSync(folder, { recursive: true });
+    const workspace = projectWorkspace(root, join(folder, PROJECT_FILE));
+    const reason =
+      readdirSync(folder).length > 0
+        ? 'the folder is not empty'
+        : existsSync(workspace)
+          ? 'a project in this folder has a lab already'
+          : null;
+    if (reason === null) return { folder, workspace };
+    if (wanted !== null) throw new JetlabError('file-unwritable', { path: folder, reason });
+  }
+}

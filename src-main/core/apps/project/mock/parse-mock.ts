@@ -1,0 +1,18 @@
+import { MockFile } from '#domain/mock/mock-file.ts';
+import { readYamlFile, type ReadYaml } from '../../../ground/yaml/read-yaml-file.ts';
+import { plainSecrets } from '../request/plain-secrets.ts';
+
+/** Reads the YAML of a mock. Problems are in the order of the text. */
+export function parseMock(text: string): ReadYaml<MockFile> {
+  return readYamlFile<MockFile>(
+    text,
+    MockFile,
+    () => [],
+    (file) => plainSecrets(file, []),
+  );
+}
+
+/** Tells a mock from other YAML files beside it. */
+export function isMock(text: string): boolean {
+  return /^["']?jetlab["']?\s*:\s*["']?mock\b/m.test(text);
+}

@@ -1,0 +1,81 @@
+import { spawn } from 'node:child_process';
+import { closeSync, mkdirSync, openSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
+import { JetlabError } from '#domain/errors.ts';
+import type { CoreEntries } from '../../ground/entries.ts';
+import { workspaceFiles } from '../../ground/workspace/paths.ts';
+import { readRunFile, type RunFile } from '../../ground/workspace/run-file.ts';
+
+const START_MS = 60_000;
+const END_MS = 15_000;
+const LOOK_EVERY_MS = 50;
+
+/** The run file of the host of a workspace; `null` if none runs. */
+export function runningHost(workspace: string): RunFile | null {
+  const run = readRunFile(workspaceFiles(workspace).runFile);
+  try {
+    return run !== null && process.kill(run.pid, 0) ? run : null;
+  } catch {
+    return null;
+  }
+}
+
+/**
+ * Starts the web host of a workspace in the background, as `jetlab open --web` would. If a host runs there, the new one only
+ * opens the browser and ends.
+ *
+ * @throws JetlabError `not-allowed` if no host answers
+ */
+export async function startWebHost(
+  workspace: string,
+  { entries, opensBrowser }: { entries: CoreEntries; opensBrowser: boolean },
+): Promise<{ run: RunFile; end(): Promise<void> }> {
+  const beside = dirname(entries.brokerHost);
+  const entry = entries.brokerHost.endsWith('.ts')
+    ? join(beside, '../../src-main/web/main.ts')
+    : join(beside, 'web.js');
+  const logFile = join(workspace, 'up.log');
+  mkdirSync(workspace, { recursive: true });
+  // It prints its address, which has the token.
+  const log = openSync(logFile, 'w', 0o600);
+  const child = spawn(process.execPath, [entry, '--workspace', workspace, ...(opensBrowser ? [] : ['--no-open'])], {
+    ...{ detached: true, windowsHide: true, stdio: ['ignore', log, log] },
+    env: { ...process.env, ELECTRON_RUN_AS_NODE: '1' },
+  });
+  closeSync(log);
+  child.on('error', () => undefined).unref();
+  const exited = new Promise((resolve) => child.once('close', resolve));
+  const end = async (): Promise<void> => {
+    child.ref();
+    child.kill();
+    await Promise.race([exited, delay(END_MS, null, { ref: false })]);
+  };
+  for (const deadline = performance.now() + START_MS; performance.now() < deadline; await delay(LOOK_EVERY_MS)) {
+    const run = runningHost(workspace);
+    if (run !== null) return { run, end };
+    if (child.exitCode !== null || child.signalCode !== null) break;
+  }
+  await end();
+  throw new JetlabError('not-allowed', { reason: `Jetlab did not start for ${workspace}`, wayOut: `Read ${logFile}.` });
+}
+
+/** Starts the desktop app, in which this runs, for another workspace. If it runs there already, it comes to the front. */
+export function startDesktopApp(workspace: string): void {
+  const { ELECTRON_RUN_AS_NODE: _, ...env } = process.env;
+  // A checkout runs Electron's own program, which needs the folder of the app.
+  const app =
+    'defaultApp' in process && process.defaultApp
+      ? process.argv
+          .slice(1)
+          .filter((arg) => !arg.startsWith('-'))
+          .slice(0, 1)
+      : [];
+  spawn(env['APPIMAGE'] ?? process.execPath, [...app, '--workspace', workspace], {
+    detached: true,
+    stdio: 'ignore',
+    env,
+  })
+    .on('error', () => undefined)
+    .unref();
+}

@@ -1,0 +1,21 @@
+import { SECRET_NAME } from '#domain/message/secret-name.ts';
+import type { Wrong } from '../../../ground/yaml/read-yaml-file.ts';
+
+/** Their names are the user's own, and their values are paths or what is compared. */
+const NOT_SENT = new Set(['keep', 'expect', 'when']);
+
+/** The values of a file that have the name of a secret and stand there as they are. */
+export function plainSecrets(value: unknown, path: readonly PropertyKey[]): Wrong[] {
+  if (typeof value !== 'object' || value === null) return [];
+  return Object.entries(value).flatMap(([name, one]): Wrong[] => {
+    const at = [...path, Array.isArray(value) ? Number(name) : name];
+    if (NOT_SENT.has(name) && !path.includes('body')) return [];
+    if (!SECRET_NAME.test(name) || ![one].flat().some(isPlain)) return plainSecrets(one, at);
+    const text = `${name} is a secret, and everybody with this file can read it. Write {{secret.NAME}} in its place`;
+    return [{ path: at, text }];
+  });
+}
+
+function isPlain(value: unknown): boolean {
+  return typeof value === 'string' && value !== '' && !value.includes('{{');
+}

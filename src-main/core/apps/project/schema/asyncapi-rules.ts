@@ -1,0 +1,69 @@
+import type { JsonSchemas } from '#domain/message/payload-schema.ts';
+
+type Part = Record<string, unknown>;
+
+/** References can form a circle. */
+const MOST_STEPS = 10;
+/** Avro, RAML and Protobuf can stand in a document too. */
+const IS_JSON_SCHEMA = /asyncapi|schema\+(?:json|yaml)|openapi/i;
+
+export function isAsyncApi(document: unknown): boolean {
+  return 'asyncapi' in partOf(document);
+}
+
+/** The payloads of the channels of an AsyncAPI document, 2.x or 3.x. A channel with several messages takes each of them. */
+export function asyncApiRules(from: string, document: unknown): JsonSchemas {
+  const root = partOf(document);
+  const found = (value: unknown): Part => resolved(root, value);
+  const rules = Object.entries(partOf(root['channels'])).flatMap(([id, written]) => {
+    const channel = found(written);
+    const address =
+      found(found(channel['bindings'])['nats'])['subject'] ?? ('address' in channel ? channel['address'] : id);
+    const messages = [
+      ...Object.values(partOf(channel['messages'])),
+      ...['publish', 'subscribe'].flatMap((verb) => found(channel[verb])['message'] ?? []),
+    ]
+      .map(found)
+      .flatMap((message) => (Array.isArray(message['oneOf']) ? message['oneOf'].map(found) : [message]));
+    const schemas = messages.map((message) => {
+      // Since 3.0, a payload can name its format itself.
+      const { schemaFormat = message['schemaFormat'], schema = message['payload'] } = wrapped(
+        found(message['payload']),
+      );
+      const contentType = message['contentType'] ?? root['defaultContentType'] ?? 'json';
+      const isJson = IS_JSON_SCHEMA.test(String(schemaFormat ?? 'asyncapi')) && /json/i.test(String(contentType));
+      return isJson ? schema : undefined;
+    });
+    // With one message that Jetlab cannot check, any payload may be right.
+    const isChecked = typeof address === 'string' && schemas.length > 0 && !schemas.includes(undefined);
+    return isChecked ? [{ pattern: patternOf(address), schemas }] : [];
+  });
+  return { from, rules, shared: { components: root['components'] ?? {}, channels: root['channels'] ?? {} } };
+}
+
+function wrapped(payload: Part): Part {
+  return 'schemaFormat' in payload ? payload : {};
+}
+
+/** `orders/{id}/created` is `orders.*.created`. */
+function patternOf(address: string): string {
+  const tokens = address.split(/[./]/).filter(Boolean);
+  return tokens.map((token) => (token.includes('{') ? '*' : token)).join('.');
+}
+
+function resolved(root: Part, value: unknown): Part {
+  let part = partOf(value);
+  for (let step = 0; step < MOST_STEPS; step += 1) {
+    const ref = part['$ref'];
+    if (typeof ref !== 'string' || !ref.startsWith('#/')) break;
+    part = ref
+      .split('/')
+      .slice(1)
+      .reduce((above, key) => partOf(above[decodeURIComponent(key).replaceAll('~1', '/').replaceAll('~0', '~')]), root);
+  }
+  return part;
+}
+
+function partOf(value: unknown): Part {
+  return typeof value === 'object' && value !== null ? (value as Part) : {};
+}

@@ -1,0 +1,52 @@
+import { existsSync, mkdirSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { Cell } from '../../ground/serve/cell.ts';
+import { linkedProject } from '../../ground/workspace/project-folder.ts';
+import { watchFolder } from '../shared/watch-folder.ts';
+import { folderOf, projectOf } from './project-folders.ts';
+import { entriesIn } from './request/request-files.ts';
+
+/**
+ * Calls back after each change in some folders, until you call the returned function. Asks for the folders again each time,
+ * because a switch of the branch replaces and removes them. For one that is missing, it watches the folder above.
+ */
+export function watchFolders(folders: () => readonly string[], changed: () => void): () => void {
+  let stops: (() => void)[] = [];
+  const stop = (): void => stops.forEach((one) => one());
+  const begin = (): void => {
+    stops = [...new Set(folders().map(nearestFolder))].map((folder) =>
+      watchFolder(folder, () => {
+        stop();
+        begin();
+        changed();
+      }),
+    );
+  };
+  begin();
+  return stop;
+}
+
+function nearestFolder(path: string): string {
+  return existsSync(path) || path === dirname(path) ? path : nearestFolder(dirname(path));
+}
+
+/** A value about the requests or the mocks of a workspace. While somebody watches, it follows their files and jetlab.yaml. */
+export function folderCell<T>(unlooked: T, workspace: string, what: 'requests' | 'mocks', look: () => T): Cell<T> {
+  const project = linkedProject(workspace);
+  const folders = (): string[] => {
+    const folder = folderOf(workspace, what);
+    return [folder, ...entriesIn(folder).folders, ...(project === null ? [] : [dirname(project)])];
+  };
+  let stop = (): void => undefined;
+  const cell: Cell<T> = new Cell<T>(unlooked, {
+    onWatched: (isWatched) => {
+      stop();
+      if (!isWatched) return;
+      // The workspace itself changes all the time. In somebody's repository, looking makes no folder.
+      if (projectOf(workspace) === null) mkdirSync(folderOf(workspace, what), { recursive: true });
+      stop = watchFolders(folders, () => cell.set(look()));
+      cell.set(look());
+    },
+  });
+  return cell;
+}

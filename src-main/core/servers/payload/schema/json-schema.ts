@@ -1,0 +1,117 @@
+import { createContext, Script } from 'node:vm';
+import { Ajv, type ErrorObject, type ValidateFunction } from 'ajv';
+import { Ajv2020 } from 'ajv/dist/2020.js';
+import { utf8 } from '../formats/value-words.ts';
+
+/** A schema with everything that it refers to. */
+export interface WholeSchema {
+  schema: unknown;
+  /** The parts of its file that a `$ref` can name. */
+  shared: Record<string, unknown>;
+  /** The address of its file, and the other files by theirs. */
+  uri: string;
+  files: Record<string, unknown>;
+}
+
+/** Formats are remarks for people, and unknown keywords belong to other tools. */
+const OPTIONS = {
+  allErrors: true,
+  strict: false,
+  validateFormats: false,
+  logger: false,
+  meta: false,
+  validateSchema: false,
+} as const;
+
+/** A regular expression of a schema can take hours for a short text. */
+const PATIENCE_MS = 1_000;
+const TIMED = new Script('run()');
+
+/**
+ * What is wrong with a payload by the schema that it comes closest to; nothing if it fits one.
+ *
+ * @throws Error if a schema cannot be used: at once, or when a payload shows it
+ */
+export function jsonChecker(schemas: readonly WholeSchema[]): (payload: Uint8Array) => string[] {
+  const validators = schemas.map(compiled);
+  return (payload) => {
+    let value: unknown;
+    try {
+      value = JSON.parse(utf8(payload) ?? '');
+    } catch {
+      return ['it is not JSON'];
+    }
+    return validators.map((problemsOf) => problemsOf(value)).toSorted((a, b) => a.length - b.length)[0] ?? [];
+  };
+}
+
+/** The schema as a document of its own, in which every `#/…` can be found. */
+export function documentOf({ schema, shared }: WholeSchema): unknown {
+  return typeof schema === 'object' && schema !== null ? { ...shared, ...schema } : schema;
+}
+
+function compiled(whole: WholeSchema): (value: unknown) => string[] {
+  const { $schema = '' } = (whole.schema ?? {}) as { $schema?: unknown };
+  let hasPatterns = false;
+  const regExp = Object.assign(
+    (pattern: string, flags: string) => {
+      hasPatterns = true;
+      // Many schemas escape what needs no escape, which the flag `u` refuses.
+      return new RegExp(pattern, /\\[pP]\{/.test(pattern) ? flags : '');
+    },
+    { code: 'new RegExp' },
+  );
+  const options = { ...OPTIONS, code: { regExp } };
+  const ajv = /2019-09|2020-12/.test(String($schema)) ? new Ajv2020(options) : new Ajv(options);
+  for (const [uri, file] of Object.entries({ ...whole.files, [whole.uri]: documentOf(whole) }))
+    ajv.addSchema(withoutDialect(file), uri);
+  const validate = ajv.getSchema(whole.uri) as ValidateFunction;
+  const fits = hasPatterns ? inTime(validate) : validate;
+  return (value) => (fits(value) ? [] : [...new Set((validate.errors ?? []).map(problemWords))]);
+}
+
+function inTime(validate: ValidateFunction): (value: unknown) => boolean {
+  const context = createContext({});
+  return (value) => {
+    context['run'] = () => validate(value);
+    try {
+      return TIMED.runInContext(context, { timeout: PATIENCE_MS }) as boolean;
+    } catch (cause) {
+      if ((cause as { code?: unknown }).code !== 'ERR_SCRIPT_EXECUTION_TIMEOUT') throw cause;
+      throw new Error(`one of its patterns took longer than ${PATIENCE_MS / 1_000} s`, { cause });
+    }
+  };
+}
+
+/** Draft 4 and 6 are read like draft 7, which Ajv knows. */
+function withoutDialect(schema: unknown): object {
+  if (typeof schema === 'boolean') return schema ? {} : { not: {} };
+  if (typeof schema !== 'object' || schema === null) throw new Error('it is not a JSON Schema');
+  const { $schema: _dialect, id: _id, $async: _async, ...rest } = schema as Record<string, unknown>;
+  return rest;
+}
+
+/** "order.total must be a number". */
+function problemWords({ instancePath, keyword, message = 'is wrong', params }: ErrorObject): string {
+  const path = instancePath.split('/').slice(1);
+  const at = (...more: unknown[]): string =>
+    [...path.map((step) => step.replaceAll('~1', '/').replaceAll('~0', '~')), ...more].join('.') || 'it';
+  switch (keyword) {
+    case 'required':
+      return `${at(params['missingProperty'])} is missing`;
+    case 'additionalProperties':
+      return `${at(params['additionalProperty'])} is not in the schema`;
+    case 'type':
+      return `${at()} must be ${String(params['type']).split(',').map(withArticle).join(' or ')}`;
+    case 'enum':
+      return `${at()} must be one of ${(params['allowedValues'] as unknown[]).map((one) => JSON.stringify(one)).join(', ')}`;
+    case 'const':
+      return `${at()} must be ${JSON.stringify(params['allowedValue'])}`;
+    default:
+      return `${at()} ${message.replace('NOT', 'not')}`;
+  }
+}
+
+function withArticle(type: string): string {
+  return type === 'null' ? type : `${/^[aeiou]/.test(type) ? 'an' : 'a'} ${type}`;
+}

@@ -1,0 +1,43 @@
+import type { SchemaField } from '#domain/message/payload-schema.ts';
+import { jsonOr } from '#domain/request/differences.ts';
+
+/** What was typed into the fields of a form, by `idOf`. An empty field is left out of the body. */
+export type Typed = Readonly<Record<string, string>>;
+
+export function idOf({ path }: Pick<SchemaField, 'path'>): string {
+  return JSON.stringify(path);
+}
+
+/** The body that a form gives. A text that is no number stays a text, so that the schema names it. */
+export function bodyOf(
+  fields: readonly SchemaField[],
+  typed: Typed,
+  above: readonly string[] = [],
+): Record<string, unknown> {
+  const entries = fieldsIn(fields, above).flatMap((field): [string, unknown][] => {
+    const [name, text] = [field.path.at(-1) ?? '', typed[idOf(field)] ?? ''];
+    if (field.type !== 'object')
+      return text === '' ? [] : [[name, field.type === 'string' && field.choices.length === 0 ? text : jsonOr(text)]];
+    const inner = bodyOf(fields, typed, field.path);
+    return field.isRequired || Object.keys(inner).length > 0 ? [[name, inner]] : [];
+  });
+  return Object.fromEntries(entries);
+}
+
+/** The fields of one object. */
+export function fieldsIn(fields: readonly SchemaField[], object: readonly string[]): SchemaField[] {
+  return fields.filter(({ path }) => idOf({ path: path.slice(0, -1) }) === idOf({ path: [...object] }));
+}
+
+/** The call as the text of a request file. JSON is YAML too. */
+export function requestText(subject: string, body: unknown, encoding: 'text' | 'base64'): string {
+  const written = JSON.stringify(body, null, 2).replaceAll('\n', '\n  ');
+  const lines = [
+    'jetlab: request',
+    `subject: ${JSON.stringify(subject)}`,
+    'how: request',
+    ...(encoding === 'text' ? [] : [`encoding: ${encoding}`]),
+    `body: ${written}`,
+  ];
+  return `${lines.join('\n')}\n`;
+}

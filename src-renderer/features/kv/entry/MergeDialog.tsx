@@ -1,0 +1,106 @@
+import { useState, type ReactNode } from 'react';
+import { Button } from '../../../ui/Button.tsx';
+import { CodeEditor } from '../../../ui/code-editor/CodeEditor.tsx';
+import { Dialog } from '../../../ui/Dialog.tsx';
+import { counted } from '../../../ui/figures.ts';
+import { Note } from '../../../ui/Note.tsx';
+import { MARKS, mergeValues } from './merge3.ts';
+import styles from './MergeDialog.module.css';
+
+interface Version {
+  /** `null` if it is not text. */
+  text: string | null;
+  shown: string;
+  /** Beside its title: "rev 4". */
+  detail: string;
+}
+
+interface MergeDialogProps {
+  title: string;
+  /** What was changed, and the verb that writes it. */
+  what: 'value' | 'text';
+  verb: 'Put' | 'Save';
+  base: Version;
+  mine: Version;
+  theirs: Version;
+  /** What happened. */
+  children: ReactNode;
+  onTheirs: () => void;
+  onMine: () => void;
+  onMerged: (text: string) => void;
+  onClose: () => void;
+}
+
+/** Two people have changed the same thing. Shows base, both versions and a merge of them. */
+export function MergeDialog(props: MergeDialogProps) {
+  const { title, what, verb, base, mine, theirs, children, onTheirs, onMine, onMerged, onClose } = props;
+  const isText = base.text !== null && mine.text !== null && theirs.text !== null;
+  const [merged, setMerged] = useState(() =>
+    isText ? mergeValues(base.text ?? '', mine.text ?? '', theirs.text ?? '').text : '',
+  );
+  const left = Object.values(MARKS).reduce(
+    (sum, mark) => sum + merged.split('\n').filter((line) => line === mark).length,
+    0,
+  );
+  const conflicts = Math.ceil(left / 3);
+  return (
+    <Dialog
+      onClose={onClose}
+      title={title}
+      icon="split"
+      size="xl"
+      leave="Continue editing"
+      footer={
+        <>
+          <Button size="lg" onPress={onTheirs}>
+            Use their {what}
+          </Button>
+          <Button size="lg" onPress={onMine}>
+            Overwrite with my {what}
+          </Button>
+          {isText && (
+            <Button size="lg" variant="primary" isDisabled={conflicts > 0} onPress={() => onMerged(merged)}>
+              {verb} merged {what}
+            </Button>
+          )}
+        </>
+      }
+    >
+      <p>{children}</p>
+      <div className={styles.columns}>
+        <Side title="Base" {...base} />
+        <Side title="Mine" {...mine} />
+        <Side title="Theirs" {...theirs} />
+      </div>
+      {isText ? (
+        <div className={styles.merge}>
+          <h3>
+            Merged
+            <span role="status">
+              {conflicts === 0
+                ? 'All conflicts solved'
+                : `${counted(conflicts, 'conflict')} to solve: edit the text between the marks`}
+            </span>
+          </h3>
+          <CodeEditor label={`Merged ${what}`} value={merged} onChange={setMerged} language="text" lines={9} />
+        </div>
+      ) : (
+        <Note kind="plain">Jetlab cannot merge binary values. Choose one of them.</Note>
+      )}
+    </Dialog>
+  );
+}
+
+function Side({ title, detail, shown: text }: Version & { title: string }) {
+  return (
+    <section className={styles.side} aria-label={title}>
+      <h3>
+        {title}
+        <span className="mono">{detail}</span>
+      </h3>
+      <pre tabIndex={0} aria-label={`${title}, ${detail}`}>
+        {text.slice(0, 100_000) || 'nothing'}
+      </pre>
+    </section>
+  );
+}

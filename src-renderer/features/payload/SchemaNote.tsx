@@ -1,0 +1,34 @@
+import type { SchemaVerdict } from '#domain/message/payload-schema.ts';
+import { misfitWords, schemaName } from '#domain/message/schema-words.ts';
+import { Icon } from '../../ui/Icon.tsx';
+import { Note } from '../../ui/Note.tsx';
+import { SafeText } from '../../ui/SafeText.tsx';
+
+/** What the schema of its subject says about a payload. Nothing without a schema. */
+export function SchemaNote({ verdict }: { verdict: SchemaVerdict | null }) {
+  if (verdict === null) return null;
+  if (verdict.unchecked !== null) return <Note kind="plain">{misfitWords(verdict)}</Note>;
+  if (verdict.problems.length === 0)
+    return (
+      <p className="line text-2 fs-12">
+        <Icon name="check" size={12} className="text-ok" />
+        Fits {schemaName(verdict)}
+      </p>
+    );
+  return (
+    <Note kind="late" title={`Does not fit ${schemaName(verdict)}`} role="status">
+      <SafeText text={`${verdict.problems.join('; ')}.`} />
+    </Note>
+  );
+}
+
+/** In a row of a list: the message does not fit its schema. */
+export function MisfitMark({ misfit }: { misfit: string | undefined }) {
+  if (misfit === undefined) return null;
+  const words = `Does not fit its schema: ${misfit}`;
+  return (
+    <span className="text-late" title={words}>
+      <Icon name="warn" size={12} label={words} />{' '}
+    </span>
+  );
+}
