@@ -1,4 +1,5 @@
 import { connectionErrors } from './connection/errors.ts';
+import { programErrors } from './program/errors.ts';
 import { projectErrors } from './project-errors.ts';
 
 /**
@@ -15,6 +16,7 @@ export interface Explanation {
 
 const catalogue = {
   ...connectionErrors,
+  ...programErrors,
   ...projectErrors,
 
   // Server program -------------------------------------------------------------------------------

@@ -65,6 +65,117 @@ export interface Patience {
   timeoutMs?: number | undefined;
 }
 
+/** Which messages a fault of a client hits. */
+export interface Next {
+  /** How many: 1 by default. */
+  count?: number | undefined;
+  /** Only those on this subject; it can have wildcards. */
+  subject?: string | undefined;
+}
+
+/** Which deliveries. */
+export interface NextDelivery extends Next {
+  /** Only those of the consumer with this name. */
+  consumer?: string | undefined;
+}
+
+/** A message as the link of its client heard it, without its payload. */
+export interface HitMessage {
+  subject: string;
+  /** Bytes of its payload. */
+  size: number;
+  /** Its `Nats-Msg-Id`. */
+  id: string | null;
+  /** Where it is stored, if the server had said so. */
+  stream: string | null;
+  sequence: number | null;
+  consumer: string | null;
+}
+
+/** A fault that waits for its messages. `heal` takes it away. */
+export interface Trip {
+  /** Waits until it has hit all of them, and resolves with the first. */
+  hit(patience?: Patience): Promise<HitMessage>;
+}
+
+/**
+ * All connections with one name: `connect({ servers, name: 'orders-api' })`. One of them must have connected before. Each call
+ * resolves as soon as the fault waits for its message.
+ */
+export interface Client {
+  /** The publish never reaches the server. */
+  loseNextPublish(options?: Next): Promise<Trip>;
+  /** The stream stores the publish, and its ack never reaches the client. */
+  loseNextAck(options?: Next): Promise<Trip>;
+  /** The ack of a stored publish comes late: after 6,000 ms by default. */
+  delayNextAck(options?: Next & { delayMs?: number | undefined }): Promise<Trip>;
+  /** A message of a consumer never reaches the client. */
+  loseNextDelivery(options?: NextDelivery): Promise<Trip>;
+  /** The client's ack never reaches the server, so the message comes again after `ack_wait`. */
+  loseNextDeliveryAck(options?: NextDelivery): Promise<Trip>;
+  /** The message, and all that follows it, comes late: after 1,000 ms by default. */
+  slowNextDelivery(options?: NextDelivery & { delayMs?: number | undefined }): Promise<Trip>;
+  /** Resets the connection in place of the next ack: that of a stream, or that of the client. */
+  cutBeforeNextAck(options?: NextDelivery): Promise<Trip>;
+  /** The publish is not stored, and the client gets the refusal that a server would send: `no-responders` by default. */
+  refuseNextPublish(
+    options?: Next & { how?: 'no-responders' | 'stream-full' | 'permission' | 'max-payload' | undefined },
+  ): Promise<Trip>;
+}
+
+/** What the links have heard of a client since the watch began. */
+export interface ClientFigures {
+  /** Each attempt counts. */
+  published: number;
+  /** Acks of streams and answers of services that reached it. */
+  answered: number;
+  refused: number;
+  /** Messages of consumers that reached it, and its acks for them. */
+  taken: number;
+  acked: number;
+  reconnects: number;
+  /** One entry for each open connection. */
+  nodes: string[];
+  /** Times without acks or without a connection, in milliseconds since the epoch. A gap is known a second after it began. */
+  gaps: { startedAt: number; endedAt: number | null }[];
+}
+
+/** What became of the messages of a client: what its links heard, against what the streams have. */
+export interface ClientVerdict {
+  /** Different messages for streams. Attempts to send the same one count once. */
+  published: number;
+  stored: number;
+  /** Different messages that consumers delivered, and those among them that came more than once. */
+  taken: number;
+  takenAgain: number;
+  lost: number;
+  storedTwice: number;
+  /** Delivered again, and the same result was stored again. */
+  handledTwice: number;
+  /** Overtaken by a later message on the same subject. */
+  outOfOrder: number;
+  /** Messages that still waited for a retry or a redelivery when the time was over. */
+  open: number;
+  /** What the client did wrong, with the first message that shows it. */
+  mistakes: { kind: string; harm: string; count: number; message: HitMessage | null; did: string }[];
+  /** What the evidence does not settle, as sentences. Then the figures are lower bounds. */
+  unknown: string[];
+}
+
+/** A client whose messages the links hear. They keep the latest 100,000 publishes and as many deliveries, without payloads. */
+export interface Watch {
+  figures(): Promise<ClientFigures>;
+  /**
+   * Judges the messages from the start of the watch until now. Waits while one can still be sent or delivered again.
+   *
+   * @param options.patienceMs how long the client may take to send a message again: 8,000 by default
+   * @param options.timeoutMs how long to wait in all: 60,000 by default
+   */
+  verdict(options?: Patience & { patienceMs?: number | undefined }): Promise<ClientVerdict>;
+  /** The end of the cluster does it for you. */
+  stop(): void;
+}
+
 /**
  * A cluster of real servers. Each call that breaks something resolves when the servers, the system or a measurement have
  * proved it, and rejects with a `ClusterError` that says what to do. Faults last until `heal`, `resume` or `start`.
@@ -116,6 +227,21 @@ export interface Cluster extends AsyncDisposable {
   slow(node: string, slowness: Slowness): Promise<void>;
   /** Ends every fault and starts every node that is down. Resolves when all nodes are connected and ready. */
   heal(): Promise<void>;
+
+  /**
+   * Faults for single messages of one client.
+   *
+   *     await cluster.client('orders-api').loseNextAck();
+   */
+  client(name: string): Client;
+  /**
+   * Begins to hear the messages of a client. It may connect later.
+   *
+   *     const watch = await cluster.watch('orders-api');
+   *     …
+   *     expect(await watch.verdict()).toMatchObject({ lost: 0, storedTwice: 0 });
+   */
+  watch(name: string): Promise<Watch>;
 
   /**
    * Waits until the stream and its consumers have leaders, and every replica is up to date. Replicas that you have

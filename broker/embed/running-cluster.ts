@@ -18,6 +18,7 @@ import { parseLogLine, type ParsedLine } from '../server/log-line.ts';
 import type * as api from './api.d.ts';
 import { ClusterError, explained } from './cluster-error.ts';
 import { ClusterWaits, portsIn } from './cluster-waits.ts';
+import { clientOf, watchOf } from './running-programs.ts';
 import { askJetStream, stepDown } from './step-down.ts';
 import { waitUntil } from './wait-until.ts';
 
@@ -199,6 +200,14 @@ export class RunningCluster implements api.Cluster {
     });
   }
 
+  client(name: string): api.Client {
+    return clientOf(name, this.#programParts);
+  }
+
+  watch(name: string): Promise<api.Watch> {
+    return this.#call(() => watchOf(name, this.#programParts));
+  }
+
   waitFor(stream: string, patience?: api.Patience): Promise<void>;
   waitFor<T>(condition: () => T | Promise<T>, patience?: api.Patience): Promise<NonNullable<Exclude<T, false>>>;
   waitFor(what: string | (() => unknown), { timeoutMs = PATIENCE_MS }: api.Patience = {}): Promise<unknown> {
@@ -227,6 +236,12 @@ export class RunningCluster implements api.Cluster {
 
   [Symbol.asyncDispose](): Promise<void> {
     return this.close();
+  }
+
+  get #programParts(): Parameters<typeof clientOf>[1] {
+    const { desk, host, cluster } = this.#parts;
+    const directPort = () => this.#portsOf(firstReady(cluster)).directClient;
+    return { desk, programs: host.programs, directPort, call: (work) => this.#call(work) };
   }
 
   async #end(): Promise<void> {

@@ -77,6 +77,10 @@ export class ClusterStage implements FaultStage {
     this.#unsubscribe = options.cluster.onState((node, state) => this.#noteState(node, state));
   }
 
+  get programs(): FaultStage['programs'] {
+    return this.#o.host.programs;
+  }
+
   node(name: NodeName): NodeControl {
     return this.#o.cluster.node(name);
   }

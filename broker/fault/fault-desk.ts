@@ -232,10 +232,11 @@ export class FaultDesk {
   /** Never rejects. A proof can arrive after the end: a node can be ready again before Jetlab sees its new process. */
   async #prove(active: Active, begun: number): Promise<Injection> {
     const { placed, over } = active;
-    const { state, evidence } = await placed.prove(over.signal).catch((error: unknown) => ({
-      state: 'unproved' as const,
+    const { state, evidence, facts } = await placed.prove(over.signal).catch((error: unknown): Verdict => ({
+      state: 'unproved',
       evidence: `Jetlab could not look for a proof: ${error instanceof Error ? error.message : String(error)}`,
     }));
+    active.injection = { ...active.injection, facts: { ...active.injection.facts, ...facts } };
     const isCutShort = over.signal.aborted && state === 'unproved';
     this.#proved(active, {
       state,
@@ -243,7 +244,7 @@ export class FaultDesk {
       at: Date.now(),
       tookMs: Math.round(performance.now() - begun),
     });
-    if (placed.isOver === 'at-proof') this.#end(active, 'lab');
+    if (placed.isOver === 'at-proof' && active.healing === null) this.#end(active, 'lab');
     return active.injection;
   }
 

@@ -37,6 +37,8 @@ export interface Job<K extends FaultKind> extends AnyJob {
 export interface Verdict {
   state: 'proved' | 'unproved';
   evidence: string;
+  /** Details that only the proof knows. */
+  facts?: Facts;
 }
 
 /** An active fault. */

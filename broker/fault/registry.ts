@@ -20,6 +20,7 @@ import { nodeLameDuck } from './faults/node-lame-duck.ts';
 import { nodePause } from './faults/node-pause.ts';
 import { nodeRestart } from './faults/node-restart.ts';
 import { nodeStop } from './faults/node-stop.ts';
+import { programTrip } from './faults/program-trip.ts';
 import { splitHub } from './faults/split-hub.ts';
 import { split } from './faults/split.ts';
 import { storageCopy } from './faults/storage-copy.ts';
@@ -57,4 +58,12 @@ export const FAULTS: Record<FaultKind, Fault> = {
   'consumer.crash': consumerCrash,
   'consumer.slow': consumerSlow,
   'consumer.poison': consumerPoison,
+  'program.lose-publish': programTrip('program.lose-publish'),
+  'program.lose-ack': programTrip('program.lose-ack'),
+  'program.delay-ack': programTrip('program.delay-ack'),
+  'program.lose-delivery': programTrip('program.lose-delivery'),
+  'program.lose-delivery-ack': programTrip('program.lose-delivery-ack'),
+  'program.slow-delivery': programTrip('program.slow-delivery'),
+  'program.cut': programTrip('program.cut'),
+  'program.refuse': programTrip('program.refuse'),
 };

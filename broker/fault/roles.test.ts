@@ -29,6 +29,7 @@ function stage(groups: RaftGroup[], loadNode: string | null = null) {
       return groups;
     },
     looks: () => looks,
+    programs: { names: async () => [] },
     consumer: () => Promise.reject(new Error('no consumer is asked for')),
   };
 }

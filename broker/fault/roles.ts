@@ -6,7 +6,9 @@ import type { RaftGroup } from '#domain/lab/raft.ts';
 import type { ConsumerReading } from './consumer-reading.ts';
 import type { FaultStage } from './fault-stage.ts';
 
-type Asked = Pick<FaultStage, 'nodes' | 'sites' | 'groups' | 'loadNode' | 'consumer'>;
+type Asked = Pick<FaultStage, 'nodes' | 'sites' | 'groups' | 'loadNode' | 'consumer'> & {
+  programs: Pick<FaultStage['programs'], 'names'>;
+};
 
 /** Finds the nodes for all aims of a recipe. All answers come from the same moment. */
 export class Roles {
@@ -63,6 +65,18 @@ export class Roles {
   /** @throws JetlabError `consumer-not-found`, `stream-not-found` */
   consumer(stream: string, name: string): Promise<ConsumerReading> {
     return this.#stage.consumer(stream, name);
+  }
+
+  /**
+   * The name under which the links know a program. The clients of an experiment go by their names in its file.
+   *
+   * @throws JetlabError `program-unknown`
+   */
+  async program(name: string): Promise<string> {
+    const known = await this.#stage.programs.names();
+    const found = [name, `jetlab-experiment-${name}`].find((one) => known.includes(one));
+    if (found !== undefined) return found;
+    throw new JetlabError('program-unknown', { name, known: known.filter((one) => !one.startsWith('jetlab-')) });
   }
 
   #leader(group: RaftGroup): NodeName {

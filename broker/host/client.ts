@@ -5,6 +5,7 @@ import { JetlabError, type ErrorData } from '#domain/errors.ts';
 import type { LogLine } from '#domain/lab/node.ts';
 import type { HeardPublish, LinkMode, LinkSpec, LinkStats } from '../link/index.ts';
 import type { ServerSignal } from '../server/server-signal.ts';
+import { ProgramDesk } from './program-desk.ts';
 import {
   FromBrokerHost,
   HeardPublishes,
@@ -23,6 +24,8 @@ const ANSWER_DEADLINE_MS = 10_000;
 /** The broker host, for the main process. Every promise rejects with `broker-host-gone` when it ends. */
 export interface BrokerHost {
   readonly pid: number;
+  /** The programs on the client links. */
+  readonly programs: ProgramDesk;
   /** @throws JetlabError `port-in-use` with the program that uses the port; then no link is open. */
   openLinks(specs: LinkSpec[]): Promise<void>;
   closeLinks(): Promise<void>;
@@ -87,6 +90,7 @@ interface Waiting {
 }
 
 class BrokerHostClient implements BrokerHost {
+  readonly programs = new ProgramDesk((request) => this.#ask(request));
   readonly #child: ChildProcess;
   readonly #answerDeadlineMs: number;
   readonly #waiting = new Map<number, Waiting>();

@@ -1,7 +1,9 @@
 import { Buckets, Link, type HeardPublish, type LinkMode, type LinkSpec, type LinkStats } from '../link/index.ts';
+import { HeardPrograms } from '../program/heard-programs.ts';
 
 /** The TCP links of the lab by id: between the servers, and for clients. */
 export class OwnedLinks {
+  readonly programs = new HeardPrograms();
   readonly #links = new Map<string, Link>();
   readonly #lines = new Buckets();
 
@@ -41,6 +43,8 @@ export class OwnedLinks {
 
   async #openOne(spec: LinkSpec): Promise<void> {
     if (this.#links.has(spec.id)) throw new Error(`link ${spec.id} is open already`);
-    this.#links.set(spec.id, await Link.open(spec, { lines: this.#lines }));
+    const node = spec.id.replace('client-', '');
+    const link = await Link.open(spec, { lines: this.#lines, onClient: (...told) => this.programs.add(node, ...told) });
+    this.#links.set(spec.id, link);
   }
 }

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { Trip } from '#domain/program/trip.ts';
 
 /**
  * Messages between the main process and the broker host it forked, over Node's IPC channel.
@@ -56,6 +57,13 @@ export const Request = z.discriminatedUnion('do', [
   z.object({ do: z.literal('set-link-mode'), link: z.string(), mode: LinkMode }),
   z.object({ do: z.literal('link-stats') }),
   z.object({ do: z.literal('hear-publishes'), forMs: z.number().min(0).max(5_000) }),
+  z.object({ do: z.literal('watch-programs'), isOn: z.boolean() }),
+  z.object({ do: z.literal('programs') }),
+  z.object({ do: z.literal('program-names') }),
+  z.object({ do: z.literal('ledger'), from: z.number() }),
+  z.object({ do: z.literal('set-trip'), id: z.string(), trip: Trip }),
+  z.object({ do: z.literal('trip-state'), id: z.string() }),
+  z.object({ do: z.literal('end-trip'), id: z.string() }),
   z.object({ do: z.literal('spawn-server'), spec: ServerSpec }),
   z.object({
     do: z.literal('signal-server'),

@@ -39,6 +39,22 @@ export class RequestHandler {
         return links.stats();
       case 'hear-publishes':
         return links.hearPublishes(request.forMs);
+      case 'watch-programs':
+        links.programs.watch(request.isOn);
+        return null;
+      case 'programs':
+        return links.programs.programs();
+      case 'program-names':
+        return links.programs.names();
+      case 'ledger':
+        return links.programs.ledger(request.from);
+      case 'set-trip':
+        links.programs.setTrip(request.id, request.trip);
+        return null;
+      case 'trip-state':
+        return links.programs.tripState(request.id);
+      case 'end-trip':
+        return links.programs.endTrip(request.id);
       case 'spawn-server':
         return servers.spawn(request.spec);
       case 'signal-server':

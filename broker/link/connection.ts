@@ -2,8 +2,9 @@ import type { Socket } from 'node:net';
 import { isDeepStrictEqual } from 'node:util';
 import { dialTarget, type Dial, type Patience } from './dial-target.ts';
 import { readEarly, type EarlyBytes } from './early-bytes.ts';
-import { Flow } from './flow.ts';
+import { Flow, type Tap } from './flow.ts';
 import { isHeld, isSilent, shapeOf, slowCloseOf, type Direction, type LinkMode } from './link-mode.ts';
+import type { MakeStage } from './stage.ts';
 import { stagesFor, type LinkBuckets } from './stages-for.ts';
 
 /** What a connection reports to its link. */
@@ -28,6 +29,8 @@ export interface ConnectionEvents {
  * link closes slowly.
  */
 export class Connection {
+  /** Called once. `isBroken`: it was not the dialer that ended it. */
+  onClosed: (isBroken: boolean) => void = () => undefined;
   readonly #targetPort: number;
   readonly #patience: Patience;
   readonly #dialer: Socket;
@@ -38,6 +41,8 @@ export class Connection {
   #flows: { up: Flow; down: Flow } | null = null;
   #waiting: { early: EarlyBytes; dial: Dial | null } | null = null;
   #lateReset: NodeJS.Timeout | null = null;
+  #taps: Record<Direction, MakeStage> | null = null;
+  #firstEnded: 'dialer' | 'other' | null = null;
   #open = 1;
 
   constructor(o: {
@@ -85,8 +90,24 @@ export class Connection {
     return () => this.#dialer.off('data', listener);
   }
 
+  /** Puts a stage between the dialer and everything else in each direction; `null` takes them out. */
+  setTaps(taps: Record<Direction, MakeStage> | null): void {
+    this.#taps = taps;
+    for (const direction of ['up', 'down'] as const) this.#flows?.[direction].setTap(this.#tapOf(direction));
+  }
+
+  /** Closes as a server does: the dialer still gets what was written. */
+  end(): void {
+    this.#firstEnded ??= 'other';
+    this.#flows?.up.close();
+    this.#flows?.down.close();
+    this.#target?.destroy();
+    this.#dialer.resume().end();
+  }
+
   /** Ends both sides with RST. */
   reset(): void {
+    this.#firstEnded ??= 'other';
     if (this.#lateReset) clearTimeout(this.#lateReset);
     this.#waiting?.dial?.cancel();
     this.#waiting?.early.stop();
@@ -94,6 +115,10 @@ export class Connection {
     this.#flows?.down.close();
     resetNow(this.#dialer);
     if (this.#target) resetNow(this.#target);
+  }
+
+  #tapOf(direction: Direction): Tap | null {
+    return this.#taps && { make: this.#taps[direction], at: direction === 'up' ? 'source' : 'sink' };
   }
 
   #wait(): void {
@@ -118,6 +143,7 @@ export class Connection {
         sink,
         early: bytes,
         stages: stagesFor(this.#mode, direction, this.#buckets),
+        tap: this.#tapOf(direction),
         onBytes: (count) => this.#events.bytes(direction, count),
         onEnd: () => {
           if (isHeld(this.#mode, 'up') || isHeld(this.#mode, 'down')) this.#events.halfOver();
@@ -127,14 +153,19 @@ export class Connection {
   }
 
   #watch(socket: Socket): void {
+    const ended = () => (this.#firstEnded ??= socket === this.#dialer ? 'dialer' : 'other');
+    socket.on('end', ended);
     socket.on('error', () => {
+      ended();
       const lateMs = slowCloseOf(this.#mode);
       if (lateMs === 0) this.reset();
       else this.#lateReset ??= setTimeout(() => this.reset(), lateMs);
     });
     socket.on('close', () => {
       this.#open--;
-      if (this.#open === 0) this.#events.closed();
+      if (this.#open > 0) return;
+      this.#events.closed();
+      this.onClosed(this.#firstEnded !== 'dialer');
     });
   }
 }

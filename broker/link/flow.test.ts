@@ -67,6 +67,7 @@ async function openFlow(stages: MakeStage[]) {
     sink,
     early: [],
     stages,
+    tap: null,
     onBytes: (count) => (bytes += count),
     onEnd: () => (ended = true),
   });

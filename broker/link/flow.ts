@@ -1,6 +1,13 @@
 import type { Socket } from 'node:net';
 import type { MakeStage, Outlet, Stage } from './stage.ts';
 
+type FlowEnd = 'source' | 'sink';
+
+export interface Tap {
+  make: MakeStage;
+  at: FlowEnd;
+}
+
 /**
  * One direction of one connection.
  *
@@ -11,6 +18,9 @@ import type { MakeStage, Outlet, Stage } from './stage.ts';
  * Bytes are written in the same turn of the event loop in which they are read. Without stages there is only one `write`
  * between the two sockets. Memory is bounded: while the sink or a stage is full, the flow does not read the source, and
  * TCP slows the sender. The end of the stream passes the stages like a byte, so half-closed connections work.
+ *
+ * A tap is one more stage at the end of the dialer: before all others on the way up, after them on the way down. It sees what
+ * the dialer sends and gets, and it stays when the others change.
  */
 export class Flow {
   readonly #source: Socket;
@@ -19,6 +29,7 @@ export class Flow {
   readonly #onEnd: () => void;
   #stages: Stage[] = [];
   #head: Pick<Stage, 'push' | 'end'>;
+  #tap: { stage: Stage; at: FlowEnd } | null = null;
   #sourceEnded = false;
   #sinkFull = false;
   #sinkEnded = false;
@@ -33,6 +44,7 @@ export class Flow {
     sink: Socket;
     early: Buffer[];
     stages: MakeStage[];
+    tap: Tap | null;
     onBytes: (count: number) => void;
     onEnd: () => void;
   }) {
@@ -42,7 +54,8 @@ export class Flow {
     this.#onEnd = o.onEnd;
     this.#head = this.#outlet;
     this.setStages(o.stages);
-    for (const chunk of o.early) this.#head.push(chunk);
+    this.setTap(o.tap);
+    for (const chunk of o.early) this.#first.push(chunk);
     this.#sink.on('drain', this.#onDrain);
     this.#source.on('data', this.#onData);
     this.#source.on('end', this.#onSourceEnd);
@@ -66,24 +79,52 @@ export class Flow {
     this.#adjust();
   }
 
+  /** Puts a tap in, or takes it out. What the old one held goes on. */
+  setTap(tap: Tap | null): void {
+    if (this.#closed) return;
+    const before = this.#tap;
+    this.#tap = null;
+    if (before !== null) {
+      const next = before.at === 'source' ? this.#head : this.#socket;
+      for (const chunk of before.stage.takeAll()) next.push(chunk);
+      if (this.#sourceEnded) this.#head.end();
+    }
+    if (tap !== null) {
+      const next = () => (tap.at === 'source' ? this.#head : this.#socket);
+      const out = { push: (chunk: Buffer) => next().push(chunk), end: () => next().end(), room: () => this.#adjust() };
+      this.#tap = { stage: tap.make(out), at: tap.at };
+    }
+    this.#adjust();
+  }
+
   /** Stops timers and listeners. The connection owns the sockets. */
   close(): void {
     this.#closed = true;
     for (const stage of this.#stages) stage.takeAll();
     this.#stages = [];
+    this.#tap?.stage.takeAll();
+    this.#tap = null;
     this.#sink.off('drain', this.#onDrain);
     this.#source.off('data', this.#onData);
     this.#source.off('end', this.#onSourceEnd);
   }
 
+  get #first(): Pick<Stage, 'push' | 'end'> {
+    return this.#tap?.at === 'source' ? this.#tap.stage : this.#head;
+  }
+
+  get #last(): Pick<Stage, 'push' | 'end'> {
+    return this.#tap?.at === 'sink' ? this.#tap.stage : this.#socket;
+  }
+
   readonly #onData = (chunk: Buffer): void => {
-    this.#head.push(chunk);
+    this.#first.push(chunk);
     if (this.#isFull()) this.#source.pause();
   };
 
   readonly #onSourceEnd = (): void => {
     this.#sourceEnded = true;
-    this.#head.end();
+    this.#first.end();
   };
 
   readonly #onDrain = (): void => {
@@ -92,8 +133,13 @@ export class Flow {
   };
 
   readonly #outlet: Pick<Outlet, 'push' | 'end'> = {
+    push: (chunk) => this.#last.push(chunk),
+    end: () => this.#last.end(),
+  };
+
+  readonly #socket: Pick<Outlet, 'push' | 'end'> = {
     push: (chunk) => {
-      if (this.#closed) return;
+      if (this.#closed || this.#sinkEnded) return;
       this.#onBytes(chunk.length);
       if (!this.#sink.write(chunk)) this.#sinkFull = true;
     },
@@ -106,7 +152,7 @@ export class Flow {
   };
 
   #isFull(): boolean {
-    if (this.#sinkFull) return true;
+    if (this.#sinkFull || this.#tap?.stage.full) return true;
     for (const stage of this.#stages) if (stage.full) return true;
     return false;
   }

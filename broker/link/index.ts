@@ -1,4 +1,8 @@
 /** Entry of the link room. */
+export type { Connection } from './connection.ts';
+export type { Frame } from './frame-reader.ts';
+export type { Greeting } from './greeting.ts';
+export { Sieve, type Fate } from './sieve.ts';
 export { Link } from './link.ts';
 export type { HeardPublish } from './publish-log.ts';
 export { Buckets } from './stages-for.ts';

@@ -3,6 +3,7 @@ import { JetlabError } from '#domain/errors.ts';
 import { describeHolder } from '../ports/index.ts';
 import { Connection } from './connection.ts';
 import { CLIENT_PATIENCE, ROUTE_PATIENCE, type Patience } from './dial-target.ts';
+import { readGreeting, type Greeting } from './greeting.ts';
 import { isHealing, type Direction, type LinkMode, type LinkSpec, type LinkStats } from './link-mode.ts';
 import { PublishLog, type HeardPublish } from './publish-log.ts';
 import { Buckets, type LinkBuckets } from './stages-for.ts';
@@ -19,6 +20,8 @@ export interface LinkOptions {
   patience?: Patience;
   /** The limits that this link shares with others. */
   lines?: Buckets;
+  /** Called when a client has said who it is, before its first byte passes. Only for links of clients. */
+  onClient?: (connection: Connection, greeting: Greeting) => void;
 }
 
 /**
@@ -39,6 +42,7 @@ export class Link {
   readonly #patience: Patience;
   readonly #connections = new Set<Connection>();
   readonly #buckets: LinkBuckets;
+  readonly #onClient: Required<LinkOptions>['onClient'];
   readonly #logs = new Set<PublishLog>();
   #halfOver: Connection[] = [];
   #mode: LinkMode = { at: 'pass' };
@@ -47,7 +51,8 @@ export class Link {
   #refused = 0;
   #whenEmpty: (() => void) | null = null;
 
-  private constructor(spec: LinkSpec, server: Server, { patience, lines }: Required<LinkOptions>) {
+  private constructor(spec: LinkSpec, server: Server, { patience, lines, onClient }: Required<LinkOptions>) {
+    this.#onClient = onClient;
     this.#spec = spec;
     this.#patience = patience;
     this.#buckets = { own: new Buckets(), lines };
@@ -76,7 +81,7 @@ export class Link {
       throw new JetlabError('port-in-use', { port: spec.listenPort, holder }, { cause });
     }
     const patience = spec.kind === 'client' ? CLIENT_PATIENCE : ROUTE_PATIENCE;
-    return new Link(spec, server, { patience, lines: new Buckets(), ...o });
+    return new Link(spec, server, { patience, lines: new Buckets(), onClient: () => undefined, ...o });
   }
 
   setMode(mode: LinkMode): void {
@@ -151,6 +156,7 @@ export class Link {
       },
     });
     this.#connections.add(connection);
+    if (this.#spec.kind === 'client') readGreeting(dialer, (greeting) => this.#onClient(connection, greeting));
     for (const log of this.#logs) log.hear(connection);
   }
 

@@ -1,5 +1,5 @@
 import type { Connection } from './connection.ts';
-import { PublishReader } from './publish-reader.ts';
+import { FrameReader, type Frame } from './frame-reader.ts';
 
 /** For each connection. */
 const MOST_SUBJECTS = 500;
@@ -27,12 +27,15 @@ export class PublishLog {
   hear(connection: Connection): void {
     const subjects = new Map<string, { messages: number; bytes: number }>();
     this.#heard.set(connection, subjects);
-    const reader = new PublishReader((subject, size) => {
+    const reader = new FrameReader();
+    const count = ({ verb, words: [, subject = ''], headersAt, payloadEnd }: Frame): void => {
+      if (verb !== 'PUB' && verb !== 'HPUB') return;
+      const size = payloadEnd - headersAt;
       const before = subjects.get(subject);
       if (before === undefined && subjects.size >= MOST_SUBJECTS) return;
       subjects.set(subject, { messages: (before?.messages ?? 0) + 1, bytes: (before?.bytes ?? 0) + size });
-    });
-    this.#stops.push(connection.hear((chunk) => reader.read(chunk)));
+    };
+    this.#stops.push(connection.hear((chunk) => reader.read(chunk, count)));
   }
 
   end(): HeardPublish[] {

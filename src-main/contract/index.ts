@@ -30,6 +30,7 @@ import { node } from './node.ts';
 import { object } from './object.ts';
 import { payload } from './payload.ts';
 import { playground } from './playground.ts';
+import { program } from './program.ts';
 import { publish } from './publish.ts';
 import { raft } from './raft.ts';
 import { recording } from './recording.ts';
@@ -63,6 +64,7 @@ export const contract = {
   ...history,
   ...alert,
   ...fault,
+  ...program,
   ...experiment,
   ...snapshot,
   ...consumer,

@@ -14,6 +14,7 @@ import { liveOffers } from '../features/live/index.ts';
 import { loadOffers } from '../features/load/index.ts';
 import { messageOffers } from '../features/message/index.ts';
 import { objectOffers } from '../features/object/index.ts';
+import { programOffers } from '../features/program/index.ts';
 import { publishMessage, publishOffers } from '../features/publish/index.ts';
 import { markMoment, playOrPause, replayOffers, showRecordings } from '../features/replay/index.ts';
 import { showDiagnostics } from '../features/settings/index.ts';
@@ -56,6 +57,7 @@ export function registerActions(): void {
   for (const { offers = [] } of APPS) offers.forEach(registerOffers);
   registerOffers(failoverOffers);
   registerOffers(faultOffers);
+  registerOffers(programOffers);
   registerOffers(objectOffers);
   for (const { offersAboutWindow = [] } of APPS) offersAboutWindow.forEach(registerOffers);
   registerOffers(windowOffers);

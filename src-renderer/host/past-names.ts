@@ -5,6 +5,8 @@ import type { CommandName, TopicName } from '../../src-main/contract/index.ts';
 const OF_THE_WINDOW: ReadonlySet<TopicName> = new Set<TopicName>([
   'settings.value',
   'metrics.address',
+  // The watch goes on while the window shows the past.
+  'program.list',
   'window.value',
   'recording.list',
   'payload.schemas',

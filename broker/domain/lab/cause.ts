@@ -11,6 +11,7 @@ type Rule = (effect: TimelineEvent, earlier: readonly TimelineEvent[]) => Timeli
  * - `leader.elected`: what removed the former leader (`facts.from`) from the group, or the stepdown of the group
  * - `publish.gap`: what happened to the leader of the stream, or to the node the client was on, at the gap's start; or the
  *   sleep of the computer
+ * - `program.gap`: a fault that hit a message of this program at that time, or the same as for `publish.gap`
  * - `quorum.lost`: what stopped the last member
  * - `node.ready`: what started or resumed the node; `node.starting`: its crash; `node.stopped`: lame duck mode
  *
@@ -30,6 +31,7 @@ export function causeOf(effect: TimelineEvent, earlier: readonly TimelineEvent[]
 const RULES: Record<string, Rule> = {
   'leader.elected': causeOfElection,
   'publish.gap': causeOfGap,
+  'program.gap': (effect, earlier) => tripOf(effect, earlier) ?? causeOfGap(effect, earlier),
   'quorum.lost': causeOfLostQuorum,
   'node.ready': (effect, earlier) => startOf(effect, earlier),
   'node.starting': (effect, earlier) => newest(earlier, (e) => e.kind === 'node.crashed' && precedes(e, effect)),
@@ -69,6 +71,13 @@ function causeOfGap(effect: TimelineEvent, earlier: readonly TimelineEvent[]): T
   });
   const distance = (event: TimelineEvent) => Math.min(...momentsOf(event).map((at) => Math.abs(at - effect.at)));
   return near.toSorted((a, b) => distance(a) - distance(b) || a.id - b.id)[0] ?? null;
+}
+
+function tripOf({ at, facts }: TimelineEvent, earlier: readonly TimelineEvent[]): TimelineEvent | null {
+  return newest(earlier, (event) => {
+    const isOnIt = event.kind.startsWith('fault.program.') && event.facts['program'] === facts['program'];
+    return isOnIt && event.at <= at + GAP_LEAD_MS && (event.endedAt ?? Infinity) >= at;
+  });
 }
 
 /** Whether the node was the leader of the loaded stream, or the client was connected to it. */

@@ -1,3 +1,4 @@
+import { shellWord } from '#domain/text/shell-word.ts';
 import { DEFAULT_BOUND_MS } from './fault-bound.ts';
 import type { FaultRecipe, LinkAim, NodeAim } from './fault.ts';
 
@@ -24,6 +25,8 @@ export interface FaultOptions {
   work?: number;
   subject?: string;
   to?: string;
+  count?: number;
+  consumer?: string;
 }
 
 /** A recipe as a command for a terminal: `jetlab fault add link.latency n1 n2 --delay 120ms`. */
@@ -53,6 +56,14 @@ export function readFaultWords(kind: string, words: readonly string[], o: FaultO
   if (kind === 'storage.copy' || kind === 'storage.roll-back') return { kind, aims: words.map(readAim) };
   const version = o.to === undefined ? {} : { version: o.to };
   if (kind.startsWith('cluster.')) return { kind, ...version };
+  if (kind.startsWith('program.')) {
+    const given = { count: o.count, subject: o.subject, consumer: o.consumer, delayMs: o.delay, how: o.how };
+    return {
+      kind,
+      program: words[0],
+      ...Object.fromEntries(Object.entries(given).filter(([, value]) => value !== undefined)),
+    };
+  }
   if (kind.startsWith('consumer.')) {
     const [stream, consumer] = cutAt(words[0] ?? '', '/');
     const figures = { holding: o.holding, workMs: o.work, subject: o.subject };
@@ -103,6 +114,7 @@ function readOne(words: readonly string[]): NodeAim | undefined {
 }
 
 function wordsOf(recipe: FaultRecipe): string[] {
+  if ('program' in recipe) return [shellWord(recipe.program)];
   if ('aim' in recipe) return [writeAim(recipe.aim)];
   if ('aims' in recipe) return recipe.aims.map(writeAim);
   if ('link' in recipe) return writeLink(recipe.link);
@@ -113,6 +125,15 @@ function wordsOf(recipe: FaultRecipe): string[] {
 }
 
 function optionsOf(recipe: FaultRecipe): string[] {
+  if ('program' in recipe) {
+    return [
+      ...(recipe.count === 1 ? [] : [`--count ${recipe.count}`]),
+      ...(recipe.subject === undefined ? [] : [`--subject ${shellWord(recipe.subject)}`]),
+      ...('consumer' in recipe && recipe.consumer !== undefined ? [`--consumer ${shellWord(recipe.consumer)}`] : []),
+      ...('delayMs' in recipe ? [`--delay ${time(recipe.delayMs)}`] : []),
+      ...('how' in recipe ? [`--how ${recipe.how}`] : []),
+    ];
+  }
   switch (recipe.kind) {
     case 'link.hold':
       return [`--direction ${recipe.direction}`];

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { Trip } from '#domain/program/trip.ts';
 import { SiteName } from './lab-shape.ts';
 import { Actor, NodeName } from './node.ts';
 import { ServerVersion } from './server-version.ts';
@@ -164,7 +165,11 @@ export const ConsumerFault = z.discriminatedUnion('kind', [
 ]);
 export type ConsumerFault = z.infer<typeof ConsumerFault>;
 
-export const FaultRecipe = z.discriminatedUnion('kind', [...LabFault.options, ...ConsumerFault.options]);
+export const FaultRecipe = z.discriminatedUnion('kind', [
+  ...LabFault.options,
+  ...ConsumerFault.options,
+  ...Trip.options,
+]);
 export type FaultRecipe = z.infer<typeof FaultRecipe>;
 export type FaultKind = FaultRecipe['kind'];
 

@@ -65,6 +65,7 @@ const PLAIN = {
   'cluster.group': { words: 'the choice Show roles for', at: on('/cluster') },
   'cluster.raft': { words: 'the table of Raft groups by node', at: on('/cluster') },
   'cluster.load': { words: 'the panel Publish load', at: on('/cluster') },
+  'cluster.programs': { words: 'the list Your programs under the stage', at: on('/cluster') },
   'cluster.startLoad': { words: 'the button Load', at: on('/cluster') },
   'cluster.split': { words: 'the menu Split', at: on('/cluster') },
 

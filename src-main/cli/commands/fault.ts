@@ -3,6 +3,7 @@ import { JetlabError } from '#domain/errors.ts';
 import { LONGEST_BOUND_MS } from '#domain/lab/fault-bound.ts';
 import { readFaultWords, type FaultOptions } from '#domain/lab/fault-command.ts';
 import { FaultRecipe, type Injection } from '#domain/lab/fault.ts';
+import { MOST_HITS, Refusal } from '#domain/program/trip.ts';
 import { parseBytes } from '#domain/text/bytes.ts';
 import { integer, millis, parsedBy } from '../arguments.ts';
 import type { Cli } from '../cli.ts';
@@ -47,8 +48,17 @@ Kinds:
   consumer.slow     STREAM/CONSUMER [--work 45s]       a client acks later than ack_wait
   consumer.poison   STREAM/CONSUMER [--subject SUBJECT]
                     publishes one message that the client always naks; it acks all others
+  program.lose-publish       PROGRAM                   its next publish never reaches the server
+  program.lose-ack           PROGRAM                   the stream stores it, and the ack is lost
+  program.delay-ack          PROGRAM [--delay 6s]      the ack comes late
+  program.lose-delivery      PROGRAM                   a message of a consumer never reaches it
+  program.lose-delivery-ack  PROGRAM                   its ack never reaches the server
+  program.slow-delivery      PROGRAM [--delay 1s]      each message comes late
+  program.cut                PROGRAM                   its connection is reset in place of the next ack
+  program.refuse             PROGRAM [--how no-responders|stream-full|permission|max-payload]
+                    all with [--count N] [--subject SUBJECT]; those of deliveries also with [--consumer NAME]
 
-NODE is ${NODE_HELP}.
+NODE is ${NODE_HELP}. PROGRAM is a name from jetlab programs.
 LINK is two nodes (n1 n2), client:NODE (the applications of a node), around:NODE (all routes of a node),
 site:NAME (all connections of a region or an edge to the other sites), or NODE site:NAME (those of one node).
 forward is from the first to the second, to the node, and out of the node or site. GROUP of a split: n1 or n2,n3.`;
@@ -98,19 +108,21 @@ function addAdd(fault: Command, cli: () => Cli): void {
 /** The options of `fault add`, besides the kind and the target. */
 export function withFaultOptions(command: Command): Command {
   return command
-    .option('--delay <time>', 'the delay of link.latency, link.slow-close and link.slice', millis)
+    .option('--delay <time>', 'the delay of a link, an ack or a delivery', millis)
     .option('--jitter <time>', 'how much the delay varies', millis)
     .option('--rate <bytes>', 'the bandwidth in bytes per second', parsedBy(parseBytes))
     .option('--size <bytes>', 'the largest slice in bytes', parsedBy(parseBytes))
     .addOption(new Option('--direction <way>', 'the direction').choices(['both', 'forward', 'backward']))
-    .addOption(new Option('--how <way>', 'how to split the cluster, or how to damage the data').choices(HOWS))
+    .addOption(new Option('--how <way>', 'how to split the cluster, damage the data, or refuse').choices(HOWS))
     .option('--stream <name>', 'the stream to damage')
     .option('--max-file <bytes>', 'how much JetStream can store on the disk', parsedBy(parseBytes))
     .option('--seed <n>', 'makes random choices repeatable', integer(0, 0xffff_ffff))
     .option('--prefer <node>', 'the node that should become leader')
     .option('--holding <n>', 'how many messages the client has when it is killed', integer(1, 1_000))
     .option('--work <time>', 'how long a client works on a message', millis)
-    .option('--subject <subject>', 'the subject of the poison message')
+    .option('--subject <subject>', 'the subject of the poison message, or of the messages of a program')
+    .option('--consumer <name>', 'only the messages of a program that this consumer delivers')
+    .option('--count <n>', 'how many messages of a program to hit (default: 1)', integer(1, MOST_HITS))
     .option('--to <version>', 'the nats-server after a restart: 2.12, 2.12.4, or default')
     .option('--bound <time>', 'when the fault ends by itself, 1s to 10m (default: 60s)', bound)
     .option('--confirm <names>', 'repeat the names of the nodes, if they lose stored data')
@@ -121,7 +133,7 @@ export function withFaultOptions(command: Command): Command {
     .option('--no-wait', 'do not wait for the proof');
 }
 
-const HOWS = ['cut', 'black-hole', 'flip', 'truncate', 'delete'];
+const HOWS = ['cut', 'black-hole', 'flip', 'truncate', 'delete', ...Refusal.options];
 
 async function inject(lab: Lab, cli: Cli, recipe: FaultRecipe, options: AddOptions): Promise<void> {
   const { id } = await lab.host.call('fault.inject', {
@@ -174,6 +186,8 @@ const OPTIONS: Record<string, string> = {
   holding: '--holding',
   workMs: '--work',
   subject: '--subject',
+  program: 'PROGRAM',
+  count: '--count',
 };
 
 function optionName([field]: readonly PropertyKey[]): string {

@@ -15,12 +15,14 @@ import { MetricsService, type ServeMetrics } from './metrics/metrics-service.ts'
 import type { OpenedLab } from './open-lab.ts';
 import { loadServers, type OpenedServers } from './open-servers.ts';
 import { OwnConfig } from './own-config.ts';
+import { ProgramService } from './program/program-service.ts';
 import { RecoveryService } from './recovery/recovery-service.ts';
 import { serveLab } from './serve-lab.ts';
 import { ServerVersions } from './server-versions.ts';
 import { SummarySource } from './summary-source.ts';
 import { FaultRecorder } from './timeline/record-faults.ts';
 import { LoadRecorder } from './timeline/record-load.ts';
+import { ProgramRecorder } from './timeline/record-programs.ts';
 import { serveTimeline } from './timeline/serve-timeline.ts';
 
 export type LabTools = Awaited<ReturnType<typeof openLabTools>>;
@@ -34,12 +36,13 @@ export async function openLabTools(
 ) {
   const { entries } = options;
   const store = workspace.lab;
+  const leaderOf = (group: string) => lab.board.group(group)?.leader ?? null;
   const load = new LoadService({
     entry: entries.load,
     servers: () => loadServers(lab),
     login: () => lab.run.logins.account,
     streams: () => streams.list,
-    listener: new LoadRecorder(recorder, (group) => lab.board.group(group)?.leader ?? null),
+    listener: new LoadRecorder(recorder, leaderOf),
   });
   lab.beforeStop(() => load.close());
   const versions = new ServerVersions({ lab, prove: (recipe, by) => faults.prove(recipe, by) });
@@ -109,6 +112,7 @@ export async function openLabTools(
     },
     ...load.served,
     ...faults.served,
+    ...ends.use(new ProgramService(lab, new ProgramRecorder(recorder, leaderOf))).served,
     ...labStates.served,
     ...access.served,
     ...history.served,

@@ -3,6 +3,7 @@ import type { LabSnapshot } from '#domain/lab/lab.ts';
 import { useView } from '../../state/view.ts';
 import { FailoverGuide } from '../failover/index.ts';
 import { useRttRecorder } from '../fault/index.ts';
+import { ProgramLanes } from '../program/index.ts';
 import { ClusterBar } from './ClusterBar.tsx';
 import { ClusterNotices } from './ClusterNotices.tsx';
 import { ClusterInspector } from './inspector/ClusterInspector.tsx';
@@ -28,6 +29,7 @@ export function StageScreen({ lab, isToldByEvents = false }: StageScreenProps) {
         <ClusterNotices cluster={cluster} />
         <Suspense fallback={null}>{cluster.isLive && <FailoverGuide />}</Suspense>
         <Stage cluster={cluster} />
+        {cluster.isLive && <ProgramLanes />}
       </div>
       {isInspectorOpen && <ClusterInspector cluster={cluster} />}
     </div>

@@ -61,7 +61,7 @@ export function ConsumerFaults({ consumer }: { consumer: ConsumerSummary }) {
 }
 
 function isOf({ recipe }: Injection, { stream, name }: ConsumerSummary): boolean {
-  return 'consumer' in recipe && recipe.stream === stream && recipe.consumer === name;
+  return 'stream' in recipe && 'consumer' in recipe && recipe.stream === stream && recipe.consumer === name;
 }
 
 function Wrongs({ stream, consumer }: { stream: string; consumer: string }) {

@@ -3,6 +3,7 @@ export { clearAllFaults, clearFault } from './clear-actions.ts';
 export { ConsumerFaults } from './ConsumerFaults.tsx';
 export { crossedLinks, type Cut, cutOf } from './cut-line.ts';
 export { cutDrawn } from './cut-drawn.ts';
+export { faultAction } from './fault-action.ts';
 export { FaultsSet } from './FaultsSet.tsx';
 export { faultOffers } from './fault-offers.ts';
 export { blackHoleLink, cutLink } from './link-actions.ts';

@@ -1,9 +1,11 @@
+import { visibleText } from '#domain/text/visible-text.ts';
 import { useMoment } from '../../state/moment.ts';
 import { Icon, type IconName } from '../../ui/Icon.tsx';
 import { FoldButton } from './FoldButton.tsx';
 import styles from './LaneLabels.module.css';
 import { LiveMark } from './LiveMark.tsx';
 import { LANES } from './plot-hits.ts';
+import { PROGRAM_LANE_HEIGHT, type ProgramLane } from './program-lanes.ts';
 
 const lanes: { lane: keyof typeof LANES; icon: IconName; label: string; title: string }[] = [
   {
@@ -23,7 +25,7 @@ const lanes: { lane: keyof typeof LANES; icon: IconName; label: string; title: s
 ];
 
 /** The names of the lanes, and whether the plot is live. */
-export function LaneLabels() {
+export function LaneLabels({ programs }: { programs: readonly ProgramLane[] }) {
   const isPast = useMoment((state) => state.moment.at === 'past');
   return (
     <div className={styles.labels}>
@@ -38,6 +40,12 @@ export function LaneLabels() {
         <div key={lane} className={styles.lane} style={{ height: LANES[lane].height }} title={title}>
           <Icon name={icon} size={14} />
           <span>{label}</span>
+        </div>
+      ))}
+      {programs.map(({ label, programs: names }) => (
+        <div key={label} className={styles.lane} style={{ height: PROGRAM_LANE_HEIGHT }} title={names.join(', ')}>
+          <Icon name="terminal" size={14} />
+          <span className="ellipsis">{visibleText(label)}</span>
         </div>
       ))}
     </div>

@@ -1,4 +1,4 @@
-import { useMemo, useState, type ReactNode } from 'react';
+import { Fragment, useMemo, useState, type ReactNode } from 'react';
 import type { RecordingMark } from '#domain/replay/recording.ts';
 import { useTopic } from '../../host/index.ts';
 import { useMoment } from '../../state/moment.ts';
@@ -17,6 +17,7 @@ import { layoutPlot } from './layout-plot.ts';
 import { Marks } from './Marks.tsx';
 import { LANES } from './plot-hits.ts';
 import styles from './PlotArea.module.css';
+import type { ProgramLane } from './program-lanes.ts';
 import { PublishLane } from './PublishLane.tsx';
 import { useTimeEnd, useTimeView, windowAt } from './time-view.ts';
 import { spanOf, spanWords, xOf } from './time-window.ts';
@@ -28,8 +29,14 @@ import { ZoomButtons } from './ZoomButtons.tsx';
 /** Moves by whole pixels, and at most four times a second. */
 const tickFor = (span: number, width: number) => Math.max(250, Math.round(span / Math.max(1, width)));
 
-/** The plot: four lanes on one axis, the playhead, and what pointer and keys do with them. */
-export function PlotArea({ isLoadRunning, tools }: { isLoadRunning: boolean; tools: ReactNode }) {
+interface PlotAreaProps {
+  isLoadRunning: boolean;
+  programs: readonly ProgramLane[];
+  tools: ReactNode;
+}
+
+/** The plot: all lanes on one axis, the playhead, and what pointer and keys do with them. */
+export function PlotArea({ isLoadRunning, programs, tools }: PlotAreaProps) {
   const [ref, { width }] = useSize<HTMLDivElement>();
   const view = useTimeView();
   const now = useTimeEnd(tickFor(view.span, width));
@@ -39,8 +46,8 @@ export function PlotArea({ isLoadRunning, tools }: { isLoadRunning: boolean; too
   const selected = useTimeline((state) => state.selected);
   const moment = useMoment((state) => state.moment);
   const layout = useMemo(
-    () => layoutPlot(events, { window: { from: window.from, to: window.to }, width, now }, selected),
-    [events, window.from, window.to, width, now, selected],
+    () => layoutPlot(events, { window: { from: window.from, to: window.to }, width, now }, selected, programs),
+    [events, window.from, window.to, width, now, selected, programs],
   );
   useHistory(window.from - spanOf(window) / 2);
   const [hovered, setHovered] = useState<number | null>(null);
@@ -68,9 +75,17 @@ export function PlotArea({ isLoadRunning, tools }: { isLoadRunning: boolean; too
         <ActionLane {...layout.actions} selected={selected} />
         <ElectionLane flags={layout.flags} selected={selected} />
         <AdvisoryLane ticks={layout.ticks} selected={selected} />
-        <PublishLane running={layout.running} gaps={layout.gaps} selected={selected} />
+        <PublishLane running={layout.running} gaps={layout.gaps} selected={selected} lane={LANES.publish} />
+        {layout.programs.map((one) => (
+          <Fragment key={one.lane.top}>
+            <span className={styles.lane} style={one.lane} />
+            <PublishLane {...one} selected={selected} />
+          </Fragment>
+        ))}
         {!isLoadRunning && layout.running.length === 0 && layout.gaps.length === 0 && (
-          <span className={styles.noLoad}>No load runs. Jetlab does not measure your own publishers</span>
+          <span className={styles.noLoad}>
+            No load runs{programs.length === 0 && '. Your own programs get a lane each'}
+          </span>
         )}
         <Marks marks={marks} window={window} width={width} clear={labelAt} />
         {x >= -1 && x <= width + 1 && (

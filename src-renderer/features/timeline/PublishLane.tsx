@@ -1,28 +1,28 @@
 import { cx } from '../../ui/cx.ts';
 import styles from './lanes.module.css';
-import { LANES } from './plot-hits.ts';
 import type { Gap, Stretch } from './publish-lane.ts';
 
 interface PublishLaneProps {
   running: readonly Stretch[];
   gaps: readonly Gap[];
   selected: number | null;
+  lane: { top: number; height: number };
 }
 
-/** The load's acks as a line, broken by the gaps in which none came. */
-export function PublishLane({ running, gaps, selected }: PublishLaneProps) {
-  const top = LANES.publish.top;
+/** The acks of the load or of a program as a line, broken by the gaps in which none came. */
+export function PublishLane({ running, gaps, selected, lane }: PublishLaneProps) {
+  const middle = lane.top + lane.height / 2;
   return (
     <div aria-hidden="true">
       {running.map((run) => (
         <span
           key={run.left}
           className={cx(styles.at, styles.acked)}
-          style={{ left: run.left, width: run.right - run.left, top: top + 11 }}
+          style={{ left: run.left, width: run.right - run.left, top: middle - 2 }}
         />
       ))}
       {gaps.map((gap) => (
-        <span key={gap.id} className={styles.at} style={{ left: gap.left, top: top + 6 }}>
+        <span key={gap.id} className={styles.at} style={{ left: gap.left, top: middle - 7 }}>
           <span
             className={cx(styles.gap, gap.id === selected && styles.selected)}
             style={{ width: gap.right - gap.left }}

@@ -3,13 +3,18 @@ import { useTopic } from '../../host/index.ts';
 import { isLive } from '../../state/moment.ts';
 import { usePath } from '../../state/route.ts';
 import { isTimelineOpen, timelineFold } from '../../state/timeline-fold.ts';
+import { useTimeline } from '../../state/timeline.ts';
 import { CollapsedTimeline } from './CollapsedTimeline.tsx';
 import { EventCell } from './EventCell.tsx';
 import { LaneLabels } from './LaneLabels.tsx';
 import styles from './OpenTimeline.module.css';
 import { PlotArea } from './PlotArea.tsx';
-import { useTimeView } from './time-view.ts';
+import { PROGRAM_LANE_HEIGHT, programLanes } from './program-lanes.ts';
+import { useTimeEnd, useTimeView, windowAt } from './time-view.ts';
 import { useTimelineFeed } from './use-timeline-feed.ts';
+
+/** How often to look whether a program has left the plot. */
+const LANES_EVERY_MS = 5_000;
 
 interface TimelineDockProps {
   /** What plays a recording, above the lanes while a past moment is shown. */
@@ -27,18 +32,32 @@ export function TimelineDock({ transport, tools = null }: TimelineDockProps) {
   return (
     <>
       {transport}
+      <ProgramWatch />
       {isTimelineOpen(settings, fold) ? <OpenTimeline tools={tools} /> : <CollapsedTimeline />}
     </>
   );
 }
 
+/** The lab hears the user's programs only while somebody looks. An open window does, on every screen. */
+function ProgramWatch() {
+  useTopic('program.list', null);
+  return null;
+}
+
 /** Lanes at the left, the plot, the chosen event at the right. */
 function OpenTimeline({ tools }: { tools: ReactNode }) {
   const load = useTopic('load.status', null);
+  const events = useTimeline((state) => state.log.events);
+  const now = useTimeEnd(LANES_EVERY_MS);
+  const programs = programLanes(events, windowAt(useTimeView(), now), now);
   return (
-    <section className={styles.timeline} aria-label="Timeline">
-      <LaneLabels />
-      <PlotArea isLoadRunning={load?.at === 'running'} tools={tools} />
+    <section
+      className={styles.timeline}
+      style={{ height: `calc(var(--h-timeline) + ${programs.length * PROGRAM_LANE_HEIGHT}px)` }}
+      aria-label="Timeline"
+    >
+      <LaneLabels programs={programs} />
+      <PlotArea isLoadRunning={load?.at === 'running'} programs={programs} tools={tools} />
       <EventCell />
     </section>
   );

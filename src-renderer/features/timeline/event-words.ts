@@ -49,12 +49,14 @@ export function headlineOf(event: TimelineEvent): string {
     'quorum.lost': 'Quorum lost',
     'quorum.regained': 'Quorum regained',
     'publish.gap': `Publish gap, ${event.title}${event.open ? ' so far' : ''}`,
+    'program.gap': `Gap of ${String(event.facts['program'])}, ${event.title}${event.open ? ' so far' : ''}`,
   };
   return known[event.kind] ?? event.title;
 }
 
 /** The event as another one refers to it: "n1 killed", "publish gap of 5.4 s". */
 export function referenceTo(event: TimelineEvent): string {
+  if (event.kind === 'program.gap') return `gap of ${String(event.facts['program'])}`;
   return event.kind === 'publish.gap' ? `publish gap of ${event.title}${event.open ? ' so far' : ''}` : event.title;
 }
 

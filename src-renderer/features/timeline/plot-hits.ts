@@ -55,13 +55,15 @@ export function hitsOf({ actions, flags, ticks, gaps }: Drawn): Hit[] {
       return { id: f.id, left, right: f.x + 12 + (f.labelAt === 'right' ? text : 0), ...lane('elections') };
     }),
     ...ticks.map((t) => ({ id: t.id, left: t.x, right: t.x + 2, ...lane('advisories') })),
-    ...gaps.map((g) => ({
-      id: g.id,
-      left: g.left,
-      right: g.right + (g.hasLabel ? textWidth(g.label) + 6 : 0),
-      ...lane('publish'),
-    })),
+    ...gapHits(gaps, LANES.publish),
   ];
+}
+
+export function gapHits(gaps: readonly Gap[], { top, height }: { top: number; height: number }): Hit[] {
+  return gaps.map(({ id, left, right, hasLabel, label }) => ({
+    ...{ id, left, right: right + (hasLabel ? textWidth(label) + 6 : 0) },
+    ...{ top, bottom: top + height },
+  }));
 }
 
 /** The event at a point of the plot: the nearest one of the lane within reach. */

@@ -17,10 +17,10 @@ export interface Gap extends Stretch {
 const MIN_GAP_WIDTH = 3;
 const MERGE = 2;
 
-/** The green line of the running load, broken by its gaps; the longest gaps get their labels first. */
+/** The green line of the load or of a program, broken by its gaps; the longest gaps get their labels first. */
 export function layoutPublish(placed: readonly Placed[], limit: number): { running: Stretch[]; gaps: Gap[] } {
-  const runs = placed.filter((p) => p.event.kind === 'load.run');
-  const gaps = joined(placed.filter((p) => p.event.kind === 'publish.gap'));
+  const runs = placed.filter((p) => p.event.kind.endsWith('.run'));
+  const gaps = joined(placed.filter((p) => p.event.kind.endsWith('.gap')));
   labelGaps(gaps, limit);
   return { running: runs.flatMap((run) => without(run, gaps)), gaps };
 }

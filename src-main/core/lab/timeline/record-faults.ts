@@ -77,6 +77,7 @@ function titleOf({ recipe, title, proof, startedAt, endedAt }: Injection): strin
 
 /** The Raft group that the fault is about. A fault of a node or a link affects all groups there. */
 function groupOf(recipe: FaultRecipe): string | null {
+  if ('program' in recipe) return null;
   if ('consumer' in recipe) return consumerGroupId(recipe.stream, recipe.consumer);
   return recipe.kind === 'leader.step-down' ? recipe.group : null;
 }

@@ -24,6 +24,7 @@ const LAB_WORDS: Record<string, string> = {
   metrics: 'metrics for Prometheus',
   node: 'nodes that Jetlab controls',
   presenter: 'a presenter',
+  program: 'programs that Jetlab can watch, because their connections do not pass its links',
   raft: 'elections on request',
   recording: 'recordings',
   timeline: 'a timeline',

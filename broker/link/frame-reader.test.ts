@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { PublishReader } from './publish-reader.ts';
+import { FrameReader } from './frame-reader.ts';
 
 const sent = Buffer.from(
   [
@@ -15,16 +15,18 @@ const all = ['orders.a 5', 'orders.b 12', 'orders.c 16', 'größe 0'];
 
 function heard(...chunks: Buffer[]): string[] {
   const found: string[] = [];
-  const reader = new PublishReader((subject, size) => found.push(`${subject} ${size}`));
-  for (const chunk of chunks) reader.read(chunk);
+  const reader = new FrameReader();
+  for (const chunk of chunks) {
+    reader.read(chunk, ({ verb, words, headersAt, payloadEnd }) => {
+      if (verb.endsWith('PUB')) found.push(`${words[1]} ${payloadEnd - headersAt}`);
+    });
+  }
   return found;
 }
 
 test('hears every publish, however the bytes are cut', () => {
   expect(heard(sent)).toEqual(all);
   for (let at = 1; at < sent.length; at += 1) {
-    // In the middle of a letter, the subject cannot be read.
-    if (sent[at] === 0xb6 || sent[at] === 0x9f) continue;
     expect(heard(sent.subarray(0, at), sent.subarray(at))).toEqual(all);
   }
 });

@@ -1,0 +1,67 @@
+import { z } from 'zod';
+import type { Ledger } from './ledger.ts';
+
+/** A message as its stream has it. */
+export interface StoredEntry {
+  sequence: number;
+  at: number;
+  subject: string;
+  id: string | null;
+  print: number;
+}
+
+/** The newest part of a stream, read from its leader. */
+export interface StreamReading {
+  name: string;
+  subjects: string[];
+  lastSequence: number;
+  /** Everything that the stream had after this sequence is in `entries`. */
+  after: number;
+  /** Whether all that was published in the judged time lies after it. */
+  reachesBack: boolean;
+  /** Oldest first. */
+  entries: StoredEntry[];
+}
+
+export interface ConsumerReading {
+  stream: string;
+  name: string;
+  ackPolicy: string;
+  ackWaitMs: number;
+  /** -1 for no limit. */
+  maxDeliver: number;
+  filters: string[];
+  /** The stream's sequence up to which it has no more work. */
+  ackFloor: number;
+}
+
+/** What is asked of the ledger and the streams. Times are milliseconds since the epoch. */
+export const Question = z.object({
+  programs: z.array(z.string()).max(200),
+  /** Messages that were first sent or delivered in this time count. */
+  from: z.number(),
+  to: z.number(),
+  /** A program gets this long to send a message again before it counts as given up. */
+  patienceMs: z.number().min(0),
+  /** When a process of the programs was killed. It cannot send again what it had sent just before. */
+  killedAt: z.number().optional(),
+  /** The programs got one message at a time, and publish only when they get one. So each publish has a known cause. */
+  isOneAtATime: z.boolean().optional(),
+});
+export type Question = z.infer<typeof Question>;
+
+/** Most clients wait 5 s for an ack, and then a moment before they try again. */
+export const USUAL_PATIENCE_MS = 8_000;
+
+/** All that a verdict is made from. */
+export interface Evidence extends Question {
+  /** When the ledger was read. The streams were read after it. */
+  now: number;
+  /** Of all programs, and from a while before. */
+  ledger: Ledger;
+  streams: StreamReading[];
+  /** Those that still exist. */
+  consumers: ConsumerReading[];
+  /** Why a stream could not be read. */
+  unread: string[];
+}

@@ -1,0 +1,126 @@
+import { subjectMatches } from '#domain/subject/subject.ts';
+import { formatCountOf } from '#domain/text/count.ts';
+import { formatLength } from '#domain/text/elapsed.ts';
+import type { ConsumerReading, Evidence } from './evidence.ts';
+import type { Taken } from './ledger.ts';
+import type { Message } from './messages.ts';
+import type { Tally } from './tally.ts';
+
+/** All deliveries of one message by one consumer, oldest first. */
+export type Deliveries = [Taken, ...Taken[]];
+
+/** The messages that consumers have delivered to the programs, in the order of their first deliveries. */
+export function deliveriesOf({ ledger, programs }: Evidence): Deliveries[] {
+  const own = ledger.taken.filter(({ program }) => programs.includes(program));
+  return [...Map.groupBy(own, (one) => `${one.stream} ${one.consumer} ${one.sequence}`).values()] as Deliveries[];
+}
+
+/** Finds what was lost, never acked, handled twice or overtaken among messages that programs should get. */
+export function judgeDeliveries(all: Deliveries[], messages: Message[], evidence: Evidence, tally: Tally): void {
+  const { from, to, consumers, ledger } = evidence;
+  const judged = all.filter(([{ at }]) => at >= from && at <= to);
+  const arrived = new Set(ledger.taken.flatMap((one) => (one.hasArrived ? keysOf(one) : [])));
+  for (const consumer of consumers) {
+    const isOwn = ([one]: Deliveries) => one.stream === consumer.stream && one.consumer === consumer.name;
+    const own = all.filter(isOwn);
+    const acks = own.some((deliveries) => deliveries.some(({ reply }) => reply !== null));
+    for (const deliveries of judged.filter(isOwn)) judgeAck(deliveries, { ...evidence, consumer, acks }, tally);
+    for (const missed of missedOf(own, consumer, evidence)) {
+      if (keysOf(missed).some((key) => arrived.has(key))) continue;
+      if (evidence.now - Math.max(missed.at, to) < evidence.patienceMs) tally.open++;
+      else tally.add('never-delivered-again', missed, missedWords(consumer));
+    }
+    judgeOrder(own, evidence, tally);
+  }
+  if (evidence.isOneAtATime === true) judgeResults(all, messages, evidence, tally);
+}
+
+/** A message has arrived if its consumer gave it to any program, or any consumer gave it to this one. */
+function keysOf({ stream, consumer, program, sequence }: Taken): string[] {
+  return [`${stream} ${sequence} by ${consumer}`, `${stream} ${sequence} to ${program}`];
+}
+
+function isOver({ ackPolicy, ackFloor, maxDeliver }: ConsumerReading, { sequence, attempt }: Taken): boolean {
+  return ackPolicy === 'none' || ackFloor >= sequence || (maxDeliver > 0 && attempt >= maxDeliver);
+}
+
+/** A message is open until its consumer has no more work with it, or the program has had its time. */
+function judgeAck(deliveries: Deliveries, e: Evidence & { consumer: ConsumerReading; acks: boolean }, tally: Tally) {
+  const last = deliveries.at(-1) ?? deliveries[0];
+  if (isOver(e.consumer, last)) return;
+  const got = deliveries.filter(({ hasArrived }) => hasArrived);
+  if (!e.acks && got.length > 1) {
+    const did = `It got this message ${formatCountOf(got.length, 'time')}, and has acked no message of ${last.consumer}.`;
+    return tally.add('never-acks', last, did);
+  }
+  // An older message can keep the ack floor down; that one is open itself.
+  const isDone = (last.reply === 'ack' || last.reply === 'term') && last.trip === null;
+  const waited = e.now - Math.max(deliveries[0].at, e.to);
+  if (waited < (isDone ? 0 : e.consumer.ackWaitMs) + e.patienceMs) tally.open++;
+  else if (!isDone) tally.cannotTell(`what becomes of it: ${last.consumer} has no ack after ${formatLength(waited)}`);
+}
+
+/** What the consumer is done with, although it may not have reached the program: dropped by the link, or on its way there. */
+function missedOf(own: Deliveries[], consumer: ConsumerReading, { streams, from, to }: Evidence): Taken[] {
+  const [oldest] = own[0] ?? [];
+  if (oldest === undefined) return [];
+  const heard = new Set(own.map(([{ sequence }]) => sequence));
+  const newest = own.reduce((most, [{ sequence }]) => Math.max(most, sequence), 0);
+  const unheard = (streams.find(({ name }) => name === consumer.stream)?.entries ?? [])
+    .filter(({ sequence }) => sequence > oldest.sequence && sequence < newest && !heard.has(sequence))
+    .filter(
+      ({ subject }) => consumer.filters.length === 0 || consumer.filters.some((one) => subjectMatches(subject, one)),
+    )
+    .map((entry): Taken => ({ ...oldest, ...entry, attempt: 0, hasArrived: false }));
+  const dropped = own.flatMap((deliveries) => (deliveries.some((one) => one.hasArrived) ? [] : deliveries.slice(-1)));
+  return [...dropped, ...unheard].filter((one) => one.at >= from && one.at <= to && isOver(consumer, one));
+}
+
+function missedWords({ name, ackPolicy, maxDeliver }: ConsumerReading): string {
+  const why =
+    ackPolicy === 'explicit'
+      ? `has given it up or got an ack from somebody else (max_deliver is ${maxDeliver})`
+      : `counts it as done (ack_policy is ${ackPolicy})`;
+  return `This message never reached the program, and ${name} ${why}.`;
+}
+
+/** Only a message that comes again can be overtaken by the consumer's doing. */
+function judgeOrder(own: Deliveries[], { from, to }: Evidence, tally: Tally): void {
+  const acks = own.flatMap((deliveries) => {
+    const ack = deliveries.find(({ reply }) => reply === 'ack');
+    return ack === undefined ? [] : [{ ack, firstAt: deliveries[0].at }];
+  });
+  const newest = new Map<string, number>();
+  for (const { ack, firstAt } of acks.toSorted((a, b) => (a.ack.repliedAt ?? 0) - (b.ack.repliedAt ?? 0))) {
+    const before = newest.get(ack.subject) ?? 0;
+    newest.set(ack.subject, Math.max(before, ack.sequence));
+    if (before < ack.sequence || ack.attempt === 1 || firstAt < from || firstAt > to) continue;
+    tally.add(
+      'redelivery-overtaken',
+      ack,
+      `It got this message again, and had acked #${before} on the same subject by then.`,
+    );
+  }
+}
+
+/** With one message at a time, a publish is the result of the delivery before it, whatever its payload. */
+function judgeResults(all: Deliveries[], messages: Message[], { from, to }: Evidence, tally: Tally): void {
+  const taken = all
+    .flat()
+    .filter(({ hasArrived }) => hasArrived)
+    .toSorted((a, b) => a.at - b.at);
+  const results = Map.groupBy(
+    messages.filter(({ sequences, first }) => sequences.length > 0 && !first.subject.startsWith('$KV.')),
+    ({ first }) => taken.findLast(({ at }) => at < first.at),
+  );
+  for (const deliveries of all) {
+    if (deliveries[0].at < from || deliveries[0].at > to) continue;
+    const [one, again] = deliveries
+      .filter((delivery) => results.has(delivery))
+      .map((delivery) => results.get(delivery) ?? []);
+    const twin = again?.find(({ first }) => one?.some((earlier) => earlier.first.subject === first.subject));
+    if (twin === undefined || one?.some(({ repeatedFor }) => repeatedFor !== null)) continue;
+    const did = `It got this message again, and published a second result on ${twin.first.subject}: ${twin.stream} #${twin.sequences[0]}.`;
+    tally.add('work-repeated', deliveries[0], did);
+  }
+}

@@ -1,0 +1,137 @@
+import { subjectMatches } from '#domain/subject/subject.ts';
+import type { Evidence, StoredEntry, StreamReading } from './evidence.ts';
+import { isSettled, type Sent, type Taken } from './ledger.ts';
+
+/** An ack that took longer can have come after the program had stopped waiting for it. */
+const TIMELY_MS = 500;
+
+/** A message for a stream, with all attempts of its program to send it. */
+export interface Message {
+  first: Sent;
+  /** Oldest first, with `first`. */
+  attempts: Sent[];
+  stream: string;
+  /** Where the stream has or had it, in order. */
+  sequences: number[];
+  /** The program sends equal messages without an id, so a new one looks like a retry. */
+  isOneOfEquals: boolean;
+  /** The delivery that made the program send it again, although it had its ack. */
+  repeatedFor: Taken | null;
+}
+
+/**
+ * The messages behind the publishes of a ledger, in the order of their first attempts. Two attempts are one message if they have
+ * the same id, or the same subject and payload. The second rule does not hold for what a program also sends again after its ack.
+ */
+export function messagesOf({ ledger, streams, programs }: Evidence): Message[] {
+  const sent = ledger.sent.filter(({ program }) => programs.includes(program));
+  const again = ledger.taken.filter((one) => one.attempt > 1 && one.hasArrived && programs.includes(one.program));
+  const streamOf = streamFinder(sent, streams);
+  const forStreams = sent.filter((one) => one.answer !== 'service' && streamOf(one) !== null);
+  const equals = equalsIn(forStreams, again);
+  const messages: Message[] = [];
+  const known = new Map<string, Message>();
+  for (const attempt of forStreams) {
+    const stream = streamOf(attempt) ?? '';
+    const byId = attempt.id === null ? [] : [`${attempt.program} id ${stream} ${attempt.id}`];
+    const isEqual = equals.has(contentOf(attempt));
+    const keys = isEqual ? byId : [...byId, contentOf(attempt)];
+    let message = keys.map((key) => known.get(key)).find((one) => one !== undefined);
+    if (message === undefined) {
+      const isOneOfEquals = isEqual && attempt.id === null;
+      message = { first: attempt, attempts: [], stream, sequences: [], isOneOfEquals, repeatedFor: null };
+      messages.push(message);
+    }
+    const settled = message.attempts.find(isSettled);
+    if (settled !== undefined && attempt.answer !== 'duplicate')
+      message.repeatedFor ??= between(again, settled, attempt);
+    message.attempts.push(attempt);
+    for (const key of keys) known.set(key, message);
+  }
+  place(messages, ledger.sent, storedIn(streams, ledger.taken));
+  return messages;
+}
+
+/** What the streams have, and what consumers have delivered of what they no longer have. */
+export function storedIn(streams: readonly StreamReading[], taken: readonly Taken[]) {
+  const stored = new Map(
+    streams.map(({ name, entries }) => [name, new Map(entries.map((one) => [one.sequence, one]))]),
+  );
+  for (const one of taken)
+    if (!stored.get(one.stream)?.has(one.sequence)) stored.get(one.stream)?.set(one.sequence, one);
+  return stored;
+}
+
+/** An ack names the stream of a subject even where a mapping has changed it. */
+function streamFinder(sent: readonly Sent[], streams: readonly StreamReading[]): (sent: Sent) => string | null {
+  const known = new Map<string, string | null>();
+  for (const { subject, stream } of sent) if (stream !== null) known.set(subject, stream);
+  return ({ subject }) => {
+    if (!known.has(subject)) {
+      const found = streams.find(({ subjects }) => subjects.some((pattern) => subjectMatches(subject, pattern)));
+      known.set(subject, found?.name ?? null);
+    }
+    return known.get(subject) ?? null;
+  };
+}
+
+function contentOf({ program, subject, print }: Sent): string {
+  return `${program} content ${subject} ${print}`;
+}
+
+/** What was sent again although nothing had gone wrong with it, and no redelivery was the reason. */
+function equalsIn(sent: readonly Sent[], again: readonly Taken[]): Set<string> {
+  const equals = new Set<string>();
+  const before = new Map<string, Sent>();
+  for (const attempt of sent) {
+    const content = contentOf(attempt);
+    const earlier = before.get(content);
+    before.set(content, attempt);
+    if (earlier === undefined || equals.has(content) || (attempt.id !== null && attempt.id === earlier.id)) continue;
+    const wasFine =
+      earlier.reply === null || (isSettled(earlier) && (earlier.answeredAt ?? 0) - earlier.at < TIMELY_MS);
+    // To put a key's value again changes nothing.
+    if (attempt.subject.startsWith('$KV.') || (wasFine && between(again, earlier, attempt) === null))
+      equals.add(content);
+  }
+  return equals;
+}
+
+/** The redelivery that can have made the program send a message again. */
+function between(again: readonly Taken[], earlier: Sent, later: Sent): Taken | null {
+  const found = again.filter(({ at }) => at > earlier.at && at < later.at);
+  // A worker is at its oldest open message, unless it acks first.
+  return found.find(({ repliedAt }) => (repliedAt ?? Infinity) > later.at) ?? found.at(-1) ?? null;
+}
+
+/** Acks say where a message is. Entries that no ack names belong to attempts without one. */
+function place(messages: Message[], all: readonly Sent[], stored: Map<string, Map<number, StoredEntry>>): void {
+  const named = new Set(
+    all.flatMap(({ answer, stream, sequence }) => (answer === 'stored' ? [`${stream} ${sequence}`] : [])),
+  );
+  const subjects = new Set(all.map(({ subject }) => subject));
+  const free = new Map<string, StoredEntry[]>();
+  for (const [stream, entries] of stored) {
+    for (const entry of [...entries.values()].toSorted((a, b) => a.sequence - b.sequence)) {
+      if (named.has(`${stream} ${entry.sequence}`)) continue;
+      const key = `${stream} ${entry.print} ${entry.id}`;
+      const equal = free.get(key) ?? [];
+      if (equal.push(entry) === 1) free.set(key, equal);
+    }
+  }
+  for (const message of messages) {
+    const sequences = new Set<number>();
+    for (const attempt of message.attempts) {
+      if (attempt.sequence !== null) sequences.add(attempt.sequence);
+      // The link knows what it has not passed on.
+      if (attempt.answer !== null || attempt.trip === 'program.lose-publish') continue;
+      const equal = free.get(`${message.stream} ${attempt.print} ${attempt.id}`) ?? [];
+      // A subject that no program has used is one that the server has changed.
+      const at = equal.findIndex(
+        (one) => one.at > attempt.at - TIMELY_MS && (one.subject === attempt.subject || !subjects.has(one.subject)),
+      );
+      if (at >= 0) for (const { sequence } of equal.splice(at, 1)) sequences.add(sequence);
+    }
+    message.sequences = [...sequences].toSorted((a, b) => a - b);
+  }
+}

@@ -1,0 +1,126 @@
+import type { FaultRecipe, NodeAim } from '#domain/lab/fault.ts';
+import { MOST_HITS } from './trip.ts';
+
+/** Where a situation strikes. */
+export interface SituationAim {
+  program: string;
+  /** The subjects of the stream that it publishes to; without them, any of its publishes. */
+  subject?: string | undefined;
+  /** The consumer that it takes messages from. */
+  consumer?: string | undefined;
+  stream: string;
+  /** The node that it is connected to, and all nodes. */
+  node: NodeAim;
+  nodes: readonly string[];
+}
+
+/** Something that happens to programs in production, made of faults. `jetlab try`, experiments and lessons play them. */
+export interface Situation {
+  title: string;
+  /** What the program must do for it: publish to a stream, wait for its acks, take messages, ack them, or use acks in either way. */
+  needs: 'anything' | 'publishes' | 'waits' | 'takes' | 'acks' | 'any-ack';
+  /** Part of the short set of `jetlab try`. */
+  isShort?: true;
+  faults(aim: SituationAim): FaultRecipe[];
+  /**
+   * How long they stay: until they are `over` by themselves, until the program has gone on `meanwhile`, or so many milliseconds.
+   */
+  lasts: 'over' | 'meanwhile' | number;
+  /** What happens to the process of the program. Only who has started it can play such a situation. */
+  process?: 'killed' | 'one-of-two-killed';
+  /** It is clearest with one message, and nothing else going on. */
+  isOneAtATime?: true;
+}
+
+const one = ({ program, subject }: SituationAim) => ({ program, subject, count: 1 });
+const delivery = ({ program, consumer }: SituationAim) => ({ program, consumer, count: 1 });
+const named = (node: string): NodeAim => ({ by: 'node', node });
+
+/** In the order in which `jetlab try` plays them: single messages first, then the process, then the cluster. */
+export const SITUATIONS = {
+  steady: { title: 'Nothing goes wrong', needs: 'anything', isShort: true, faults: () => [], lasts: 3_000 },
+  'ack-lost': {
+    ...{ title: 'A publish is stored, and its ack is lost', needs: 'waits', isShort: true, lasts: 'over' },
+    faults: (aim) => [{ kind: 'program.lose-ack', ...one(aim) }],
+  },
+  'publish-lost': {
+    ...{ title: 'A publish is lost', needs: 'publishes', isShort: true, lasts: 'over' },
+    faults: (aim) => [{ kind: 'program.lose-publish', ...one(aim) }],
+  },
+  'ack-late': {
+    ...{ title: 'An ack comes 6 s late', needs: 'waits', lasts: 'over' },
+    faults: (aim) => [{ kind: 'program.delay-ack', ...one(aim), delayMs: 6_000 }],
+  },
+  'no-responders': {
+    ...{ title: 'No stream answers for 1.5 s', needs: 'waits', isShort: true, lasts: 1_500 },
+    faults: (aim) => [{ kind: 'program.refuse', ...one(aim), count: MOST_HITS, how: 'no-responders' }],
+  },
+  'stream-full': {
+    ...{ title: 'The stream is full for 3 s', needs: 'waits', lasts: 3_000 },
+    faults: (aim) => [{ kind: 'program.refuse', ...one(aim), count: MOST_HITS, how: 'stream-full' }],
+  },
+  'delivery-lost': {
+    ...{ title: 'A delivery is lost', needs: 'takes', isShort: true, lasts: 'over' },
+    faults: (aim) => [{ kind: 'program.lose-delivery', ...delivery(aim) }],
+  },
+  redelivery: {
+    ...{
+      title: 'A message comes again after its ack',
+      needs: 'acks',
+      isShort: true,
+      lasts: 'over',
+      isOneAtATime: true,
+    },
+    faults: (aim) => [{ kind: 'program.lose-delivery-ack', ...delivery(aim) }],
+  },
+  'slow-delivery': {
+    ...{ title: 'Three deliveries take a second each', needs: 'takes', lasts: 'over' },
+    faults: (aim) => [{ kind: 'program.slow-delivery', ...delivery(aim), count: 3, delayMs: 1_000 }],
+  },
+  cut: {
+    ...{ title: 'The connection is cut before an ack', needs: 'any-ack', isShort: true, lasts: 'over' },
+    faults: ({ program }) => [{ kind: 'program.cut', program, count: 1 }],
+  },
+  crash: {
+    ...{ title: 'The program is killed in the middle of its work', needs: 'acks', isShort: true, lasts: 'over' },
+    ...{ process: 'killed', isOneAtATime: true },
+    faults: (aim) => [
+      aim.subject === undefined
+        ? { kind: 'program.lose-delivery-ack', ...delivery(aim) }
+        : { kind: 'program.lose-publish', ...one(aim) },
+    ],
+  },
+  'two-instances': {
+    ...{ title: 'Two instances run, and one is killed', needs: 'anything', lasts: 2_000, process: 'one-of-two-killed' },
+    faults: () => [],
+  },
+  'leader-killed': {
+    ...{ title: 'The leader of the stream is killed', needs: 'anything', isShort: true, lasts: 'meanwhile' },
+    faults: ({ stream }) => [{ kind: 'node.kill', aim: { by: 'leader', group: `stream/${stream}` } }],
+  },
+  'node-frozen': {
+    ...{ title: 'Its node is frozen for 10 s', needs: 'anything', lasts: 10_000 },
+    faults: ({ node }) => [{ kind: 'node.pause', aim: node }],
+  },
+  'slow-links': {
+    ...{ title: 'Its link takes 200 ms each way', needs: 'anything', lasts: 5_000 },
+    faults: ({ node }) => [
+      { kind: 'link.latency', link: { client: node }, direction: 'both', ms: 200, jitterMs: 50, seed: 1 },
+    ],
+  },
+  'rolling-restart': {
+    ...{ title: 'All nodes restart, one after the other', needs: 'anything', lasts: 'over' },
+    faults: () => [{ kind: 'cluster.rolling-restart' }],
+  },
+  'jetstream-gone': {
+    ...{ title: 'JetStream is gone for 20 s', needs: 'anything', lasts: 20_000 },
+    faults: ({ nodes }) => [
+      nodes.length === 1
+        ? { kind: 'cluster.kill-all' }
+        : { kind: 'split', groups: nodes.map((node) => [named(node)]), how: 'cut' },
+    ],
+  },
+} satisfies Record<string, Situation>;
+
+export type SituationId = keyof typeof SITUATIONS;
+export const SITUATION_IDS = Object.keys(SITUATIONS) as [SituationId, ...SituationId[]];

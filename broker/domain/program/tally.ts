@@ -1,0 +1,41 @@
+import { formatCountOf } from '#domain/text/count.ts';
+import type { Heard } from './ledger.ts';
+import { HARM_OF, type Harm, type Mistake, type MistakeKind } from './verdict.ts';
+
+type Placed = Heard & { stream: string | null; sequence: number | null; consumer?: string };
+
+/** Collects what the judges find, message by message. */
+export class Tally {
+  /** Messages that are not decided yet. */
+  open = 0;
+  readonly #mistakes = new Map<string, Mistake>();
+  readonly #unknown = new Map<string, number>();
+
+  /** The first message of a kind is the example for all. */
+  add(kind: MistakeKind, heard: Placed, did: string): void {
+    const { program, at, subject, size, id, stream, sequence, consumer = null } = heard;
+    const key = `${kind} ${program}`;
+    const message = { at, subject, size, id, stream, sequence, consumer };
+    const before = this.#mistakes.get(key) ?? { kind, program, count: 0, message, did };
+    this.#mistakes.set(key, { ...before, count: before.count + 1 });
+  }
+
+  /** @param what goes on after "Jetlab cannot tell for 3 messages" */
+  cannotTell(what: string): void {
+    this.#unknown.set(what, (this.#unknown.get(what) ?? 0) + 1);
+  }
+
+  get mistakes(): Mistake[] {
+    return [...this.#mistakes.values()];
+  }
+
+  get unknown(): string[] {
+    return [...this.#unknown].map(
+      ([what, count]) => `Jetlab cannot tell for ${formatCountOf(count, 'message')} ${what}.`,
+    );
+  }
+
+  countOf(harm: Harm): number {
+    return this.mistakes.reduce((sum, { kind, count }) => sum + (HARM_OF[kind] === harm ? count : 0), 0);
+  }
+}

@@ -1,0 +1,77 @@
+import { z } from 'zod';
+
+/** Names that come from a program can be anything. Longer ones are cut. */
+export const ProgramName = z.string().min(1).max(200);
+
+/** The most messages that one fault can hit. */
+export const MOST_HITS = 100_000;
+
+const aim = {
+  program: ProgramName,
+  /** Only messages on this subject; it can have wildcards. */
+  subject: z.string().min(1).max(255).optional(),
+};
+const count = z.number().int().min(1).max(MOST_HITS).default(1);
+/** What is late waits in memory. */
+const fewer = z.number().int().min(1).max(1_000).default(1);
+/** Only messages of the consumer with this name. */
+const consumer = z.string().min(1).max(255).optional();
+const delayMs = z.number().int().min(1).max(60_000);
+
+export const Refusal = z.enum(['no-responders', 'stream-full', 'permission', 'max-payload']);
+export type Refusal = z.infer<typeof Refusal>;
+
+/** A fault that hits the next `count` messages of one program, on its way to the servers or back. */
+export const Trip = z.discriminatedUnion('kind', [
+  /** The publish never reaches the server. */
+  z.object({ kind: z.literal('program.lose-publish'), ...aim, count }),
+  /** The stream stores the publish, and its ack never reaches the program. */
+  z.object({ kind: z.literal('program.lose-ack'), ...aim, count }),
+  /** The ack of a stored publish comes late. By default later than the 5 s that most clients wait. */
+  z.object({ kind: z.literal('program.delay-ack'), ...aim, count: fewer, delayMs: delayMs.default(6_000) }),
+  /** A message of a consumer never reaches the program. */
+  z.object({ kind: z.literal('program.lose-delivery'), ...aim, consumer, count }),
+  /** The program's ack of a message never reaches the server. */
+  z.object({ kind: z.literal('program.lose-delivery-ack'), ...aim, consumer, count }),
+  /** Each message of a consumer waits, and all that follows on its connection waits behind it. */
+  z.object({
+    kind: z.literal('program.slow-delivery'),
+    ...{ ...aim, consumer, count: fewer },
+    delayMs: delayMs.default(1_000),
+  }),
+  /** Resets the connection in place of the next ack: that of a stream, or with `consumer` that of the program. */
+  z.object({ kind: z.literal('program.cut'), ...aim, consumer, count }),
+  /** The publish never reaches the server, and the program gets what a server sends when it refuses one. */
+  z.object({ kind: z.literal('program.refuse'), ...aim, count, how: Refusal.default('no-responders') }),
+]);
+export type Trip = z.infer<typeof Trip>;
+export type TripKind = Trip['kind'];
+
+/** A message that a trip has hit. */
+export const Hit = z.object({
+  at: z.number(),
+  subject: z.string(),
+  /** Bytes of its payload. */
+  size: z.number(),
+  /** Its `Nats-Msg-Id`. */
+  id: z.string().nullable(),
+  /** Where it is stored, if the server had said so. */
+  stream: z.string().nullable(),
+  sequence: z.number().nullable(),
+  /** Who delivered it. */
+  consumer: z.string().nullable(),
+});
+export type Hit = z.infer<typeof Hit>;
+
+/** What a trip has done so far. */
+export const TripState = z.object({
+  /** How many messages it has hit. One that is late counts when it has arrived. */
+  count: z.number(),
+  /** The first of them. */
+  hits: z.array(Hit),
+});
+export type TripState = z.infer<typeof TripState>;
+
+export function isTrip<Recipe extends { kind: string }>(recipe: Recipe): recipe is Extract<Recipe, { kind: TripKind }> {
+  return recipe.kind.startsWith('program.');
+}

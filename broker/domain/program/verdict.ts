@@ -1,0 +1,75 @@
+import { z } from 'zod';
+import { Hit } from './trip.ts';
+
+/** What went wrong with messages. `jetlab.yaml` can allow each. */
+export const Harm = z.enum(['lost', 'stored-twice', 'handled-twice', 'out-of-order', 'no-backoff', 'stuck']);
+export type Harm = z.infer<typeof Harm>;
+
+/** What a program did, with the harm that it leads to. */
+export const HARM_OF = {
+  'not-sent-again': 'lost',
+  'refusal-ignored': 'lost',
+  'no-ack-asked': 'lost',
+  'gone-after-ack': 'lost',
+  'ack-before-work': 'lost',
+  'never-delivered-again': 'lost',
+  'retry-without-id': 'stored-twice',
+  'retry-with-new-id': 'stored-twice',
+  'retry-too-late': 'stored-twice',
+  'work-repeated': 'handled-twice',
+  'retry-overtaken': 'out-of-order',
+  'redelivery-overtaken': 'out-of-order',
+  'retry-at-once': 'no-backoff',
+  'never-acks': 'stuck',
+  ended: 'stuck',
+  'no-reconnect': 'stuck',
+  silent: 'stuck',
+} as const satisfies Record<string, Harm>;
+export type MistakeKind = keyof typeof HARM_OF;
+
+/** One kind of mistake of one program, with the first message that shows it. */
+export const Mistake = z.object({
+  kind: z.enum(Object.keys(HARM_OF) as [MistakeKind, ...MistakeKind[]]),
+  program: z.string(),
+  /** How many messages. */
+  count: z.number(),
+  message: Hit.nullable(),
+  /** What the program did with it, as sentences. */
+  did: z.string(),
+});
+export type Mistake = z.infer<typeof Mistake>;
+
+/** What became of the messages of programs in a span of time. */
+export const ProgramVerdict = z.object({
+  from: z.number(),
+  to: z.number(),
+  /** Different messages for streams. Attempts to send the same one count once. */
+  published: z.number(),
+  stored: z.number(),
+  /** Those whose first attempt had no ack within a second. */
+  troubled: z.object({
+    count: z.number(),
+    refused: z.number(),
+    stored: z.number(),
+    notStored: z.number(),
+    sentAgain: z.number(),
+  }),
+  /** Different messages that consumers delivered. */
+  taken: z.number(),
+  /** Those that reached a program more than once. That is no mistake: a consumer delivers at least once. */
+  takenAgain: z.number(),
+  lost: z.number(),
+  storedTwice: z.number(),
+  /** Delivered again, and their result was stored again. */
+  handledTwice: z.number(),
+  /** Overtaken by a later message on the same subject. */
+  outOfOrder: z.number(),
+  /** Messages for which a retry or a redelivery can still come. They are in none of the four figures above. */
+  open: z.number(),
+  /** The longest time in which the programs got no ack, or acked nothing. `null` if they never did. */
+  longestPauseMs: z.number().nullable(),
+  mistakes: z.array(Mistake),
+  /** What the evidence does not settle, as sentences. Then the figures are lower bounds. */
+  unknown: z.array(z.string()),
+});
+export type ProgramVerdict = z.infer<typeof ProgramVerdict>;

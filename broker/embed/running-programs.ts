@@ -1,0 +1,102 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import { connect } from '@nats-io/transport-node';
+import type { Injection } from '#domain/lab/fault.ts';
+import { USUAL_PATIENCE_MS } from '#domain/program/evidence.ts';
+import { judge } from '#domain/program/judge.ts';
+import { Trip } from '#domain/program/trip.ts';
+import { HARM_OF } from '#domain/program/verdict.ts';
+import type { FaultDesk } from '../fault/index.ts';
+import type { ProgramDesk } from '../host/program-desk.ts';
+import { readEvidence } from '../program/index.ts';
+import type * as api from './api.d.ts';
+import { ClusterError } from './cluster-error.ts';
+import { waitUntil } from './wait-until.ts';
+
+const PATIENCE_MS = 30_000;
+const JUDGE_EVERY_MS = 250;
+const CLOCKS_DIFFER_MS = 10;
+
+interface Parts {
+  desk: FaultDesk;
+  programs: ProgramDesk;
+  /** The own port of a node that is ready. */
+  directPort(): number;
+  /** Explains what the work throws, and refuses it after the end of the cluster. */
+  call<T>(work: () => Promise<T>): Promise<T>;
+}
+
+/** `cluster.client(name)`. */
+export function clientOf(program: string, parts: Parts): api.Client {
+  const set = (kind: Trip['kind'], options: object = {}) =>
+    parts.call(() => setTrip({ ...options, kind, program }, parts));
+  return {
+    loseNextPublish: (options) => set('program.lose-publish', options),
+    loseNextAck: (options) => set('program.lose-ack', options),
+    delayNextAck: (options) => set('program.delay-ack', options),
+    loseNextDelivery: (options) => set('program.lose-delivery', options),
+    loseNextDeliveryAck: (options) => set('program.lose-delivery-ack', options),
+    slowNextDelivery: (options) => set('program.slow-delivery', options),
+    cutBeforeNextAck: (options) => set('program.cut', options),
+    refuseNextPublish: (options) => set('program.refuse', options),
+  };
+}
+
+async function setTrip(recipe: object, { desk, call }: Parts): Promise<api.Trip> {
+  const trip = Trip.safeParse(recipe);
+  if (!trip.success) {
+    const wrong = trip.error.issues.map(({ path, message }) => `${path.join('.')}: ${message}`);
+    throw new ClusterError('option-invalid', `${wrong.join('; ')}.`);
+  }
+  const { id } = await desk.inject(trip.data, { by: 'app', boundMs: null });
+  let ended: Injection | null = null;
+  void desk.proofOf(id).then((injection) => (ended = injection));
+  return {
+    hit: ({ timeoutMs = PATIENCE_MS } = {}) =>
+      call(async () => {
+        const { proof, facts } = await waitUntil('A message for this fault', () => ended, { timeoutMs });
+        if (proof.state !== 'proved') throw new ClusterError('fault-not-proved', proof.evidence);
+        const { subject, size, id: messageId, stream, sequence, consumer } = facts;
+        return { subject, size, id: messageId, stream, sequence, consumer } as api.HitMessage;
+      }),
+  };
+}
+
+/** `cluster.watch(name)`. */
+export async function watchOf(program: string, { programs, directPort, call }: Parts): Promise<api.Watch> {
+  const stop = await programs.watch();
+  const from = Date.now();
+  const figures = async () => {
+    const found = (await programs.list()).find(({ name }) => name === program);
+    if (found) return found;
+    throw new ClusterError(
+      'program-unknown',
+      `No client with the name ${program} has been connected during this watch.`,
+    );
+  };
+  return {
+    figures: () =>
+      call(async () => {
+        const { total, reconnects, nodes, gaps } = await figures();
+        return { ...total, reconnects, nodes, gaps };
+      }),
+    verdict: ({ patienceMs = USUAL_PATIENCE_MS, timeoutMs = 2 * PATIENCE_MS } = {}) =>
+      call(async () => {
+        await figures();
+        // The clock of the links can be a little ahead.
+        await delay(CLOCKS_DIFFER_MS);
+        const question = { programs: [program], from, to: Date.now(), patienceMs };
+        // An open connection would keep the process of a test from ending.
+        const connection = await connect({ servers: `127.0.0.1:${directPort()}`, reconnect: false });
+        try {
+          for (; ; await delay(JUDGE_EVERY_MS)) {
+            const verdict = judge(await readEvidence(question, (since) => programs.ledger(since), connection));
+            if (verdict.open > 0 && Date.now() - question.to < timeoutMs) continue;
+            return { ...verdict, mistakes: verdict.mistakes.map((one) => ({ ...one, harm: HARM_OF[one.kind] })) };
+          }
+        } finally {
+          await connection.close();
+        }
+      }),
+    stop,
+  };
+}

@@ -1,0 +1,47 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import { JetlabError } from '#domain/errors.ts';
+import { tripEvidence, tripTitle } from '#domain/program/trip-words.ts';
+import type { Trip, TripKind, TripState } from '#domain/program/trip.ts';
+import { checkSubject, describeSubjectProblem } from '#domain/subject/subject.ts';
+import { defineFault, type Facts, type Fault } from '../fault.ts';
+
+const LOOK_EVERY_MS = 25;
+
+/** The link of a program hits its next messages, and names them. The fault is over when it has hit as many as it should. */
+export function programTrip(kind: TripKind): Fault {
+  return defineFault({
+    kind,
+    undo: 'heals',
+    aim: async (trip, roles) => {
+      const [problem] = trip.subject === undefined ? [] : checkSubject(trip.subject);
+      if (problem)
+        throw new JetlabError('fault-impossible', { fault: 'This fault', reason: describeSubjectProblem(problem) });
+      return { title: tripTitle(trip), resolved: [await roles.program(trip.program)], nodes: [], links: [] };
+    },
+    inject: async ({ id, recipe, target, stage: { programs } }) => {
+      const trip: Trip = { ...recipe, program: target.resolved[0] ?? recipe.program };
+      await programs.setTrip(id, trip);
+      let ended: Promise<TripState> | null = null;
+      const end = () => (ended ??= programs.endTrip(id));
+      return {
+        facts: { program: recipe.program },
+        isOver: 'at-proof',
+        heal: async () => void (await end()),
+        prove: async (signal) => {
+          while (!signal.aborted && (await programs.tripState(id)).count < trip.count) await delay(LOOK_EVERY_MS);
+          const state = await end();
+          return {
+            state: state.count > 0 ? 'proved' : 'unproved',
+            evidence: tripEvidence(recipe, state),
+            facts: factsOf(state),
+          };
+        },
+      };
+    },
+  });
+}
+
+/** The first message that was hit. */
+function factsOf({ count, hits: [first] }: TripState): Facts {
+  return { hits: count, ...first };
+}

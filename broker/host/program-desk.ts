@@ -1,0 +1,55 @@
+import { z } from 'zod';
+import type { Ledger } from '#domain/program/ledger.ts';
+import { Program } from '#domain/program/program.ts';
+import { TripState, type Trip } from '#domain/program/trip.ts';
+import type { Request } from './protocol.ts';
+
+/** What the main process can ask the broker host about the programs on its client links. */
+export class ProgramDesk {
+  readonly #ask: (request: Request) => Promise<unknown>;
+  #watchers = 0;
+
+  constructor(ask: (request: Request) => Promise<unknown>) {
+    this.#ask = ask;
+  }
+
+  /** The links read the messages of programs until the last caller has called its returned function. */
+  async watch(): Promise<() => void> {
+    this.#watchers++;
+    let isOver = false;
+    const stop = (): void => {
+      if (!isOver && --this.#watchers === 0) this.#ask({ do: 'watch-programs', isOn: false }).catch(() => undefined);
+      isOver = true;
+    };
+    await this.#ask({ do: 'watch-programs', isOn: true });
+    return stop;
+  }
+
+  /** Those that are watched. */
+  async list(): Promise<Program[]> {
+    return z.array(Program).parse(await this.#ask({ do: 'programs' }));
+  }
+
+  /** Of all that have connected and can be read, watched or not. */
+  async names(): Promise<string[]> {
+    return z.array(z.string()).parse(await this.#ask({ do: 'program-names' }));
+  }
+
+  /** Its entries are not checked: there can be 200,000, and they come from our own process. */
+  async ledger(from: number): Promise<Ledger> {
+    return (await this.#ask({ do: 'ledger', from })) as Ledger;
+  }
+
+  async setTrip(id: string, trip: Trip): Promise<void> {
+    await this.#ask({ do: 'set-trip', id, trip });
+  }
+
+  async tripState(id: string): Promise<TripState> {
+    return TripState.parse(await this.#ask({ do: 'trip-state', id }));
+  }
+
+  /** Takes the trip away, and says what it has hit. */
+  async endTrip(id: string): Promise<TripState> {
+    return TripState.parse(await this.#ask({ do: 'end-trip', id }));
+  }
+}

@@ -1,0 +1,105 @@
+const [CARRIAGE_RETURN, LINE_FEED] = [13, 10];
+/** Longer lines are parts of a payload. */
+const LONGEST_LINE = 64 * 1024;
+/** The largest max_payload of nats-server. */
+const LARGEST_MESSAGE = 64 * 1024 ** 2;
+
+/** How many words follow the verb of a message, without its reply subject. The last ones are sizes. */
+const WORDS: Record<string, { least: number; sizes: number } | undefined> = {
+  PUB: { least: 2, sizes: 1 },
+  HPUB: { least: 3, sizes: 2 },
+  MSG: { least: 3, sizes: 1 },
+  HMSG: { least: 4, sizes: 2 },
+};
+
+/** One operation of the client protocol of NATS. Positions are those in `bytes`. */
+export interface Frame {
+  /** In capitals: `PUB`, `MSG`, `SUB`, `-ERR`. Empty for bytes that are no operation. */
+  verb: string;
+  /** The first line, with the verb. */
+  words: string[];
+  /** Of a message. */
+  reply: string | null;
+  bytes: Buffer;
+  start: number;
+  headersAt: number;
+  payloadAt: number;
+  payloadEnd: number;
+  end: number;
+}
+
+/**
+ * Cuts what a client or a server sends into frames. Every byte belongs to exactly one. It can begin anywhere: a line that is not
+ * of the protocol is a frame without a verb, and each message tells where the next frame begins. Holds one frame at most.
+ */
+export class FrameReader {
+  #rest: Buffer[] = [];
+  #length = 0;
+  /** The length at which the rest is worth another look. */
+  #needed = 0;
+
+  /** Bytes of a frame that is not whole yet. */
+  get waiting(): number {
+    return this.#length;
+  }
+
+  /** These bytes. */
+  rest(): Buffer {
+    return Buffer.concat(this.#rest);
+  }
+
+  read(chunk: Buffer, onFrame: (frame: Frame) => void): void {
+    this.#rest.push(chunk);
+    this.#length += chunk.length;
+    if (this.#length < this.#needed) return;
+    const bytes = this.#rest.length === 1 ? chunk : this.rest();
+    let start = 0;
+    for (this.#needed = 0; start < bytes.length && this.#needed === 0;) {
+      const frame = frameAt(bytes, start);
+      if (typeof frame === 'number') this.#needed = frame;
+      else {
+        start = frame.end;
+        onFrame(frame);
+      }
+    }
+    this.#length = bytes.length - start;
+    this.#rest = this.#length === 0 ? [] : [bytes.subarray(start)];
+  }
+}
+
+/** The frame that begins here, or how many bytes it needs at least. */
+function frameAt(bytes: Buffer, start: number): Frame | number {
+  const feed = bytes.indexOf(LINE_FEED, start);
+  const stop = feed === -1 ? bytes.length : feed + 1;
+  if (stop - start > LONGEST_LINE) return line('', [], bytes, start, stop);
+  if (feed === -1) return stop - start + 1;
+  const words = wordsOf(bytes.toString('utf8', start, bytes[feed - 1] === CARRIAGE_RETURN ? feed - 1 : feed));
+  const verb = (words[0] ?? '').toUpperCase();
+  const form = WORDS[verb];
+  if (form === undefined) return line(verb, words, bytes, start, stop);
+
+  const extra = words.length - 1 - form.least;
+  const size = Number(words.at(-1));
+  const headers = form.sizes === 2 ? Number(words.at(-2)) : 0;
+  const isMessage = (extra === 0 || extra === 1) && isSize(size, LARGEST_MESSAGE) && isSize(headers, size);
+  if (!isMessage) return line('', [], bytes, start, stop);
+  const end = stop + size + 2;
+  if (end > bytes.length) return end - start;
+  if (bytes[end - 1] !== LINE_FEED) return line('', [], bytes, start, stop);
+  const reply = extra === 1 ? (words.at(-1 - form.sizes) ?? null) : null;
+  return { verb, words, reply, bytes, start, headersAt: stop, payloadAt: stop + headers, payloadEnd: end - 2, end };
+}
+
+function line(verb: string, words: string[], bytes: Buffer, start: number, end: number): Frame {
+  return { verb, words, reply: null, bytes, start, headersAt: end, payloadAt: end, payloadEnd: end, end };
+}
+
+/** Clients separate words by one blank; the protocol also allows several, and tabs. */
+function wordsOf(text: string): string[] {
+  const words = text.split(' ');
+  return words.includes('') || text.includes('\t') ? text.trim().split(/[ \t]+/) : words;
+}
+
+function isSize(size: number, most: number): boolean {
+  return Number.isInteger(size) && size >= 0 && size <= most;
+}

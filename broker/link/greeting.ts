@@ -1,0 +1,41 @@
+import type { Socket } from 'node:net';
+import { z } from 'zod';
+import { FrameReader } from './frame-reader.ts';
+
+/** The first byte of a TLS handshake. */
+const TLS_RECORD = 0x16;
+
+const word = z.string().min(1).nullable().catch(null);
+/** The line also has the client's secrets. Nothing else of it is kept. */
+const Connect = z.object({ name: word, lang: word, version: word });
+
+/** What a client says of itself. Of an encrypted connection nothing is known. */
+export interface Greeting extends z.infer<typeof Connect> {
+  isEncrypted: boolean;
+}
+
+const UNKNOWN = { name: null, lang: null, version: null };
+
+/** Reads the first line of a client, and then no more. Tells nothing of what is no NATS client. */
+export function readGreeting(socket: Socket, onGreeting: (greeting: Greeting) => void): void {
+  const reader = new FrameReader();
+  const onData = (chunk: Buffer): void => {
+    const lines: string[][] = [];
+    const isEncrypted = reader.waiting === 0 && chunk[0] === TLS_RECORD;
+    if (!isEncrypted) reader.read(chunk, ({ verb, words }) => lines.push([verb, words.slice(1).join(' ')]));
+    if (!isEncrypted && lines.length === 0) return;
+    socket.off('data', onData);
+    const [verb, json = ''] = lines[0] ?? [];
+    if (isEncrypted) onGreeting({ ...UNKNOWN, isEncrypted });
+    else if (verb === 'CONNECT') onGreeting({ ...parsed(json), isEncrypted });
+  };
+  socket.on('data', onData);
+}
+
+function parsed(json: string): z.infer<typeof Connect> {
+  try {
+    return Connect.parse(JSON.parse(json));
+  } catch {
+    return UNKNOWN;
+  }
+}

@@ -1,0 +1,99 @@
+import { FrameReader, type Frame } from './frame-reader.ts';
+import type { Outlet, Stage } from './stage.ts';
+
+/** Bytes that may wait behind a frame that is held. */
+const HELD_LIMIT = 1024 ** 2;
+
+/** What becomes of a frame. A number holds it, and all that follows, for so many milliseconds; then it is asked for again. */
+export type Fate = 'pass' | 'drop' | number;
+
+export interface Sifter {
+  /** Whether frames may be dropped or held now. If not, bytes pass before they are read. */
+  isSifting(): boolean;
+  /** @param canChange `false` if the frame, or a part of it, has passed already */
+  sift(frame: Frame, canChange: boolean): Fate;
+}
+
+/**
+ * The one stage that knows the protocol, and may break the rule of all others: it can drop a frame, or put one in. The byte
+ * stream stays a valid one, because it changes only between frames.
+ */
+export class Sieve implements Stage {
+  readonly #out: Outlet;
+  readonly #sifter: Sifter;
+  readonly #reader = new FrameReader();
+  /** Bytes of the next frame that have passed. */
+  #passed = 0;
+  #frames: Frame[] = [];
+  #framesBytes = 0;
+  #inserted: Buffer[] = [];
+  #timer: NodeJS.Timeout | null = null;
+  #hasEnded = false;
+
+  constructor(out: Outlet, sifter: Sifter) {
+    this.#out = out;
+    this.#sifter = sifter;
+  }
+
+  get full(): boolean {
+    return this.#framesBytes > HELD_LIMIT;
+  }
+
+  push(chunk: Buffer): void {
+    const holds = this.#frames.length > 0 || this.#inserted.length > 0 || this.#passed < this.#reader.waiting;
+    if (holds || this.#sifter.isSifting()) {
+      this.#reader.read(chunk, this.#queue);
+      if (this.#timer === null) this.#drain();
+      return;
+    }
+    this.#out.push(chunk);
+    this.#reader.read(chunk, this.#hear);
+    this.#passed = this.#reader.waiting;
+  }
+
+  /** Puts a whole frame in, as soon as no other one is half through. */
+  insert(frame: Buffer): void {
+    this.#inserted.push(frame);
+    if (this.#timer === null) this.#drain();
+  }
+
+  end(): void {
+    this.#hasEnded = true;
+    if (this.#timer === null) this.#drain();
+  }
+
+  takeAll(): Buffer[] {
+    if (this.#timer !== null) clearTimeout(this.#timer);
+    const frames = this.#frames.splice(0).map(({ bytes, start, end }) => bytes.subarray(start, end));
+    return [Buffer.concat([...frames, this.#reader.rest()]).subarray(this.#passed)];
+  }
+
+  readonly #hear = (frame: Frame): void => void this.#sifter.sift(frame, false);
+
+  readonly #queue = (frame: Frame): void => {
+    this.#frames.push(frame);
+    this.#framesBytes += frame.end - frame.start;
+  };
+
+  #drain(): void {
+    const parts: Buffer[] = [];
+    let done = 0;
+    this.#timer = null;
+    for (const frame of this.#frames) {
+      const fate = this.#sifter.sift(frame, this.#passed === 0);
+      if (typeof fate === 'number') {
+        this.#timer = setTimeout(() => this.#drain(), fate);
+        break;
+      }
+      if (fate === 'pass') parts.push(frame.bytes.subarray(frame.start + this.#passed, frame.end));
+      this.#passed = 0;
+      this.#framesBytes -= frame.end - frame.start;
+      done++;
+    }
+    this.#frames.splice(0, done);
+    if (this.#passed === 0) parts.push(...this.#inserted.splice(0));
+    if (parts.length > 0) this.#out.push(Buffer.concat(parts));
+    if (this.#hasEnded && this.#timer === null) this.#out.end();
+    this.#out.room();
+  }
+}

@@ -1,0 +1,225 @@
+import { isTroubled, TROUBLE_MS } from '#domain/program/judge.ts';
+import { isSettled, LEDGER_LENGTH, type Heard, type Sent, type Taken } from '#domain/program/ledger.ts';
+import type { Counts, Program } from '#domain/program/program.ts';
+import { Gaps } from './gaps.ts';
+import { Ring } from './ring.ts';
+import type { SetTrip } from './trips.ts';
+
+/** Of streams, of subjects, and of consumers, for one program. */
+const MOST_NAMES = 20;
+
+type Described = Pick<Heard, 'subject' | 'size' | 'id' | 'print'>;
+
+/** What all programs have sent and got since the watch began, and what still waits for an answer. */
+export class Pages {
+  readonly since = Date.now();
+  readonly waiting = new Map<string, Sent>();
+  readonly unacked = new Map<string, Taken>();
+  readonly sent = new Ring<Sent>(LEDGER_LENGTH, ({ reply }) => this.waiting.delete(reply ?? ''));
+  readonly taken = new Ring<Taken>(LEDGER_LENGTH, ({ ackSubject }) => this.unacked.delete(ackSubject));
+  #offset = Date.now() - performance.now();
+  #last = 0;
+
+  /** The time of day, finer than a millisecond, and never the same twice. */
+  now(): number {
+    return (this.#last = Math.max(this.#last + 0.001, Date.now(), this.#offset + performance.now()));
+  }
+
+  /** The fine clock stands still while the computer sleeps. */
+  setClock(): void {
+    const offset = Date.now() - performance.now();
+    if (Math.abs(offset - this.#offset) > 5) this.#offset = offset;
+  }
+}
+
+/** The counts and gaps of one program. Its taps write here. */
+export class ProgramBook {
+  readonly name: string;
+  trips: readonly SetTrip[] = [];
+  /** The numbers of its open connections. */
+  readonly open = new Set<number>();
+  lastStream: string | null = null;
+  readonly #pages: Pages;
+  readonly #total: Counts = { published: 0, answered: 0, refused: 0, taken: 0, acked: 0 };
+  readonly #streams = new Set<string>();
+  readonly #consumers = new Map<string, { stream: string; name: string }>();
+  readonly #subjects = new Map<string, string>();
+  readonly #gaps = new Gaps();
+  #changes: { at: number; what: 'connected' | 'broken' | 'left' }[] = [];
+  #broken = 0;
+  #reconnects = 0;
+  #second: { at: number; total: Counts; answerMs: number[] };
+  #rates: Pick<Program, 'perSecond' | 'answerMs'> = { perSecond: null, answerMs: null };
+
+  constructor(name: string, pages: Pages) {
+    this.name = name;
+    this.#pages = pages;
+    this.#second = { at: pages.now(), total: { ...this.#total }, answerMs: [] };
+  }
+
+  isOpen(connection: number): boolean {
+    return this.open.has(connection);
+  }
+
+  connected(connection: number): void {
+    this.open.add(connection);
+    if (this.#reconnects < this.#broken) this.#reconnects++;
+    this.#changes.push({ at: this.#pages.now(), what: 'connected' });
+  }
+
+  closed(connection: number, isBroken: boolean): void {
+    this.open.delete(connection);
+    if (isBroken) this.#broken++;
+    if (isBroken || this.open.size === 0)
+      this.#changes.push({ at: this.#pages.now(), what: isBroken ? 'broken' : 'left' });
+  }
+
+  published(connection: number, { subject, size, id, print }: Described, reply: string | null): Sent {
+    // One shape for all entries, and no spread: this runs for each message.
+    const sent: Sent = {
+      program: this.name,
+      connection,
+      at: this.#pages.now(),
+      subject,
+      size,
+      id,
+      print,
+      trip: null,
+      reply,
+      answer: null,
+      answeredAt: null,
+      stream: null,
+      sequence: null,
+      reason: null,
+    };
+    this.#total.published++;
+    this.#pages.sent.add(sent);
+    if (reply !== null) this.#pages.waiting.set(reply, sent);
+    return sent;
+  }
+
+  /** The publish that this answer is for. Only its first answer counts. */
+  waitingFor(reply: string): Sent | undefined {
+    const sent = this.#pages.waiting.get(reply);
+    if (sent?.program !== this.name) return undefined;
+    this.#pages.waiting.delete(reply);
+    return sent;
+  }
+
+  /** The answer has reached the program. */
+  answered(sent: Sent): void {
+    sent.answeredAt = this.#pages.now();
+    if (sent.answer === 'refused') return void this.#total.refused++;
+    this.#total.answered++;
+    if (this.#second.answerMs.length < LEDGER_LENGTH) this.#second.answerMs.push(sent.answeredAt - sent.at);
+    if (sent.stream === null || sent.stream === this.lastStream) return;
+    this.lastStream = sent.stream;
+    if (this.#streams.size < MOST_NAMES) this.#streams.add(sent.stream);
+  }
+
+  /** An error of the server names only the subject, so it is about the oldest recent publish there without an answer. */
+  denied(connection: number, subject: string | null): void {
+    if (subject === null) return;
+    const now = this.#pages.now();
+    const sent = this.#pages.sent
+      .between(now - TROUBLE_MS, now)
+      .find((one) => one.connection === connection && one.subject === subject && one.answer === null);
+    if (sent) this.answered(Object.assign(sent, { answer: 'refused', reason: 'permissions violation' }));
+  }
+
+  delivered(
+    connection: number,
+    message: Described & Pick<Taken, 'stream' | 'consumer' | 'attempt' | 'sequence'>,
+    ackSubject: string,
+  ): Taken {
+    const at = this.#pages.now();
+    const taken: Taken = {
+      ...message,
+      ...{
+        program: this.name,
+        connection,
+        at,
+        trip: null,
+        ackSubject,
+        hasArrived: false,
+        reply: null,
+        repliedAt: null,
+      },
+    };
+    this.#pages.taken.add(taken);
+    this.#pages.unacked.set(ackSubject, taken);
+    this.pulls({ stream: message.stream, name: message.consumer });
+    return taken;
+  }
+
+  arrived(taken: Taken): void {
+    taken.hasArrived = true;
+    this.#total.taken++;
+  }
+
+  /** The delivery that the program has answered, if it was heard. */
+  replied(ackSubject: string, reply: Taken['reply']): Taken | undefined {
+    const taken = this.#pages.unacked.get(ackSubject);
+    if (taken === undefined || reply === null) return undefined;
+    this.#pages.unacked.delete(ackSubject);
+    if (reply === 'ack') this.#total.acked++;
+    return Object.assign(taken, { reply, repliedAt: this.#pages.now() });
+  }
+
+  pulls(consumer: { stream: string; name: string } | null): void {
+    if (consumer !== null) keep(this.#consumers, `${consumer.stream} ${consumer.name}`, consumer);
+  }
+
+  /** Looks for gaps in its publishes up to `until`, which have all had the time for an answer. */
+  sweep(sent: readonly Sent[], until: number, now: number): void {
+    const changes = this.#changes.filter(({ at }) => at <= until);
+    this.#changes = this.#changes.slice(changes.length);
+    for (const one of changes.length === 0 ? sent : [...sent, ...changes].toSorted((a, b) => a.at - b.at)) {
+      if (!('what' in one)) {
+        if (isTroubled(one, now)) this.#gaps.trouble(one.at, 'publishes');
+        // A late answer ends the gap that it began.
+        if (this.#gaps.isOpen && isSettled(one)) this.#gaps.progress(one.answeredAt ?? now);
+      } else if (one.what === 'broken') this.#gaps.trouble(one.at, 'broken');
+      else if (one.what === 'connected') this.#gaps.connected(one.at);
+      else this.#gaps.progress(one.at);
+    }
+    if (this.open.size > 0) this.#gaps.idle(now);
+    for (const { subject } of sent.slice(-MOST_NAMES)) keep(this.#subjects, subject, subject);
+    if (now - this.#second.at >= 1_000) this.#endSecond(now);
+  }
+
+  figures(): Omit<Program, 'language' | 'version' | 'nodes' | 'connectedAt' | 'notWatched'> {
+    return {
+      ...{
+        name: this.name,
+        total: this.#total,
+        ...this.#rates,
+        reconnects: this.#reconnects,
+        subjects: [...this.#subjects.keys()],
+      },
+      ...{ streams: [...this.#streams], consumers: [...this.#consumers.values()], gaps: this.#gaps.all },
+    };
+  }
+
+  #endSecond(now: number): void {
+    const { at, total, answerMs } = this.#second;
+    const rate = (name: keyof Counts) => ((this.#total[name] - total[name]) * 1_000) / (now - at);
+    const times = Float64Array.from(answerMs).sort();
+    this.#rates = {
+      perSecond: {
+        published: rate('published'),
+        answered: rate('answered'),
+        refused: rate('refused'),
+        taken: rate('taken'),
+        acked: rate('acked'),
+      },
+      answerMs: times.length === 0 ? null : { median: times[times.length >> 1] ?? 0, worst: times.at(-1) ?? 0 },
+    };
+    this.#second = { at: now, total: { ...this.#total }, answerMs: [] };
+  }
+}
+
+/** Subjects can have ids in them, and an ordered consumer has a new name each time. */
+function keep<T>(latest: Map<string, T>, key: string, value: T): void {
+  if (latest.set(key, value).size > MOST_NAMES) latest.delete(latest.keys().next().value ?? '');
+}

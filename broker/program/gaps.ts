@@ -1,0 +1,44 @@
+import type { ProgramGap } from '#domain/program/program.ts';
+
+/** Trouble this soon after a gap belongs to it. */
+const JOIN_MS = 1_000;
+/** A program that has tried nothing for so long has given up, or has nothing to send. */
+const IDLE_MS = 15_000;
+const KEPT = 20;
+
+/** Finds the gaps of one program. It hears of trouble and of progress in the order of their times. */
+export class Gaps {
+  readonly all: ProgramGap[] = [];
+  #lastTrouble = 0;
+
+  get isOpen(): boolean {
+    return this.all.at(-1)?.endedAt === null;
+  }
+
+  trouble(at: number, what: 'publishes' | 'broken'): void {
+    let gap = this.all.at(-1);
+    if (gap === undefined || (gap.endedAt !== null && at - gap.endedAt > JOIN_MS)) {
+      gap = { startedAt: at, endedAt: null, publishes: 0, broken: 0 };
+      if (this.all.push(gap) > KEPT) this.all.shift();
+    }
+    gap.endedAt = null;
+    gap[what]++;
+    this.#lastTrouble = at;
+  }
+
+  /** A publish has its answer, or the program has left. */
+  progress(at: number): void {
+    const gap = this.all.at(-1);
+    if (gap?.endedAt === null) gap.endedAt = Math.max(at, this.#lastTrouble);
+  }
+
+  /** A gap ends with its last failure if nothing follows it. */
+  idle(now: number): void {
+    if (now - this.#lastTrouble > IDLE_MS) this.progress(this.#lastTrouble);
+  }
+
+  /** A new connection ends a gap in which no publish has failed. */
+  connected(at: number): void {
+    if (this.all.at(-1)?.publishes === 0) this.progress(at);
+  }
+}

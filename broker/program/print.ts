@@ -1,0 +1,36 @@
+import type { Frame } from '../link/index.ts';
+
+const MESSAGE_ID = /\r\nNats-Msg-Id:[ \t]*([^\r\n]*)/;
+/** Longer ids are cut, so that the ledger stays small. Their end is a hash of the whole. */
+const LONGEST_ID = 200;
+
+/** A hash of 53 bits by which a payload is known again without being kept. It is no protection against forgery. */
+export function printOf(bytes: Uint8Array, start = 0, end = bytes.length): number {
+  let [low, high] = [0x811c9dc5, 0x9e3779b9 ^ (end - start)];
+  for (let at = start; at < end; at++) {
+    const byte = bytes[at] ?? 0;
+    low = Math.imul(low ^ byte, 0x01000193);
+    high = Math.imul(high ^ byte, 0x85ebca6b);
+    high ^= high >>> 15;
+  }
+  return (high >>> 11) * 2 ** 32 + (low >>> 0);
+}
+
+/** The `Nats-Msg-Id` among headers as they are on the wire. */
+export function idIn(headers: string): string | null {
+  const id = MESSAGE_ID.exec(headers)?.[1]?.trim() || null;
+  if (id === null) return null;
+  // A copy: a part of a string would keep all headers in memory.
+  const bytes = Buffer.from(id);
+  return id.length <= LONGEST_ID ? bytes.toString() : `${id.slice(0, LONGEST_ID)}…${printOf(bytes).toString(36)}`;
+}
+
+/** What is kept of a message. */
+export function describe({ words, bytes, headersAt, payloadAt, payloadEnd }: Frame) {
+  return {
+    subject: words[1] ?? '',
+    size: payloadEnd - payloadAt,
+    id: payloadAt === headersAt ? null : idIn(bytes.toString('utf8', headersAt, payloadAt)),
+    print: printOf(bytes, payloadAt, payloadEnd),
+  };
+}

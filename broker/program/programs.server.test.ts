@@ -1,0 +1,223 @@
+import { jetstream, jetstreamManager, type JetStreamClient, type JetStreamManager } from '@nats-io/jetstream';
+import { connect, type NatsConnection } from '@nats-io/transport-node';
+import fc from 'fast-check';
+import { afterAll, beforeAll, expect, test } from 'vitest';
+import type { Client, Cluster } from '../embed/api.d.ts';
+import { startCluster } from '../embed/index.ts';
+import { testServerProgram } from '../testing/index.ts';
+
+/** Long enough for a busy machine. Where a test knows that no answer comes, it does not wait for this. */
+const ANSWER_MS = 60_000;
+const SITUATIONS = Number(process.env['JETLAB_SITUATIONS'] ?? 12);
+
+let cluster: Cluster;
+let own: NatsConnection;
+let manager: JetStreamManager;
+let made = 0;
+
+beforeAll(async () => {
+  cluster = await startCluster({ nodes: 1, server: testServerProgram().path });
+  own = await connect({ servers: cluster.urls, name: 'test' });
+  manager = await jetstreamManager(own, { timeout: ANSWER_MS });
+});
+
+afterAll(async () => {
+  await own.close();
+  await cluster.close();
+});
+
+/** A stream and a program of their own. */
+async function open(retention: 'limits' | 'workqueue' = 'limits') {
+  const name = `P${++made}`;
+  await manager.streams.add({ name, subjects: [`${name}.>`], retention });
+  const nc = await connect({ servers: cluster.urls, name, reconnectTimeWait: 10, reconnectJitter: 0 });
+  const js = jetstream(nc, { timeout: ANSWER_MS });
+  return { name, subject: `${name}.a`, nc, js, client: cluster.client(name), [Symbol.asyncDispose]: () => nc.close() };
+}
+
+/** The payloads of a stream, read with a connection that has no faults. */
+async function storedIn(name: string): Promise<string[]> {
+  const { state } = await manager.streams.info(name);
+  const sequences = Array.from({ length: state.last_seq }, (_, i) => i + 1);
+  return Promise.all(sequences.map(async (seq) => (await manager.streams.getMessage(name, { seq }))?.string() ?? ''));
+}
+
+/** Publishes, and does not wait for an answer that will not come. */
+function send(js: JetStreamClient, subject: string, body: string, msgID?: string): Promise<string> {
+  return js.publish(subject, body, msgID === undefined ? {} : { msgID }).then(
+    ({ seq }) => `acked ${seq}`,
+    (error: Error) => String(error.cause ?? error),
+  );
+}
+
+test('loses only the publishes that it should, and names the first', async () => {
+  await using p = await open();
+  const trip = await p.client.loseNextPublish({ subject: `${p.name}.b`, count: 2 });
+
+  for (const body of ['one', 'two']) void send(p.js, `${p.name}.b`, body, `id-${body}`);
+  const others = [await send(p.js, p.subject, 'other'), await send(p.js, `${p.name}.b`, 'three')];
+
+  expect(await trip.hit()).toEqual({
+    subject: `${p.name}.b`,
+    id: 'id-one',
+    size: 3,
+    stream: null,
+    sequence: null,
+    consumer: null,
+  });
+  expect(others).toEqual(['acked 1', 'acked 2']);
+  expect(await storedIn(p.name)).toEqual(['other', 'three']);
+});
+
+test('stores a publish and loses its ack, or lets it come after a later one', async () => {
+  await using p = await open();
+  const answers: string[] = [];
+  const lost = await p.client.loseNextAck();
+  void send(p.js, p.subject, 'lost').then((answer) => answers.push(answer));
+  expect(await lost.hit()).toMatchObject({ stream: p.name, sequence: 1 });
+
+  await p.client.delayNextAck({ delayMs: 3_000 });
+  await Promise.all(['late', 'prompt'].map(async (body) => answers.push(await send(p.js, p.subject, body))));
+
+  expect(answers).toEqual(['acked 3', 'acked 2']);
+  expect(await storedIn(p.name)).toEqual(['lost', 'late', 'prompt']);
+});
+
+test('refuses a publish as a server does', async () => {
+  await using p = await open();
+  await manager.streams.add({ name: 'FULL', subjects: ['full'], max_msgs: 1, discard: 'new' });
+  await send(p.js, 'full', 'first');
+  const real = { 'no-responders': await send(p.js, 'nobody', 'x'), 'stream-full': await send(p.js, 'full', 'x') };
+  await cluster.watch(p.name);
+  await send(p.js, p.subject, 'stored');
+
+  for (const how of ['no-responders', 'stream-full'] as const) {
+    await p.client.refuseNextPublish({ how });
+    expect(await send(p.js, p.subject, how)).toBe(real[how].replace('nobody', p.subject));
+  }
+  await p.client.refuseNextPublish({ how: 'permission' });
+  expect(await send(p.js, p.subject, 'denied')).toContain(`Permissions Violation for Publish to "${p.subject}"`);
+  await p.client.refuseNextPublish({ how: 'max-payload' });
+  void send(p.js, p.subject, 'large');
+  const seen: string[] = [];
+  for await (const status of p.nc.status()) {
+    seen.push(status.type === 'error' ? status.error.message : status.type);
+    if (status.type === 'disconnect') break;
+  }
+
+  expect(seen.join()).toMatch(/Maximum Payload Violation.*disconnect/);
+  expect(await storedIn(p.name)).toEqual(['stored']);
+});
+
+test.each([
+  { fault: 'loseNextDelivery', got: ['2.1', '1.2'] },
+  { fault: 'loseNextDeliveryAck', got: ['1.1', '2.1', '1.2'] },
+  { fault: 'slowNextDelivery', got: ['1.1', '2.1'] },
+] as const)('$fault: the program gets $got', async ({ fault, got }) => {
+  await using p = await open('workqueue');
+  await manager.consumers.add(p.name, { durable_name: 'worker', ack_policy: 'explicit', ack_wait: 5e9 });
+  for (const body of ['one', 'two']) await send(p.js, p.subject, body);
+  const watch = await cluster.watch(p.name);
+  const trip = await p.client[fault]({ consumer: 'worker' });
+  const seen: string[] = [];
+
+  const consumer = await p.js.consumers.get(p.name, 'worker');
+  const messages = await consumer.consume({
+    callback: (one) => {
+      seen.push(`${one.seq}.${one.info.deliveryCount}`);
+      one.ack();
+    },
+  });
+  await cluster.waitFor(async () => (await manager.streams.info(p.name)).state.messages === 0, {
+    timeoutMs: ANSWER_MS,
+  });
+  await messages.close();
+
+  expect(await trip.hit()).toMatchObject({ stream: p.name, consumer: 'worker', sequence: 1 });
+  expect(seen).toEqual(got);
+  expect(await watch.figures()).toMatchObject({ taken: got.length, acked: got.length });
+  expect(await watch.verdict()).toMatchObject({ taken: 2, takenAgain: got.length - 2, lost: 0, open: 0, unknown: [] });
+});
+
+test('names a delivery that a consumer without acks never repeats', async () => {
+  await using p = await open();
+  await manager.consumers.add(p.name, { durable_name: 'worker', ack_policy: 'none' });
+  const watch = await cluster.watch(p.name);
+  for (const body of ['one', 'two']) await send(p.js, p.subject, body);
+  await p.client.loseNextDelivery();
+  const seen: number[] = [];
+
+  await (await p.js.consumers.get(p.name, 'worker')).consume({ callback: ({ seq }) => void seen.push(seq) });
+  await cluster.waitFor(() => seen.length > 0);
+
+  expect(seen).toEqual([2]);
+  expect((await watch.verdict({ patienceMs: 0 })).mistakes).toMatchObject([
+    { kind: 'never-delivered-again', message: { sequence: 1 } },
+  ]);
+});
+
+test('refuses a client that it does not know, and a value that cannot be', async () => {
+  await expect(cluster.client('nobody').loseNextAck()).rejects.toMatchObject({
+    code: 'program-unknown',
+    message: expect.stringContaining('test'),
+  });
+  await expect(cluster.client('test').loseNextAck({ count: 0 })).rejects.toMatchObject({ code: 'option-invalid' });
+  await expect(cluster.client('test').loseNextAck({ subject: 'a..b' })).rejects.toMatchObject({
+    code: 'fault-impossible',
+  });
+});
+
+const FAULTS = [
+  'loseNextPublish',
+  'loseNextAck',
+  'cutBeforeNextAck',
+  'refuseNextPublish',
+] as const satisfies (keyof Client)[];
+const order = fc.record({
+  /** What happens to each attempt. */
+  faults: fc.array(fc.constantFrom(...FAULTS), { maxLength: 2 }),
+  retries: fc.boolean(),
+  id: fc.constantFrom('none', 'same', 'new'),
+  padding: fc.constantFrom(0, 0, 200_000),
+});
+
+test('the verdict agrees with the stream, for publishers and faults made at random', async () => {
+  const run = fc.asyncProperty(fc.array(order, { minLength: 1, maxLength: 6 }), async (orders) => {
+    await using p = await open();
+    const watch = await cluster.watch(p.name);
+    await send(p.js, p.subject, 'first');
+    let attempts = 1;
+
+    for (const [n, { faults, retries, id, padding }] of orders.entries()) {
+      const body = `order ${n}`.padEnd(padding);
+      const attempt = () =>
+        send(p.js, p.subject, body, { none: undefined, same: `id-${n}`, new: `id-${n}-${attempts}` }[id]);
+      // The ack of a duplicate is not that of a stored publish, so only the first attempt can lose one.
+      for (const fault of faults.slice(0, retries && id !== 'same' ? 2 : 1)) {
+        const { reconnects } = await watch.figures();
+        const trip = await p.client[fault]();
+        void attempt();
+        attempts++;
+        await trip.hit({ timeoutMs: ANSWER_MS });
+        if (fault === 'cutBeforeNextAck')
+          await cluster.waitFor(async () => (await watch.figures()).reconnects > reconnects && (await p.nc.rtt()) >= 0);
+      }
+      if (faults.length > 0 && !retries) continue;
+      await attempt();
+      attempts++;
+    }
+
+    const stored = await storedIn(p.name);
+    const copies = orders.map((_, n) => stored.filter((body) => body.trim() === `order ${n}`).length);
+    expect(await watch.figures()).toMatchObject({ published: attempts });
+    expect(await watch.verdict({ patienceMs: 0 })).toMatchObject({
+      published: orders.length + 1,
+      stored: copies.filter((count) => count > 0).length + 1,
+      lost: copies.filter((count) => count === 0).length,
+      storedTwice: copies.filter((count) => count > 1).length,
+      ...{ outOfOrder: 0, open: 0, unknown: [] },
+    });
+    watch.stop();
+  });
+  await fc.assert(run, { numRuns: SITUATIONS, endOnFailure: true });
+});

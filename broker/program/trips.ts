@@ -1,0 +1,47 @@
+import type { Sent, Taken } from '#domain/program/ledger.ts';
+import type { Trip, TripKind, TripState } from '#domain/program/trip.ts';
+import { subjectMatches } from '#domain/subject/subject.ts';
+
+const KEPT_HITS = 100;
+
+/** A trip that is set, with what it has hit. */
+export class SetTrip<T extends Trip = Trip> {
+  readonly trip: T;
+  readonly state: TripState = { count: 0, hits: [] };
+  /** Messages that it may still take. */
+  left: number;
+
+  constructor(trip: T) {
+    this.trip = trip;
+    this.left = trip.count;
+  }
+
+  /** The effect has happened. */
+  hit(message: Sent | Taken): void {
+    const { at, subject, size, id, stream, sequence } = message;
+    const consumer = 'consumer' in message ? message.consumer : null;
+    if (++this.state.count <= KEPT_HITS) this.state.hits.push({ at, subject, size, id, stream, sequence, consumer });
+  }
+}
+
+/** The first trip of these kinds that wants this message. The message counts against it. */
+export function takeTrip<K extends TripKind>(
+  trips: readonly SetTrip[],
+  kinds: readonly K[],
+  message: Sent | Taken,
+  isPossible: (trip: Extract<Trip, { kind: K }>) => boolean = () => true,
+): SetTrip<Extract<Trip, { kind: K }>> | null {
+  for (const one of trips) {
+    const { trip } = one;
+    if (one.left === 0 || !kinds.includes(trip.kind as K)) continue;
+    if (trip.subject !== undefined && !subjectMatches(message.subject, trip.subject)) continue;
+    const wanted = 'consumer' in trip ? trip.consumer : undefined;
+    if (wanted !== undefined && !('consumer' in message && message.consumer === wanted)) continue;
+    const found = one as SetTrip<Extract<Trip, { kind: K }>>;
+    if (!isPossible(found.trip)) continue;
+    one.left--;
+    message.trip = trip.kind;
+    return found;
+  }
+  return null;
+}

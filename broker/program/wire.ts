@@ -1,0 +1,85 @@
+import type { Sent, Taken } from '#domain/program/ledger.ts';
+import type { Refusal } from '#domain/program/trip.ts';
+import type { Frame } from '../link/index.ts';
+
+/* What JetStream says in the messages of the client protocol. */
+
+/** No ack of a stream is longer. */
+const LONGEST_ACK = 2_000;
+/** "wrong last sequence", in both forms (server/errors.json). */
+const CONFLICTS = new Set([10071, 10164]);
+
+type Told = Pick<Sent, 'answer' | 'stream' | 'sequence' | 'reason'>;
+const SERVICE: Told = { answer: 'service', stream: null, sequence: null, reason: null };
+
+/** What the answer to a publish says. */
+export function answerIn({ bytes, headersAt, payloadAt, payloadEnd }: Frame): Told {
+  if (payloadAt > headersAt && bytes.toString('latin1', headersAt, headersAt + 12) === 'NATS/1.0 503') {
+    return { ...SERVICE, answer: 'refused', reason: 'no responders' };
+  }
+  const text = payloadEnd - payloadAt > LONGEST_ACK ? '' : bytes.toString('utf8', payloadAt, payloadEnd);
+  if (!text.includes('"stream"')) return SERVICE;
+  let ack: {
+    stream?: unknown;
+    seq?: unknown;
+    duplicate?: unknown;
+    error?: { err_code?: number; description?: unknown };
+  };
+  try {
+    ack = JSON.parse(text) as typeof ack;
+  } catch {
+    return SERVICE;
+  }
+  const { stream, seq, duplicate, error } = ack ?? {};
+  if (typeof stream !== 'string' || typeof seq !== 'number') return SERVICE;
+  if (!error) return { answer: duplicate === true ? 'duplicate' : 'stored', stream, sequence: seq, reason: null };
+  const answer = CONFLICTS.has(error.err_code ?? 0) ? 'conflict' : 'refused';
+  return { answer, stream, sequence: null, reason: `${String(error.description)} (${error.err_code})` };
+}
+
+/** What the reply subject of a delivery says. The longer form has a domain and an account after `$JS.ACK`. */
+export function deliveryIn(reply: string): Pick<Taken, 'stream' | 'consumer' | 'attempt' | 'sequence'> | null {
+  if (!reply.startsWith('$JS.ACK.')) return null;
+  const tokens = reply.split('.');
+  const [stream, consumer, attempt, sequence] = tokens.slice(tokens.length === 9 ? 2 : 4);
+  if (tokens.length < 9 || stream === undefined || consumer === undefined) return null;
+  return { stream, consumer, attempt: Number(attempt), sequence: Number(sequence) };
+}
+
+/** What a program says of a delivery; `null` if it only reports progress. */
+export function replyIn({ bytes, payloadAt, payloadEnd }: Frame): Taken['reply'] {
+  const word = bytes.toString('latin1', payloadAt, Math.min(payloadEnd, payloadAt + 4));
+  if (word === '' || word === '+ACK' || word === '+NXT' || word === '+OK') return 'ack';
+  if (word === '-NAK') return 'nak';
+  return word === '+TER' ? 'term' : null;
+}
+
+/** The consumer that a request asks for messages. */
+export function pullIn(subject: string): { stream: string; name: string } | null {
+  const [, stream, name] = /\.API\.CONSUMER\.MSG\.NEXT\.([^.]+)\.([^.]+)$/.exec(subject) ?? [];
+  return stream === undefined || name === undefined ? null : { stream, name };
+}
+
+/** The subject that an `-ERR` of the server refuses. */
+export function deniedIn({ words }: Frame): string | null {
+  return /Permissions Violation for Publish to "([^"]+)"/i.exec(words.join(' '))?.[1] ?? null;
+}
+
+/**
+ * What nats-server sends when it refuses a publish, and its reason in words. `null` if it would send nothing, or if the
+ * subscription for the answer is not known.
+ */
+export function refusalOf(how: Refusal, { subject, reply }: Sent, o: { sid: string | undefined; stream: string }) {
+  const told = (reason: string, frame: string) => ({ reason, frame: Buffer.from(frame) });
+  if (how === 'permission')
+    return told('permissions violation', `-ERR 'Permissions Violation for Publish to "${subject}"'\r\n`);
+  if (how === 'max-payload') return told('maximum payload violation', "-ERR 'Maximum Payload Violation'\r\n");
+  if (reply === null || o.sid === undefined) return null;
+  if (how === 'no-responders') return told('no responders', `HMSG ${reply} ${o.sid} 16 16\r\nNATS/1.0 503\r\n\r\n\r\n`);
+  const error = { code: 503, err_code: 10077, description: 'maximum messages exceeded' };
+  const ack = JSON.stringify({ error, stream: o.stream, seq: 0 });
+  return told(
+    `${error.description} (${error.err_code})`,
+    `MSG ${reply} ${o.sid} ${Buffer.byteLength(ack)}\r\n${ack}\r\n`,
+  );
+}

@@ -1,0 +1,82 @@
+import type { NodeName } from '#domain/lab/node.ts';
+import { streamGroupId } from '#domain/lab/raft-view.ts';
+import type { Program, ProgramGap } from '#domain/program/program.ts';
+import { formatLength } from '#domain/text/elapsed.ts';
+import type { Recorder } from './recorder.ts';
+
+/** A command that connects, does one thing and leaves gets no lane. */
+const STAYS_MS = 2_000;
+
+/** Adds the user's programs to the timeline: a span while one is connected and watched, and one for each of its gaps. */
+export class ProgramRecorder {
+  readonly #recorder: Recorder;
+  readonly #leaderOf: (group: string) => NodeName | null;
+  readonly #programs = new Map<
+    string,
+    { since: number; run: number | null; gap: number | null; node: string | null }
+  >();
+
+  /** @param leaderOf the present leader of a Raft group, which may be the cause of a gap */
+  constructor(recorder: Recorder, leaderOf: (group: string) => NodeName | null) {
+    this.#recorder = recorder;
+    this.#leaderOf = leaderOf;
+  }
+
+  seen({ name, nodes, gaps, language, notWatched, total, connectedAt }: Program): void {
+    const isThere = nodes.length > 0 || gaps.at(-1)?.endedAt === null;
+    if (!isThere || notWatched !== null) return this.#endOf(name);
+    const known = this.#known(name);
+    // The node from before a gap is the one that can have caused it, and gaps are told a second late.
+    if (nodes[0] !== undefined && (known.node === null || Date.now() - connectedAt > STAYS_MS)) known.node = nodes[0];
+    if (known.run !== null || Date.now() - known.since < STAYS_MS || total.published + total.taken === 0) return;
+    known.run = this.#recorder.add({
+      ...{ lane: 'publish', kind: 'program.run', at: known.since, open: true, title: name },
+      text: `${name} is connected, and Jetlab watches its messages.`,
+      facts: { program: name, language },
+    }).id;
+  }
+
+  /** A gap has begun, grown or ended, or more is known of it. */
+  gap({ name, streams }: Program, gap: ProgramGap, story: string): void {
+    const [at, endedAt] = [Math.round(gap.startedAt), gap.endedAt === null ? null : Math.round(gap.endedAt)];
+    const told = { open: endedAt === null, endedAt, title: formatLength((endedAt ?? Date.now()) - at), text: story };
+    const before = this.#recorder.findRecent(
+      (one) => one.kind === 'program.gap' && one.at === at && one.facts['program'] === name,
+    );
+    if (before !== null) return void this.#recorder.change(before.id, told);
+    const known = this.#known(name);
+    const group = streams[0] === undefined ? null : streamGroupId(streams[0]);
+    const facts = { program: name, node: known.node, leader: group === null ? null : this.#leaderOf(group) };
+    known.gap = this.#recorder.add({
+      ...told,
+      lane: 'publish',
+      kind: 'program.gap',
+      at,
+      severity: 'down',
+      group,
+      facts,
+    }).id;
+  }
+
+  /** Nobody watches any more. */
+  end(): void {
+    for (const name of [...this.#programs.keys()]) this.#endOf(name);
+  }
+
+  #known(name: string) {
+    const known = this.#programs.get(name) ?? { since: Date.now(), run: null, gap: null, node: null };
+    this.#programs.set(name, known);
+    return known;
+  }
+
+  #endOf(name: string): void {
+    const { run = null, gap = null } = this.#programs.get(name) ?? {};
+    this.#programs.delete(name);
+    const end = { open: false, endedAt: Date.now() };
+    if (run !== null)
+      this.#recorder.change(run, { ...end, text: `Jetlab watched the messages of ${name} during this time.` });
+    const open = gap === null ? null : this.#recorder.get(gap);
+    if (open?.open)
+      this.#recorder.change(open.id, { ...end, text: `${open.text} The watch ended before the gap did.` });
+  }
+}

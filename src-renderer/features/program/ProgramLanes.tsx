@@ -1,0 +1,152 @@
+import type { Injection } from '#domain/lab/fault.ts';
+import type { WatchedProgram } from '#domain/program/program.ts';
+import { ActionMenu, menuEntry, type ActionTools } from '../../actions/index.ts';
+import { useTopic } from '../../host/index.ts';
+import { pointMark } from '../../state/points.ts';
+import { Button } from '../../ui/Button.tsx';
+import { cx } from '../../ui/cx.ts';
+import { count } from '../../ui/figures.ts';
+import { Icon } from '../../ui/Icon.tsx';
+import type { MenuGroup } from '../../ui/Menu.tsx';
+import { SafeText } from '../../ui/SafeText.tsx';
+import { clock, latency } from '../../ui/times.ts';
+import styles from './ProgramLanes.module.css';
+import { chooseTrip, TRIP_ACTIONS } from './trip-actions.tsx';
+
+const FIGURES = ['Publishes/s', 'Answers/s', 'To the ack', 'Taken/s', 'Acked/s', 'Reconnects'];
+
+/** The user's own programs under the stage: what each does now, and what the latest gap and trip did to it. Nothing without any. */
+export function ProgramLanes() {
+  const all = useTopic('program.list', null) ?? [];
+  const injections = useTopic('fault.injections', null) ?? [];
+  const programs = all.filter(({ nodes, gaps }) => nodes.length > 0 || gaps.at(-1)?.endedAt === null);
+  if (programs.length === 0) return null;
+  return (
+    <section className={styles.lanes} aria-label="Your programs" tabIndex={0} {...pointMark('cluster.programs')}>
+      <table>
+        <thead>
+          <tr>
+            <th scope="col" className={styles.first}>
+              Your programs
+            </th>
+            <th scope="col" className={styles.nodes}>
+              Node
+            </th>
+            {FIGURES.map((title) => (
+              <th key={title} scope="col" className={styles.figure}>
+                {title}
+              </th>
+            ))}
+            <th scope="col" className={styles.menu}>
+              <span className="visually-hidden">Faults</span>
+            </th>
+          </tr>
+        </thead>
+        {programs.map((program) => (
+          <Lane key={program.name} program={program} trip={injections.findLast((one) => isTripOf(one, program))} />
+        ))}
+      </table>
+    </section>
+  );
+}
+
+function isTripOf({ recipe, endedAt }: Injection, { name, connectedAt, gaps }: WatchedProgram): boolean {
+  const isRecent = endedAt === null || endedAt >= (gaps.at(-1)?.startedAt ?? connectedAt);
+  return 'program' in recipe && recipe.program === name && isRecent;
+}
+
+function Lane({ program, trip }: { program: WatchedProgram; trip: Injection | undefined }) {
+  const { name, language, nodes, notWatched, total, answerMs, reconnects, story, gaps } = program;
+  const rates = notWatched === null ? program.perSecond : null;
+  // What a program has never done is not worth a zero.
+  const rate = (what: keyof typeof total) => count(total[what] === 0 ? null : (rates?.[what] ?? null));
+  const figures = [
+    rate('published'),
+    rate('answered'),
+    latency(answerMs?.median ?? null),
+    rate('taken'),
+    rate('acked'),
+    count(reconnects),
+  ];
+  const gap = gaps.at(-1);
+  return (
+    <tbody>
+      <tr>
+        <th scope="row" className={styles.first}>
+          <SafeText text={name} className="mono" />{' '}
+          {language !== null && <SafeText text={language} className="text-3" />}
+        </th>
+        <td className={cx(styles.nodes, nodes.length === 0 ? styles.down : 'mono')}>
+          {[...new Set(nodes)].join(' ') || 'None'}
+        </td>
+        {figures.map((figure, i) => (
+          <td key={FIGURES[i]} className={cx(styles.figure, 'mono')}>
+            {figure}
+          </td>
+        ))}
+        <td className={styles.menu}>
+          {notWatched === null && (
+            <ActionMenu
+              label={`Trip a message of ${name}`}
+              placement="top end"
+              groups={(tools) => tripGroups(name, tools)}
+            >
+              <Button size="sm" variant="quiet" icon="bolt" aria-label={`Trip a message of ${name}`}>
+                Trip
+              </Button>
+            </ActionMenu>
+          )}
+        </td>
+      </tr>
+      {notWatched !== null && <Told icon="lock" text={`Not watched. ${notWatched}`} />}
+      {trip && (
+        <Told
+          icon="bolt"
+          look={styles.fault}
+          at={trip.startedAt}
+          text={trip.proof.state === 'pending' ? 'The fault waits for its messages.' : trip.proof.evidence}
+        />
+      )}
+      {gap && story !== null && (
+        <Told icon="clock" look={styles.down} at={gap.startedAt} text={sentence(story.slice(name.length + 2))} />
+      )}
+    </tbody>
+  );
+}
+
+function Told({
+  icon,
+  look,
+  at,
+  text,
+}: {
+  icon: 'lock' | 'bolt' | 'clock';
+  look?: string | undefined;
+  at?: number;
+  text: string;
+}) {
+  return (
+    <tr>
+      <td colSpan={FIGURES.length + 3} className={styles.told}>
+        <p>
+          <Icon name={icon} size={12} className={look} />
+          {at !== undefined && <time className="mono text-3">{clock(at)}</time>}
+          <SafeText text={text} />
+        </p>
+      </td>
+    </tr>
+  );
+}
+
+/** The story begins with the name of the program, which its lane has already. */
+function sentence(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
+}
+
+function tripGroups(program: string, tools: ActionTools): MenuGroup[] {
+  const groups = [...Map.groupBy(TRIP_ACTIONS, ({ of }) => of)].map(([heading, trips]) => ({
+    heading,
+    entries: trips.map(({ action, label }) => ({ ...menuEntry(action, { program }, tools), label })),
+  }));
+  return [...groups, { entries: [menuEntry(chooseTrip, { program }, tools)] }];
+}

@@ -1,0 +1,87 @@
+import { useState } from 'react';
+import { writeFaultCommand } from '#domain/lab/fault-command.ts';
+import { REFUSAL_WORDS } from '#domain/program/trip-words.ts';
+import { Refusal, Trip, type TripKind } from '#domain/program/trip.ts';
+import { useCall } from '../../host/index.ts';
+import { useFaultBound } from '../../state/fault-bound.ts';
+import { Button } from '../../ui/Button.tsx';
+import { Code } from '../../ui/Code.tsx';
+import { Dialog } from '../../ui/Dialog.tsx';
+import { ErrorNote } from '../../ui/ErrorNote.tsx';
+import { Field } from '../../ui/Field.tsx';
+import { Input } from '../../ui/Input.tsx';
+import { Select } from '../../ui/Select.tsx';
+import { TRIP_WORDS } from './trip-choices.ts';
+
+const KINDS = Object.entries(TRIP_WORDS).map(([id, { label, of }]) => ({
+  id: id as TripKind,
+  label: `${of}: ${label.toLowerCase()}`,
+}));
+const REFUSALS = Refusal.options.map((id) => ({ id, label: REFUSAL_WORDS[id] }));
+
+/** A trip with all its values: how many messages, on which subject or consumer, how late. */
+export function TripDialog({ program, onClose }: { program: string; onClose: () => void }) {
+  const [kind, setKind] = useState<TripKind>('program.lose-publish');
+  const [how, setHow] = useState<Refusal>('no-responders');
+  const [texts, setTexts] = useState({ count: '', subject: '', consumer: '', delayMs: '' });
+  const boundMs = useFaultBound((state) => state.boundMs);
+  const inject = useCall('fault.inject');
+  const usual: Record<string, unknown> = Trip.parse({ kind, program, consumer: 'any' });
+  const given = (name: keyof typeof texts) => texts[name].trim() || undefined;
+  const figure = (name: 'count' | 'delayMs') => given(name) && Number(given(name));
+  const read = Trip.safeParse({
+    kind,
+    program,
+    how,
+    count: figure('count'),
+    delayMs: figure('delayMs'),
+    subject: given('subject'),
+    consumer: given('consumer'),
+  });
+  const field = (name: keyof typeof texts, label: string, placeholder: string, unit?: string) =>
+    (name === 'subject' || name in usual) && (
+      <Field label={label} error={read.error?.issues.find(({ path }) => path[0] === name)?.message ?? null}>
+        {(ids) => (
+          <Input
+            {...ids}
+            mono
+            unit={unit}
+            placeholder={placeholder}
+            value={texts[name]}
+            onChange={(text) => setTexts({ ...texts, [name]: text })}
+          />
+        )}
+      </Field>
+    );
+  const set = async () => {
+    if (read.success && (await inject.call({ recipe: read.data, boundMs }))) onClose();
+  };
+  return (
+    <Dialog
+      title={`Trip messages of ${program}`}
+      icon="bolt"
+      onClose={onClose}
+      leave="Cancel"
+      footer={
+        <Button variant="primary" busy={inject.isBusy} isDisabled={!read.success} onPress={set}>
+          Set the fault
+        </Button>
+      }
+    >
+      <Field label="Fault">
+        {(ids) => <Select {...ids} label="Fault" options={KINDS} value={kind} onChange={setKind} />}
+      </Field>
+      {'how' in usual && (
+        <Field label="Refuse with">
+          {(ids) => <Select {...ids} label="Refuse with" options={REFUSALS} value={how} onChange={setHow} />}
+        </Field>
+      )}
+      {field('count', 'How many messages', '1')}
+      {field('delayMs', 'Delay', String(usual['delayMs']), 'ms')}
+      {field('subject', 'Only on the subject', 'any')}
+      {field('consumer', 'Only of the consumer', 'any')}
+      {read.success && <Code label="Command" text={writeFaultCommand(read.data, { boundMs })} />}
+      {inject.error && <ErrorNote error={inject.error} />}
+    </Dialog>
+  );
+}

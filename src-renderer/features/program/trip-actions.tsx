@@ -1,0 +1,47 @@
+import { lazy } from 'react';
+import type { WatchedProgram } from '#domain/program/program.ts';
+import { Trip, type TripKind } from '#domain/program/trip.ts';
+import { defineAction, offer, type Action, type Offer } from '../../actions/index.ts';
+import { openDialog } from '../../state/dialogs.ts';
+import type { World } from '../../state/world.ts';
+import { faultAction } from '../fault/index.ts';
+import { TRIP_WORDS } from './trip-choices.ts';
+
+const TripDialog = lazy(async () => ({ default: (await import('./TripDialog.tsx')).TripDialog }));
+
+interface OnProgram {
+  program: WatchedProgram['name'];
+}
+
+/** Each trip for the next message, with its usual values. */
+export const TRIP_ACTIONS = Object.entries(TRIP_WORDS).map(([kind, { label, of }]) => ({
+  label,
+  of,
+  action: faultAction<OnProgram>({
+    id: `fault.${kind}`,
+    icon: 'bolt',
+    label,
+    title: ({ program }) => `${program}: ${label.toLowerCase()}`,
+    recipe: ({ program }) => Trip.parse({ kind: kind as TripKind, program }),
+  }),
+}));
+
+export const chooseTrip: Action<OnProgram> = defineAction<OnProgram>({
+  id: 'fault.program.choose',
+  icon: 'filter',
+  kind: 'plain',
+  title: () => 'Choose the messages …',
+  run: ({ program }) => openDialog((close) => <TripDialog program={program} onClose={close} />),
+});
+
+/** The trips of the programs that are connected. */
+export function programOffers(world: World): Offer[] {
+  const programs = (world.topic('program.list') ?? []).filter(
+    ({ nodes, notWatched }) => nodes.length > 0 && notWatched === null,
+  );
+  return programs.flatMap(({ name: program }) =>
+    TRIP_ACTIONS.flatMap(({ action }) =>
+      offer(action, { program }, world, { words: 'trip program fault', onlyWhenSought: true }),
+    ),
+  );
+}

@@ -1,0 +1,13 @@
+import type { TripKind } from '#domain/program/trip.ts';
+
+/** What a user can choose, in the order of the menu, and which messages it is about. */
+export const TRIP_WORDS: Record<TripKind, { label: string; of: 'Publishes' | 'Deliveries' | 'Connection' }> = {
+  'program.lose-publish': { label: 'Lose the next publish', of: 'Publishes' },
+  'program.lose-ack': { label: 'Store it, and lose its ack', of: 'Publishes' },
+  'program.delay-ack': { label: 'Delay its ack', of: 'Publishes' },
+  'program.refuse': { label: 'Refuse it', of: 'Publishes' },
+  'program.lose-delivery': { label: 'Lose the next delivery', of: 'Deliveries' },
+  'program.lose-delivery-ack': { label: 'Deliver it, and lose its ack', of: 'Deliveries' },
+  'program.slow-delivery': { label: 'Deliver it slowly', of: 'Deliveries' },
+  'program.cut': { label: 'Cut it before the next ack', of: 'Connection' },
+};

@@ -1,0 +1,33 @@
+import type { TimelineEvent } from '#domain/lab/timeline.ts';
+import { LANES } from './plot-hits.ts';
+import { endOf } from './plot.ts';
+import type { TimeWindow } from './time-window.ts';
+
+export const PROGRAM_LANE_HEIGHT = 20;
+/** More programs share the last one. */
+const MOST_LANES = 3;
+
+/** A lane under Publish. */
+export interface ProgramLane {
+  label: string;
+  programs: string[];
+  /** In px from the top of the plot. */
+  top: number;
+}
+
+/** The program that an event is about, if it belongs into the lane of one. */
+export function programOf({ kind, facts }: TimelineEvent): string | null {
+  return kind === 'program.run' || kind === 'program.gap' ? String(facts['program']) : null;
+}
+
+/** A lane for each program that has an event in the window, by name. */
+export function programLanes(events: readonly TimelineEvent[], window: TimeWindow, now: number): ProgramLane[] {
+  const shown = events.filter((event) => event.at <= window.to && endOf(event, now) >= window.from);
+  const names = [...new Set(shown.flatMap((event) => programOf(event) ?? []))].toSorted();
+  const alone = names.length > MOST_LANES ? MOST_LANES - 1 : MOST_LANES;
+  const rest = names.slice(alone);
+  return [
+    ...names.slice(0, alone).map((name) => ({ label: name, programs: [name] })),
+    ...(rest.length === 0 ? [] : [{ label: `${rest.length} more`, programs: rest }]),
+  ].map((lane, i) => ({ ...lane, top: LANES.publish.top + LANES.publish.height + i * PROGRAM_LANE_HEIGHT }));
+}
