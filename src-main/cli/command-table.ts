@@ -3,6 +3,7 @@ import { design } from './apps/design/commands.ts';
 import { experiment } from './apps/experiment/commands.ts';
 import { project } from './apps/project/commands.ts';
 import { teaching } from './apps/teaching/commands.ts';
+import { trial } from './apps/trial/commands.ts';
 import type { CommandGroup } from './command-group.ts';
 import { consumersCommand } from './commands/consumer-list.ts';
 import { eventsCommand } from './commands/events.ts';
@@ -190,12 +191,17 @@ export const GROUPS: readonly CommandGroup[] = [
         'show how to connect an application: URLs, environment variable, nats context, sample code',
         async () => (await import('./commands/connect.ts')).connectCommand,
       ],
+      'programs [options]': [
+        'show the programs that are connected to the lab, and what faults do to their messages',
+        async () => (await import('./commands/programs.ts')).programsCommand,
+      ],
       'production [options] <folder>': [
         'write the files that run the same cluster on your own servers',
         async () => (await import('./commands/production.ts')).productionCommand,
       ],
     },
   },
+  trial,
   {
     title: 'Other clusters:',
     commands: {

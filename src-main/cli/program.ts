@@ -14,7 +14,7 @@ For stepdown, write a group as meta, STREAM or STREAM/CONSUMER.
 \`jetlab open\` opens the window. If a lab is already running, the window connects to it.
 
 Exit codes: 0 done, 1 refused or failed, 2 wrong usage, 3 no lab is running, 4 connection to the lab lost, 130 Ctrl C.
-Experiments: 0 pass, 10 fail, 11 invalid, 12 inconclusive.
+Experiments: 0 pass, 10 fail, 11 invalid, 12 inconclusive. \`try\`: 0, 10 or 12 in the same way.
 \`design lint\` ends with 10 if there are errors, \`design diff\` if the lab differs from the design,
 \`lesson check\` if the lesson has errors, \`why\` if something is wrong. \`audit\` ends with 1 if something is wrong.
 Environment: JETLAB_WORKSPACE, JETLAB_CONTEXT, JETLAB_CACHE, JETLAB_NATS_SERVER (a nats-server to use),

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { JoinedShape, LabSize } from '#domain/lab/lab-shape.ts';
 import { ServerVersion } from '#domain/lab/server-version.ts';
+import { TrySettings } from '#domain/program/try-settings.ts';
 import { Variables } from '#domain/request/request-file.ts';
 
 const Path = z.string().min(1).max(1_000).describe('a path, from the folder of jetlab.yaml');
@@ -48,6 +49,7 @@ export const ProjectFile = z.object({
   schemas: z.array(Schema).max(2_000).default([]).describe('what payloads must be, besides what the design says'),
   requests: Path.default('requests'),
   mocks: Path.default('mocks'),
+  try: TrySettings.optional().describe('what jetlab try plays, and what it allows'),
   environments: z
     .record(z.string().regex(/^[\w-]{1,64}$/, 'a name of letters, digits, - and _'), Environment)
     .default({}),

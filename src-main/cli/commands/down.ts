@@ -13,23 +13,29 @@ const LOOK_EVERY_MS = 50;
 
 export function downCommand(command: Command, cli: () => Cli): void {
   command.action(async () => {
-    const gone = await withLab(cli(), async (lab) => {
-      const { nodes } = await valueOf(lab, 'lab.snapshot', null);
-      const host = readRunFile(workspaceFiles(cli().workspaceDir).runFile)?.pid;
-      const servers = nodes.flatMap(({ name, state }) => ({ what: name, pid: pidOf(state) }));
-      const all = [...servers, { what: 'the host', pid: host ?? null }].filter(hasPid);
-      // The host may end before its answer arrives.
-      await Promise.race([lab.host.call('lab.shutdown', null), lab.lost]).catch((error: unknown) => {
-        if (!(error instanceof JetlabError) || error.code !== 'host-disconnected') throw error;
-      });
-      return all;
-    });
-    await untilGone(gone);
+    const gone = await shutDown(cli());
     cli().out.answer({ ended: gone }, () => {
       const named = gone.map(({ what, pid }) => `${what} (pid ${pid})`).join(', ');
       return `The lab has stopped. These processes have ended: ${named}.`;
     });
   });
+}
+
+/** Ends the running lab, and says which processes have ended. */
+export async function shutDown(cli: Cli): Promise<Named[]> {
+  const gone = await withLab(cli, async (lab) => {
+    const { nodes } = await valueOf(lab, 'lab.snapshot', null);
+    const host = readRunFile(workspaceFiles(cli.workspaceDir).runFile)?.pid;
+    const servers = nodes.flatMap(({ name, state }) => ({ what: name, pid: pidOf(state) }));
+    const all = [...servers, { what: 'the host', pid: host ?? null }].filter(hasPid);
+    // The host may end before its answer arrives.
+    await Promise.race([lab.host.call('lab.shutdown', null), lab.lost]).catch((error: unknown) => {
+      if (!(error instanceof JetlabError) || error.code !== 'host-disconnected') throw error;
+    });
+    return all;
+  });
+  await untilGone(gone);
+  return gone;
 }
 
 interface Named {

@@ -1,0 +1,64 @@
+export interface JunitCase {
+  name: string;
+  tookMs: number;
+  /** Lines; the first one is the message. */
+  failures: readonly string[];
+  errors?: readonly string[];
+  /** Why it did not run. */
+  skipped?: string | null;
+}
+
+export interface JunitSuite {
+  name: string;
+  file?: string;
+  at: number;
+  tookMs: number;
+  cases: readonly JunitCase[];
+}
+
+/** The report that build servers read. */
+export function junitReport(name: string, suites: readonly JunitSuite[]): string {
+  const all = suites.flatMap(({ cases }) => cases);
+  const totals = attributes({ name, tests: all.length, failures: all.filter(isFailed).length });
+  return `<?xml version="1.0" encoding="UTF-8"?>\n<testsuites ${totals}>\n${suites.map(suiteText).join('\n')}\n</testsuites>\n`;
+}
+
+function suiteText({ name, file, at, tookMs, cases }: JunitSuite): string {
+  const head = attributes({
+    ...{ name, ...(file !== undefined && { file }), tests: cases.length, failures: cases.filter(isFailed).length },
+    errors: cases.filter(({ errors = [] }) => errors.length > 0).length,
+    ...{ time: seconds(tookMs), timestamp: new Date(at).toISOString().slice(0, 19) },
+  });
+  return `  <testsuite ${head}>\n${cases.map((one) => caseText(one, file ?? name)).join('\n')}\n  </testsuite>`;
+}
+
+function caseText({ name, tookMs, failures, errors = [], skipped = null }: JunitCase, classname: string): string {
+  const head = attributes({ classname, name, time: seconds(tookMs) });
+  const parts = Object.entries({ failure: failures, error: errors, skipped: skipped === null ? [] : [skipped] });
+  const [tag, lines = []] = parts.find(([, { length }]) => length > 0) ?? [];
+  if (tag === undefined) return `    <testcase ${head}/>`;
+  const told = `<${tag} ${attributes({ message: lines[0] ?? '' })}>${escaped(lines.join('\n'))}</${tag}>`;
+  return `    <testcase ${head}>\n      ${told}\n    </testcase>`;
+}
+
+function isFailed({ failures }: JunitCase): boolean {
+  return failures.length > 0;
+}
+
+function seconds(ms: number): string {
+  return (ms / 1_000).toFixed(3);
+}
+
+function attributes(values: Record<string, string | number>): string {
+  return Object.entries(values)
+    .map(([name, value]) => `${name}="${escaped(String(value)).replaceAll('"', '&quot;').replaceAll('\n', '&#10;')}"`)
+    .join(' ');
+}
+
+/** XML 1.0 has no way to write the other control characters. */
+// eslint-disable-next-line no-control-regex
+const NOT_IN_XML = /[\0-\x08\x0B\x0C\x0E-\x1F\uFFFE\uFFFF]/g;
+
+function escaped(text: string): string {
+  return text.replaceAll(NOT_IN_XML, '\uFFFD').replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;');
+}

@@ -1,0 +1,192 @@
+import type { MistakeKind } from '#domain/program/verdict.ts';
+
+/** Why a mistake is one, and how to mend it. */
+export interface Advice {
+  why: string;
+  mend: string;
+  /** The mend with the client that the program names in CONNECT; `null` for a client that Jetlab has no lines for. */
+  code: string | null;
+}
+
+type Language = 'js' | 'python' | 'go' | 'java' | 'rust' | 'dotnet';
+type Lines = Record<Language, string>;
+
+/** By the beginning of `lang` in CONNECT. */
+const LANGUAGES: [RegExp, Language][] = [
+  [/^(nats\.(js|ws|deno)|node)/i, 'js'],
+  [/^python/i, 'python'],
+  [/^go$/i, 'go'],
+  [/^java$/i, 'java'],
+  [/^rust/i, 'rust'],
+  [/^(\.net|csharp)/i, 'dotnet'],
+];
+
+const WITH_ID: Lines = {
+  js: 'await js.publish(subject, data, { msgID: order.id });',
+  python: 'await js.publish(subject, data, headers={"Nats-Msg-Id": order_id})',
+  go: '_, err := js.Publish(ctx, subject, data, jetstream.WithMsgID(order.ID))',
+  java: 'js.publish(subject, data, PublishOptions.builder().messageId(order.id()).build());',
+  rust: 'js.send_publish(subject, PublishMessage::build().payload(data).message_id(&order.id)).await?.await?;',
+  dotnet: 'await js.PublishAsync(subject, data, opts: new NatsJSPubOpts { MsgId = order.Id });',
+};
+
+const RETRY: Lines = {
+  js: `for (let pause = 100; ; pause = Math.min(2 * pause, 2000)) {
+  try {
+    return await js.publish(subject, data, { msgID: order.id });
+  } catch {
+    await new Promise((resolve) => setTimeout(resolve, pause));
+  }
+}`,
+  python: `pause = 0.1
+while True:
+    try:
+        return await js.publish(subject, data, headers={"Nats-Msg-Id": order_id})
+    except nats.errors.Error:
+        await asyncio.sleep(pause)
+        pause = min(2 * pause, 2)`,
+  go: `for pause := 100 * time.Millisecond; ctx.Err() == nil; pause = min(2*pause, 2*time.Second) {
+	if _, err := js.Publish(ctx, subject, data, jetstream.WithMsgID(order.ID)); err == nil {
+		break
+	}
+	time.Sleep(pause)
+}`,
+  java: `for (long pause = 100; ; pause = Math.min(2 * pause, 2000)) {
+  try {
+    return js.publish(subject, data, PublishOptions.builder().messageId(order.id()).build());
+  } catch (IOException | JetStreamApiException e) {
+    Thread.sleep(pause);
+  }
+}`,
+  rust: `let mut pause = Duration::from_millis(100);
+while publish_with_id(&js, &order).await.is_err() {
+    tokio::time::sleep(pause).await;
+    pause = (pause * 2).min(Duration::from_secs(2));
+}`,
+  dotnet: `for (var pause = 100; ; pause = Math.Min(2 * pause, 2000)) {
+  try {
+    var ack = await js.PublishAsync(subject, data, opts: new NatsJSPubOpts { MsgId = order.Id });
+    if (ack.Error == null) return ack;
+  } catch (NatsException) { }
+  await Task.Delay(pause);
+}`,
+};
+
+const WORK_THEN_ACK: Lines = {
+  js: 'await handle(message);\nmessage.ack();',
+  python: 'await handle(message)\nawait message.ack()',
+  go: 'if err := handle(msg); err == nil {\n\tmsg.Ack()\n}',
+  java: 'handle(message);\nmessage.ack();',
+  rust: 'handle(&message).await?;\nmessage.ack().await?;',
+  dotnet: 'await Handle(message);\nawait message.AckAsync();',
+};
+
+const RESULT_WITH_ID: Lines = {
+  js: 'await js.publish(subject, result, { msgID: `${message.info.stream}-${message.seq}` });',
+  python:
+    'meta = message.metadata\nawait js.publish(subject, result, headers={"Nats-Msg-Id": f"{meta.stream}-{meta.sequence.stream}"})',
+  go: 'meta, _ := msg.Metadata()\n_, err := js.Publish(ctx, subject, result, jetstream.WithMsgID(fmt.Sprint(meta.Stream, "-", meta.Sequence.Stream)))',
+  java: 'String id = message.metaData().getStream() + "-" + message.metaData().streamSequence();\njs.publish(subject, result, PublishOptions.builder().messageId(id).build());',
+  rust: 'let info = message.info()?;\nlet id = format!("{}-{}", info.stream, info.stream_sequence);\njs.send_publish(subject, PublishMessage::build().payload(result).message_id(id)).await?.await?;',
+  dotnet:
+    'var id = $"{message.Metadata?.Stream}-{message.Metadata?.Sequence.Stream}";\nawait js.PublishAsync(subject, result, opts: new NatsJSPubOpts { MsgId = id });',
+};
+
+const RECONNECT: Lines = {
+  js: 'await connect({ servers, reconnect: true, maxReconnectAttempts: -1 });',
+  python: 'await nats.connect(servers, allow_reconnect=True, max_reconnect_attempts=-1)',
+  go: 'nats.Connect(urls, nats.MaxReconnects(-1))',
+  java: 'Nats.connect(new Options.Builder().servers(urls).maxReconnects(-1).build());',
+  rust: 'ConnectOptions::new().max_reconnects(None).connect(urls).await?;',
+  dotnet: 'new NatsConnection(new NatsOpts { Url = urls, MaxReconnectRetry = -1 });',
+};
+
+const UNSURE = 'Without an ack a program cannot know whether its message is stored.';
+const SEND_AGAIN = 'Send it again with the same Nats-Msg-Id, after a growing pause, until it is acked.';
+const OR_REPORT = 'If the program hands the error to its caller instead, allow lost.';
+
+const ADVICE: Record<MistakeKind, [why: string, mend: string, code?: Lines]> = {
+  'not-sent-again': [`${UNSURE} This one is not.`, `${SEND_AGAIN} ${OR_REPORT}`, RETRY],
+  'refusal-ignored': [
+    'A refused message is not stored. Every election refuses some.',
+    `${SEND_AGAIN} ${OR_REPORT}`,
+    RETRY,
+  ],
+  'no-ack-asked': [
+    'A core publish gets no answer, so the program never learns that it was lost.',
+    `Publish through JetStream. ${SEND_AGAIN}`,
+    RETRY,
+  ],
+  'gone-after-ack': [
+    'An ack is only as safe as the stream. One in memory, or with one replica, does not survive every failure of a node.',
+    'Give the stream file storage and three replicas.',
+  ],
+  'ack-before-work': [
+    'An ack tells the consumer that the work is done. A crash after it loses the work.',
+    'Ack when the result is stored.',
+    WORK_THEN_ACK,
+  ],
+  'never-delivered-again': [
+    'A delivery can be lost on its way. Only a consumer that waits for an ack of each message, and may try again, notices that.',
+    'Give the consumer ack_policy explicit and a max_deliver above 1, and ack each message after its work.',
+    WORK_THEN_ACK,
+  ],
+  'retry-without-id': [
+    `${UNSURE} The stream knows a retry only by its id.`,
+    'Give each message a Nats-Msg-Id.',
+    WITH_ID,
+  ],
+  'retry-with-new-id': [
+    'The stream knows a retry only by its id, and a new one looks like a new message.',
+    'Make the id once for each message, outside of the loop that retries.',
+    WITH_ID,
+  ],
+  'retry-too-late': [
+    'A stream remembers ids only for its duplicate_window.',
+    'Make the duplicate_window of the stream longer than the program retries.',
+  ],
+  'work-repeated': [
+    'A consumer delivers at least once. Every lost ack and every crash brings a message again.',
+    'Give the result an id that follows from the message, so that the stream drops the second one.',
+    RESULT_WITH_ID,
+  ],
+  'retry-overtaken': [
+    'Readers get the messages of this subject in another order than the program sent them.',
+    'Wait for the ack of a message before you publish the next one on the same subject.',
+  ],
+  'redelivery-overtaken': [
+    'A message that comes again comes after later ones.',
+    'Give the consumer max_ack_pending 1, with one consumer for each partition of the keys.',
+  ],
+  'retry-at-once': [
+    'A program that retries without a pause floods the servers when they are weakest.',
+    'Wait before each retry, and longer each time.',
+    RETRY,
+  ],
+  'never-acks': [
+    'The consumer delivers each message again and again, and stops at max_ack_pending.',
+    'Ack each message after its work.',
+    WORK_THEN_ACK,
+  ],
+  ended: [
+    'Such a fault is a normal part of running a cluster. The program needed a restart.',
+    'Catch the error, and try again after a pause.',
+    RETRY,
+  ],
+  'no-reconnect': [
+    'Every restart of a node ends its connections.',
+    'Let the client reconnect without a limit.',
+    RECONNECT,
+  ],
+  silent: [
+    'The program is connected, and does nothing. Nobody gets an error.',
+    'Give every publish and every request for messages a time limit, and start again after an error.',
+  ],
+};
+
+/** @param client `lang` of the program's CONNECT */
+export function adviceOn(kind: MistakeKind, client: string | null): Advice {
+  const [why, mend, lines] = ADVICE[kind];
+  const [, language] = LANGUAGES.find(([pattern]) => pattern.test(client ?? '')) ?? [];
+  return { why, mend, code: (language && lines?.[language]) ?? null };
+}

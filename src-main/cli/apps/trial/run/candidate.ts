@@ -1,0 +1,169 @@
+import { JetlabError } from '#domain/errors.ts';
+import { clientUrls } from '#domain/lab/client-urls.ts';
+import type { Counts, WatchedProgram } from '#domain/program/program.ts';
+import type { Mistake } from '#domain/program/verdict.ts';
+import { formatLength } from '#domain/text/elapsed.ts';
+import { Instance, type ProgramCommand } from './instance.ts';
+import type { LabView } from './lab-view.ts';
+
+/** A command may have to compile its program first. */
+const CONNECTS_MS = 120_000;
+/** Clients ask for messages every 30 s, and notice a silent end of such a request only then. */
+export const GOES_ON_MS = 45_000;
+
+/** What shows that a program works: its answers, or without any its publishes; its acks, or without any what it takes. */
+type Sign = { program: string; count: keyof Counts };
+
+/** The programs of a trial: all that the command connects, or the one that was named. */
+export class Candidate {
+  readonly #view: LabView;
+  readonly #command: ProgramCommand | null;
+  /** Connected before the command ran. */
+  readonly #others: ReadonlySet<string>;
+  readonly #names = new Set<string>();
+  readonly #instances: Instance[] = [];
+  readonly #since = Date.now();
+  #signs: Sign[] = [];
+
+  constructor(view: LabView, command: ProgramCommand | null, client: string | null) {
+    this.#view = view;
+    this.#command = command;
+    this.#others = new Set(view.programs.flatMap(({ name, nodes }) => (nodes.length > 0 ? [name] : [])));
+    if (client === null) return;
+    if (!this.#others.has(client)) throw new JetlabError('program-unknown', { name: client, known: [...this.#others] });
+    this.#names.add(client);
+  }
+
+  get isOwnProcess(): boolean {
+    return this.#command !== null;
+  }
+
+  get programs(): WatchedProgram[] {
+    return this.#view.programs.filter(({ name }) => this.#names.has(name));
+  }
+
+  get names(): string[] {
+    return [...this.#names];
+  }
+
+  /** The instance that has ended by itself. */
+  get ended(): Instance | undefined {
+    return this.#instances.find((one) => one.ended !== null);
+  }
+
+  sum(count: keyof Counts): number {
+    return this.programs.reduce((sum, { total }) => sum + total[count], 0);
+  }
+
+  /** Starts the command for the first time, and finds its programs. @throws JetlabError `program-not-tried` */
+  async begin(): Promise<void> {
+    const isConnected = this.#command === null || (await this.#start(() => this.#adopt()));
+    const hidden = this.programs.find(({ notWatched }) => notWatched !== null);
+    if (hidden)
+      throw notTried(
+        hidden.notWatched ?? '',
+        'Let it connect without TLS for the trial: `jetlab access` shows how the lab is set.',
+      );
+    if (isConnected) return;
+    const [twin] = this.#twins();
+    if (twin)
+      throw notTried(
+        `Another ${twin.name} was connected before it, and Jetlab cannot tell them apart.`,
+        'End the other one, or try that one with --client.',
+      );
+    throw notTried(
+      this.ended?.endWords ?? `It has not connected to the lab within ${formatLength(CONNECTS_MS)}.`,
+      `It must connect to ${this.#url()}, which it gets as NATS_URL, and keep running. --show-output shows what it prints.`,
+    );
+  }
+
+  /** Remembers what the programs do while nothing is wrong. */
+  learn(): void {
+    this.#adopt();
+    this.#signs = this.programs.flatMap(({ name, total }) =>
+      [['answered', 'published'] as const, ['acked', 'taken'] as const].flatMap((counts) => {
+        const count = counts.find((one) => total[one] > 0);
+        return count === undefined ? [] : [{ program: name, count }];
+      }),
+    );
+  }
+
+  /** Waits until each program does again what it did at first. `null` if they do. */
+  async whyNotGoingOn(withinMs = GOES_ON_MS): Promise<Mistake | null> {
+    const countOf = ({ program, count }: Sign) => this.programs.find(({ name }) => name === program)?.total[count] ?? 0;
+    await this.#view.refresh();
+    const before = this.#signs.map(countOf);
+    const stalled = () => this.#signs.find((sign, i) => countOf(sign) <= (before[i] ?? 0));
+    await this.#view.until(() => stalled() === undefined || this.ended !== undefined, withinMs);
+    const [sign, ended] = [stalled(), this.ended];
+    const mistake = { program: sign?.program ?? this.names[0] ?? '', count: 1, message: null };
+    if (ended) return { ...mistake, kind: 'ended', did: ended.endWords };
+    if (sign === undefined) return null;
+    const time = formatLength(withinMs);
+    const hasNone = this.programs.find(({ name }) => name === sign.program)?.nodes.length === 0;
+    if (hasNone)
+      return { ...mistake, kind: 'no-reconnect', did: `It had no connection ${time} after the fault was over.` };
+    const what =
+      { answered: 'had no publish acked', acked: 'acked no message', taken: 'took no message' }[sign.count as string] ??
+      'published nothing';
+    return { ...mistake, kind: 'silent', did: `It ${what} for ${time} after the fault was over.` };
+  }
+
+  /** One more instance. `false` if it does not connect. */
+  async add(): Promise<boolean> {
+    await this.#view.refresh();
+    const connections = () => this.programs.reduce((sum, { nodes }) => sum + nodes.length, 0);
+    const before = connections();
+    return this.#start(() => connections() > before);
+  }
+
+  /** Kills the oldest instance, or the newest. */
+  kill(which: 'oldest' | 'newest' = 'oldest'): void {
+    (which === 'oldest' ? this.#instances.shift() : this.#instances.pop())?.kill();
+  }
+
+  /** Begins anew with one instance. */
+  async restart(): Promise<boolean> {
+    while (this.#instances.length > 0) this.kill();
+    await this.#view.until(() => this.programs.every(({ nodes }) => nodes.length === 0), 5_000);
+    return this.add();
+  }
+
+  async stop(): Promise<void> {
+    await Promise.all(this.#instances.splice(0).map((one) => one.stop()));
+  }
+
+  async #start(isConnected: () => boolean): Promise<boolean> {
+    if (this.#command === null) return false;
+    const instance = new Instance(this.#command, this.#url());
+    this.#instances.push(instance);
+    await this.#view.until(
+      () => isConnected() || instance.ended !== null || (this.#names.size === 0 && this.#twins().length > 0),
+      CONNECTS_MS,
+    );
+    if (instance.ended !== null) await this.#view.refresh();
+    return isConnected();
+  }
+
+  /** Takes the programs that have connected since the command began. */
+  #adopt(): boolean {
+    if (this.#command === null) return true;
+    for (const { name, connectedAt } of this.#view.programs) {
+      if (connectedAt >= this.#since && !this.#others.has(name)) this.#names.add(name);
+    }
+    return this.#names.size > 0;
+  }
+
+  #twins(): WatchedProgram[] {
+    return this.#view.programs.filter(({ name, connectedAt }) => connectedAt >= this.#since && this.#others.has(name));
+  }
+
+  /** One URL, because not every client takes a list. It learns the others from this node. */
+  #url(): string {
+    return clientUrls(this.#view.lab)[0] ?? '';
+  }
+}
+
+export function notTried(reason: string, wayOut: string): JetlabError {
+  return new JetlabError('program-not-tried', { reason, wayOut });
+}

@@ -1,0 +1,68 @@
+import { JetlabError } from '#domain/errors.ts';
+import { EMPTY_DRAFT, NO_OPTIONS } from '#domain/message/empty-draft.ts';
+import { parseTemplate, type Template } from '#domain/message/message-template.ts';
+import type { LabView } from './lab-view.ts';
+
+const EVERY_MS = 140;
+/** So many messages may wait for the program. A slow one gets no pile. */
+const AHEAD = 3;
+/** A lost message never counts as done. */
+const ANYWAY_MS = 2_000;
+
+/** Messages for a worker that nobody else feeds, as fast as it does them and at most seven a second. */
+export class Feed implements Disposable {
+  readonly subjects: readonly string[];
+  isPaused = false;
+  /** The first refusal, while no message was stored. */
+  refusal: string | null = null;
+  readonly #view: LabView;
+  readonly #payload: Template;
+  readonly #timer: NodeJS.Timeout;
+  #sent = 0;
+  #stored = 0;
+
+  /**
+   * @param subjects a wildcard stands for three keys in turn
+   * @param done how many messages the programs have done so far
+   */
+  constructor(view: LabView, subjects: readonly string[], payload: string, done: () => number) {
+    this.#view = view;
+    this.subjects = subjects;
+    this.#payload = payloadOf(payload);
+    let [credit, counted, sentAt] = [AHEAD, done(), 0];
+    this.#timer = setInterval(() => {
+      credit = Math.min(AHEAD, credit + Math.max(0, done() - counted));
+      counted = done();
+      if (this.isPaused || (credit === 0 && performance.now() - sentAt < ANYWAY_MS)) return;
+      [credit, sentAt] = [Math.max(0, credit - 1), performance.now()];
+      void this.send();
+    }, EVERY_MS);
+  }
+
+  /** One message. While a fault is at work, it can fail. */
+  async send(): Promise<void> {
+    const index = this.#sent++;
+    const key = 'abc'.charAt(Math.floor(index / this.subjects.length) % 3);
+    const tokens = (this.subjects[index % this.subjects.length] ?? '').split('.');
+    const body = Buffer.from(this.#payload.render({ index, now: Date.now(), random: Math.random })).toString('base64');
+    const subject = tokens.map((token) => (token === '*' || token === '>' ? key : token)).join('.');
+    const draft = { ...EMPTY_DRAFT, subject, body, encoding: 'base64', how: 'jetstream', options: NO_OPTIONS } as const;
+    const result = await this.#view.host.call('publish.send', { ...draft, isKept: false }).catch(() => null);
+    if (result?.at === 'acked') this.#stored++;
+    this.refusal = this.#stored > 0 ? null : result?.at === 'refused' ? result.error.message : this.refusal;
+  }
+
+  [Symbol.dispose](): void {
+    clearInterval(this.#timer);
+  }
+}
+
+/** @throws JetlabError `bad-input` */
+export function payloadOf(text: string): Template {
+  const template = parseTemplate(text);
+  if (template.problems.length === 0) return template;
+  throw new JetlabError('bad-input', {
+    name: 'try --payload',
+    issues: template.problems.map((problem) => problem.text),
+  });
+}

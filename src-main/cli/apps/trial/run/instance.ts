@@ -1,0 +1,84 @@
+import { spawn, spawnSync, type ChildProcess } from 'node:child_process';
+import { once } from 'node:events';
+
+const KEPT_OUTPUT = 4_000;
+const GRACE_MS = 2_000;
+const isWindows = process.platform === 'win32';
+
+export interface ProgramCommand {
+  words: readonly string[];
+  showsOutput: boolean;
+}
+
+/** One run of the user's command, with all processes that it starts. It never outlives this process. */
+export class Instance {
+  /** How it ended by itself: "exit code 1". */
+  ended: string | null = null;
+  readonly #child: ChildProcess;
+  #output = '';
+  #isKilled = false;
+
+  constructor({ words: [file = '', ...args], showsOutput }: ProgramCommand, url: string) {
+    const { ELECTRON_RUN_AS_NODE: _, ...env } = process.env;
+    const options = { env: { ...env, NATS_URL: url }, windowsHide: true };
+    // npm and its kind are scripts on Windows, which only a shell runs. Elsewhere a group of its own lets one signal reach all.
+    this.#child = isWindows
+      ? spawn(
+          [file, ...args].map((word) => (/[\s&|<>^"]/.test(word) ? `"${word.replaceAll('"', '""')}"` : word)).join(' '),
+          { ...options, shell: true },
+        )
+      : spawn(file, args, { ...options, detached: true });
+    for (const stream of [this.#child.stdout, this.#child.stderr]) {
+      stream?.setEncoding('utf8').on('data', (text: string) => {
+        this.#output = (this.#output + text).slice(-KEPT_OUTPUT);
+        if (showsOutput) process.stderr.write(text);
+      });
+    }
+    this.#child.once('error', (error: NodeJS.ErrnoException) => {
+      this.ended =
+        error.code === 'ENOENT' ? `the error that there is no program ${file}` : `the error ${error.message}`;
+    });
+    this.#child.once('exit', (code, signal) => {
+      if (!this.#isKilled) this.ended = signal === null ? `exit code ${code}` : `signal ${signal}`;
+    });
+    process.once('exit', this.kill);
+  }
+
+  /** "It ended with exit code 1. It printed: TimeoutError: timeout" */
+  get endWords(): string {
+    const lines = this.#output
+      .split('\n')
+      .map((line) => line.trim())
+      .filter((line) => line !== '');
+    const telling = lines.findLast((line) => /^[\w.]*(error|exception|panic|fatal)\b/i.test(line)) ?? lines.at(-1);
+    // A client names its URL in errors, with the password.
+    const printed = telling?.replaceAll(/\/\/[^\s/]+@/g, '//…@').slice(0, 300);
+    return `It ended with ${this.ended}.${printed === undefined ? '' : ` It printed: ${printed}`}`;
+  }
+
+  /** Like a crash. */
+  readonly kill = (): void => {
+    this.#signal('SIGKILL');
+    process.off('exit', this.kill);
+  };
+
+  /** Asks first. */
+  async stop(): Promise<void> {
+    const isRunning = this.#child.pid !== undefined && this.#child.exitCode === null && this.#child.signalCode === null;
+    this.#signal('SIGTERM');
+    if (isRunning) await once(this.#child, 'exit', { signal: AbortSignal.timeout(GRACE_MS) }).catch(() => undefined);
+    this.kill();
+  }
+
+  #signal(signal: NodeJS.Signals): void {
+    const { pid } = this.#child;
+    this.#isKilled = true;
+    if (pid === undefined) return;
+    if (isWindows) return void spawnSync('taskkill', ['/pid', String(pid), '/t', '/f']);
+    try {
+      process.kill(-pid, signal);
+    } catch {
+      // All its processes have ended.
+    }
+  }
+}
