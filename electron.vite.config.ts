@@ -99,6 +99,7 @@ export default defineConfig({
           'payload-worker': 'src-main/core/servers/payload/worker.ts',
           'experiment-clients': 'broker/experiment/client/main.ts',
           'fault-client': 'broker/fault-client/main.ts',
+          sample: 'src-main/core/apps/teaching/sample/main.ts',
           launch: 'scripts/launch/launch.ts',
           // What tests of other projects import as `jetlab/cluster`.
           cluster: 'broker/embed/index.ts',

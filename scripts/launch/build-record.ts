@@ -13,7 +13,15 @@ import type { Plugin, Rolldown } from 'vite';
  */
 type Times = Record<string, number>;
 
-const SOURCES = ['broker', 'src-main', 'src-renderer', 'resources/designs', 'scripts/launch', 'scripts/node'];
+const SOURCES = [
+  'broker',
+  'src-main',
+  'src-renderer',
+  'resources/designs',
+  'docs/examples/programs',
+  'scripts/launch',
+  'scripts/node',
+];
 const CONFIGURATION = ['electron.vite.config.ts', 'package.json', 'package-lock.json'];
 const RECORD = 'out/sources.json';
 

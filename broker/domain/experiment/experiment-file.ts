@@ -4,6 +4,8 @@ import { LabFault, NodeAim } from '#domain/lab/fault.ts';
 import { SiteName } from '#domain/lab/lab-shape.ts';
 import { NodeName } from '#domain/lab/node.ts';
 import { ServerVersion } from '#domain/lab/server-version.ts';
+import { SITUATION_IDS } from '#domain/program/situations.ts';
+import { Trip } from '#domain/program/trip.ts';
 import { parseDuration, toMillis } from '#domain/text/duration.ts';
 import { VerdictWord } from './experiment-verdict.ts';
 
@@ -151,6 +153,10 @@ export type Condition = z.infer<typeof Condition>;
 
 const bound = Duration.refine((ms) => ms >= 1_000 && ms <= LONGEST_BOUND_MS, 'from 1s to 10m');
 
+/** The `program` of a trip is the name of a publisher or consumer. */
+export const StepFault = z.discriminatedUnion('kind', [...LabFault.options, ...Trip.options]);
+export type StepFault = z.infer<typeof StepFault>;
+
 export const ExperimentStep = z.discriminatedUnion('do', [
   z.strictObject({ do: z.literal('wait'), for: Condition, within: Duration }),
   /** A random time between `from` and `to`. The seed decides it. */
@@ -159,7 +165,14 @@ export const ExperimentStep = z.discriminatedUnion('do', [
     for: z.union([Duration, z.strictObject({ from: Duration, to: Duration })]),
   }),
   /** `id` names this fault for later steps. */
-  z.strictObject({ do: z.literal('inject'), id: Name, fault: LabFault, bound: bound.optional() }),
+  z.strictObject({ do: z.literal('inject'), id: Name, fault: StepFault, bound: bound.optional() }),
+  /** A situation of `jetlab try` that is one fault, on a publisher or consumer. One that has a length ends by itself. */
+  z.strictObject({
+    do: z.literal('situation'),
+    id: Name,
+    situation: z.enum(SITUATION_IDS).exclude(['steady', 'crash', 'two-instances', 'jetstream-gone']),
+    client: Name,
+  }),
   z.strictObject({ do: z.literal('misbehave'), id: Name, client: ClientFault }),
   z.strictObject({ do: z.literal('change'), id: Name, login: LoginChange }),
   z.strictObject({ do: z.literal('heal'), id: Name }),

@@ -1,4 +1,5 @@
 import { serverWords } from '#domain/lab/server-version.ts';
+import { SITUATIONS } from '#domain/program/situations.ts';
 import { formatExactLength } from '#domain/text/elapsed.ts';
 import type { LessonAction } from './action.ts';
 import { leavesOf } from './condition.ts';
@@ -89,6 +90,12 @@ export function actionWords(action: LessonAction): string {
       return `Restart the nodes one after the other${serverWords(action.version)}`;
     case 'faults.clear':
       return 'Clear all faults';
+    case 'program.start':
+      return `Start the program ${action.program}`;
+    case 'program.kill':
+      return `Kill the program ${action.program}`;
+    case 'situation':
+      return `${action.program}: ${SITUATIONS[action.situation].title}`;
     case 'experiment.run':
       return `Run the experiment ${action.experiment}`;
     case 'pause':

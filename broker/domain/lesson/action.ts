@@ -15,6 +15,7 @@ import {
   NodeRef,
   ValueName,
 } from './names.ts';
+import { SampleName } from './samples.ts';
 
 /** A duration in the form that people write. Milliseconds after parsing. Two minutes at most. */
 const Duration = z
@@ -180,6 +181,17 @@ export const LessonAction = z.discriminatedUnion('do', [
   z.strictObject({ do: z.enum(['copy.takeOver', 'copy.bringOver']), copy: LabStream }),
   z.strictObject({ do: z.literal('rolling-restart'), version: ServerVersion.optional() }),
   z.strictObject({ do: z.literal('faults.clear') }),
+  /** A program that comes with Jetlab. It uses the streams LAB_ORDERS and LAB_INVOICES, and the consumer `billing`. */
+  z.strictObject({ do: z.literal('program.start'), program: SampleName }),
+  z.strictObject({ do: z.literal('program.kill'), program: SampleName }),
+  /** A situation of `jetlab try` that hits one message of such a program. Continues when it has. */
+  z.strictObject({
+    do: z.literal('situation'),
+    situation: z.enum(['publish-lost', 'ack-lost', 'ack-late', 'delivery-lost', 'redelivery', 'cut', 'crash']),
+    program: SampleName,
+    /** Publishes one message here when the fault waits, so that a worker has something to do. */
+    publish: LabLiteral.optional(),
+  }),
   /** An experiment that comes with Jetlab, by its file name: `leader-kill`. Continues when there is a verdict. */
   z.strictObject({ do: z.literal('experiment.run'), experiment: z.string().regex(/^[a-z0-9-]{1,60}$/) }),
   /** Waits, for example until a duplicate window has ended. */

@@ -6,6 +6,8 @@ import type { LoadStatus } from '#domain/lab/load.ts';
 import type { RaftGroup } from '#domain/lab/raft.ts';
 import type { TimelineEvent } from '#domain/lab/timeline.ts';
 import type { LiveSourceState } from '#domain/message/live.ts';
+import type { Program } from '#domain/program/program.ts';
+import type { ProgramVerdict } from '#domain/program/verdict.ts';
 import type { RegionCopy } from '#domain/recovery/region-copies.ts';
 import type { StreamSummary } from '#domain/stream/stream.ts';
 import type { Value } from './reading.ts';
@@ -97,6 +99,9 @@ export interface Facts {
   publishRuns: readonly ManyPublishes[];
   buckets: readonly KvBucketSummary[];
   keys: readonly KeyFacts[];
+  /** The sample programs, and by their names what became of their messages. */
+  programs: readonly Program[];
+  verdicts: ReadonlyMap<string, ProgramVerdict>;
   experiment: ExperimentNow;
   /** Names of the experiments that come with Jetlab, by file without `.yaml`. */
   experiments: ReadonlyMap<string, string>;

@@ -65,6 +65,8 @@ const facts = {
   ],
   buckets: [],
   keys: [],
+  programs: [],
+  verdicts: new Map(),
   experiment: { at: 'idle' },
   experiments: new Map(),
   values: new Map([['victim', 'n2']]),

@@ -197,6 +197,13 @@ const READERS: { [K in ReadingName]: Reader<K> } = {
   'bucket.there': ({ bucket }, { buckets }) => buckets.some((one) => one.config.bucket === bucket),
   'key.value': (of, facts) => keyOf(of, facts)?.value ?? null,
   'key.revision': (of, facts) => keyOf(of, facts)?.revision ?? null,
+  'program.running': ({ program }, { programs }) =>
+    programs.some(({ name, nodes }) => name === program && nodes.length > 0),
+  'program.acked': ({ program }, { programs }) => programs.find(({ name }) => name === program)?.total.acked ?? null,
+  'program.lost': ({ program }, { verdicts }) => verdicts.get(program)?.lost ?? null,
+  'program.sentAgain': ({ program }, { verdicts }) => verdicts.get(program)?.troubled.sentAgain ?? null,
+  'program.storedTwice': ({ program }, { verdicts }) => verdicts.get(program)?.storedTwice ?? null,
+  'program.pause': ({ program }, { verdicts }) => verdicts.get(program)?.longestPauseMs ?? null,
   'key.revisions': (of, facts) => keyOf(of, facts)?.revisions ?? null,
   'bucket.conflicts': ({ bucket }, facts) =>
     sinceStep(facts).filter(

@@ -100,6 +100,12 @@ const WORDS: { [K in ReadingName]: Words<K> } = {
   'bucket.there': ({ bucket }) => `Bucket ${bucket} exists`,
   'key.value': ({ bucket, key }) => `Value of ${bucket} ${key}`,
   'key.revision': ({ bucket, key }) => `Revision of ${bucket} ${key}`,
+  'program.running': ({ program }) => `${program} is running`,
+  'program.acked': ({ program }) => `Acks of ${program}`,
+  'program.lost': ({ program }) => `Lost by ${program}`,
+  'program.sentAgain': ({ program }) => `Sent again by ${program}`,
+  'program.storedTwice': ({ program }) => `Stored twice by ${program}`,
+  'program.pause': ({ program }) => `Longest pause of ${program}`,
   'key.revisions': ({ bucket, key }) => `Revisions kept of ${bucket} ${key}`,
   'bucket.conflicts': ({ bucket }) => `Writes to ${bucket} refused by revision`,
 };

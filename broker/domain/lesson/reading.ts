@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { SiteName } from '#domain/lab/lab-shape.ts';
 import { GroupRef, LabBucket, LabConsumer, LabKey, LabStream, LabSubject, NodeRef, ValueName } from './names.ts';
+import { SampleName } from './samples.ts';
 
 const ofNode = { node: NodeRef };
 const ofGroup = { group: GroupRef };
@@ -11,6 +12,7 @@ const ofQueue = { subject: LabSubject, group: z.string().regex(/^[a-z][a-z0-9-]{
 const ofBucket = { bucket: LabBucket };
 /** A measured value of `clock`. Without it, the beginning of the step. */
 const sinceMoment = { since: ValueName.optional() };
+const ofProgram = { program: SampleName };
 const ofKey = { bucket: LabBucket, key: LabKey };
 
 /**
@@ -129,6 +131,15 @@ export const READINGS = {
    * Exact if `load.unknown` is 0. Otherwise it is a minimum, because a message without an answer may be stored.
    */
   'load.missing': { of: ofStream, unit: 'messages' },
+
+  // Sample programs, since the lesson began. The last four count a message when it is 4 s old
+  'program.running': { of: ofProgram, unit: 'yes-no' },
+  'program.acked': { of: ofProgram, unit: 'messages' },
+  'program.lost': { of: ofProgram, unit: 'messages' },
+  'program.sentAgain': { of: ofProgram, unit: 'messages' },
+  'program.storedTwice': { of: ofProgram, unit: 'messages' },
+  /** The longest time without an ack. */
+  'program.pause': { of: ofProgram, unit: 'ms' },
 
   // Faults and experiments
   'faults.set': { of: {}, unit: 'faults' },

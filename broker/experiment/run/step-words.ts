@@ -1,6 +1,7 @@
-import type { ClientFault, Condition, LoginChange } from '#domain/experiment/experiment-file.ts';
-import type { LabFault, LinkAim, NodeAim } from '#domain/lab/fault.ts';
+import type { ClientFault, Condition, LoginChange, StepFault } from '#domain/experiment/experiment-file.ts';
+import type { LinkAim, NodeAim } from '#domain/lab/fault.ts';
 import { serverWords } from '#domain/lab/server-version.ts';
+import { tripTitle } from '#domain/program/trip-words.ts';
 import { formatBytes } from '#domain/text/bytes.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
@@ -59,7 +60,8 @@ const SIMPLE: Record<Extract<Condition, string>, string> = {
 };
 
 /** What a recipe does, with the aims from the file. */
-export function recipeWords(recipe: LabFault): string {
+export function recipeWords(recipe: StepFault): string {
+  if ('program' in recipe) return tripTitle(recipe);
   switch (recipe.kind) {
     case 'node.kill':
       return `Kill ${aimWords(recipe.aim)}`;

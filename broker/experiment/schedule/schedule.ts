@@ -1,9 +1,10 @@
-import type { ExperimentFile, ExperimentStep } from '#domain/experiment/experiment-file.ts';
+import { StepFault, type ExperimentFile, type ExperimentStep } from '#domain/experiment/experiment-file.ts';
 import { seededRandom } from '#domain/lab/seeded-random.ts';
+import { SITUATIONS, type Situation } from '#domain/program/situations.ts';
 
 /** A step in which the seed has decided everything that the file leaves open. */
 export type ScheduledStep =
-  | Exclude<ExperimentStep, { do: 'pause' }>
+  | Exclude<ExperimentStep, { do: 'pause' | 'situation' }>
   /** Milliseconds. */
   | { do: 'pause'; for: number };
 
@@ -26,6 +27,7 @@ export function scheduleOf(file: ExperimentFile, seed: number = file.seed): Sche
       // it.
       const drawn = draw();
       if (step.do === 'pause') return { do: 'pause', for: lengthOf(step.for, drawn) };
+      if (step.do === 'situation') return injectionOf(step, file);
       if (step.do !== 'inject' || !('seed' in step.fault)) return step;
       return { ...step, fault: { ...step.fault, seed: (step.fault.seed ^ drawn) >>> 0 } };
     }),
@@ -35,6 +37,15 @@ export function scheduleOf(file: ExperimentFile, seed: number = file.seed): Sche
 /** The schedule as text. The same schedule gives the same bytes. */
 export function writeSchedule(schedule: Schedule): string {
   return `${JSON.stringify(schedule, null, 2)}\n`;
+}
+
+function injectionOf(
+  { id, situation, client }: Extract<ExperimentStep, { do: 'situation' }>,
+  file: ExperimentFile,
+): ScheduledStep {
+  const { faults, lasts } = SITUATIONS[situation] as Situation;
+  const [fault] = faults({ program: client, stream: file.stream.name, node: { by: 'load-client' }, nodes: [] });
+  return { do: 'inject', id, fault: StepFault.parse(fault), ...(typeof lasts === 'number' && { bound: lasts }) };
 }
 
 function lengthOf(wanted: Extract<ExperimentStep, { do: 'pause' }>['for'], drawn: number): number {

@@ -9,6 +9,8 @@ export interface CoreEntries {
   load: string;
   experimentClients: string;
   faultClient: string;
+  /** The sample programs of lessons. */
+  sample: string;
   /** The file of the thread that decodes payloads. */
   payloadWorker: string;
   /** The file of the thread that reads long texts of keys. */
@@ -56,6 +58,7 @@ export function hostEntries(entryUrl: string): HostEntries {
           load: join(root, 'broker', 'load', 'main.ts'),
           experimentClients: join(root, 'broker', 'experiment', 'client', 'main.ts'),
           faultClient: join(root, 'broker', 'fault-client', 'main.ts'),
+          sample: join(root, 'src-main/core/apps/teaching/sample/main.ts'),
           payloadWorker: join(root, 'src-main/core/servers/payload/worker.ts'),
           importWorker: join(root, 'src-main/core/servers/kv/import/worker.ts'),
           searchWorker: join(root, 'src-main/core/servers/message/search/worker.ts'),
@@ -69,6 +72,7 @@ export function hostEntries(entryUrl: string): HostEntries {
           load: join(folder, 'load.js'),
           experimentClients: join(folder, 'experiment-clients.js'),
           faultClient: join(folder, 'fault-client.js'),
+          sample: join(folder, 'sample.js'),
           payloadWorker: join(folder, 'payload-worker.js'),
           importWorker: join(folder, 'import-worker.js'),
           searchWorker: join(folder, 'search-worker.js'),

@@ -27,6 +27,7 @@ export const TEST_ENTRIES: CoreEntries = {
   load: entry('broker/load/main.ts'),
   experimentClients: entry('broker/experiment/client/main.ts'),
   faultClient: entry('broker/fault-client/main.ts'),
+  sample: entry('src-main/core/apps/teaching/sample/main.ts'),
   importWorker: entry('src-main/core/servers/kv/import/worker.ts'),
   payloadWorker: entry('src-main/core/servers/payload/worker.ts'),
   searchWorker: entry('src-main/core/servers/message/search/worker.ts'),

@@ -2,6 +2,7 @@ import { classRoom } from './class-room.ts';
 import { lecture } from './lecture.ts';
 import { lesson } from './lesson.ts';
 import { presenter } from './presenter.ts';
+import { sample } from './sample.ts';
 
 /** Lessons for one person, lectures for a class. */
 export const teaching = {
@@ -9,4 +10,5 @@ export const teaching = {
   ...lecture,
   ...classRoom,
   ...lesson,
+  ...sample,
 };

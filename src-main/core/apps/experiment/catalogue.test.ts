@@ -31,7 +31,9 @@ describe.each(catalogue)('$name', ({ text }) => {
 
   test('clears every fault that does not end by itself', () => {
     const healed = new Set(file?.steps.flatMap((step) => (step.do === 'heal' ? [step.id] : [])));
-    const left = file?.steps.flatMap((step) => (step.do === 'inject' && isLasting(step.fault.kind) ? [step.id] : []));
+    const left = file?.steps.flatMap((step) =>
+      step.do === 'inject' && !('program' in step.fault) && isLasting(step.fault.kind) ? [step.id] : [],
+    );
     // A failed step ends the experiment early, and Jetlab then clears all faults.
     expect(left?.filter((id) => !healed.has(id) && file?.expect.verdict === 'pass')).toEqual([]);
   });

@@ -92,7 +92,7 @@ function topicOf(file: ExperimentFile | null): ExperimentEntry['topic'] {
   if (file?.steps.some((step) => step.do === 'change')) return 'logins';
   if (kinds.some((kind) => kind.startsWith('storage.'))) return 'storage';
   if (kinds.some((kind) => kind.startsWith('link.') || kind.startsWith('split'))) return 'network';
-  return kinds.length === 0 ? 'clients' : 'nodes';
+  return kinds.every((kind) => kind.startsWith('program.')) ? 'clients' : 'nodes';
 }
 
 /** Only names that the contract allows. Ignores all other files. */

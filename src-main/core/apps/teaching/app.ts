@@ -4,6 +4,7 @@ import { ClassService } from './class/class-service.ts';
 import { LectureService } from './lecture/lecture-service.ts';
 import { LessonService } from './lesson/lesson-service.ts';
 import { PresenterService } from './presenter/presenter-service.ts';
+import { serveSamples } from './sample/serve-samples.ts';
 
 /** Lessons for one person, lectures for a class. */
 export const teaching: App = ({ options, workspace, board, ends, lab, live, playground, summary }) => {
@@ -29,6 +30,7 @@ export const teaching: App = ({ options, workspace, board, ends, lab, live, play
     new ClassService({ host: () => board.hostFor('app'), serve: classServer(options.rendererDir) }),
   );
   board.add({ ...new PresenterService().served, ...lessons.served, ...lectures.served, ...room.served });
+  board.add(serveSamples(lab, entries.sample));
   board
     .source('lesson.run', null)
     .tap?.((run) => summary.change({ lesson: run === null || run.at === 'put-back' ? null : run.title }));

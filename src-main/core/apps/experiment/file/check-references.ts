@@ -106,7 +106,16 @@ function checkSteps({ steps, publishers, consumers }: ExperimentFile): Wrong[] {
     wrong.push({ path: [...path, kind], text: `There is no ${kind} ${name}` });
   };
   for (const [i, step] of steps.entries()) {
-    if (step.do === 'inject' || step.do === 'misbehave' || step.do === 'change') {
+    const client =
+      step.do === 'situation'
+        ? step.client
+        : step.do === 'inject' && 'program' in step.fault
+          ? step.fault.program
+          : null;
+    if (client !== null && ![...publishers, ...consumers].some(({ name }) => name === client)) {
+      wrong.push({ path: ['steps', i], text: `There is no publisher or consumer ${client}` });
+    }
+    if (step.do === 'inject' || step.do === 'situation' || step.do === 'misbehave' || step.do === 'change') {
       if (set.has(step.id))
         wrong.push({ path: ['steps', i, 'id'], text: `An earlier step already has the id ${step.id}` });
       set.add(step.id);

@@ -8,6 +8,7 @@ import type { Host, TopicName, ValueOf } from '../../../../../contract/index.ts'
 import type { AnsweredCall } from '../../../../ground/serve/create-host.ts';
 import { watchOther, type OtherTopics } from '../other-apps.ts';
 import { outcomeOf } from './outcomes.ts';
+import { SampleFacts } from './sample-facts.ts';
 
 /** How many items of each kind a lesson remembers. */
 const MOST_KEPT = 2_000;
@@ -45,6 +46,7 @@ export class LabFacts {
   readonly #events = new Map<number, TimelineEvent>();
   readonly #deliveries = new Map<string, HandDelivery>();
   readonly #publishRuns = new Map<number, ManyPublishes>();
+  readonly #samples: SampleFacts;
   #outcomes: Outcome[] = [];
   #answers: HandAnswer[] = [];
   #keys: KeyFacts[] = [];
@@ -54,6 +56,8 @@ export class LabFacts {
   constructor(sources: FactSources) {
     this.#sources = sources;
     const { host } = sources;
+    this.#samples = new SampleFacts(host);
+    this.#stops.push(this.#samples.close);
     for (const name of WATCHED) {
       const params = name === 'consumer.list' ? { stream: null } : null;
       this.#stops.push(host.watch(name, params as never, (value) => Object.assign(this.#watched, { [name]: value })));
@@ -97,6 +101,7 @@ export class LabFacts {
       publishRuns: [...this.#publishRuns.values()],
       buckets: watched['kv.buckets'] ?? [],
       keys: this.#keys,
+      ...this.#samples.now,
       experiment: this.#others['experiment.status'] ?? { at: 'idle' },
       experiments: new Map(
         files.flatMap(({ file, from, name }) => (from === 'catalogue' ? [[file.replace(/\.yaml$/, ''), name]] : [])),

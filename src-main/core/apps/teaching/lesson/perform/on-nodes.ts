@@ -103,6 +103,7 @@ export async function startNodes(stage: LessonStage): Promise<void> {
 export async function healCluster(stage: LessonStage): Promise<void> {
   await stopExperiment(stage);
   await stopLoad(stage);
+  await stage.host.call('sample.kill', {});
   await stage.host.call('fault.clearAll', null);
   await startNodes(stage);
   await stage.host.call('lab.giveVersionsBack', null);

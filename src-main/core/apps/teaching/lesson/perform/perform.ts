@@ -2,6 +2,7 @@ import type { LessonAction } from '#domain/lesson/action.ts';
 import { judge } from '#domain/lesson/judge.ts';
 import { onMessages } from './on-messages.ts';
 import { onNodes } from './on-nodes.ts';
+import { onPrograms } from './on-programs.ts';
 import { onStreams } from './on-streams.ts';
 import type { LessonStage, Performer, Performers } from './stage.ts';
 
@@ -9,6 +10,7 @@ const PERFORMERS: Performers = {
   ...onStreams,
   ...onMessages,
   ...onNodes,
+  ...onPrograms,
   pause: ({ for: ms }, { patience }) => patience.pass(ms),
   wait: ({ until, within }, { facts, patience }) => {
     const seen = (): string =>

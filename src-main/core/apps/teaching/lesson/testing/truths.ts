@@ -38,6 +38,8 @@ export const TRUTHS: Record<string, Record<string, Bound>> = {
   'group-or-consumer': { group: 0, consumer: 10 },
   'slow-consumers': { acked: 105, held: 5, waiting: 100, accepted: 20, 'sent-back': 10 },
   'exactly-once': { stored: 1, delivered: 2, done: 1 },
+  'program-at-least-once': { careless: 1, careful: 0, 'ack-first': 0, 'work-first': 1 },
+  'program-exactly-once': { 'without-id': 1, 'with-id': 0, 'new-ids': 2, 'same-id': 1 },
   'one-beside-three': { 'one-kept': 11, 'three-kept': 11 },
   'choosing-a-broker': { 'core-late': 0, 'stream-late': 5, kept: 5, attempt: 2, routed: 2 },
   'two-regions': { apart: false, again: true },
