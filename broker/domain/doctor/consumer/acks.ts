@@ -264,7 +264,7 @@ export const gaveUp: Rule<ConsumerCase> = {
         'The stream keeps them until a limit or somebody deletes them, but no client of this consumer gets them again.',
       ways: [
         command(
-          'Look at them, and publish them again when the client is corrected',
+          'If a stream keeps dead letters, list them, and publish them again when the client is corrected',
           'dead-letters',
           'ls',
           of.stream,

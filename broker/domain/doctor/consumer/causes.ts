@@ -40,8 +40,9 @@ const RULES: readonly Rule<ConsumerCase>[] = [
   acks.gaveUp,
   acks.lateAcks,
   position.missed,
-  position.lost,
+  // Before the loss, because it has the way out.
   position.passedOver,
+  position.lost,
   position.takenByOthers,
   position.matchesNothing,
   pulling.crowded,

@@ -22,7 +22,10 @@ export const consumerGivenUp: Check = {
         num_ack_pending: detail.num_ack_pending,
       },
       effect: `The stream keeps them ${kept}, but no client of this consumer gets them.`,
-      ways: [['Look at them', 'dead-letters', 'ls', stream, name], 'Correct the client, then publish them again'],
+      ways: [
+        ['List them, if a stream keeps dead letters', 'dead-letters', 'ls', stream, name],
+        'Correct the client, then publish them again',
+      ],
     };
   }),
 };

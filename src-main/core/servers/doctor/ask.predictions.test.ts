@@ -204,7 +204,9 @@ async function compare(name: string, of: RandomConsumer, said: NextDelivery[]): 
   // Lists and checks know less, and may say less, but nothing else.
   if (facts.kind === 'consumer') {
     const poor = nextByFigures(facts.now, facts.config, facts.second, facts.of);
-    const isFalse = poor.gets === 'nothing' ? got.some(({ at }) => at < askedAt + AT_ONCE_MS) : !isRight(poor, got, of);
+    const isEarly = (end: number | null) =>
+      got.some(({ at }) => at < Math.min(askedAt + AT_ONCE_MS, (end ?? Infinity) - SECOND_MS));
+    const isFalse = poor.gets === 'nothing' ? isEarly(poor.until) : !isRight(poor, got, of);
     if (isFalse && !isShort(of)) return `the list says ${JSON.stringify(poor)}, ${told}`;
   }
   if (next.gets !== 'nothing') return isRight(next, got, of) ? null : told;

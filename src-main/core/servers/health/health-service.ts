@@ -18,7 +18,7 @@ import { untoldGroups } from '../site/group-of.ts';
 import type { Site, SiteRun } from '../site/site.ts';
 import { askMore, NOTHING_MORE } from './ask-more.ts';
 import { diagnoseThing, type Examiner } from './diagnose-thing.ts';
-import { lookAtServers, lookOutside } from './look-outside.ts';
+import { lookAtOne, lookAtServers, lookOutside } from './look-outside.ts';
 
 /** How often to ask for what the regular answers do not have, while somebody looks. */
 const MORE_EVERY_MS = 10_000;
@@ -205,7 +205,13 @@ export class HealthService {
   async #findingsAbout(thing: Thing): Promise<Finding[]> {
     const key = keyOf({ code: '', about: thing });
     if (!isOutside(this.#site)) await this.#askMore();
-    return this.#judge(this.#picture()).findings.filter(({ about }) => keyOf({ code: '', about }) === key);
+    const picture = this.#picture();
+    // Other people's servers are asked only while a window looks, so a command has no picture yet.
+    const isUnseen =
+      isOutside(this.#site) && 'stream' in thing && !picture.groups.some(({ stream }) => stream === thing.stream);
+    const one = isUnseen ? await lookAtOne(this.#site, thing.stream).catch(() => null) : null;
+    const { findings } = one === null ? this.#judge(picture) : judgeHealth({ ...picture, ...one }).report;
+    return findings.filter(({ about }) => keyOf({ code: '', about }) === key);
   }
 }
 

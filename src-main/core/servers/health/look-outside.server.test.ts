@@ -16,6 +16,10 @@ accounts { SYS { users: [{ user: sys, password: sys }] }, APP { jetstream: enabl
     sys: { url, user: 'sys', password: 'sys' },
   });
 
+  // Before anything else has looked at these servers.
+  const why = await lab.core.hostFor('cli', 'context/app').call('doctor.thing', { kind: 'stream', stream: 'ODD' });
+  expect(why.findings.map(({ code }) => code)).toContain('JETLAB_STREAM_KEYS');
+
   const [own, all] = await Promise.all(
     (['context/app', 'context/sys'] as const).map((id) => lab.core.hostFor('cli', id).call('health.audit', null)),
   );

@@ -2,7 +2,7 @@ import type { NodePicture, Picture } from '#domain/health/picture.ts';
 import type { RaftGroup } from '#domain/lab/raft.ts';
 import { Jsz, type NodeMonitor, type StreamDetail } from '../../../../broker/monitor/index.ts';
 import type { AccountSession } from '../../ground/session/account-session.ts';
-import { findStreams } from '../site/find-streams.ts';
+import { findStreams, type FoundStreams } from '../site/find-streams.ts';
 import { groupOf, silentGroup, untoldGroups } from '../site/group-of.ts';
 import { detailsOf } from '../site/remote-watch.ts';
 import type { Site } from '../site/site.ts';
@@ -16,6 +16,7 @@ const MOST_REQUESTS = 40;
 const PAGE = 256;
 const AT_ONCE = 8;
 const PATIENCE_MS = 10_000;
+const ONE_MS = 3_000;
 
 /**
  * What servers tell that belong to somebody else: the system account everything, other accounts their own streams.
@@ -26,13 +27,27 @@ export async function lookOutside(site: Site): Promise<Pick<Picture, 'nodes' | '
   const { account } = site.run;
   const [servers, told] = await Promise.all([
     lookAtServers(site),
-    readAccount(account).catch((error: unknown) => ({ error })),
+    findStreams(account)
+      .then((found) => withConsumers(account, found))
+      .catch((error: unknown) => ({ error })),
   ]);
   if (servers !== null) {
     const own = 'error' in told ? [] : groupsOf(told, '');
     return { nodes: servers.nodes, groups: [...servers.groups, ...untoldGroups(own, servers.groups)] };
   }
   if ('error' in told) throw told.error;
+  return pictureOf(site, told);
+}
+
+/** One stream of somebody else's servers with its consumers, in two requests. @throws JetlabError like `readStream` */
+export async function lookAtOne(site: Site, stream: string): Promise<Pick<Picture, 'nodes' | 'groups'>> {
+  const { account } = site.run;
+  const context = { request: `the state of ${stream}`, stream, timeoutMs: ONE_MS };
+  const infos = [await account.request(`$JS.API.STREAM.INFO.${stream}`, {}, context)];
+  return pictureOf(site, await withConsumers(account, { infos, missing: [] }));
+}
+
+function pictureOf(site: Site, told: Told): Pick<Picture, 'nodes' | 'groups'> {
   const [server = ''] = site.board.nodes;
   const jsz = { ...Jsz.parse({}), account_details: [{ name: '', stream_detail: told.streams }] };
   const node = { name: server, varz: null, jsz, isOfLeaders: true, routes: null, ...NOTHING_MORE, process: null };
@@ -60,7 +75,7 @@ export async function lookAtServers(
   return { nodes, groups: systemGroups(nodes) };
 }
 
-type Told = Awaited<ReturnType<typeof readAccount>>;
+type Told = Awaited<ReturnType<typeof withConsumers>>;
 
 function groupsOf({ streams, missing }: Told, server: string): RaftGroup[] {
   return [
@@ -95,8 +110,10 @@ async function nodeOf(monitor: NodeMonitor): Promise<NodePicture> {
  * The streams of an account, and the consumers of as many streams as a few requests allow: those with most consumers
  * first. The others stay without details, which the checks call unknown.
  */
-async function readAccount(account: AccountSession): Promise<{ streams: StreamDetail[]; missing: string[] }> {
-  const { infos, missing } = await findStreams(account);
+async function withConsumers(
+  account: AccountSession,
+  { infos, missing }: Pick<FoundStreams, 'infos' | 'missing'>,
+): Promise<{ streams: StreamDetail[]; missing: string[] }> {
   const streams = detailsOf(infos);
   const wanted = streams
     .filter(({ state }) => state.consumer_count > 0)
