@@ -8,6 +8,7 @@ import { EXIT } from '../../exit-codes.ts';
 import { PLAIN } from '../../format/style.ts';
 import { withLab } from '../../lab.ts';
 import { addAdviseCommand } from './advise.ts';
+import { addCheckTrafficCommand } from './check-traffic.ts';
 import { readDesignFile as read, type ReadDesign } from './design-file.ts';
 import { addDiscoverCommand } from './discover.ts';
 import { addEnvironmentsCommand } from './environments.ts';
@@ -25,6 +26,7 @@ export function designCommand(design: Command, cli: () => Cli): void {
   addAdviseCommand(design, cli);
   addIsolationCommand(design, cli);
   addPartitionCommand(design, cli);
+  addCheckTrafficCommand(design, cli);
 
   design
     .command('diff <file>')

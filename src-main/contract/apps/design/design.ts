@@ -83,11 +83,6 @@ export const design = {
     input: z.object({ typed: z.string().max(1_024) }),
     output: z.object({ subjects: z.array(z.object({ subject: z.string(), design: z.string(), purpose: z.string() })) }),
   }),
-  /** What is wrong with a payload by the schema that the design has for its subject. */
-  'design.checkPayload': command({
-    input: z.object({ design: DesignSource, subject: z.string().max(4_096), payload: z.string().max(4_000_000) }),
-    output: z.object({ hasSchema: z.boolean(), problems: z.array(z.string()) }),
-  }),
   'design.ask': command({ input: z.object({ subject: z.string().min(1).max(4_000) }), output: ServerAnswer }),
   /** Publishes messages as planned, with generated values, for the given time. */
   'design.simulate': command({

@@ -5,7 +5,6 @@ export const design: Traits = {
     'applied.plan',
     'applied.text',
     'design.ask',
-    'design.checkPayload',
     'design.assets',
     'design.compare',
     'design.complete',

@@ -15,10 +15,11 @@ import type { DesignFile, TextEdit } from '#domain/design/design.ts';
 import { JetlabError } from '#domain/errors.ts';
 import { encodingOf, fileText } from '#domain/text/file-text.ts';
 import { moveNow } from '../../../../broker/files/index.ts';
+import { linkedDesigns } from '../../ground/workspace/project-folder.ts';
 
 /**
- * Designs as YAML files of the workspace. Writes a temporary file first and then renames it, so that a crash never
- * leaves half of a text.
+ * Designs as YAML files of the workspace, and the design in the folder of its project. Writes a temporary file first and
+ * then renames it, so that a crash never leaves half of a text.
  */
 export class DesignFiles {
   readonly #dir: string;
@@ -33,10 +34,11 @@ export class DesignFiles {
 
   /** The last changed design first. Ignores files whose name is not that of a design. */
   list(): DesignFile[] {
-    return namesIn(this.#dir)
+    const linked = linkedDesigns(this.#dir);
+    return [...new Set([...namesIn(this.#dir), ...[...linked.keys()].map((id) => `${id}.yaml`)])]
       .flatMap((name): DesignFile[] => {
         try {
-          const path = join(this.#dir, name);
+          const path = linked.get(name.slice(0, -5)) ?? join(this.#dir, name);
           const { size, mtimeMs } = statSync(path);
           const known = this.#listed.get(name);
           if (known?.bytes === size && known.changedAt === mtimeMs) return [known];
@@ -79,6 +81,7 @@ export class DesignFiles {
 
   /** @throws JetlabError `design-unknown`, `design-exists` */
   rename(id: string, to: string): void {
+    this.#requireOwn(id);
     this.#bytes(id);
     if (this.#isThere(to)) throw new JetlabError('design-exists', { id: to });
     renameSync(this.#path(id), this.#path(to));
@@ -86,11 +89,25 @@ export class DesignFiles {
 
   /** Moves the file to the folder for removed designs. This keeps only the newest one of each name. */
   remove(id: string): { text: string } {
+    this.#requireOwn(id);
     const { text } = this.read(id);
     const removed = join(this.#dir, 'removed');
     mkdirSync(removed, { recursive: true });
     renameSync(this.#path(id), join(removed, `${id}.yaml`));
     return { text };
+  }
+
+  /** Whether its file is in the folder of the project. */
+  isLinked(id: string): boolean {
+    return linkedDesigns(this.#dir).has(id);
+  }
+
+  #requireOwn(id: string): void {
+    if (!this.isLinked(id)) return;
+    throw new JetlabError('not-allowed', {
+      reason: `${id} is the file ${this.#path(id)} of the project`,
+      wayOut: 'Rename or delete it in its folder, and change design in jetlab.yaml.',
+    });
   }
 
   #bytes(id: string): Buffer {
@@ -131,7 +148,7 @@ export class DesignFiles {
   }
 
   #isThere(id: string): boolean {
-    return namesIn(this.#dir).includes(`${id}.yaml`);
+    return this.isLinked(id) || namesIn(this.#dir).includes(`${id}.yaml`);
   }
 
   /** The path of a design's file, also if it does not exist. */
@@ -140,7 +157,7 @@ export class DesignFiles {
   }
 
   #path(id: string): string {
-    return join(this.#dir, `${id}.yaml`);
+    return linkedDesigns(this.#dir).get(id) ?? join(this.#dir, `${id}.yaml`);
   }
 }
 

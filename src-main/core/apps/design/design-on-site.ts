@@ -3,6 +3,7 @@ import type { SitePlug } from '../../servers/site/site-services.ts';
 import { AppliedLog } from './applied-log.ts';
 import { Applier } from './applier.ts';
 import { DesignFiles } from './design-files.ts';
+import { schemasOfDesigns } from './design-schemas.ts';
 import { DesignService } from './design-service.ts';
 import { KeptRenames } from './rename/kept-renames.ts';
 import { Renamer } from './rename/renamer.ts';
@@ -17,6 +18,7 @@ export const designOnSite: SitePlug = ({ site, files, extras, clientUrls, open }
   const renames = new KeptRenames(log, extras);
   return {
     names: renames,
+    schemas: schemasOfDesigns(new DesignFiles(files.designs)),
     serve({ snapshots: keeper, losses }) {
       const applier = new Applier({ site, extras, keeper, log, losses });
       return {

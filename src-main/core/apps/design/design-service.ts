@@ -19,7 +19,6 @@ import { askServer } from './ask-server.ts';
 import { assetsOf } from './assets-of.ts';
 import { Completions } from './completions.ts';
 import { DesignFiles } from './design-files.ts';
-import { checkPayload } from './payload-schemas.ts';
 import { readSource } from './read-source.ts';
 import type { KeptRenames } from './rename/kept-renames.ts';
 import { sampleTraffic } from './sample-traffic.ts';
@@ -79,8 +78,6 @@ export class DesignService {
       },
       'design.remove': ({ id }) => then(files.remove(id)),
       'design.compare': (input) => this.#compare(input),
-      'design.checkPayload': ({ design: source, subject, payload }) =>
-        checkPayload(readSource(files, source), subject, payload),
       'design.apply': (input, { actor }) => this.#apply(input, actor),
       'design.discover': (input) => this.#discover(input),
       'design.traffic': ({ id }) => this.#trafficOf(id),
