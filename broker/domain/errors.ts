@@ -77,6 +77,17 @@ const catalogue = {
     message: `No subject of ${d.name} needs a stream, so there is nothing to write.`,
     help: 'Declare subjects as loss-critical, or give them a time to keep.',
   }),
+  'design-environment-unknown': (d: { name: string; design: string; known: string[] }) => ({
+    message: `The design ${d.design} has no environment ${d.name}.`,
+    help:
+      d.known.length === 0
+        ? 'List it under environments in the design.'
+        : `Choose one of these: ${d.known.join(', ')}.`,
+  }),
+  'design-revision-unreadable': (d: { name: string; reason: string }) => ({
+    message: `${d.name} is no file, and git cannot show it: ${d.reason}`,
+    help: 'Name a file, or a revision and a path such as main:designs/shop.yaml. In CI, fetch that revision first.',
+  }),
   'design-idle': (d: { id: string }) => ({
     message: `No subject of ${d.id} has a rate, so there is nothing to publish.`,
     help: 'Give at least one subject a rate.',

@@ -75,8 +75,20 @@ export type PlannedSubject = z.infer<typeof PlannedSubject>;
 export const PlannedSchema = z.looseObject({ name: z.string().min(1), schema: z.unknown() });
 export type PlannedSchema = z.infer<typeof PlannedSchema>;
 
+/** A place where the design runs, such as staging. */
+export const PlannedEnvironment = z.looseObject({
+  name: z.string().min(1),
+  connection: z.string().optional().describe('The cluster that gets its values: the name of a connection, or lab.'),
+});
+export type PlannedEnvironment = z.infer<typeof PlannedEnvironment>;
+
+const environments = z
+  .record(z.string(), z.record(z.string(), z.unknown()))
+  .optional()
+  .describe('By the name of an environment, the fields that have another value there.');
+
 /** A complete stream configuration, with wire names and units. */
-export const PlannedStream = z.looseObject({ name: z.string().min(1), subjects: names.optional() });
+export const PlannedStream = z.looseObject({ name: z.string().min(1), subjects: names.optional(), environments });
 export type PlannedStream = z.infer<typeof PlannedStream>;
 
 /** A consumer's configuration with the name of its stream. */
@@ -86,6 +98,7 @@ export const PlannedConsumer = z.looseObject({
   durable_name: z.string().optional(),
   filter_subject: z.string().optional(),
   filter_subjects: names.optional(),
+  environments,
 });
 export type PlannedConsumer = z.infer<typeof PlannedConsumer>;
 
@@ -163,6 +176,7 @@ export const Design = z.looseObject({
   lint: z.record(z.string(), z.enum(SEVERITIES)).optional().describe('Severity of a rule by its id.'),
   limits: DesignLimits.optional(),
   accounts: z.array(PlannedAccount).optional().describe('Only if the roles are in several accounts.'),
+  environments: z.array(PlannedEnvironment).optional(),
   services: z.array(PlannedService).optional(),
   map: MapArrangement.optional(),
   placeholders: z.array(Placeholder),
@@ -191,7 +205,8 @@ export type DesignList = (typeof DESIGN_LISTS)[number];
 export type ItemOf<L extends DesignList> = Design[L][number];
 
 /** The fields of a design that are not lists. */
-export type DesignField = 'version' | 'name' | 'description' | 'lint' | 'limits' | 'accounts' | 'services' | 'map';
+export type DesignField =
+  'version' | 'name' | 'description' | 'lint' | 'limits' | 'accounts' | 'environments' | 'services' | 'map';
 
 export function emptyDesign(name: string): Design {
   return {
@@ -206,6 +221,11 @@ export function emptyDesign(name: string): Design {
     roles: [],
     notes: [],
   };
+}
+
+/** Whether a field of a planned stream or consumer is one for the server, and not a comment or Jetlab's own. */
+export function isServerField(field: string): boolean {
+  return !field.startsWith('#') && field !== 'environments';
 }
 
 export function subscriberName(subscriber: Subscriber): string {

@@ -57,6 +57,7 @@ const views: [view: View, title: string][] = [
   ['streams', 'Show which streams to form'],
   ['isolation', 'Show who can reach whose subjects'],
   ['partitions', 'Keep order with many workers: partitions by key'],
+  ['environments', 'Show the environments of the design'],
   ['compare', 'Compare the design with the cluster'],
 ];
 

@@ -7,6 +7,7 @@ export const VIEWS = [
   'streams',
   'isolation',
   'partitions',
+  'environments',
   'compare',
 ] as const;
 export type View = (typeof VIEWS)[number];

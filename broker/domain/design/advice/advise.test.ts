@@ -1,8 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
+import { parseDuration } from '#domain/text/duration.ts';
 import { emptyDesign, type Design, type PlannedSubject } from '../document.ts';
 import { applyChange } from '../edit/change.ts';
 import { lintDesign } from '../lint/lint-session.ts';
+import { Coverage } from '../match/coverage.ts';
 import { acceptProposal, adviseDesign, type Proposal } from './advise.ts';
 import { fleet, kafka, retail } from './testing/estates.ts';
 
@@ -274,3 +276,20 @@ test('for any design, each proposal stores what must be stored, once, and is don
     { numRuns: 300 },
   );
 });
+
+test.each([retail, fleet, kafka])(
+  'every proposal keeps each subject as long as it asks for, and no longer (%#)',
+  (estate) => {
+    const design = estate();
+
+    for (const proposal of adviseDesign(design).proposals) {
+      const next = applyChange(design, acceptProposal(design, proposal)).design;
+      const coverage = new Coverage(next);
+      const wrong = next.subjects.filter(({ subject, keep = '', order }) => {
+        const stream = next.streams.find((one) => one.name === coverage.capturesOf(subject)[0]?.stream);
+        return /^\d/.test(keep) && order === undefined && stream?.['max_age'] !== parseDuration(keep);
+      });
+      expect(wrong).toEqual([]);
+    }
+  },
+);

@@ -1,6 +1,7 @@
 import type { Nanos } from '#domain/text/duration.ts';
 import { consumerName, type Placeholder, type PlannedConsumer, type PlannedStream } from '../document.ts';
 import { distinctSubjects } from '../lint/size-rules.ts';
+import { sampleSubject } from '../placeholder.ts';
 import type { Need, Way } from './needs.ts';
 
 /** What the servers need for some streams and their consumers. */
@@ -75,7 +76,7 @@ export function diskOf({ config, needs, way }: Costed, placeholders: ReadonlyMap
       continue;
     }
     disk.isKnown = true;
-    const bytes = count * (size + subject.length + RECORD) * replicas;
+    const bytes = count * (size + sampleSubject(subject, placeholders).length + RECORD) * replicas;
     if (way === 'last') disk.bytes += bytes;
     else if (seconds === 0) disk.perDay += bytes * DAY;
     else disk.bytes += bytes * seconds;

@@ -263,7 +263,11 @@ function mergedWhile(
 }
 
 function fit(a: Group, b: Group): boolean {
-  return a.way === b.way && a.replicas === b.replicas && a.rate + b.rate <= MOST_PER_SECOND;
+  const keepsTime = (one: Group): boolean =>
+    one.maxAge === longest([a.maxAge, b.maxAge]) || one.needs.every((need) => need.planned.keep === undefined);
+  const isAlike = a.way === b.way && a.replicas === b.replicas && a.rate + b.rate <= MOST_PER_SECOND;
+  // What a subject says about its time holds, even where a longer one would cost little: it can be a promise to delete.
+  return isAlike && (a.way !== 'log' || (keepsTime(a) && keepsTime(b)));
 }
 
 /** Joins neighbours with the same needs, for designs with hundreds of domains. */

@@ -24,20 +24,21 @@ export function describeOrder({ of, streams }: KeptOrder): string {
   return `messages about one ${of} are in ${streams.length} streams, ${shown}, with no order between these.`;
 }
 
-/** The declared orders, and the placeholders that several subjects end with: those name the thing that they are about. */
+/** The declared orders, and the placeholders that several subjects have: those name the thing that they are about. */
 export function ordersOf(streams: readonly { config: PlannedStream; needs: readonly Need[] }[]): KeptOrder[] {
   const found = new Map<string, KeptOrder & { isDeclared: boolean }>();
   for (const { config, needs } of streams) {
     for (const { planned } of needs) {
       const names = placeholderNames(planned.subject);
-      const name = planned.order === undefined ? names.at(-1) : orderWord(planned.order);
-      if (name === undefined) continue;
-      const of = names.includes(name) ? `{${name}}` : name;
-      const order = found.get(of) ?? { of, subjects: 0, streams: [], isDeclared: false };
-      found.set(of, order);
-      order.subjects += 1;
-      order.isDeclared ||= planned.order !== undefined;
-      if (!order.streams.includes(config.name)) order.streams.push(config.name);
+      const declared = planned.order === undefined ? null : orderWord(planned.order);
+      for (const name of new Set([...names, ...(declared === null ? [] : [declared])])) {
+        const of = names.includes(name) ? `{${name}}` : name;
+        const order = found.get(of) ?? { of, subjects: 0, streams: [], isDeclared: false };
+        found.set(of, order);
+        order.subjects += 1;
+        order.isDeclared ||= name === declared;
+        if (!order.streams.includes(config.name)) order.streams.push(config.name);
+      }
     }
   }
   return [...found.values()]

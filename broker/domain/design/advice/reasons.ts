@@ -61,7 +61,7 @@ export function describeStay(way: Way, config: PlannedStream): string {
 }
 
 /** "10 years", "90 days", "12 h". */
-function ageWords(age: Nanos): string {
+export function ageWords(age: Nanos): string {
   const days = age / DAY;
   if (!Number.isInteger(days)) return formatDuration(age);
   return days % 365 === 0 ? formatCountOf(days / 365, 'year') : formatCountOf(days, 'day');

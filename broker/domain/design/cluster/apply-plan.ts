@@ -4,6 +4,7 @@ import { formatCountOf } from '#domain/text/count.ts';
 import {
   consumerFilters,
   consumerName,
+  isServerField,
   streamSubjects,
   type Design,
   type PlannedConsumer,
@@ -301,10 +302,10 @@ function accountTitle(changed: readonly Difference[], gone: readonly Difference[
 
 /** The configuration for the request that creates or updates a planned stream. */
 export function wire(stream: PlannedStream): Config {
-  return Object.fromEntries(Object.entries(withoutServerFields(stream)).filter(([key]) => !key.startsWith('#')));
+  return Object.fromEntries(Object.entries(withoutServerFields(stream)).filter(([key]) => isServerField(key)));
 }
 
 export function consumerWire(consumer: PlannedConsumer): Config {
   const { stream: _stream, ...config } = consumer;
-  return Object.fromEntries(Object.entries(withoutServerFields(config)).filter(([key]) => !key.startsWith('#')));
+  return Object.fromEntries(Object.entries(withoutServerFields(config)).filter(([key]) => isServerField(key)));
 }

@@ -5,6 +5,7 @@ import { diffStreamConfig, streamFields } from '#domain/stream/config/index.ts';
 import {
   consumerFilters,
   consumerName,
+  isServerField,
   streamSubjects,
   type Design,
   type PlannedConsumer,
@@ -155,7 +156,7 @@ function streamDifferences(plan: PlannedStream, live: PlannedStream, messages: n
   const there = withoutServerFields(live) as Record<string, unknown>;
   const changed = new Set<string>(diffStreamConfig(live, { ...live, ...planned }).map(({ field }) => field));
   return Object.keys(planned)
-    .filter((field) => isWire(field) && field !== 'name' && changed.has(field))
+    .filter((field) => isServerField(field) && field !== 'name' && changed.has(field))
     .map((field) => ({
       ...difference(field, planned[field], there[field], streamRefusal(field, planned[field], there[field])),
       loses: messages === 0 ? null : streamLoss(field, planned[field], there[field]),
@@ -195,7 +196,7 @@ function consumerDifferences(plan: PlannedConsumer, live: PlannedConsumer): Fiel
   const there = withoutServerFields(live) as Record<string, unknown>;
   const changed = new Set<string>(diffConsumerConfig(live, { ...live, ...planned }).map(({ field }) => field));
   const fields = Object.keys(planned)
-    .filter((field) => isWire(field) && field !== 'name' && field !== 'durable_name' && changed.has(field))
+    .filter((field) => isServerField(field) && field !== 'name' && field !== 'durable_name' && changed.has(field))
     .map((field) =>
       difference(
         field,
@@ -211,9 +212,4 @@ function consumerDifferences(plan: PlannedConsumer, live: PlannedConsumer): Fiel
     fields.unshift(difference('filter_subjects', filters[0], filters[1]));
   }
   return fields;
-}
-
-/** Ignores comments and values that were not readable. */
-function isWire(field: string): boolean {
-  return !field.startsWith('#');
 }

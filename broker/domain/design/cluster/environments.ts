@@ -1,12 +1,23 @@
 import { z } from 'zod';
 import { isSameValue } from '#domain/config/config-diff.ts';
+import { ConnectionId } from '#domain/connection/connection.ts';
 import { withConsumerDefaults } from '#domain/consumer/config/index.ts';
 import { ErrorValue } from '#domain/error-value.ts';
 import { isBucketStream } from '#domain/stream/bucket-stream.ts';
 import { withStreamDefaults } from '#domain/stream/config/index.ts';
-import { consumerFilters, consumerName, streamSubjects } from '../document.ts';
+import { DesignSource } from '../design.ts';
+import { consumerFilters, consumerName, isServerField, streamSubjects, type Design } from '../document.ts';
+import { inEnvironment } from '../environment.ts';
+import { firstAccountOnly } from '../isolation/accounts.ts';
 import { isRelay } from '../rename/relay.ts';
 import { withoutServerFields, type LiveAssets } from './live.ts';
+
+/** What can be compared: the lab (`null`), a connection, or an environment of a design (`null`: its common values). */
+export const EnvironmentSide = z.union([
+  ConnectionId.nullable(),
+  z.object({ design: DesignSource, environment: z.string().nullable() }),
+]);
+export type EnvironmentSide = z.infer<typeof EnvironmentSide>;
 
 /** Whether an environment has a thing. `unknown`: nobody can tell, because its servers do not answer or do not say. */
 export const Presence = z.enum(['there', 'missing', 'unknown']);
@@ -37,7 +48,21 @@ export const EnvironmentTable = z.object({
 export type EnvironmentTable = z.infer<typeof EnvironmentTable>;
 
 /** `null` if its servers cannot be read. Only the lab knows its mappings and roles. */
-export type Environment = { live: LiveAssets; knowsAccount: boolean } | null;
+export type Environment = { live: LiveAssets; knowsAccount: boolean; plan?: 'stated' | 'complete' } | null;
+
+/**
+ * An environment of a design, to compare it.
+ *
+ * @param plan `stated` beside a cluster, where a field that it does not set can have any value, as in an apply
+ */
+export function plannedEnvironment(
+  design: Design,
+  name: string | null,
+  plan: 'stated' | 'complete',
+): NonNullable<Environment> {
+  const { streams, consumers, mappings, roles } = firstAccountOnly(inEnvironment(design, name));
+  return { live: { streams, consumers, mappings, roles, silent: [], messages: {} }, knowsAccount: true, plan };
+}
 
 type Config = Record<string, unknown>;
 
@@ -45,7 +70,7 @@ type Config = Record<string, unknown>;
 export function compareEnvironments(environments: readonly Environment[]): EnvironmentRow[] {
   const found = new Map<string, { kind: EnvironmentRow['kind']; name: string; configs: (Config | null)[] }>();
   for (const [at, environment] of environments.entries()) {
-    for (const { kind, name, config } of environment === null ? [] : thingsOf(environment.live)) {
+    for (const { kind, name, config } of environment === null ? [] : thingsOf(environment)) {
       const key = `${kind} ${name}`;
       const row = found.get(key) ?? { kind, name, configs: environments.map(() => null) };
       row.configs[at] = config;
@@ -55,9 +80,12 @@ export function compareEnvironments(environments: readonly Environment[]): Envir
   const rows = [...found.values()].map(({ kind, name, configs }): EnvironmentRow => {
     const presence = environments.map((environment, at) => presenceOf(environment, configs[at] ?? null, kind, name));
     const there = configs.filter((config) => config !== null);
-    const fields = [...new Set(there.flatMap((config) => Object.keys(config)))].filter((field) =>
-      there.some((config) => !isSameValue(config[field], there[0]?.[field])),
-    );
+    const isOpen = (field: string, at: number): boolean =>
+      environments[at]?.plan === 'stated' && !(field in (configs[at] ?? {}));
+    const fields = [...new Set(there.flatMap((config) => Object.keys(config)))].filter((field) => {
+      const values = configs.flatMap((config, at) => (config === null || isOpen(field, at) ? [] : [config[field]]));
+      return values.some((value) => !isSameValue(value, values[0]));
+    });
     return {
       ...{ kind, name, presence },
       fields: fields.map((field) => ({ field, values: configs.map((config) => config?.[field] ?? null) })),
@@ -85,11 +113,18 @@ function presenceOf(environment: Environment, config: Config | null, kind: strin
   if (config !== null) return 'there';
   if (environment === null) return 'unknown';
   if (kind === 'mapping' || kind === 'role') return environment.knowsAccount ? 'missing' : 'unknown';
-  const stream = `${PREFIX[kind] ?? ''}${name.split('/')[0] ?? ''}`;
-  return environment.live.silent.includes(stream) ? 'unknown' : 'missing';
+  return environment.live.silent.includes(streamOfRow({ kind, name })) ? 'unknown' : 'missing';
 }
 
-function thingsOf({ streams, consumers, mappings, roles }: LiveAssets) {
+/** The stream of a stream, bucket or consumer. */
+export function streamOfRow({ kind, name }: { kind: string; name: string }): string {
+  return `${PREFIX[kind] ?? ''}${name.split('/')[0] ?? ''}`;
+}
+
+/** The things of an environment with their configurations. */
+export function thingsOf({ live: { streams, consumers, mappings, roles }, plan }: NonNullable<Environment>) {
+  const stated = <T extends object>(item: T): T =>
+    Object.fromEntries(Object.entries(withoutServerFields(item)).filter(([field]) => isServerField(field))) as T;
   const own = (stream: string): boolean => !isBucketStream(stream) && !isRelay(stream);
   return [
     ...streams
@@ -100,20 +135,22 @@ function thingsOf({ streams, consumers, mappings, roles }: LiveAssets) {
           : stream.name.startsWith('OBJ_')
             ? 'object bucket'
             : 'stream';
-        const complete = withStreamDefaults(withoutServerFields(stream));
+        const complete = plan === 'stated' ? stated(stream) : withStreamDefaults(stated(stream));
         return {
           ...{ kind: kind as EnvironmentRow['kind'], name: stream.name.slice((PREFIX[kind] ?? '').length) },
           config: { ...complete, subjects: streamSubjects(stream) } as Config,
         };
       }),
     ...consumers
-      .filter((one) => one.durable_name !== undefined && own(one.stream))
+      .filter((one) => (plan !== undefined || one.durable_name !== undefined) && own(one.stream))
       .map((one) => {
         const {
           filter_subject: _one,
           filter_subjects: _many,
           ...config
-        } = withConsumerDefaults(withoutServerFields(one));
+        } = plan === 'stated'
+          ? stated(one)
+          : withConsumerDefaults({ ...(plan ? { ack_policy: 'explicit' as const } : {}), ...stated(one) });
         const name = `${one.stream}/${consumerName(one)}`;
         return {
           kind: 'consumer' as const,
@@ -121,7 +158,11 @@ function thingsOf({ streams, consumers, mappings, roles }: LiveAssets) {
           config: { ...config, filter_subjects: consumerFilters(one) } as Config,
         };
       }),
-    ...mappings.map((one) => ({ kind: 'mapping' as const, name: one.subject, config: { to: one.to } as Config })),
+    ...mappings.map((one) => ({
+      kind: 'mapping' as const,
+      name: one.subject,
+      config: { to: one.to.map((target) => ({ ...target, weight: target.weight ?? 100 })) } as Config,
+    })),
     ...roles.map(({ name, publish, subscribe, allow_responses }) => ({
       ...{ kind: 'role' as const, name },
       config: { publish, subscribe, allow_responses: allow_responses || null } as Config,

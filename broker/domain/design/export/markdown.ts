@@ -1,5 +1,6 @@
 import { formatBytes } from '#domain/text/bytes.ts';
 import { markdownCell } from '#domain/text/markdown-cell.ts';
+import { valueText } from '../cluster/value-text.ts';
 import {
   consumerFilters,
   consumerName,
@@ -22,18 +23,32 @@ export function markdown(design: Design): string {
     out.push(`## ${markdownCell(first)}`, '');
     table(
       out,
-      ['Subject', 'Purpose', 'Kind', 'Durability', 'Stored in', 'Rate', 'Size', 'Publishers', 'Subscribers'],
+      [
+        'Subject',
+        'Purpose',
+        'Kind',
+        'Durability',
+        'Retention',
+        'Stored in',
+        'Rate',
+        'Size',
+        'Owner',
+        'Publishers',
+        'Subscribers',
+      ],
       subjects.map((one) => [
         code(one.subject),
         one.purpose ?? '',
         one.kind ?? '',
         one.durability ?? '',
+        one.keep ?? '',
         coverage
           .capturesOf(one.subject)
           .map((capture) => capture.stream + (capture.extent === 'part' ? ' (part)' : ''))
           .join(', '),
         one.rate === undefined ? '' : `${one.rate}/s`,
         one.size === undefined ? '' : formatBytes(one.size),
+        one.owner ?? '',
         (one.publishers ?? []).join(', '),
         (one.subscribers ?? [])
           .map((subscriber) => {
@@ -50,13 +65,20 @@ export function markdown(design: Design): string {
     (one.values ?? one.examples ?? []).join(', '),
     one.distinct === undefined ? '' : String(one.distinct),
   ]);
-  section(out, 'Streams', ['Stream', 'Subjects', 'Retention', 'Storage', 'Replicas'], design.streams, (one) => [
-    one.name,
-    [...copiedBy(one), ...streamSubjects(one).map(code)].join(' '),
-    String(one['retention'] ?? 'limits'),
-    String(one['storage'] ?? 'file'),
-    String(one['num_replicas'] ?? 1),
-  ]);
+  section(
+    out,
+    'Streams',
+    ['Stream', 'Subjects', 'Retention', 'Storage', 'Replicas', 'Max age'],
+    design.streams,
+    (one) => [
+      one.name,
+      [...copiedBy(one), ...streamSubjects(one).map(code)].join(' '),
+      String(one['retention'] ?? 'limits'),
+      String(one['storage'] ?? 'file'),
+      String(one['num_replicas'] ?? 1),
+      one['max_age'] ? valueText('max_age', one['max_age']) : '',
+    ],
+  );
   section(out, 'Consumers', ['Consumer', 'Stream', 'Filters'], design.consumers, (one) => [
     consumerName(one),
     one.stream,

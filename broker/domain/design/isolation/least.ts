@@ -38,9 +38,14 @@ export function limitRole(design: Design, name: string): Change {
   return { title: `Limit ${name} to the plan`, steps: replaceItems('roles', new Map([[at, limited(design, role)]])) };
 }
 
-/** Adds a role for each of these services, which allows only what the plan needs. */
+/** Adds a role for each of these services, which allows only what the plan needs, and has its own inbox. */
 export function addServiceRoles(design: Design, services: readonly string[]): Change {
-  const added = services.map((name) => ({ name }));
+  // With the usual inbox each of them could read the answers to all others.
+  const added = services.map((name) => ({
+    name,
+    description: `Its clients need the option inboxPrefix: ${inboxPrefix(name)}`,
+    subscribe: { allow: [`${inboxPrefix(name)}.>`] },
+  }));
   const next = { ...design, roles: [...design.roles, ...added] };
   const insert = added.map((role) => limited(next, role));
   return {

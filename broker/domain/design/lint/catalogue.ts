@@ -28,6 +28,10 @@ export const LINT_RULES = {
     'Tolerant, stored',
     'If you can afford to lose a message, you do not need to store it. Each replica writes it, and it uses up the limits of the stream.',
   ),
+  'keep-differs': warning(
+    'Other retention',
+    'A stream has one max_age for all its subjects. A shorter one deletes messages that are needed, and a much longer one fills the disks.',
+  ),
   'filter-matches-nothing': warning(
     'Filter matches nothing',
     'The server accepts a filter that matches no subject of the stream, and does not warn you. The consumer then never gets a message.',
@@ -81,6 +85,10 @@ export const LINT_RULES = {
   reserved: error('Reserved space', 'The server and its clients use subjects that begin with $, _INBOX or _R_.'),
   'name-refused': error('Refused name', 'The server refuses this subject or name.'),
   'config-refused': error('Refused configuration', 'The server refuses this configuration of the stream or consumer.'),
+  'environment-unused': error(
+    'Environment value unused',
+    'No apply uses these values, so that environment would get the common ones.',
+  ),
   'partial-wildcard': error(
     'Partial wildcard',
     'A wildcard or placeholder must be a whole token. a.b* is a literal and matches only itself.',

@@ -8,6 +8,7 @@ import {
 import {
   consumerFilters,
   consumerName,
+  isServerField,
   streamSubjects,
   type Design,
   type PlannedConsumer,
@@ -92,5 +93,5 @@ function codeOf(code: number | undefined): string {
 }
 
 function wire(item: object): object {
-  return Object.fromEntries(Object.entries(item).filter(([key, value]) => !key.startsWith('#') && value !== undefined));
+  return Object.fromEntries(Object.entries(item).filter(([key, value]) => isServerField(key) && value !== undefined));
 }

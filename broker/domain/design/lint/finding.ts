@@ -17,6 +17,8 @@ export interface Fix {
   title: string;
   safe: boolean;
   change(design: Design): Change;
+  /** Too large to do unseen: the window shows the advice on streams instead, for all subjects or the unstored ones. */
+  advice?: 'all' | 'new';
 }
 
 export interface Finding {

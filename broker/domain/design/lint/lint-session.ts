@@ -6,9 +6,11 @@ import { placeholdersByName } from '../placeholder.ts';
 import { tokenTreeOf } from '../tree/token-tree.ts';
 import { checkConfigs } from './config-rules.ts';
 import { ConsumerLint } from './consumer-rules.ts';
+import { checkEnvironments } from './environment-rules.ts';
 import { toFinding, type Finding, type Told } from './finding.ts';
 import { checkMappings, checkRoles, PermissionLint } from './flow-rules.ts';
 import { HouseLint } from './house-lint.ts';
+import { checkKeep } from './keep-rules.ts';
 import { limitsOf } from './limits.ts';
 import { checkPlaceholders } from './placeholder-rules.ts';
 import { checkSamePatterns, checkSiblings } from './sibling-rules.ts';
@@ -49,6 +51,7 @@ export class LintSession {
   #told = {
     streams: NONE,
     configs: NONE,
+    environments: NONE,
     placeholders: NONE,
     subjects: NONE,
     storage: NONE,
@@ -87,13 +90,18 @@ export class LintSession {
     if (changed('subjects', 'streams', 'placeholders', 'limits', 'mappings')) {
       told.subjects = this.#checkSubjects(design.subjects, context);
       const { coverage, placeholders, limits } = context;
-      told.storage = checkStorage(design.subjects, design.streams, coverage);
+      told.storage = [
+        ...checkStorage(design.subjects, design.streams, coverage, placeholders),
+        ...checkKeep(design.subjects, context.streams, coverage),
+      ];
       told.distinct = checkDistinct(design.subjects, coverage, placeholders, limits.distinct, this.#distinctCounts);
     }
     if (changed('streams', 'consumers')) {
       told.streams = checkStreams(design);
       told.configs = checkConfigs(design);
     }
+    if (changed('streams', 'consumers', 'environments'))
+      told.environments = checkEnvironments(design, [...told.streams, ...told.configs]);
     if (isRenamed || changed('streams', 'consumers', 'mappings'))
       told.consumers = this.#consumerLint.check(design, this.#planned, this.#revision);
     if (changed('roles')) told.roles = checkRoles(design.roles);

@@ -123,6 +123,18 @@ const CASES: Record<LintRuleId, { broken: Part; says: string; fix?: string; hous
     broken: { streams: [{ name: 'S', subjects: ['s.>'], max_age: 5e6 }] },
     says: 'S, max_age: Choose 100 ms or more. (10052)',
   },
+  'environment-unused': {
+    broken: { streams: [{ name: 'A', environments: { dev: { max_msgs: 1 } } }] },
+    says: 'A has values for dev, which is not under environments.',
+  },
+  'keep-differs': {
+    broken: {
+      subjects: [{ subject: 'a.b.c', keep: '14d' }],
+      streams: [{ name: 'A', subjects: ['a.>'], max_age: 3_600e9 }],
+    },
+    says: 'a.b.c must stay 14 days, but A keeps it 1 h.',
+    fix: 'Keep A for 14 days',
+  },
   'partial-wildcard': {
     broken: { subjects: [subject('a.b*')] },
     says: 'The server reads token 2 of a.b*, b*, as a literal.',

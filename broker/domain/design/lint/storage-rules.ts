@@ -1,12 +1,12 @@
 import { isSubset } from '#domain/subject/subject.ts';
 import { tokensOf } from '#domain/subject/tokens.ts';
 import { formatCount } from '#domain/text/count.ts';
-import { acceptProposal, adviseDesign } from '../advice/advise.ts';
-import { streamSubjects, type PlannedStream, type PlannedSubject } from '../document.ts';
+import { streamSubjects, type Placeholder, type PlannedStream, type PlannedSubject } from '../document.ts';
 import type { Coverage } from '../match/coverage.ts';
 import { checkPlannedSubject, toPattern } from '../tokens.ts';
-import type { Fix, Told } from './finding.ts';
+import type { Told } from './finding.ts';
 import { declare, storeBranch } from './fixes.ts';
+import { formStreams } from './keep-rules.ts';
 
 /** Above this number, Jetlab looks at the needs of all subjects together. */
 const MANY_BRANCHES = 5;
@@ -16,6 +16,7 @@ export function checkStorage(
   subjects: readonly PlannedSubject[],
   streams: readonly PlannedStream[],
   coverage: Coverage,
+  placeholders: ReadonlyMap<string, Placeholder>,
 ): Told[] {
   const branches = new Map<string, string[]>();
   for (const planned of subjects) {
@@ -28,6 +29,7 @@ export function checkStorage(
     else unstored.push(subject);
   }
   if (branches.size > MANY_BRANCHES) return [manyBranches(branches)];
+  const lasting = new Set(subjects.flatMap((one) => (one.keep === undefined ? [] : [one.subject])));
   return [...branches].map(([branch, unstored]): Told => {
     const [first = ''] = unstored;
     const pattern = toPattern(branch);
@@ -40,14 +42,21 @@ export function checkStorage(
         ? `${first} is loss-critical, but no stream stores it. Subscribers that are not connected miss it.`
         : `${formatCount(unstored.length)} subjects of ${branch} are loss-critical, but no stream stores them. Subscribers that are not connected miss them.`;
     // The server refuses it: the wildcard includes $JS.
-    const isRefused = /^[*>]/.test(pattern);
+    const [top] = tokensOf(branch);
+    const hasValues = top?.is === 'placeholder' && (placeholders.get(top.name)?.values?.length ?? 0) > 0;
+    const isRefused = /^[*>]/.test(pattern) && !hasValues;
     return {
       rule: 'critical-not-stored',
       target: unstored.length === 1 ? { is: 'subject', subject: first } : { is: 'branch', path: branch },
       text: isRefused ? `${what} A stream needs subjects that begin with a literal token.` : what,
       fixes: [
-        ...(beside === undefined ? [] : [storeBranch(branch, unstored, beside.name)]),
-        ...(isRefused ? [] : [storeBranch(branch, unstored)]),
+        // Only the advice knows retention, and the values of a first placeholder.
+        ...(hasValues || (!isRefused && unstored.some((one) => lasting.has(one)))
+          ? [formStreams('new')]
+          : [
+              ...(beside === undefined ? [] : [storeBranch(branch, unstored, beside.name)]),
+              ...(isRefused ? [] : [storeBranch(branch, unstored)]),
+            ]),
         declare(unstored, 'loss-tolerant'),
       ],
     };
@@ -63,18 +72,9 @@ function manyBranches(branches: ReadonlyMap<string, readonly string[]>): Told {
     target: { is: 'branch', path: first },
     also: others.map((path) => ({ is: 'branch', path })),
     text: `${formatCount(unstored.length)} subjects in ${formatCount(branches.size)} branches are loss-critical, but no stream stores them. Subscribers that are not connected miss them.`,
-    fixes: [formStreams, declare(unstored, 'loss-tolerant')],
+    fixes: [formStreams('new'), declare(unstored, 'loss-tolerant')],
   };
 }
-
-const formStreams: Fix = {
-  title: 'Form streams for them',
-  safe: false,
-  change: (design) => {
-    const [first] = adviseDesign(design, '', 'new').proposals;
-    return first === undefined ? { title: 'Change nothing', steps: [] } : acceptProposal(design, first);
-  },
-};
 
 const known = new WeakMap<PlannedSubject, string | null>();
 

@@ -84,7 +84,7 @@ function checkDurability(planned: PlannedSubject, context: SubjectContext, tell:
   if (durability === 'loss-critical') {
     const [part] = captures;
     // `checkStorage` reports subjects without any stream, by branch.
-    if (part === undefined || captures.some((capture) => capture.extent === 'all')) return;
+    if (part === undefined || context.coverage.isStored(subject)) return;
     tell('critical-not-stored', `${subject} is loss-critical, but ${part.stream} stores only some of its values.`, [
       widenStream(part.stream, subject),
       declare([subject], 'loss-tolerant'),

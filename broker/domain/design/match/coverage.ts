@@ -58,6 +58,19 @@ export class Coverage {
     return captures;
   }
 
+  /** Whether streams store all its messages: one stream, or one for each value of a placeholder. */
+  isStored(subject: string): boolean {
+    const captures = this.capturesOf(subject);
+    if (captures.length < 2) return captures[0]?.extent === 'all';
+    return (
+      extentOf(
+        subject,
+        captures.flatMap((one) => one.by),
+        this.#placeholders,
+      ) === 'all'
+    );
+  }
+
   #find(subject: string): Capture[] {
     const byStream = new Map<string, StreamPattern[]>();
     for (const found of this.#patterns.colliding(toPattern(subject))) {

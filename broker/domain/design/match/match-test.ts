@@ -82,8 +82,11 @@ export function matchTest(design: Design, asked: string): MatchTest {
       inStream.length > 0 ? inStream : targets,
     );
     const last = reaches.at(-1);
-    if (inStream.length === 0 && last !== undefined)
-      reaches[reaches.length - 1] = { ...last, reached: 'no', common: null };
+    if (last === undefined || last.kind !== 'consumer') continue;
+    // Its filter can match all that the stream has, while the stream has only a part.
+    const isStored = targets.some((target) => taken.some((one) => isSubset(target, one)));
+    if (inStream.length === 0) reaches[reaches.length - 1] = { ...last, reached: 'no', common: null };
+    else if (last.reached === 'all' && !isStored) reaches[reaches.length - 1] = { ...last, reached: 'part' };
   }
   const listeners = new Map<string, { kind: 'subscriber' | 'queue'; patterns: string[] }>();
   for (const planned of design.subjects) {

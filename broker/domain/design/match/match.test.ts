@@ -186,3 +186,16 @@ test('says what the planned streams do with a message, by the rules of the serve
   expect(matchTest(design, 'nobody').outcome).toEqual({ at: 'unheard' });
   expect(matchTest(design, 'orders.*').outcome).toBeNull();
 });
+
+test('a consumer gets a part of a wildcard if its stream stores only a part', () => {
+  const design = {
+    ...emptyDesign('x'),
+    streams: [{ name: 'EU', subjects: ['orders.eu.>'] }],
+    consumers: [{ stream: 'EU', durable_name: 'all' }],
+  };
+
+  const reached = (subject: string) =>
+    matchTest(design, subject).reaches.find((one) => one.kind === 'consumer')?.reached;
+
+  expect([reached('orders.*.made'), reached('orders.eu.*')]).toEqual(['part', 'all']);
+});

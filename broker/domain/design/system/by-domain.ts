@@ -160,6 +160,8 @@ function columnsOf(system: System, room: Room): { columns: Column[]; hops: Hop[]
     storeColumn(system, homeOf, { width: widths.stores, height: height - lanes.length * (LANE + TIGHT) }),
   );
 
+  // Without any stream all lines would be dashed, which many lines cannot bear.
+  const hasDashes = stores.length > 0 || system.subjects.length <= 16;
   const hops = routes.flatMap((route): Hop[] => {
     const { publisher, consumer, reader } = route;
     const last = route.stores.at(-1);
@@ -175,7 +177,9 @@ function columnsOf(system: System, room: Room): { columns: Column[]; hops: Hop[]
       ...keys.map((key, i) => [key, keys[i + 1]]),
       [out, reader && found.get(`to service ${reader.name}`)],
     ];
-    return pairs.flatMap(([from, to]) => (from && to && from !== to ? [{ from, to, route, isCore: !last }] : []));
+    return pairs.flatMap(([from, to]) =>
+      from && to && from !== to ? [{ from, to, route, isCore: !last && hasDashes }] : [],
+    );
   });
 
   const columns: Column[] = [
@@ -241,9 +245,11 @@ function arrange(columns: Node[][], main: number, neighbours: Neighbours, height
   };
   const domains = columns[main] ?? [];
   const x = domains[0]?.x ?? 0;
+  // Readers take from everywhere, so they decide only where publishers cannot.
+  const isPublished = domains.every((node) => neighbours.get(node)?.some((end) => end.node.x < x));
   for (let pass = 0; pass < 6; pass += 1) {
     // A lane follows its domain, and would only hold it where it is.
-    if (pass > 0) sorted(domains, (end) => 'kind' in end.node);
+    if (pass > 0) sorted(domains, (end) => 'kind' in end.node && (!isPublished || !end.node.key.startsWith('reader')));
     stack(domains, () => [(height + TOP - MARGIN) / 2, 1], bounds(domains, 18));
     const bottom = domains.reduce((most, node) => Math.max(most, node.y + node.height), 0);
     for (const nodes of columns) {

@@ -12,7 +12,7 @@ import {
   type Domain,
 } from './cards.ts';
 import { mostFrequent } from './most-frequent.ts';
-import { within, type Card, type Room } from './picture.ts';
+import { textWidth, within, type Card, type Room } from './picture.ts';
 import { heightOf } from './stack.ts';
 import type { Service, System } from './system.ts';
 
@@ -86,13 +86,18 @@ export function domainColumn({ subjects }: System, { width, height }: Room): Car
     return trimmed(cards);
   };
   const byOwner = by((one) => one.group ?? owners.get(one.domain) ?? one.domain);
+  const narrow = within(
+    subjects.reduce((most, one) => Math.max(most, textWidth(one.name, 12, 'data')), 0) + 100,
+    Math.min(340, width),
+    width,
+  );
   // No form with names can hold so many, and making it takes time.
   const named =
     subjects.length * 2 > height
       ? []
       : ([
-          [12, () => domains.map((one) => domainWithRows(one, width, true))],
-          [8, () => domains.map((one) => domainWithRows(one, width, false))],
+          [12, () => domains.map((one) => domainWithRows(one, narrow, true))],
+          [8, () => domains.map((one) => domainWithRows(one, narrow, false))],
           [TIGHT, names],
         ] as const);
   return fitting(height, [

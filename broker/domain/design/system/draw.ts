@@ -66,7 +66,15 @@ export function draw({ cards, links, captions }: Picture, look: Look): Shape[] {
     const width = textWidth(label.text, 11, 'data') + 8;
     const x = round(label.x - width / 2);
     return [
-      shape('rect', { x, y: round(label.y - 8), width: round(width), height: 16, rx: 3, fill: c['bg-canvas'] }),
+      shape('rect', {
+        x,
+        y: round(label.y - 8),
+        width: round(width),
+        height: 16,
+        rx: 3,
+        fill: c['bg-surface'],
+        stroke: c['line-2'],
+      }),
       words(label.text, x + 4, label.y, Infinity, { size: 11, font: 'data', fill: c['text-2'] }, c),
     ];
   });
@@ -83,13 +91,17 @@ export function draw({ cards, links, captions }: Picture, look: Look): Shape[] {
 }
 
 /** What the lines mean. Its height is `LEGEND`. */
-export function legend({ cards }: Picture, y: number, c: Palette, rates = 'planned rate'): Shape {
+export function legend({ cards, links }: Picture, y: number, c: Palette, rates = 'planned rate'): Shape {
+  const dashes = { stroke: c['line-control'], 'stroke-width': 1.3, 'stroke-dasharray': '5 3' };
   const marks = { stroke: c.critical, 'stroke-width': 10, 'stroke-dasharray': '5 3' };
   const entries = [
     ['Loss-critical', { stroke: c.critical, 'stroke-width': 3 }],
     ['May be lost, or not declared', { stroke: c['line-control'], 'stroke-width': 3 }],
-    ['Core NATS, no stream', { stroke: c['line-control'], 'stroke-width': 1.3, 'stroke-dasharray': '5 3' }],
+    ...(links.some((link) => link.isCore) ? [['Core NATS, no stream', dashes] as const] : []),
     [`Width: ${rates}`, { stroke: c['line-control'], 'stroke-width': 7 }],
+    ...(cards.some((card) => [card, ...card.parts].some((one) => one.isUnplanned))
+      ? [['Not in the design', { ...dashes, stroke: c.cut, 'stroke-width': 10 }] as const]
+      : []),
     ...(cards.some((card) => card.parts[0]?.form === 'mark') ? [['Subjects', marks] as const] : []),
   ] as const;
   let x = MARGIN;

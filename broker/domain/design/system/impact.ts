@@ -2,7 +2,7 @@ import { formatCountOf } from '#domain/text/count.ts';
 import { replicasOf } from '../advice/cost.ts';
 import { listed } from './cards.ts';
 import type { Emphasis, Tone } from './draw.ts';
-import { consumerThing, kindAndName, type Route, type System, type Thing } from './system.ts';
+import { consumerThing, type Route, type System, type Thing } from './system.ts';
 
 /** What the user lets stop, in thought. */
 export type Outage =
@@ -18,7 +18,11 @@ export interface Impact extends Emphasis {
 
 /** What stops directly. A design does not tell what a service does when its input stops, so neither does this. */
 export function impactOf(system: System, outage: Outage): Impact {
-  const impact = { routes: new Map<Route, Tone>(), things: new Map<Thing, Tone>(), effects: [] as Impact['effects'] };
+  const impact = {
+    routes: new Map<Route, Tone>(),
+    things: new Map<Thing, Tone | 'lit'>(),
+    effects: [] as Impact['effects'],
+  };
   const mark = (thing: Thing, tone: Tone): void => {
     if (impact.things.get(thing) !== 'down') impact.things.set(thing, tone);
   };
@@ -58,7 +62,7 @@ export function impactOf(system: System, outage: Outage): Impact {
       if (impact.routes.get(route) !== 'down') impact.routes.set(route, tone);
       mark(`subject ${route.subject.name}`, tone);
       if (last && route.consumer && side === 'reader') mark(consumerThing(last, route.consumer), tone);
-      for (const thing of route.things) if (kindAndName(thing)[0] === 'domain') mark(thing, 'late');
+      for (const thing of route.things) if (!impact.things.has(thing)) impact.things.set(thing, 'lit');
     }
     for (const name of names) mark(`service ${name}`, 'late');
     const what = subjects.length <= 3 ? listed(subjects) : formatCountOf(subjects.length, 'subject');

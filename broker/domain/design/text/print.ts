@@ -4,7 +4,7 @@ import { COMMENT_KEY } from './plain-yaml.ts';
 import { NANOS_FIELDS, UNREAD_KEY, type UnreadFields, type UnreadItems } from './read-design.ts';
 import { writeScalar } from './write-scalar.ts';
 
-const HEAD = ['version', 'name', 'description', 'lint', 'limits', 'accounts', 'services', 'map'];
+const HEAD = ['version', 'name', 'description', 'lint', 'limits', 'accounts', 'environments', 'services', 'map'];
 
 /** Order of the fields in an item. Others follow by name. */
 const ORDER: Record<DesignList, readonly string[]> = {
@@ -129,6 +129,13 @@ export function itemInFile(list: DesignList, item: Record<string, unknown>): Rec
 
 /** A value of a stream or consumer, with durations as `30d`. */
 export function valueInFile(key: string, value: unknown): unknown {
+  if (key === 'environments' && isMap(value)) {
+    const inFile = (own: unknown): unknown =>
+      isMap(own)
+        ? Object.fromEntries(Object.entries(own).map(([field, one]) => [field, valueInFile(field, one)]))
+        : own;
+    return Object.fromEntries(Object.entries(value).map(([name, own]) => [name, inFile(own)]));
+  }
   return NANOS_FIELDS.has(key) || key === 'consumer_limits' ? durations(value) : value;
 }
 
@@ -145,7 +152,8 @@ function fieldsOf(list: DesignList, item: Record<string, unknown>): [string, unk
   const fields = new Map<string, unknown>(unread);
   for (const key of Object.keys(item)) if (!isOwn(key)) fields.set(keyInFile(key), item[key]);
   const order = ORDER[list];
-  const place = (key: string): number => (order.includes(key) ? order.indexOf(key) : order.length);
+  const place = (key: string): number =>
+    order.includes(key) ? order.indexOf(key) : order.length + Number(key === 'environments');
   return [...fields]
     .filter(([, value]) => value !== undefined)
     .toSorted(([a], [b]) => place(a) - place(b) || (a < b ? -1 : a > b ? 1 : 0));

@@ -203,11 +203,18 @@ function withNanos(item: Fields): Fields {
     const value = item[key];
     next[key] = Array.isArray(value) ? value.map(nanosOf) : nanosOf(value);
   }
-  const limits = item['consumer_limits'];
-  if (limits !== null && typeof limits === 'object' && !Array.isArray(limits)) {
-    next['consumer_limits'] = withNanos(limits as Fields);
+  const { consumer_limits: limits, environments } = item;
+  if (isMap(limits)) next['consumer_limits'] = withNanos(limits);
+  if (isMap(environments)) {
+    next['environments'] = Object.fromEntries(
+      Object.entries(environments).map(([name, own]) => [name, isMap(own) ? withNanos(own) : own]),
+    );
   }
   return next;
+}
+
+function isMap(value: unknown): value is Fields {
+  return value !== null && typeof value === 'object' && !Array.isArray(value);
 }
 
 function nanosOf(value: unknown): unknown {

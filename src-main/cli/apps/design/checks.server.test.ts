@@ -133,3 +133,31 @@ interface SarifReport {
     }[];
   }[];
 }
+
+test('reviews a change against a revision of git, and compares the environments of a design', async () => {
+  await using lab = await CliLab.make();
+  const file = join(lab.workspace, 'shop.yaml');
+  const inRepository = (command: string) => lab.shell(`cd "${lab.workspace}" && ${command}`);
+  const streams =
+    'environments: [{ name: dev }]\nstreams: [{ name: O, subjects: [orders.>], environments: { dev: { max_age: 1h } } }]\n';
+  writeFileSync(file, PLAN + streams);
+  await inRepository(
+    'git init -q && git add shop.yaml && git -c user.name=a -c user.email=a@example.com commit -qm one',
+  );
+  writeFileSync(file, (PLAN + streams).replace('[orders.>]', '[orders.*.made]'));
+
+  const broken = await inRepository('jetlab design review HEAD:shop.yaml shop.yaml');
+  const page = await inRepository('jetlab design review HEAD:shop.yaml shop.yaml --as markdown --fail-on never');
+  const missing = await inRepository('jetlab design review nowhere:shop.yaml shop.yaml');
+  const same = await lab.run('design', 'review', file, file);
+  const environments = await lab.run('design', 'environments', file, `${file}:dev`);
+
+  expect(broken).toMatchObject({
+    code: 10,
+    out: expect.stringContaining('No stream stores it any more. It was in O.'),
+  });
+  expect(same).toMatchObject({ code: 0, out: 'Nothing changes for clients or clusters.\n' });
+  expect(page).toMatchObject({ code: 0, out: expect.stringContaining('### What breaks') });
+  expect(missing).toMatchObject({ code: 1, err: expect.stringContaining('git cannot show it') });
+  expect(environments).toMatchObject({ code: 10, out: expect.stringMatching(/max_age +0 +1h/) });
+});

@@ -1,6 +1,7 @@
 import type { Design } from '#domain/design/document.ts';
 import { printChanged } from '#domain/design/text/keep-lines.ts';
 import { parseDesign, type ParsedDesign } from '#domain/design/text/parse.ts';
+import { printDesign } from '#domain/design/text/print.ts';
 import { requireComplete } from '#domain/design/text/require-complete.ts';
 import { JetlabError } from '#domain/errors.ts';
 import { readTextFile, writeTextFile } from '../../text-file.ts';
@@ -9,8 +10,7 @@ import { readTextFile, writeTextFile } from '../../text-file.ts';
 export type ReadDesign = ParsedDesign & { design: Design; text: string };
 
 /** @throws JetlabError `file-unreadable`, `file-not-text`, `design-unreadable` */
-export function readDesignFile(file: string): ReadDesign {
-  const text = readTextFile(file);
+export function readDesignFile(file: string, text = readTextFile(file)): ReadDesign {
   const parsed = parseDesign(text);
   const [first] = parsed.problems;
   if (parsed.design === null) {
@@ -28,4 +28,14 @@ export function readDesignFile(file: string): ReadDesign {
 export function writeDesignFile(file: string, before: ReadDesign, design: Design): void {
   requireComplete(file, before.problems, 'whole');
   writeTextFile(file, printChanged(before, design));
+}
+
+/**
+ * What to compare a cluster with. Leaves out planned subjects, because thousands of them are too much for one call.
+ *
+ * @throws JetlabError `design-incomplete`
+ */
+export function assetsText(file: string, { design, problems }: ReadDesign): string {
+  requireComplete(file, problems, 'applied');
+  return printDesign({ ...design, placeholders: [], subjects: [], schemas: [], notes: [] });
 }

@@ -1,4 +1,6 @@
 import { InvalidArgumentError, type Command } from 'commander';
+import type { Design } from '#domain/design/document.ts';
+import { environmentOn, inEnvironment } from '#domain/design/environment.ts';
 import { EXPORTS, type ExportFormat } from '#domain/design/export/index.ts';
 import { lintDesign } from '#domain/design/lint/lint-session.ts';
 import { printDesign } from '#domain/design/text/print.ts';
@@ -9,7 +11,7 @@ import { PLAIN } from '../../format/style.ts';
 import { withLab } from '../../lab.ts';
 import { addAdviseCommand } from './advise.ts';
 import { addCheckTrafficCommand } from './check-traffic.ts';
-import { readDesignFile as read, type ReadDesign } from './design-file.ts';
+import { assetsText, readDesignFile as read } from './design-file.ts';
 import { addDiscoverCommand } from './discover.ts';
 import { addEnvironmentsCommand } from './environments.ts';
 import { addDesignHistoryCommands } from './history.ts';
@@ -19,7 +21,13 @@ import { addLintCommand } from './lint.ts';
 import { addPartitionCommand } from './partition.ts';
 import { putText } from './put-text.ts';
 import { addRenameCommand } from './rename.ts';
+import { addReviewCommand } from './review.ts';
 import { differenceLines, findingLines, keptLines, lintData, reportLines } from './words/design-words.ts';
+
+const ENVIRONMENT = [
+  '--environment <name>',
+  'use the values of this environment (default: the one that names this cluster)',
+] as const;
 
 export function designCommand(design: Command, cli: () => Cli): void {
   addLintCommand(design, cli);
@@ -27,17 +35,24 @@ export function designCommand(design: Command, cli: () => Cli): void {
   addIsolationCommand(design, cli);
   addPartitionCommand(design, cli);
   addCheckTrafficCommand(design, cli);
+  addReviewCommand(design, cli);
 
   design
     .command('diff <file>')
     .description('compare a design with the running lab; exit code 10 if they differ')
-    .action((file: string) =>
+    .option(...ENVIRONMENT)
+    .action((file: string, options: { environment?: string }) =>
       withLab(cli(), async (lab) => {
         const parsed = read(file);
         const text = assetsText(file, parsed);
-        const compared = await lab.host.call('design.compare', { design: { text } });
+        const environment = environmentFor(cli(), parsed.design, options.environment);
+        const compared = await lab.host.call('design.compare', { design: { text }, environment });
         cli().out.answer(compared, (style) =>
-          differenceLines(compared, { design: parsed.design, file, site: cli().site }, style),
+          differenceLines(
+            compared,
+            { design: inEnvironment(parsed.design, environment), file, site: cli().site },
+            style,
+          ),
         );
         // Items that are only in the lab do not count as a difference, because an apply would keep them.
         if (compared.steps.length + compared.mappedAway.length > 0) process.exitCode = EXIT.fail;
@@ -54,7 +69,8 @@ export function designCommand(design: Command, cli: () => Cli): void {
       [],
     )
     .option('--despite-errors', 'apply the design even if it has errors')
-    .action((file: string, options: { remove: string[]; despiteErrors?: boolean }) =>
+    .option(...ENVIRONMENT)
+    .action((file: string, options: { remove: string[]; despiteErrors?: boolean; environment?: string }) =>
       withLab(cli(), async (lab) => {
         const parsed = read(file);
         const text = assetsText(file, parsed);
@@ -65,11 +81,12 @@ export function designCommand(design: Command, cli: () => Cli): void {
           process.exitCode = EXIT.fail;
           return;
         }
-        const report = await lab.host.call('design.apply', { design: { text }, remove: options.remove });
+        const environment = environmentFor(cli(), parsed.design, options.environment);
+        const report = await lab.host.call('design.apply', { design: { text }, remove: options.remove, environment });
         cli().out.answer(report, (style) => reportLines(report, style));
         if (report.outcome !== 'applied' && report.outcome !== 'nothing-to-do') process.exitCode = EXIT.refused;
         else {
-          const kept = await lab.host.call('design.compare', { design: { text } });
+          const kept = await lab.host.call('design.compare', { design: { text }, environment });
           for (const line of keptLines(kept, { file, site: cli().site }, PLAIN)) cli().out.remark(line);
         }
       }),
@@ -80,8 +97,10 @@ export function designCommand(design: Command, cli: () => Cli): void {
     .description(`export a design as ${Object.keys(EXPORTS).join(', ')} or design`)
     .requiredOption('--as <format>', 'the format', format)
     .option('--out <file>', 'the file to write (default: standard output)')
-    .action((file: string, options: { as: ExportFormat | 'design'; out?: string }) => {
-      const { design: planned, problems } = read(file);
+    .option('--environment <name>', 'use the values of this environment (default: the common ones)')
+    .action((file: string, options: { as: ExportFormat | 'design'; out?: string; environment?: string }) => {
+      const { design: whole, problems } = read(file);
+      const planned = options.environment === undefined ? whole : inEnvironment(whole, options.environment);
       // Writes a design that has errors unchanged.
       if (options.as !== 'design') requireComplete(file, problems, 'whole');
       const text = options.as === 'design' ? printDesign(planned) : EXPORTS[options.as].text(planned);
@@ -95,14 +114,17 @@ export function designCommand(design: Command, cli: () => Cli): void {
   addImportCommand(design, cli);
 }
 
-/**
- * What to compare the lab with. Leaves out planned subjects, because thousands of them are too much for one call.
- *
- * @throws JetlabError `design-incomplete`
- */
-function assetsText(file: string, { design, problems }: ReadDesign): string {
-  requireComplete(file, problems, 'applied');
-  return printDesign({ ...design, placeholders: [], subjects: [], schemas: [], notes: [] });
+/** Says which values count, if the design has several. */
+function environmentFor(cli: Cli, design: Design, wanted: string | undefined): string | null {
+  const name = wanted ?? environmentOn(design, cli.context);
+  if (wanted === undefined && design.environments !== undefined) {
+    cli.out.remark(
+      name === null
+        ? 'No environment of the design names this cluster, so the common values count.'
+        : `The values of the environment ${name} count.`,
+    );
+  }
+  return name;
 }
 
 function format(text: string): ExportFormat | 'design' {

@@ -1,6 +1,13 @@
 import type { Command } from 'commander';
-import { isEqual, type EnvironmentRow, type EnvironmentTable } from '#domain/design/cluster/environments.ts';
+import {
+  compareEnvironments,
+  isEqual,
+  plannedEnvironment,
+  type EnvironmentRow,
+  type EnvironmentTable,
+} from '#domain/design/cluster/environments.ts';
 import { valueText } from '#domain/design/cluster/value-text.ts';
+import { LAB } from '#domain/design/environment.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import type { Cli } from '../../cli.ts';
 import { EXIT } from '../../exit-codes.ts';
@@ -8,25 +15,51 @@ import type { Style } from '../../format/style.ts';
 import { table } from '../../format/table.ts';
 import { withLab } from '../../lab.ts';
 import { chosenConnection, openBook } from '../../own-book.ts';
+import { assetsText, readDesignFile } from './design-file.ts';
 
-const LAB = 'lab';
+/** `shop.yaml`, or `shop.yaml:staging` for one of its environments. */
+const IN_DESIGN = /^(.+\.(?:ya?ml|json))(?::(.+))?$/i;
 
 export function addEnvironmentsCommand(design: Command, cli: () => Cli): void {
   design
     .command('environments <name...>')
-    .description('compare clusters in one table: lab, and names of connections; exit code 10 if they differ')
+    .description(
+      'compare in one table: lab, names of connections, and designs as FILE or FILE:ENVIRONMENT; exit code 10 if they differ',
+    )
     .option('--all', 'also show what is the same')
     .action(async (names: string[], options: { all?: boolean }) => {
-      const book = await openBook(cli());
-      const sites = names.map((name) => (name === LAB ? null : chosenConnection(cli(), book.list.value, name).id));
-      // Without the lab, this process connects to the others itself.
-      const context = sites.includes(null) ? null : (sites[0] ?? null);
-      await withLab({ ...cli(), context }, async ({ host }) => {
-        const found = await host.call('environment.compare', { sites });
+      const show = ({ environments, rows }: EnvironmentTable): void => {
+        const found = {
+          environments: environments.map((one, at) => (plans[at] ? { ...one, label: names[at] ?? '' } : one)),
+          rows,
+        };
         cli().out.answer(found, (style) => environmentLines(found, options.all === true, style));
-        if (found.rows.some((row) => !isEqual(row))) process.exitCode = EXIT.fail;
-        if (found.environments.some(({ error }) => error !== null)) process.exitCode = EXIT.refused;
+        if (rows.some((row) => !isEqual(row))) process.exitCode = EXIT.fail;
+        if (environments.some(({ error }) => error !== null)) process.exitCode = EXIT.refused;
+      };
+      const plans = names.map((name) => {
+        const [, file, environment = null] = IN_DESIGN.exec(name) ?? [];
+        if (file === undefined) return null;
+        const read = readDesignFile(file);
+        return {
+          side: { design: { text: assetsText(file, read) }, environment },
+          found: plannedEnvironment(read.design, environment, 'complete'),
+        };
       });
+      if (plans.every((plan) => plan !== null)) {
+        show({
+          environments: names.map((label) => ({ label, error: null })),
+          rows: compareEnvironments(plans.map((plan) => plan.found)),
+        });
+        return;
+      }
+      const book = await openBook(cli());
+      const sites = names.map(
+        (name, at) => plans[at]?.side ?? (name === LAB ? null : chosenConnection(cli(), book.list.value, name).id),
+      );
+      // Without the lab, this process connects to the others itself.
+      const context = sites.includes(null) ? null : (sites.find((site) => typeof site === 'string') ?? null);
+      await withLab({ ...cli(), context }, async ({ host }) => show(await host.call('environment.compare', { sites })));
     });
 }
 

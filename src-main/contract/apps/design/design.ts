@@ -18,6 +18,9 @@ import { command, topic } from '../../contract.ts';
 
 const removals = z.array(z.string()).max(10_000).default([]);
 
+/** Whose values count; `null` for the common ones. Unless given, those that the design has for the lab, if this is the lab. */
+const environment = z.string().nullable().optional();
+
 const PlannedAsset = z.object({ name: z.string(), config: z.record(z.string(), z.unknown()) });
 
 export const design = {
@@ -40,7 +43,7 @@ export const design = {
   /** The text stays in the workspace's folder of removed designs. */
   'design.remove': command({ input: z.object({ id: DesignId }), output: z.object({ text: z.string() }) }),
   'design.compare': command({
-    input: z.object({ design: DesignSource, remove: removals }),
+    input: z.object({ design: DesignSource, remove: removals, environment }),
     output: z.object({
       differences: z.array(DesignDifference),
       steps: z.array(DesignStep),
@@ -54,7 +57,10 @@ export const design = {
    * Applies everything or nothing. If the server would refuse a step, nothing begins. If a step fails, the host undoes
    * the earlier ones.
    */
-  'design.apply': command({ input: z.object({ design: DesignSource, remove: removals }), output: ApplyReport }),
+  'design.apply': command({
+    input: z.object({ design: DesignSource, remove: removals, environment }),
+    output: ApplyReport,
+  }),
   /** Creates a design from the lab: subjects of streams, and of the traffic during some seconds. */
   'design.discover': command({
     input: z.object({ seconds: z.number().min(0).max(30), name: z.string().default('discovered') }),

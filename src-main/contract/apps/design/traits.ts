@@ -14,6 +14,7 @@ export const design: Traits = {
     'design.rename',
     'design.save',
     'environment.compare',
+    'environment.part',
     'rename.plan',
     'rename.users',
     'traffic.report',

@@ -22,13 +22,13 @@ export const designOnSite: SitePlug = ({ site, files, extras, clientUrls, open }
     serve({ snapshots: keeper, losses }) {
       const applier = new Applier({ site, extras, keeper, log, losses });
       return {
-        ...new DesignService({ dir: files.designs, site, applier, renames, clientUrls }).served,
+        ...new DesignService({ dir: files.designs, site, applier, renames, clientUrls, isLab: extras !== null }).served,
         ...new TrafficService({
           ...{ site, applier, files: new DesignFiles(files.designs) },
           file: join(files.root, 'traffic.json'),
         }).served,
         ...new TakeBackService({ site, applier, renames, log, keeper }).served,
-        ...serveEnvironments({ open }),
+        ...serveEnvironments({ open, files: new DesignFiles(files.designs) }),
         ...serveRename(new Renamer({ site, applier, by: renames.by })),
       };
     },

@@ -3,6 +3,7 @@ import { compareWithLive } from '#domain/design/cluster/compare.ts';
 import { mappedAway } from '#domain/design/cluster/mapped-away.ts';
 import { type DesignFile, type DesignTraffic } from '#domain/design/design.ts';
 import { discover } from '#domain/design/discover.ts';
+import { environmentOn, inEnvironment } from '#domain/design/environment.ts';
 import { afterTargets } from '#domain/design/rename/phases.ts';
 import { printDesign } from '#domain/design/text/print.ts';
 import { JetlabError } from '#domain/errors.ts';
@@ -31,6 +32,7 @@ export interface DesignServiceOptions {
   site: Site;
   applier: Applier;
   renames: KeptRenames;
+  isLab: boolean;
   /** Where applications connect. */
   clientUrls(): string[];
 }
@@ -92,13 +94,21 @@ export class DesignService {
 
   /** The steps from the cluster to the design, without those that would undo a rename. */
   async #plan(input: InputOf<'design.compare'>) {
-    const planned = readSource(this.#files, input.design, 'apply');
-    const { applier, renames } = this.#o;
+    const whole = readSource(this.#files, input.design, 'apply');
+    const { applier, renames, isLab } = this.#o;
+    const { environment = isLab ? environmentOn(whole, null) : null } = input;
+    const planned = inEnvironment(whole, environment);
     const live = await applier.live();
     const followed = renames.follow(planned, live);
     const remove = new Set(input.remove);
     const steps = await applier.stepsTo([{ design: followed.design, remove }], followed.live);
-    return { name: planned.name, live, followed, remove, steps };
+    return {
+      name: environment === null ? planned.name : `${planned.name} for ${environment}`,
+      live,
+      followed,
+      remove,
+      steps,
+    };
   }
 
   async #compare(input: InputOf<'design.compare'>): Promise<OutputOf<'design.compare'>> {

@@ -1,38 +1,56 @@
-import type { AccountExtras } from '#domain/access/lab-access.ts';
 import type { ConnectionId } from '#domain/connection/connection.ts';
-import { compareEnvironments, type Environment } from '#domain/design/cluster/environments.ts';
-import { toErrorData, type ErrorData } from '#domain/errors.ts';
+import {
+  compareEnvironments,
+  plannedEnvironment,
+  type Environment,
+  type EnvironmentSide,
+} from '#domain/design/cluster/environments.ts';
+import { partFor } from '#domain/design/cluster/repair.ts';
+import { LAB } from '#domain/design/environment.ts';
+import { printDesign } from '#domain/design/text/print.ts';
+import { toErrorData } from '#domain/errors.ts';
 import { environment } from '../../../contract/apps/design/environment.ts';
 import { serve, type Served } from '../../ground/serve/serve.ts';
 import type { OpenedSite } from '../../servers/site/remote-sites.ts';
+import type { DesignFiles } from './design-files.ts';
 import { readLiveAssets } from './live-assets.ts';
+import { readSource } from './read-source.ts';
 
 interface EnvironmentOptions {
   open(site: ConnectionId | null): Promise<OpenedSite>;
+  files: DesignFiles;
 }
 
-/** Reads several clusters at once. One that cannot be read is a column with its reason. */
-export function serveEnvironments({ open }: EnvironmentOptions): Served<typeof environment> {
-  const read = async (
-    id: ConnectionId | null,
-  ): Promise<{ label: string; error: ErrorData | null; found: Environment }> => {
-    const label = id === null ? 'lab' : id.slice(id.indexOf('/') + 1);
-    try {
-      const { site, extras, release } = await open(id);
-      const known: AccountExtras = extras ?? { mappings: [], roles: [] };
-      const live = await readLiveAssets(site.run.account, known).finally(release);
-      return { label, error: null, found: { live, knowsAccount: extras !== null } };
-    } catch (error) {
-      return { label, error: toErrorData(error, label), found: null };
-    }
+/** Reads several clusters or designs at once. One that cannot be read is a column with its reason. */
+export function serveEnvironments({ open, files }: EnvironmentOptions): Served<typeof environment> {
+  const read = async (side: EnvironmentSide, plan: 'stated' | 'complete'): Promise<NonNullable<Environment>> => {
+    if (isDesign(side)) return plannedEnvironment(readSource(files, side.design, 'apply'), side.environment, plan);
+    const { site, extras, release } = await open(side);
+    const live = await readLiveAssets(site.run.account, extras ?? { mappings: [], roles: [] }).finally(release);
+    return { live, knowsAccount: extras !== null };
   };
   return serve(environment, {
     'environment.compare': async ({ sites }) => {
-      const all = await Promise.all(sites.map(read));
+      const plan = sites.every(isDesign) ? 'complete' : 'stated';
+      const all = await Promise.allSettled(sites.map((side) => read(side, plan)));
       return {
-        environments: all.map(({ label, error }) => ({ label, error })),
-        rows: compareEnvironments(all.map(({ found }) => found)),
+        environments: sites.map(labelOf).map((label, at) => {
+          const result = all[at];
+          return { label, error: result?.status === 'rejected' ? toErrorData(result.reason, label) : null };
+        }),
+        rows: compareEnvironments(all.map((result) => (result.status === 'fulfilled' ? result.value : null))),
       };
     },
+    'environment.part': async ({ site, ...row }) => ({
+      text: printDesign(partFor(row, await read(site, 'stated'), `${row.name} as in ${labelOf(site)}`)),
+    }),
   });
+}
+
+function isDesign(side: EnvironmentSide): side is Extract<EnvironmentSide, object> {
+  return typeof side === 'object' && side !== null;
+}
+
+function labelOf(side: EnvironmentSide): string {
+  return isDesign(side) ? (side.environment ?? 'design') : (side?.slice(side.indexOf('/') + 1) ?? LAB);
 }

@@ -1,9 +1,12 @@
+import { setTimeout as delay } from 'node:timers/promises';
 import type { NatsConnection } from '@nats-io/nats-core';
 import type { Simulation } from '#domain/design/design.ts';
 import type { Design } from '#domain/design/document.ts';
 import { placeholdersByName, sampleSubject } from '#domain/design/placeholder.ts';
 import { Cell } from '../../ground/serve/cell.ts';
 
+/** Without a server, nobody confirms a flush. */
+const FLUSH_MS = 1_000;
 const TICK_MS = 20;
 /** Limit for one tick, so that the host can answer other requests. */
 const MOST_IN_TICK = 2_000;
@@ -74,6 +77,8 @@ export class SimulationRun {
     this.#tell(Date.now(), failure);
     const connection = this.#connection;
     this.#connection = null;
+    // A close would drop the messages of the last tick, which are counted as published.
+    await Promise.race([connection?.flush().catch(() => undefined), delay(FLUSH_MS, null, { ref: false })]);
     await connection?.close().catch(() => undefined);
   }
 

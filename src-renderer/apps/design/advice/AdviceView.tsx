@@ -11,6 +11,7 @@ import { bytes, count, counted } from '../../../ui/figures.ts';
 import { Note } from '../../../ui/Note.tsx';
 import { Select } from '../../../ui/Select.tsx';
 import { Skeleton } from '../../../ui/Skeleton.tsx';
+import { Switch } from '../../../ui/Switch.tsx';
 import { useDesign } from '../document/design-state.ts';
 import { useAbout } from '../lint/use-about.ts';
 import { SubjectText } from '../parts/SubjectText.tsx';
@@ -27,9 +28,9 @@ const MOST_REPLACED = 8;
 /** Streams for the whole design or a branch, in two or three ways beside each other, with their cost and reasons. */
 export function AdviceView({ model }: { model: DesignModel }) {
   const { design, tree } = model;
-  const { branch, setBranch } = useAdviceBranch();
+  const { branch, changes } = useAdviceBranch();
   const shown = branch !== '' && tree.at(branch) ? branch : '';
-  const { answer, isBehind } = useAbout(design, { about: 'streams', branch: shown });
+  const { answer, isBehind } = useAbout(design, { about: 'streams', branch: shown, changes });
   const unknown = answer?.proposals[0]?.cost.unknown ?? 0;
   const branches = [...new Set([...tree.roots.map((root) => root.path), ...(shown === '' ? [] : [shown])])];
   return (
@@ -53,14 +54,29 @@ export function AdviceView({ model }: { model: DesignModel }) {
             ...branches.slice(0, 200).map((path) => ({ id: path, label: path })),
           ]}
           value={shown === '' ? WHOLE : shown}
-          onChange={(next) => setBranch(next === WHOLE ? '' : next)}
+          onChange={(next) => useAdviceBranch.setState({ branch: next === WHOLE ? '' : next })}
         />
       </header>
+      {design.streams.length > 0 && (
+        <div>
+          <Switch
+            isOn={changes === 'new'}
+            onChange={(isOn) => useAdviceBranch.setState({ changes: isOn ? 'new' : 'all' })}
+          >
+            Leave the streams of the design as they are
+          </Switch>
+        </div>
+      )}
       {answer === null ? (
         <Skeleton width="60%" />
       ) : answer.proposals.length === 0 ? (
-        <EmptyState icon="designer" title="No subject needs a stream">
-          Declare subjects as loss-critical, or say how long their messages must stay.
+        <EmptyState
+          icon="designer"
+          title={answer.stored > 0 ? 'Every subject that needs a stream has one' : 'No subject needs a stream'}
+        >
+          {answer.stored > 0
+            ? 'The System view shows them.'
+            : 'Declare subjects as loss-critical, or say how long their messages must stay.'}
         </EmptyState>
       ) : (
         <>

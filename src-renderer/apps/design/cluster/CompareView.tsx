@@ -1,11 +1,12 @@
 import { useEffect, useEffectEvent, useState } from 'react';
 import { endedSubjects } from '#domain/design/cluster/ended-subjects.ts';
 import type { ApplyReport, DesignStep } from '#domain/design/design.ts';
+import { environmentNames, environmentOn } from '#domain/design/environment.ts';
 import { toErrorData, type ErrorData } from '#domain/errors.ts';
 import type { OutputOf } from '../../../../src-main/contract/index.ts';
 import { matches, shownKeys } from '../../../actions/index.ts';
 import { useHost, useTopic } from '../../../host/index.ts';
-import { navigate } from '../../../state/route.ts';
+import { currentSite, navigate } from '../../../state/route.ts';
 import { announce } from '../../../ui/announcer.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Chip } from '../../../ui/Chip.tsx';
@@ -18,6 +19,7 @@ import { Switch } from '../../../ui/Switch.tsx';
 import { pathOfDesign } from '../designer-path.ts';
 import { saver } from '../document/design-saver.ts';
 import { useDesign } from '../document/design-state.ts';
+import { EnvironmentSelect } from '../environments/EnvironmentSelect.tsx';
 import { useLint } from '../lint/lint-store.ts';
 import { pathOfPlace } from '../namespace/places.ts';
 import { ApplyReportView } from './ApplyReportView.tsx';
@@ -42,12 +44,13 @@ export function CompareView({ id }: { id: string }) {
   const [isBusy, setBusy] = useState(false);
   const [isDespite, setDespite] = useState(false);
   const [round, setRound] = useState(0);
+  const [environment, setEnvironment] = useState(() => (design ? environmentOn(design, currentSite()) : null));
 
   useEffect(() => {
     let isCurrent = true;
     saver
       .flush()
-      .then(() => host.call('design.compare', { design: { id }, remove: [...removing] }))
+      .then(() => host.call('design.compare', { design: { id }, remove: [...removing], environment }))
       .then((found) => {
         if (!isCurrent) return;
         setComparison(found);
@@ -62,7 +65,7 @@ export function CompareView({ id }: { id: string }) {
     return () => {
       isCurrent = false;
     };
-  }, [host, id, design, removing, round, phase]);
+  }, [host, id, design, removing, round, phase, environment]);
 
   const apply = async () => {
     setBusy(true);
@@ -70,7 +73,7 @@ export function CompareView({ id }: { id: string }) {
     setReport(null);
     try {
       await saver.flush();
-      const done = await host.call('design.apply', { design: { id }, remove: [...removing] });
+      const done = await host.call('design.apply', { design: { id }, remove: [...removing], environment });
       setReport(done);
       setRemoving(new Set());
       announce(outcomeWords[done.outcome]);
@@ -107,6 +110,16 @@ export function CompareView({ id }: { id: string }) {
   }, []);
   return (
     <div className={styles.area} role="region" aria-label="Compare with cluster" tabIndex={-1}>
+      {design && environmentNames(design).length > 0 && (
+        <EnvironmentSelect
+          design={design}
+          value={environment}
+          onChange={(next) => {
+            setEnvironment(next);
+            setComparison(null);
+          }}
+        />
+      )}
       {error && (
         <ErrorNote
           error={error}
@@ -224,7 +237,7 @@ function lossOf({ name, loses }: DesignStep): string {
   return `${name}: ${loses.join(', ')}`;
 }
 
-function StepRow({ step }: { step: DesignStep }) {
+export function StepRow({ step }: { step: DesignStep }) {
   return (
     <li className={styles.step}>
       <Icon

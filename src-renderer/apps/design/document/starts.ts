@@ -1,5 +1,8 @@
-import { emptyDesign, type Design, type Placeholder } from '#domain/design/document.ts';
+import { acceptProposal, adviseDesign } from '#domain/design/advice/advise.ts';
+import { emptyDesign, type Design, type Placeholder, type PlannedStream } from '#domain/design/document.ts';
+import { applyChange } from '#domain/design/edit/change.ts';
 import { parseDesign } from '#domain/design/text/parse.ts';
+import { nanos } from '#domain/text/duration.ts';
 import fleetText from '../../../../resources/designs/fleet-telemetry.yaml?raw';
 import ordersText from '../../../../resources/designs/orders.yaml?raw';
 
@@ -17,13 +20,31 @@ const region: Placeholder = { name: 'region', type: 'enum', values: ['eu-west', 
 const id: Placeholder = { name: 'id', type: 'uuid' };
 const tenant: Placeholder = { name: 'tenant', type: 'slug', examples: ['acme', 'globex'], distinct: 200 };
 
-function shape(name: string, subjects: readonly string[], placeholders: readonly Placeholder[]): () => Design {
-  return () => ({
-    ...emptyDesign(name),
-    placeholders: [...placeholders],
-    subjects: subjects.map((subject) => ({ subject, kind: 'event', durability: 'loss-critical' })),
-  });
+/** Subjects with the streams that store them, so that a new design has no error. */
+function shape(
+  name: string,
+  subjects: readonly string[],
+  placeholders: readonly Placeholder[],
+  streams?: readonly PlannedStream[],
+): () => Design {
+  return () => {
+    const design: Design = {
+      ...emptyDesign(name),
+      placeholders: [...placeholders],
+      subjects: subjects.map((subject) => ({ subject, kind: 'event', durability: 'loss-critical' })),
+      streams: [...(streams ?? [])],
+    };
+    const [proposal] = adviseDesign(design, '', 'new').proposals;
+    return proposal ? applyChange(design, acceptProposal(design, proposal)).design : design;
+  };
 }
+
+const regionStreams = (region.values ?? []).map((value) => ({
+  name: value.toUpperCase().replace('-', '_'),
+  subjects: [`${value}.>`],
+  num_replicas: 3,
+  max_age: nanos({ days: 7 }),
+}));
 
 export const STARTS: readonly Start[] = [
   {
@@ -58,7 +79,7 @@ export const STARTS: readonly Start[] = [
     name: 'tenants',
     design: shape(
       'tenants',
-      ['{tenant}.shop.order.created', '{tenant}.shop.order.paid', '{tenant}.audit.login'],
+      ['tenants.{tenant}.shop.order.created', 'tenants.{tenant}.shop.order.paid', 'tenants.{tenant}.audit.login'],
       [tenant],
     ),
   },
@@ -71,6 +92,7 @@ export const STARTS: readonly Start[] = [
       'regions',
       ['{region}.orders.{id}.created', '{region}.orders.{id}.paid', '{region}.fleet.{id}.position'],
       [region, id],
+      regionStreams,
     ),
   },
   {

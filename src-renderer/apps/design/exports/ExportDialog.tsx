@@ -1,5 +1,6 @@
 import { useMemo, useState } from 'react';
 import type { Design } from '#domain/design/document.ts';
+import { environmentNames, inEnvironment } from '#domain/design/environment.ts';
 import { EXPORTS } from '#domain/design/export/index.ts';
 import { leavesOut } from '#domain/design/text/read-design.ts';
 import { announce } from '../../../ui/announcer.ts';
@@ -11,6 +12,7 @@ import { Note } from '../../../ui/Note.tsx';
 import { savePng } from '../../../ui/save-picture.ts';
 import { saveText } from '../../../ui/save-text.ts';
 import { Select } from '../../../ui/Select.tsx';
+import { EnvironmentSelect } from '../environments/EnvironmentSelect.tsx';
 import styles from './ExportDialog.module.css';
 
 interface ExportDialogProps {
@@ -32,15 +34,19 @@ const FORMATS = Object.entries(ALL).map(([id, one]) => ({
 /** Shows, copies or saves the design in the format of another tool. */
 export function ExportDialog({ design, format = 'nats-cli', onClose }: ExportDialogProps) {
   const [chosen, setChosen] = useState(format);
+  const [environment, setEnvironment] = useState<string | null>(null);
   const { title, fileName } = ALL[chosen];
   const isPicture = chosen === 'svg' || chosen === 'png';
   const made = useMemo(() => {
     try {
-      return { text: ALL[chosen].text(design), wrong: null };
+      return {
+        text: ALL[chosen].text(environment === null ? design : inEnvironment(design, environment)),
+        wrong: null,
+      };
     } catch (error) {
       return { text: '', wrong: error instanceof Error ? error.message : String(error) };
     }
-  }, [chosen, design]);
+  }, [chosen, design, environment]);
   const isIncomplete = useMemo(() => leavesOut(design), [design]);
   const copy = async () =>
     announce((await copyText(made.text)) ? `Copied ${title}` : 'The clipboard is not available.');
@@ -68,6 +74,9 @@ export function ExportDialog({ design, format = 'nats-cli', onClose }: ExportDia
     >
       <div className="stack">
         <Select label="Format" options={FORMATS} value={chosen} onChange={setChosen} />
+        {environmentNames(design).length > 0 && (
+          <EnvironmentSelect design={design} value={environment} onChange={setEnvironment} />
+        )}
         {isIncomplete && (
           <Note kind="late" title="The design has invalid values">
             The export does not contain them. Open the Text view to see and correct them.

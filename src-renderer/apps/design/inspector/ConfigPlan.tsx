@@ -1,8 +1,8 @@
 import { useState } from 'react';
-import type { ConfigField } from '#domain/config/config-field.ts';
 import { consumerFields } from '#domain/consumer/config/index.ts';
 import { consumerName, type PlannedConsumer } from '#domain/design/document.ts';
 import { addItem, updateItem } from '#domain/design/edit/items.ts';
+import type { Configured } from '#domain/design/environment.ts';
 import { streamFields } from '#domain/stream/config/index.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Chip } from '../../../ui/Chip.tsx';
@@ -11,14 +11,13 @@ import { Icon } from '../../../ui/Icon.tsx';
 import { Inspector, Section } from '../../../ui/Inspector.tsx';
 import { useDesign } from '../document/design-state.ts';
 import type { DesignModel } from '../view/design-model.ts';
-import { readConfig, showConfig } from './config-text.ts';
+import { showConfig } from './config-text.ts';
+import { ConfigValue, type AnyField } from './ConfigValue.tsx';
 import { GonePlan } from './GonePlan.tsx';
 import styles from './inspector.module.css';
 import { NotesOf } from './NotesOf.tsx';
 import { remove } from './remove-item.ts';
 import { ValueField } from './ValueField.tsx';
-
-type AnyField = ConfigField<string, string>;
 
 interface StreamPlanProps {
   model: DesignModel;
@@ -189,7 +188,7 @@ interface FieldsProps {
   fields: readonly AnyField[];
   /** Names of those that are always shown. */
   first: readonly string[];
-  config: Readonly<Record<string, unknown>>;
+  config: Configured;
   onTake: (field: string, value: unknown) => void;
   rename: { label: string; value: string; onTake: (text: string) => string | null };
 }
@@ -199,29 +198,21 @@ function Fields({ fields, first, config, onTake, rename }: FieldsProps) {
   const [showsAll, setShowsAll] = useState(false);
   const main = first.flatMap((name) => fields.find((field) => field.name === name) ?? []);
   const others = fields.filter((field) => !first.includes(field.name));
-  const shown = [...main, ...others.filter((field) => showsAll || config[field.name] !== undefined)];
+  const shown = [
+    ...main,
+    ...others.filter((field) => showsAll || config[field.name] !== undefined || elsewhere(config, field) !== ''),
+  ];
   return (
     <Section title="Configuration">
       <ValueField label={rename.label} value={rename.value} isMono onTake={rename.onTake} />
       {shown.map((field) => (
-        <ValueField
+        <ConfigValue
           key={field.name}
+          field={field}
           label={field.label}
-          value={showConfig(config[field.name], field.unit)}
-          placeholder={defaultWord(field)}
-          isMono
-          choices={
-            field.choices?.map((choice) => choice.value) ?? (field.unit === 'switch' ? ['true', 'false'] : undefined)
-          }
-          onTake={(text) => {
-            const read = readConfig(text, field.unit);
-            if ('wrong' in read) return read.wrong;
-            const known = field.choices?.some((choice) => choice.value === read.value) ?? true;
-            if (!known && read.value !== undefined)
-              return `Enter one of these values: ${field.choices?.map((one) => one.value).join(', ')}.`;
-            onTake(field.name, read.value);
-            return null;
-          }}
+          value={config[field.name]}
+          help={elsewhere(config, field)}
+          onTake={(value) => onTake(field.name, value)}
         />
       ))}
       <div className={styles.actions}>
@@ -233,10 +224,13 @@ function Fields({ fields, first, config, onTake, rename }: FieldsProps) {
   );
 }
 
-function defaultWord(field: AnyField): string {
-  if (field.default === null || field.default === undefined) return '';
-  if (field.unlimited !== undefined && field.default === field.unlimited) return 'no limit';
-  return showConfig(field.default, field.unit);
+/** "dev: 1, staging: 2". */
+function elsewhere({ environments = {} }: Configured, { name, unit }: AnyField): string {
+  return Object.entries(environments)
+    .flatMap(([environment, own]) =>
+      own[name] === undefined ? [] : [`${environment}: ${showConfig(own[name], unit)}`],
+    )
+    .join(', ');
 }
 
 function take(list: 'streams' | 'consumers', at: number, field: string, value: unknown): void {

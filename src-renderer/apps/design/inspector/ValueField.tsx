@@ -13,13 +13,25 @@ interface ValueFieldProps {
   choices?: readonly string[] | undefined;
   isMono?: boolean;
   isLong?: boolean;
+  /** In a table, whose heads say what the label does. */
+  isCell?: boolean;
 }
 
 /** A longer text is scrolled. */
 const MOST_ROWS = 14;
 
 /** A value with its label on the left. It is saved when the user leaves the field. Esc restores the earlier value. */
-export function ValueField({ label, value, onTake, placeholder, help, choices, isMono, isLong }: ValueFieldProps) {
+export function ValueField({
+  label,
+  value,
+  onTake,
+  placeholder,
+  help,
+  choices,
+  isMono,
+  isLong,
+  isCell,
+}: ValueFieldProps) {
   const [typed, setTyped] = useState<string | null>(null);
   const [problem, setProblem] = useState<string | null>(null);
   const dropped = useRef(false);
@@ -50,8 +62,10 @@ export function ValueField({ label, value, onTake, placeholder, help, choices, i
     onBlur: take,
   };
   return (
-    <div className={styles.field}>
-      <label htmlFor={id}>{label}</label>
+    <div className={isCell ? undefined : styles.field}>
+      <label htmlFor={id} className={isCell ? 'visually-hidden' : undefined}>
+        {label}
+      </label>
       <div>
         {isLong ? (
           <textarea

@@ -68,7 +68,7 @@ function lintSoon(): void {
 }
 
 function answerTo(asked: Design, question: Question): Answers[keyof Answers] {
-  if (question.about === 'streams') return adviseDesign(asked, question.branch);
+  if (question.about === 'streams') return adviseDesign(asked, question.branch, question.changes);
   const { tenant } = question;
   return { ...isolationOf(asked), tenants: tenant === null ? [] : acrossTenants(asked, tenant) };
 }

@@ -3,6 +3,7 @@ import type { Design } from '#domain/design/document.ts';
 import type { Change } from '#domain/design/edit/change.ts';
 import { announce } from '../../../ui/announcer.ts';
 import { counted } from '../../../ui/figures.ts';
+import { showAdvice } from '../advice/advice-branch.ts';
 import { useDesign } from '../document/design-state.ts';
 import type { LintReport, PlainFinding } from './plain-finding.ts';
 import { stepsBetween } from './steps-between.ts';
@@ -74,6 +75,8 @@ export function startLint(): () => void {
 
 /** Does a fix of a finding, or the first one. */
 export async function applyFix(finding: PlainFinding, fix = 0): Promise<void> {
+  const advice = finding.fixes[fix]?.advice;
+  if (advice) return showAdvice('', advice);
   await doAsked((ask) => ({ do: 'fix', ask, at: finding.at, fix, revision: useLint.getState().report?.revision ?? 0 }));
 }
 

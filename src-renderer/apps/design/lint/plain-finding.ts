@@ -1,10 +1,10 @@
-import type { Finding } from '#domain/design/lint/finding.ts';
+import type { Finding, Fix } from '#domain/design/lint/finding.ts';
 
 /** A finding as it goes from the worker to the page: what a fix does stays with the worker. */
 export type PlainFinding = Omit<Finding, 'fixes'> & {
   /** Place among all findings of its revision. */
   at: number;
-  fixes: { title: string; safe: boolean }[];
+  fixes: Omit<Fix, 'change'>[];
 };
 
 /** The findings of lint for one revision of a design. */
@@ -42,7 +42,7 @@ export function reportOf(findings: readonly Finding[], revision: number, tookMs:
     findings: findings.slice(0, MOST_FINDINGS).map(({ fixes, ...finding }, at) => ({
       ...finding,
       at,
-      fixes: fixes.map(({ title, safe }) => ({ title, safe })),
+      fixes: fixes.map(({ change: _change, ...fix }) => fix),
     })),
   };
 }

@@ -17,7 +17,8 @@ export type ToWorker =
   | { do: 'question'; ask: number; question: Question };
 
 /** What takes too long beside the drawing of a large design. */
-export type Question = { about: 'streams'; branch: string } | { about: 'isolation'; tenant: string | null };
+export type Question =
+  { about: 'streams'; branch: string; changes: 'all' | 'new' } | { about: 'isolation'; tenant: string | null };
 
 export interface Answers {
   streams: Advice;

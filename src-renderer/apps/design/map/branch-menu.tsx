@@ -1,10 +1,8 @@
 import { shownKeys } from '../../../actions/index.ts';
 import { openDialog } from '../../../state/dialogs.ts';
-import { navigate } from '../../../state/route.ts';
 import type { MenuEntry, MenuGroup } from '../../../ui/Menu.tsx';
 import { toast } from '../../../ui/toasts.ts';
-import { useAdviceBranch } from '../advice/advice-branch.ts';
-import { pathOfDesign } from '../designer-path.ts';
+import { showAdvice } from '../advice/advice-branch.ts';
 import { useDesign } from '../document/design-state.ts';
 import type { DesignModel } from '../view/design-model.ts';
 import { copyUnder, duplicate, lastOf, moveUnder, removeBranches, spread, takeOut } from './branch-edits.ts';
@@ -37,10 +35,7 @@ export function branchMenu(model: DesignModel, path: string): MenuGroup[] {
         entry('add', `Add below ${lastOf(path)}`, () => map.edit({ kind: 'add', under: path }), '.'),
         entry('rename', 'Rename', () => map.edit({ kind: 'rename', path }), 'F2'),
         entry('duplicate', 'Duplicate', () => tellRefusal(duplicate(path)), 'Mod+D'),
-        entry('streams', 'Which streams to form', () => {
-          useAdviceBranch.getState().setBranch(path);
-          navigate(pathOfDesign(useDesign.getState().id ?? '', 'streams'));
-        }),
+        entry('streams', 'Which streams to form', () => showAdvice(path)),
       ],
     },
     {

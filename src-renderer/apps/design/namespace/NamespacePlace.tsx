@@ -2,7 +2,7 @@ import type { ReactNode } from 'react';
 import { navigate } from '../../../state/route.ts';
 import { BarLinks } from '../../../ui/BarLinks.tsx';
 import { ScreenBar } from '../../../ui/ScreenBar.tsx';
-import { EnvironmentsPlace } from './EnvironmentsPlace.tsx';
+import { Comparison } from '../environments/Comparison.tsx';
 import { HistoryPlace } from './HistoryPlace.tsx';
 import styles from './namespace.module.css';
 import { placeLinks, type Place } from './places.ts';
@@ -15,7 +15,7 @@ export function NamespacePlace({ place, rest }: { place: Place; rest: readonly s
     traffic: () => <TrafficPlace />,
     rename: () => <RenamePlace key={rest.join(' ')} from={rest[0] ?? ''} to={rest[1] ?? ''} />,
     history: () => <HistoryPlace />,
-    environments: () => <EnvironmentsPlace />,
+    environments: () => <Comparison plan={null} />,
   };
   return (
     <div className="fill-column">

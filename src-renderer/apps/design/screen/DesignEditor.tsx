@@ -17,6 +17,7 @@ import { useDesign } from '../document/design-state.ts';
 import { DocumentMenu } from '../document/DocumentMenu.tsx';
 import { SavingNote } from '../document/SavingNote.tsx';
 import { useOpenDesign, type Opening } from '../document/use-open-design.ts';
+import { EnvironmentsView } from '../environments/EnvironmentsView.tsx';
 import { DesignInspector } from '../inspector/DesignInspector.tsx';
 import { IsolationView } from '../isolation/IsolationView.tsx';
 import { lintWithRules, startLint } from '../lint/lint-store.ts';
@@ -24,8 +25,8 @@ import { LintPanel } from '../lint/LintPanel.tsx';
 import { AddSubject } from '../map/AddSubject.tsx';
 import { useMapView } from '../map/map-view-state.ts';
 import { MapView } from '../map/MapView.tsx';
-import { SystemView } from '../system/SystemView.tsx';
 import { PartitionView } from '../partition/PartitionView.tsx';
+import { SystemView } from '../system/SystemView.tsx';
 import { TableView } from '../table/TableView.tsx';
 import { TextView } from '../text/TextView.tsx';
 import type { DesignModel } from '../view/design-model.ts';
@@ -35,7 +36,7 @@ import { DesignerBar } from './DesignerBar.tsx';
 import { useDesignerKeys } from './use-designer-keys.ts';
 
 /** Views that need the room of the inspector. */
-const WIDE: ReadonlySet<View> = new Set(['compare', 'audit', 'streams', 'isolation', 'partitions']);
+const WIDE: ReadonlySet<View> = new Set(['compare', 'audit', 'streams', 'isolation', 'partitions', 'environments']);
 
 interface DesignEditorProps {
   id: string;
@@ -81,6 +82,7 @@ function OpenDesign({ id, view, design }: DesignEditorProps & { design: DesignMo
         {view === 'streams' && <AdviceView model={model} />}
         {view === 'isolation' && <IsolationView id={id} model={model} />}
         {view === 'partitions' && <PartitionView key={id} design={design} />}
+        {view === 'environments' && <EnvironmentsView id={id} design={design} />}
         {view === 'compare' && <CompareView id={id} />}
         {view === 'table' && <TableView model={model} />}
         {view === 'text' && <TextView id={id} />}

@@ -3,7 +3,7 @@ import { openDialog } from '../../../state/dialogs.ts';
 import { navigate } from '../../../state/route.ts';
 import { IconButton } from '../../../ui/IconButton.tsx';
 import { Menu } from '../../../ui/Menu.tsx';
-import { useAdviceBranch } from '../advice/advice-branch.ts';
+import { showAdvice } from '../advice/advice-branch.ts';
 import { SimulateDialog } from '../cluster/SimulateDialog.tsx';
 import { pathOfDesign } from '../designer-path.ts';
 import { DiscoverDialog } from '../discover/DiscoverDialog.tsx';
@@ -39,10 +39,7 @@ export function MoreMenu({ id, model }: { id: string; model: DesignModel }) {
               id: 'streams',
               label: 'Which streams to form',
               icon: 'streams',
-              onSelect: () => {
-                useAdviceBranch.getState().setBranch('');
-                navigate(pathOfDesign(id, 'streams'));
-              },
+              onSelect: () => showAdvice(''),
             },
             {
               id: 'isolation',
@@ -55,6 +52,12 @@ export function MoreMenu({ id, model }: { id: string; model: DesignModel }) {
               label: 'Order with many workers',
               icon: 'split',
               onSelect: () => navigate(pathOfDesign(id, 'partitions')),
+            },
+            {
+              id: 'environments',
+              label: 'Environments',
+              icon: 'cluster',
+              onSelect: () => navigate(pathOfDesign(id, 'environments')),
             },
             {
               id: 'rules',

@@ -1,5 +1,14 @@
 import { useVirtualizer } from '@tanstack/react-virtual';
-import { useDeferredValue, useEffect, useMemo, useRef, useState, type ClipboardEvent, type KeyboardEvent } from 'react';
+import {
+  useDeferredValue,
+  useEffect,
+  useMemo,
+  useRef,
+  useState,
+  type ClipboardEvent,
+  type CSSProperties,
+  type KeyboardEvent,
+} from 'react';
 import { removeSubjects } from '#domain/design/edit/items.ts';
 import { TABLE_COLUMNS, type ColumnId } from '#domain/design/table/columns.ts';
 import { announce } from '../../../ui/announcer.ts';
@@ -21,7 +30,7 @@ import styles from './TableView.module.css';
 
 const ROW = 28;
 const WIDTHS: Readonly<Record<ColumnId, string>> = {
-  subject: 'minmax(260px, 2.4fr)',
+  subject: 'minmax(var(--subject-width), 2.4fr)',
   durability: '108px',
   kind: '86px',
   rate: '84px',
@@ -41,6 +50,11 @@ export function TableView({ model }: { model: DesignModel }) {
   const chosen = useDesign((state) => state.chosen);
   const wanted = useDeferredValue(filter);
   const { subjects } = model.design;
+  // Subjects differ in their last token, so the column is as wide as the longest.
+  const letters = useMemo(() => subjects.reduce((most, one) => Math.max(most, one.subject.length), 0), [subjects]);
+  const subjectWidth = {
+    '--subject-width': `${Math.min(640, Math.max(260, Math.ceil(letters * 7.3) + 20))}px`,
+  } as CSSProperties;
   const places = useMemo(() => tablePlaces(subjects, sort, wanted), [subjects, sort, wanted]);
   const [block, setBlock] = useState<Block>(() => startBlock(places, subjects, chosen));
   const [editing, setEditing] = useState<{ start: string | null } | null>(null);
@@ -176,6 +190,7 @@ export function TableView({ model }: { model: DesignModel }) {
         tabIndex={-1}
         aria-label="Subjects"
         data-grid="subjects"
+        style={subjectWidth}
         aria-rowcount={places.length + 1}
         aria-colcount={TABLE_COLUMNS.length + 1}
         aria-multiselectable="true"

@@ -1,0 +1,76 @@
+import { consumerName, emptyDesign, type Design, type DesignList } from '../document.ts';
+import type { Change } from '../edit/change.ts';
+import { addItem, removeItem } from '../edit/items.ts';
+import { withValues, type Configured } from '../environment.ts';
+import { streamOfRow, thingsOf, type Environment, type EnvironmentRow } from './environments.ts';
+
+type Row = Pick<EnvironmentRow, 'kind' | 'name'>;
+
+/**
+ * A design with nothing but one thing as an environment has it; empty if it has none. Applied to another cluster, it
+ * ends their difference.
+ */
+export function partFor(row: Row, from: NonNullable<Environment>, name: string): Design {
+  const part = emptyDesign(name);
+  const config = thingsOf(from).find((one) => one.kind === row.kind && one.name === row.name)?.config;
+  if (config === undefined) return part;
+  const values = Object.fromEntries(
+    Object.entries(config).filter(([, value]) => value !== undefined && value !== null),
+  );
+  const naming = row.kind === 'mapping' ? { subject: row.name } : row.kind === 'role' ? { name: row.name } : {};
+  return { ...part, [listOf(row)]: [{ ...naming, ...values }] };
+}
+
+/** How an apply names the thing, to delete it. */
+export function removalOf(row: Row): string {
+  return listOf(row) === 'streams' ? `stream:${streamOfRow(row)}` : `${row.kind}:${row.name}`;
+}
+
+interface DesignRepair {
+  change: Change;
+  /** Whether all environments get it. */
+  isCommon: boolean;
+}
+
+/**
+ * Gives one environment of a design what `part` has.
+ *
+ * @param environment `null` for the common values
+ * @param fields those that differ
+ */
+export function repairDesign(
+  design: Design,
+  environment: string | null,
+  row: Row,
+  part: Design,
+  fields: readonly string[],
+): DesignRepair {
+  const list = listOf(row);
+  const wanted = part[list][0] as Record<string, unknown> | undefined;
+  const at = design[list].findIndex(
+    (item) => nameOf(list, item) === (list === 'streams' ? streamOfRow(row) : row.name),
+  );
+  const item = design[list][at];
+  if (wanted === undefined) return { change: removeItem(design, list, at), isCommon: true };
+  if (item === undefined) return { change: addItem(design, list, wanted as never), isCommon: true };
+  const values = Object.fromEntries(fields.map((field) => [field, wanted[field]]));
+  const where = list === 'streams' || list === 'consumers' ? environment : null;
+  const cleared = where === null && 'filter_subjects' in values ? { filter_subject: undefined } : {};
+  const insert = [withValues(item as Configured, where, { ...cleared, ...values })];
+  return {
+    change: {
+      title: `Change ${row.kind} ${row.name}`,
+      steps: [{ list, at, remove: 1, insert } as Change['steps'][number]],
+    },
+    isCommon: where === null,
+  };
+}
+
+function listOf({ kind }: Row) {
+  return kind === 'consumer' ? 'consumers' : kind === 'mapping' ? 'mappings' : kind === 'role' ? 'roles' : 'streams';
+}
+
+function nameOf(list: DesignList, item: Record<string, unknown>): unknown {
+  if (list === 'consumers') return `${String(item['stream'])}/${consumerName(item as Design['consumers'][number])}`;
+  return list === 'mappings' ? item['subject'] : item['name'];
+}

@@ -1,0 +1,66 @@
+import { formatCount } from '#domain/text/count.ts';
+import { nanos, nanosFromWire, parseDuration, type Nanos } from '#domain/text/duration.ts';
+import { acceptProposal, adviseDesign } from '../advice/advise.ts';
+import { ageWords } from '../advice/reasons.ts';
+import type { PlannedStream, PlannedSubject } from '../document.ts';
+import type { Coverage } from '../match/coverage.ts';
+import type { Fix, Told } from './finding.ts';
+import { changeStream } from './fixes.ts';
+
+/** A stream may keep a subject this many times as long as it needs. */
+const LONGER = 2;
+
+/** Subjects whose stream keeps them shorter than they ask for, or much longer. One finding for each stream and `keep`. */
+export function checkKeep(
+  subjects: readonly PlannedSubject[],
+  streams: ReadonlyMap<string, PlannedStream>,
+  coverage: Coverage,
+): Told[] {
+  const timed = subjects.flatMap((planned) => {
+    const { subject, keep } = planned;
+    if (keep === undefined || keep === 'last' || keep === 'done') return [];
+    return coverage.capturesOf(subject).map(({ stream }) => ({ planned, keep, stream }));
+  });
+  return [...Map.groupBy(timed, ({ stream, keep }) => `${stream} ${keep}`).values()].flatMap((own): Told[] => {
+    const { planned, keep, stream } = own[0] as (typeof own)[number];
+    const { max_age: age = 0, retention = 'limits' } = streams.get(stream) as PlannedStream;
+    if (typeof age !== 'number' || !Number.isInteger(age) || age < 0) return [];
+    const [wanted, kept] = [keep === 'forever' ? nanos({}) : parseDuration(keep), nanosFromWire(age)];
+    const isShorter = (kept || Infinity) < (wanted || Infinity);
+    if (!isShorter && (retention !== 'limits' || (kept || Infinity) <= (wanted || Infinity) * LONGER)) return [];
+    const what = own.length === 1 ? planned.subject : `${planned.subject} and ${formatCount(own.length - 1)} more`;
+    const setAge: Fix = {
+      title: `Keep ${stream} ${wanted === 0 ? '' : 'for '}${timeWords(wanted)}`,
+      safe: false,
+      change: (design) => changeStream(design, stream, () => ({ max_age: wanted })),
+    };
+    return [
+      {
+        rule: 'keep-differs',
+        target: { is: 'subject', subject: planned.subject },
+        also: [{ is: 'stream', stream }],
+        text: `${what} must stay ${timeWords(wanted)}, but ${stream} keeps ${own.length === 1 ? 'it' : 'them'} ${timeWords(kept)}.`,
+        // One order needs one stream, whatever that costs.
+        ...(!isShorter && own.every((one) => one.planned.order !== undefined) ? { severity: 'note' } : {}),
+        fixes: [...(isShorter ? [setAge] : []), formStreams('all')],
+      },
+    ];
+  });
+}
+
+/** The first proposal of the advice. */
+export function formStreams(advice: 'all' | 'new'): Fix {
+  return {
+    title: advice === 'new' ? 'Form streams for them' : 'Form streams by retention',
+    safe: false,
+    advice,
+    change: (design) => {
+      const [first] = adviseDesign(design, '', advice).proposals;
+      return first === undefined ? { title: 'Change nothing', steps: [] } : acceptProposal(design, first);
+    },
+  };
+}
+
+function timeWords(age: Nanos): string {
+  return age === 0 ? 'without end' : ageWords(age);
+}

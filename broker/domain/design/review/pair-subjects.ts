@@ -1,0 +1,78 @@
+import { isSubset } from '#domain/subject/subject.ts';
+import type { Design, PlannedSubject } from '../document.ts';
+import { PatternIndex } from '../match/pattern-index.ts';
+import { toPattern } from '../tokens.ts';
+
+/** A subject in two versions. One of them is `null` if it came or went. */
+export interface SubjectPair {
+  before: PlannedSubject | null;
+  after: PlannedSubject | null;
+  /** `mapped`: renamed, and a mapping leads from the old name to the new. */
+  how: 'same' | 'widened' | 'narrowed' | 'mapped' | 'renamed';
+}
+
+/** Finds each subject again: by its name, by what it matches, by a mapping, or by what else the design says of it. */
+export function pairSubjects(base: Design, head: Design): SubjectPair[] {
+  const [gone, come] = [new Set(base.subjects), new Set(head.subjects)];
+  const pairs: SubjectPair[] = [];
+  const pair = (before: PlannedSubject, after: PlannedSubject, how: SubjectPair['how']): void => {
+    pairs.push({ before, after, how });
+    gone.delete(before);
+    come.delete(after);
+  };
+  /** Pairs those that alone have their key on both sides. */
+  const byKey = (how: SubjectPair['how'], keyOf: (one: PlannedSubject) => string | undefined): void => {
+    const next = Map.groupBy(come, keyOf);
+    for (const [key, [before, ...others]] of Map.groupBy(gone, keyOf)) {
+      const [after, ...more] = next.get(key) ?? [];
+      if (key && before && after && others.length + more.length === 0) pair(before, after, how);
+    }
+  };
+  byKey('same', (one) => one.subject);
+  byKey('same', (one) => toPattern(one.subject));
+  const index = new PatternIndex<PlannedSubject>();
+  for (const one of come) index.add(toPattern(one.subject), one);
+  for (const before of gone) {
+    const old = toPattern(before.subject);
+    for (const after of index.colliding(old)) {
+      if (isSubset(old, toPattern(after.subject))) pair(before, after, 'widened');
+      else if (isSubset(toPattern(after.subject), old)) pair(before, after, 'narrowed');
+    }
+  }
+  for (const before of gone) {
+    const found = mappedTo(head, before).flatMap((pattern) => [...index.colliding(pattern)]);
+    const [after, other] = found.length > 1 ? found.filter((one) => lastWord(one) === lastWord(before)) : found;
+    if (after && !other) pair(before, after, 'mapped');
+  }
+  byKey('renamed', (one) => one.purpose);
+  byKey('renamed', (one) => (one.schema === undefined ? undefined : JSON.stringify([one.schema, one.publishers])));
+  byKey('renamed', (one) => one.publishers && `${lastWord(one)} ${one.publishers.join(' ')}`);
+  byKey(
+    'renamed',
+    (one) => one.publishers && JSON.stringify([one.publishers, one.subscribers, one.rate, one.size, one.schema]),
+  );
+  return [
+    ...pairs,
+    ...[...gone].map((before): SubjectPair => ({ before, after: null, how: 'same' })),
+    ...[...come].map((after): SubjectPair => ({ before: null, after, how: 'same' })),
+  ];
+}
+
+/** The patterns that the mappings make of all messages of a subject. */
+function mappedTo({ mappings }: Design, { subject }: PlannedSubject): string[] {
+  const tokens = toPattern(subject).split('.');
+  return mappings
+    .filter((mapping) => isSubset(tokens.join('.'), mapping.subject))
+    .flatMap(({ subject: from, to }) => {
+      const tail = tokens.slice(from.split('.').length - 1).join('.');
+      return to.map((target) => target.subject.replaceAll(/\{\{.*?\}\}|\$\d+/g, '*').replace(/>$/, () => tail));
+    });
+}
+
+function lastWord({ subject }: PlannedSubject): string {
+  return (
+    toPattern(subject)
+      .split('.')
+      .findLast((token) => token !== '*') ?? ''
+  );
+}

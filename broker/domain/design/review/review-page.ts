@@ -1,0 +1,133 @@
+import { svgText } from '#domain/text/svg-text.ts';
+import type { Design } from '../document.ts';
+import { mermaid } from '../export/mermaid.ts';
+import { webPage } from '../export/web-page.ts';
+import { layOutByDomain } from '../system/by-domain.ts';
+import { wholeSvg, type Emphasis } from '../system/draw.ts';
+import { THEMED } from '../system/palette.ts';
+import { shapeText } from '../system/shape.ts';
+import { partOf, systemOf, type System, type Thing } from '../system/system.ts';
+import { RISKS, type Risk } from './change.ts';
+import { RISK_TITLES, verdictOf, type Review } from './review.ts';
+
+/** GitHub takes 65,536 characters in a comment. */
+const MOST_ROWS = 60;
+const MOST_DRAWN = 20;
+const WORST: Record<Risk, string> = { breaks: 'breaks', look: 'needs a look', safe: 'safe' };
+
+interface Table {
+  title: string;
+  risk: Risk | null;
+  heads: string[];
+  /** The first cell of each row is a name. */
+  rows: string[][];
+}
+
+/** For a pull request: tables, and a Mermaid chart of the part that changes. */
+export function reviewMarkdown(review: Review, head: Design): string {
+  const part = partOf(
+    systemOf(head),
+    review.changes.filter((one) => one.kind === 'subject').map((one): Thing => `subject ${one.name}`),
+  );
+  const isDrawn = part.subjects.length > 0 && part.subjects.length <= MOST_DRAWN;
+  const line = (cells: readonly string[]): string => `| ${cells.join(' | ')} |`;
+  return [
+    `## Design review of ${plain(head.name)}`,
+    `**${verdictOf(review)}**`,
+    ...tablesOf(review).flatMap(({ title, heads, rows }) => [
+      `### ${title}`,
+      [
+        line(heads),
+        line(heads.map(() => '---')),
+        ...rows
+          .slice(0, MOST_ROWS)
+          .map(([name = '', ...cells]) =>
+            line([`\`${name.replaceAll(/[`\r\n]/g, ' ').replaceAll('|', '\\|')}\``, ...cells.map(plain)]),
+          ),
+      ].join('\n'),
+      ...(rows.length > MOST_ROWS ? [`And ${rows.length - MOST_ROWS} more.`] : []),
+    ]),
+    ...(isDrawn ? ['### The changed subjects, afterwards', `\`\`\`mermaid\n${mermaid(part)}\`\`\``] : []),
+  ]
+    .join('\n\n')
+    .concat('\n');
+}
+
+/** One file with the map before and after, on which the changes are marked. */
+export function reviewPage(review: Review, base: Design, head: Design): string {
+  const maps = (
+    [
+      ['After', head],
+      ['Before', base],
+    ] as const
+  ).flatMap(([title, design]) => {
+    const system = systemOf(design);
+    if (review.changes.length === 0 || system.subjects.length + system.stores.length === 0) return [];
+    const picture = layOutByDomain(
+      system,
+      { width: 1280, height: system.subjects.length <= 16 ? Infinity : 800 },
+      design.map?.places,
+    );
+    return [
+      `<h2>${title}</h2>`,
+      shapeText(wholeSvg(picture, title, { palette: THEMED, emphasis: emphasisOf(review, system) })),
+    ];
+  });
+  return webPage(`Design review of ${head.name}`, [
+    `<p><strong class="${review.counts.breaks > 0 ? 'down' : ''}">${verdictOf(review)}</strong></p>`,
+    ...tablesOf(review).map(({ title, risk, heads, rows }) => {
+      const body = rows.map(
+        ([name = '', ...cells]) =>
+          `<tr><td><code>${svgText(name)}</code>${cells.map((cell) => `<td>${svgText(cell)}`).join('')}`,
+      );
+      return `<h2 class="${risk === 'breaks' ? 'down' : risk === 'look' ? 'late' : ''}">${title}</h2>\n<table><tr><th>${heads.join('<th>')}\n${body.join('\n')}</table>`;
+    }),
+    ...maps,
+  ]);
+}
+
+function tablesOf({ changes, affected }: Review): Table[] {
+  return [
+    ...RISKS.map((risk) => ({
+      ...{ title: RISK_TITLES[risk], risk, heads: ['Name', 'Change', 'Details', 'Affects'] },
+      rows: changes
+        .filter((one) => one.risk === risk)
+        .map(({ kind, name, what, text, affects }) => [name, `${kind} ${what}`, text, affects.join(', ')]),
+    })),
+    {
+      ...{ title: 'Who is affected', risk: null, heads: ['Service', 'Owner', 'Changes', 'The worst'] },
+      rows: affected.map(({ service, owner, risk, changes: count }) => [
+        service,
+        owner ?? '',
+        String(count),
+        WORST[risk],
+      ]),
+    },
+  ].filter(({ rows }) => rows.length > 0);
+}
+
+function emphasisOf({ changes, affected }: Review, { routes }: System): Emphasis {
+  const TONES = { breaks: 'down', look: 'late', safe: 'lit' } as const;
+  // The worst come last, and so count.
+  const changed = new Map(
+    changes.toReversed().map(({ kind, name, risk }) => [`${kind} ${name}` as Thing, TONES[risk]]),
+  );
+  const met = routes.flatMap((route) => {
+    const tone = changed.get(`subject ${route.subject.name}`);
+    return tone ? [[route, tone] as const] : [];
+  });
+  const around = met.flatMap(([route]) => route.things.map((thing) => [thing, 'lit'] as const));
+  const services = affected.map(({ service, risk }) => [`service ${service}`, TONES[risk]] as const);
+  return {
+    routes: new Map(met),
+    things: new Map<Thing, 'down' | 'late' | 'lit'>([...around, ...services, ...changed]),
+  };
+}
+
+/** Names stay text: no markup, no link, and no mention that notifies somebody. */
+function plain(text: string): string {
+  return text
+    .replaceAll(/[\\`*_[\]<>|~$&#]/g, '\\$&')
+    .replaceAll('@', '@\u200b')
+    .replaceAll(/[\r\n]+/g, ' ');
+}

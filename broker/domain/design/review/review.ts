@@ -1,0 +1,78 @@
+import { formatCountOf } from '#domain/text/count.ts';
+import type { Design } from '../document.ts';
+import type { Finding } from '../lint/finding.ts';
+import { lintDesign } from '../lint/lint-session.ts';
+import { systemOf } from '../system/system.ts';
+import { assetChanges } from './asset-changes.ts';
+import { RISKS, type ReviewedChange, type Risk } from './change.ts';
+import { subjectChanges } from './subject-changes.ts';
+
+/** Two versions of a design as an architect compares them. */
+export interface Review {
+  /** The riskiest first. */
+  changes: ReviewedChange[];
+  counts: Record<Risk, number>;
+  /** The services that a change affects, with the worst of these changes. */
+  affected: { service: string; owner: string | null; risk: Risk; changes: number }[];
+}
+
+export const RISK_TITLES: Record<Risk, string> = {
+  breaks: 'What breaks',
+  look: 'What needs a look',
+  safe: 'What is safe',
+};
+
+export function reviewDesigns(before: Design, after: Design): Review {
+  const [base, head] = [
+    { design: before, system: systemOf(before) },
+    { design: after, system: systemOf(after) },
+  ];
+  const worst = (a: { risk: Risk }, b: { risk: Risk }): number => RISKS.indexOf(a.risk) - RISKS.indexOf(b.risk);
+  const changes = [...subjectChanges(base, head), ...assetChanges(base, head), ...newErrors(before, after)].toSorted(
+    worst,
+  );
+  const owners = new Map([...base.system.services, ...head.system.services].map((one) => [one.name, one.owner]));
+  const byService = Map.groupBy(
+    changes.flatMap(({ risk, affects }) => affects.map((service) => ({ service, risk }))),
+    (one) => one.service,
+  );
+  const count = (risk: Risk): number => changes.filter((one) => one.risk === risk).length;
+  return {
+    changes,
+    counts: { breaks: count('breaks'), look: count('look'), safe: count('safe') },
+    affected: [...byService]
+      .map(([service, own]) => ({
+        service,
+        owner: owners.get(service) ?? null,
+        risk: own[0]?.risk ?? 'safe',
+        changes: own.length,
+      }))
+      .toSorted(worst),
+  };
+}
+
+/** The review in one sentence. */
+export function verdictOf({ changes, counts: { breaks, look, safe } }: Review): string {
+  if (changes.length === 0) return 'Nothing changes for clients or clusters.';
+  return `${formatCountOf(changes.length, 'change')}: ${breaks === 0 ? 'none' : breaks} breaking, ${look} to look at, ${safe} safe.`;
+}
+
+/** Errors of lint stop an apply. */
+function newErrors(before: Design, after: Design): ReviewedChange[] {
+  const errorsOf = (design: Design): Finding[] => lintDesign(design).filter((one) => one.severity === 'error');
+  const known = new Set(errorsOf(before).map((one) => one.text));
+  return errorsOf(after).flatMap(({ rule, text }): ReviewedChange[] =>
+    known.has(text)
+      ? []
+      : [
+          {
+            kind: 'design',
+            name: after.name,
+            what: 'changed',
+            risk: 'breaks',
+            text: `New error of lint (${rule}): ${text}`,
+            affects: [],
+          },
+        ],
+  );
+}

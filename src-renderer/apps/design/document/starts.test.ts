@@ -1,0 +1,11 @@
+import { expect, test } from 'vitest';
+import { lintDesign } from '#domain/design/lint/lint-session.ts';
+import { STARTS } from './starts.ts';
+
+test.each(STARTS)('the template $id has no error and no warning', ({ design }) => {
+  expect(
+    lintDesign(design())
+      .filter((one) => one.severity !== 'note')
+      .map((one) => one.text),
+  ).toEqual([]);
+});

@@ -1,0 +1,46 @@
+import type { ConfigField } from '#domain/config/config-field.ts';
+import { readConfig, showConfig } from './config-text.ts';
+import { ValueField } from './ValueField.tsx';
+
+export type AnyField = ConfigField<string, string>;
+
+interface ConfigValueProps {
+  field: AnyField;
+  label: string;
+  value: unknown;
+  /** What counts without a value, if not the server's default. */
+  otherwise?: unknown;
+  help?: string;
+  isCell?: boolean;
+  /** `undefined` for an empty field. */
+  onTake: (value: unknown) => void;
+}
+
+/** One value of a stream or consumer, in the unit of its field. */
+export function ConfigValue({ field, value, otherwise, onTake, ...rest }: ConfigValueProps) {
+  const choices = field.choices?.map((choice) => choice.value);
+  return (
+    <ValueField
+      {...rest}
+      value={showConfig(value, field.unit)}
+      placeholder={otherwise === undefined ? defaultWord(field) : showConfig(otherwise, field.unit)}
+      isMono
+      choices={choices ?? (field.unit === 'switch' ? ['true', 'false'] : undefined)}
+      onTake={(text) => {
+        const read = readConfig(text, field.unit);
+        if ('wrong' in read) return read.wrong;
+        if (read.value !== undefined && choices && !choices.includes(read.value as string))
+          return `Enter one of these values: ${choices.join(', ')}.`;
+        // Only an explicit false can overrule a common true.
+        onTake(otherwise === true && text.trim() === 'false' ? false : read.value);
+        return null;
+      }}
+    />
+  );
+}
+
+function defaultWord(field: AnyField): string {
+  if (field.default === null || field.default === undefined) return '';
+  if (field.unlimited !== undefined && field.default === field.unlimited) return 'no limit';
+  return showConfig(field.default, field.unit);
+}
