@@ -58,7 +58,7 @@ export function auditDesign(design: Design): Audit {
       storage: streams.get(stream)?.['storage'] === 'memory' ? 'memory' : 'file',
       replicas: Math.max(1, Number(streams.get(stream)?.['num_replicas'] ?? 1)),
     }));
-    const says = overlapOf(captures) ?? saying(planned, stored);
+    const says = overlapOf(captures) ?? saying(planned, stored, coverage.isStored(planned.subject));
     const { rate, size } = planned;
     const copies = stored.reduce((sum, one) => sum + one.replicas, 0);
     return {
@@ -94,17 +94,17 @@ function overlapOf(captures: readonly Capture[]): string | null {
   return null;
 }
 
-function saying({ durability, keep }: PlannedSubject, stored: AuditRow['stored']): string {
+function saying({ durability, keep }: PlannedSubject, stored: AuditRow['stored'], isWhole: boolean): string {
   if (durability === 'loss-tolerant') {
     return stored.length === 0 || keep !== undefined
       ? ''
       : `stored in ${stored.map((one) => one.stream).join(', ')} although it is loss-tolerant`;
   }
   if (durability !== 'loss-critical') return '';
-  const whole = stored.filter((one) => one.extent === 'all');
   if (stored.length === 0) return 'not stored';
-  if (whole.length === 0) return `${stored[0]?.stream ?? ''} stores only some of its values`;
-  if (whole.every((one) => one.storage === 'memory')) return 'stored only in memory: lost when all servers restart';
-  if (whole.every((one) => one.replicas === 1)) return 'one replica: not available while its server is down';
+  if (!isWhole) return `${stored[0]?.stream ?? ''} stores only some of its values`;
+  // Without an overlap, each message is in one of these streams alone.
+  if (stored.some((one) => one.storage === 'memory')) return 'stored only in memory: lost when all servers restart';
+  if (stored.some((one) => one.replicas === 1)) return 'one replica: not available while its server is down';
   return '';
 }

@@ -59,17 +59,10 @@ export function asyncApi(design: Design): string {
   return `${JSON.stringify(document, null, 2)}\n`;
 }
 
-function ownParts({
-  lint,
-  limits,
-  placeholders,
-  streams,
-  consumers,
-  mappings,
-  roles,
-  notes,
-}: Design): object | undefined {
-  const parts = { lint, limits, placeholders, streams, consumers, mappings, roles, notes };
+function ownParts(design: Design): object | undefined {
+  const { lint, limits, environments, services, map, placeholders, streams, consumers, mappings, roles, notes } =
+    design;
+  const parts = { lint, limits, environments, services, map, placeholders, streams, consumers, mappings, roles, notes };
   const said = Object.entries(parts).filter(([, part]) => part !== undefined && Object.keys(part).length > 0);
   return said.length === 0 ? undefined : Object.fromEntries(said);
 }

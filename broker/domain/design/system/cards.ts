@@ -5,7 +5,8 @@ import { ageWord } from '../advice/stream-names.ts';
 import { consumerFilters } from '../document.ts';
 import { mostFrequent } from './most-frequent.ts';
 import { rateOf, rateText, textWidth, TWO_LINES, within, type Card, type Part } from './picture.ts';
-import { consumerThing, originsOf, type Service, type Store, type Subject, type Thing } from './system.ts';
+import { consumerThing, type Service, type Store, type Subject, type Thing } from './system.ts';
+import { originsOf } from './ways.ts';
 
 /* Each kind of card has several forms, from roomy to short. A layout takes the first form that fits its room. */
 

@@ -55,6 +55,21 @@ test('messages reach a service through its consumer, a bucket or core NATS, and 
   ]);
 });
 
+test('a consumer gets a subject under the name that a mapping gives it', () => {
+  const design: Design = {
+    ...emptyDesign('parts'),
+    subjects: ['made', 'paid'].map((event) => ({ subject: `orders.{id}.${event}` })),
+    mappings: [{ subject: 'orders.*.*', to: [{ subject: 'part.{{partition(2,1)}}.{{wildcard(1)}}.{{wildcard(2)}}' }] }],
+    streams: [{ name: 'PARTS', subjects: ['part.>'] }],
+    consumers: [{ stream: 'PARTS', durable_name: 'first', filter_subject: 'part.0.*.paid' }],
+  };
+
+  expect(systemOf(design).routes.map(({ stores, consumer }) => [stores[0]?.name, consumer?.name])).toEqual([
+    ['PARTS', undefined],
+    ['PARTS', 'first'],
+  ]);
+});
+
 test('what was heard adds subjects and clients once, and replaces the planned rates', () => {
   const { subjects, services } = systemOf(shop, {
     subjects: [{ subject: 'orders.{id}.made', publishers: ['web', 'till'], subscribers: [] }],

@@ -1,20 +1,16 @@
-import { subjectsCollide } from '#domain/subject/subject.ts';
 import { domainsOf } from '../advice/domains.ts';
 import {
   consumerFilters,
   consumerName,
   subscriberName,
   type Design,
-  type Placeholder,
   type PlannedConsumer,
   type PlannedStream,
   type PlannedSubject,
 } from '../document.ts';
-import { Coverage, extentOf } from '../match/coverage.ts';
-import { placeholdersByName } from '../placeholder.ts';
-import { toPattern } from '../tokens.ts';
 import { liveRates, withHeard, type Heard } from './heard.ts';
 import { mostFrequent } from './most-frequent.ts';
+import { Ways } from './ways.ts';
 
 /*
  *   design ─┐                        ┌─> by-domain.ts ──┐
@@ -190,81 +186,12 @@ function storesOf(design: Design, services: ReadonlyMap<string, Service>): Store
   });
 }
 
-interface Origin {
-  name?: unknown;
-  filter_subject?: unknown;
-  subject_transforms?: unknown;
-  external?: unknown;
-}
-
-/** The streams that a stream mirrors or sources. Without filters it takes all subjects. */
-export function originsOf({
-  mirror,
-  sources,
-}: PlannedStream): { name: string; filters: string[]; isExternal: boolean }[] {
-  return ([mirror, ...(Array.isArray(sources) ? sources : [])] as (Origin | null | undefined)[]).flatMap((origin) => {
-    if (typeof origin?.name !== 'string') return [];
-    const transforms = Array.isArray(origin.subject_transforms)
-      ? (origin.subject_transforms as { src?: unknown }[])
-      : [];
-    const filters = [origin.filter_subject, ...transforms.map((one) => one?.src)].filter(
-      (one): one is string => typeof one === 'string' && one !== '',
-    );
-    return [{ name: origin.name, filters, isExternal: origin.external != null }];
-  });
-}
-
-/** Finds the streams and consumers that get a subject. */
-class Ways {
-  readonly #coverage: Coverage;
-  readonly #placeholders: ReadonlyMap<string, Placeholder>;
-  readonly #stores: ReadonlyMap<string, Store>;
-  readonly #copies: ReadonlyMap<string, { store: Store; filters: string[] }[]>;
-
-  constructor(design: Design, stores: readonly Store[]) {
-    this.#coverage = new Coverage(design);
-    this.#placeholders = placeholdersByName(design.placeholders);
-    this.#stores = new Map(stores.map((one) => [one.name, one]));
-    const copies = stores.flatMap((store) => originsOf(store.config).map((origin) => ({ ...origin, store })));
-    this.#copies = Map.groupBy(
-      copies.filter((one) => !one.isExternal),
-      (one) => one.name,
-    );
-  }
-
-  /** For each stream that gets the subject, the streams up to it. */
-  chainsOf(subject: string): Store[][] {
-    const chains = this.#coverage.capturesOf(subject).flatMap(({ stream }) => {
-      const store = this.#stores.get(stream);
-      return store ? [[store]] : [];
-    });
-    const reached = new Set(chains.flat());
-    for (const chain of chains) {
-      for (const { store, filters } of this.#copies.get(chain.at(-1)?.name ?? '') ?? []) {
-        if (reached.has(store) || !this.passes(subject, filters)) continue;
-        reached.add(store);
-        chains.push([...chain, store]);
-      }
-    }
-    return chains;
-  }
-
-  passes(subject: string, filters: readonly string[]): boolean {
-    if (filters.length === 0) return true;
-    const pattern = toPattern(subject);
-    const met = filters.map(toPattern).filter((filter) => subjectsCollide(filter, pattern));
-    return met.length > 0 && extentOf(subject, met, this.#placeholders) !== 'none';
-  }
-}
-
 type End = Pick<Route, 'stores' | 'consumer' | 'reader'>;
 
-function routesOf(subject: Subject, ways: Ways, services: ReadonlyMap<string, Service>): Route[] {
+function routesOf(subject: Subject, ways: Ways<Store>, services: ReadonlyMap<string, Service>): Route[] {
   const { publishers = [], subscribers = [] } = subject.planned;
-  const ends = ways.chainsOf(subject.name).flatMap((stores): End[] => {
-    const read = (stores.at(-1)?.consumers ?? []).filter((one) =>
-      ways.passes(subject.name, consumerFilters(one.config)),
-    );
+  const ends = ways.chainsOf(subject.name).flatMap(({ stores, storedAs }): End[] => {
+    const read = (stores.at(-1)?.consumers ?? []).filter((one) => ways.passes(storedAs, consumerFilters(one.config)));
     if (read.length === 0) return [{ stores, consumer: null, reader: null }];
     return read.map((consumer) => ({ stores, consumer, reader: consumer.service }));
   });

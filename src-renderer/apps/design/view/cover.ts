@@ -46,6 +46,7 @@ export function lanesOf(design: Pick<Design, 'streams'>, live: ReadonlySet<strin
 /** The facts about one subject of the plan. */
 export function factsOfSubject(subject: PlannedSubject, source: CoverSource, rate: number | null): RowFacts {
   const cover = coverOf(source.coverage.capturesOf(subject.subject), source);
+  if (cover.captured === 'part' && source.coverage.isStored(subject.subject)) cover.captured = 'stream';
   const declared =
     subject.durability === undefined ? null : subject.durability === 'loss-critical' ? 'critical' : 'tolerant';
   const consumers = consumersOf(toPattern(subject.subject), source, cover.lanes);

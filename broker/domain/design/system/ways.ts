@@ -1,0 +1,118 @@
+import { isSubset, subjectsCollide } from '#domain/subject/subject.ts';
+import { parseTransform, transformImage } from '#domain/subject/transform/transform.ts';
+import type { Design, Placeholder, PlannedStream } from '../document.ts';
+import { Coverage, extentOf } from '../match/coverage.ts';
+import { placeholdersByName } from '../placeholder.ts';
+import { toPattern } from '../tokens.ts';
+
+interface Rule {
+  src: string;
+  dest: string;
+}
+
+/** A stream that another mirrors or sources. Without rules it gives all its subjects, under their names. */
+interface Origin {
+  name: string;
+  rules: Rule[];
+  isExternal: boolean;
+}
+
+/** The streams that a subject passes, and what it is called in the last. */
+interface Chain<T> {
+  stores: T[];
+  storedAs: string;
+}
+
+/** Finds the streams that get a subject, directly, behind a mapping, or as copies. */
+export class Ways<T extends { name: string; config: PlannedStream }> {
+  readonly #coverage: Coverage;
+  readonly #mappings: Design['mappings'];
+  readonly #placeholders: ReadonlyMap<string, Placeholder>;
+  readonly #stores: ReadonlyMap<string, T>;
+  readonly #copies: ReadonlyMap<string, (Origin & { store: T })[]>;
+
+  constructor(design: Design, stores: readonly T[]) {
+    this.#coverage = new Coverage(design);
+    this.#mappings = design.mappings;
+    this.#placeholders = placeholdersByName(design.placeholders);
+    this.#stores = new Map(stores.map((one) => [one.name, one]));
+    const copies = stores.flatMap((store) => originsOf(store.config).map((origin) => ({ ...origin, store })));
+    this.#copies = Map.groupBy(
+      copies.filter((one) => !one.isExternal),
+      (one) => one.name,
+    );
+  }
+
+  /** One for each stream that gets the subject. */
+  chainsOf(subject: string): Chain<T>[] {
+    const chains = this.#coverage.capturesOf(subject).flatMap(({ stream, by }): Chain<T>[] => {
+      const store = this.#stores.get(stream);
+      if (!store) return [];
+      const mappings = this.passes(subject, by) ? [] : this.#mappings;
+      const mapped = renamed(
+        subject,
+        mappings.map(({ subject: src, to }) => ({ src, dest: to[0]?.subject ?? '' })),
+      );
+      return [{ stores: [store], storedAs: renamed(mapped, rulesOf([store.config['subject_transform']])) }];
+    });
+    const reached = new Set(chains.flatMap((chain) => chain.stores));
+    for (const { stores, storedAs } of chains) {
+      for (const { store, rules } of this.#copies.get(stores.at(-1)?.name ?? '') ?? []) {
+        if (
+          reached.has(store) ||
+          !this.passes(
+            storedAs,
+            rules.map((rule) => rule.src),
+          )
+        )
+          continue;
+        reached.add(store);
+        chains.push({ stores: [...stores, store], storedAs: renamed(storedAs, rules) });
+      }
+    }
+    return chains;
+  }
+
+  /** Whether filters let any message of the subject through. No filter lets all through. */
+  passes(subject: string, filters: readonly string[]): boolean {
+    if (filters.length === 0) return true;
+    const pattern = toPattern(subject);
+    const met = filters.map(toPattern).filter((filter) => subjectsCollide(filter, pattern));
+    return met.length > 0 && extentOf(subject, met, this.#placeholders) !== 'none';
+  }
+}
+
+/** The streams that a stream mirrors or sources. */
+export function originsOf({ mirror, sources }: PlannedStream): Origin[] {
+  return (
+    [mirror, ...(Array.isArray(sources) ? sources : [])] as (Record<string, unknown> | null | undefined)[]
+  ).flatMap((origin) => {
+    const { name, filter_subject: src, subject_transforms: transforms, external } = origin ?? {};
+    const rules = rulesOf([{ src }, ...(Array.isArray(transforms) ? transforms : [])]);
+    return typeof name === 'string' ? [{ name, rules, isExternal: external != null }] : [];
+  });
+}
+
+function rulesOf(given: readonly unknown[]): Rule[] {
+  return (given as (Partial<Record<keyof Rule, unknown>> | null | undefined)[]).flatMap((rule) =>
+    typeof rule?.src === 'string' && rule.src !== ''
+      ? [{ src: rule.src, dest: typeof rule.dest === 'string' ? rule.dest : '' }]
+      : [],
+  );
+}
+
+/** What the first rule for all of a subject makes of it: its own tokens where the rule only moves them, else wildcards. */
+function renamed(subject: string, rules: readonly Rule[]): string {
+  const rule = rules.find(({ src }) => isSubset(toPattern(subject), src));
+  const { transform } = rule && rule.dest !== '' ? parseTransform(rule.src, rule.dest) : { transform: null };
+  if (!rule || transform === null) return subject;
+  const [tokens, from] = [subject.split('.'), rule.src.split('.')];
+  const wild = tokens.filter((_, at) => from[at] === '*');
+  const moved = rule.dest.split('.').map((token) => {
+    const place = /^(?:\{\{\s*wildcard\s*\(\s*(\d+)\s*\)\s*\}\}|\$(\d+))$/i.exec(token);
+    if (place) return wild[Number(place[1] ?? place[2]) - 1] ?? null;
+    if (token === '>') return tokens.slice(from.length - 1).join('.');
+    return /^\{\{\s*partition/i.test(token) ? '*' : token.includes('{{') ? null : token;
+  });
+  return moved.includes(null) ? transformImage(transform) : moved.join('.');
+}
