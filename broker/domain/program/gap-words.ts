@@ -32,12 +32,15 @@ function fateWords({ troubled, mistakes, storedTwice, takenAgain, handledTwice, 
   if (troubled.count > 0) {
     const not = unknown.length > 0 ? 'not found' : 'not';
     if (troubled.notStored === 0) words.push(troubled.count === 1 ? 'It is stored.' : 'All are stored.');
+    else if (troubled.count === 1) words.push(unknown.length > 0 ? 'It was not found.' : 'It is not stored.');
     else words.push(`${are(troubled.stored)} stored, ${are(troubled.notStored)} ${not}.`);
     const because = mistakes.map(({ kind }) => TWICE_BECAUSE[kind]).find((one) => one !== undefined);
-    const twice = because === undefined ? '' : `: ${are(storedTwice)} stored twice, because ${because}`;
-    words.push(
-      `The program sent ${troubled.sentAgain === 0 ? 'none' : formatCount(troubled.sentAgain)} again${twice}.`,
-    );
+    const [isOne, { sentAgain }] = [troubled.count === 1, troubled];
+    const twice =
+      because === undefined ? '' : `: ${isOne ? 'now it is' : are(storedTwice)} stored twice, because ${because}`;
+    const sent =
+      sentAgain === 0 ? `has not sent ${isOne ? 'it' : 'any'}` : `sent ${isOne ? 'it' : formatCount(sentAgain)}`;
+    words.push(`The program ${sent} again${twice}.`);
   }
   for (const { kind, count } of mistakes) {
     if (kind === 'no-ack-asked') words.push(`Of its publishes that ask for no ack, ${are(count)} not stored.`);

@@ -40,7 +40,7 @@ export function tripEvidence(trip: Trip, { count, hits }: TripState): string {
   if (count === 0) return `No message of ${trip.program} came that this fault hits.`;
   const named = hits.slice(0, NAMED_HITS).map(messageWords).join('; ');
   const more = count > NAMED_HITS ? `; and ${formatCount(count - NAMED_HITS)} more` : '';
-  return `${deedOf(trip)}: ${named}${more}.`;
+  return `${deedOf(trip)} ${named}${more}.`;
 }
 
 /** "orders.created (ORDERS #41, Nats-Msg-Id order-41, 23 B)". */
@@ -60,16 +60,16 @@ function deedOf(trip: Trip): string {
     case 'program.lose-ack':
       return 'The link dropped the ack of the stream for';
     case 'program.delay-ack':
-      return `The link held the ack of the stream for ${formatLength(trip.delayMs)}`;
+      return `For ${formatLength(trip.delayMs)}, the link held the ack of the stream for`;
     case 'program.lose-delivery':
       return 'The link did not deliver';
     case 'program.lose-delivery-ack':
       return 'The link dropped the ack of the program for';
     case 'program.slow-delivery':
-      return `The link held for ${formatLength(trip.delayMs)}`;
+      return `For ${formatLength(trip.delayMs)}, the link held`;
     case 'program.cut':
       return 'The link reset the connection in place of the ack for';
     case 'program.refuse':
-      return `The link answered with ${REFUSAL_WORDS[trip.how]}`;
+      return `The link answered with ${REFUSAL_WORDS[trip.how]} to`;
   }
 }

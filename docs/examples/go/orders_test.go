@@ -1,9 +1,12 @@
 package orders
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"os"
+	"os/exec"
 	"strings"
 	"testing"
 	"time"
@@ -84,5 +87,41 @@ func TestNoOrderIsLostWhenTheLeaderIsKilled(t *testing.T) {
 	}
 	if info.State.Msgs != sent {
 		t.Errorf("%d orders were published and %d are stored", sent, info.State.Msgs)
+	}
+}
+
+func TestAnOrderIsStoredOnceWhenItsAckIsLost(t *testing.T) {
+	c := cluster.Start(t, cluster.Options{})
+	nc, err := nats.Connect(c.URLs[0], nats.Name("orders"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer nc.Close()
+	js, err := jetstream.New(nc)
+	if err != nil {
+		t.Fatal(err)
+	}
+	stream, err := js.CreateStream(t.Context(), jetstream.StreamConfig{Name: "ORDERS", Subjects: []string{"orders.>"}})
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	words := strings.Fields(cmp.Or(os.Getenv("JETLAB"), "jetlab"))
+	words = append(words, "--workspace", c.Workspace, "fault", "add", "program.lose-ack", "orders", "--no-wait")
+	if output, err := exec.Command(words[0], words[1:]...).CombinedOutput(); err != nil {
+		t.Fatalf("%v: %s", err, output)
+	}
+	before := nc.Stats().OutMsgs
+	if err := publish(t.Context(), js, "orders.new", []byte("{}"), "order-1"); err != nil {
+		t.Fatal(err)
+	}
+	attempts := nc.Stats().OutMsgs - before
+
+	info, err := stream.Info(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	if attempts < 2 || info.State.Msgs != 1 {
+		t.Errorf("the order was sent %d times and is stored %d times", attempts, info.State.Msgs)
 	}
 }

@@ -1,4 +1,6 @@
 import asyncio
+import os
+import subprocess
 import time
 import unittest
 
@@ -43,11 +45,30 @@ async def publish_during_a_kill(cluster):
     return sent + 1, stream.state.messages
 
 
+async def publish_and_lose_the_ack(cluster):
+    """Returns whether the ack that came was that of a repeat, and how many messages the stream has."""
+    nc = await nats.connect(cluster.urls, name="orders")
+    js = nc.jetstream()
+    await js.add_stream(StreamConfig(name="ORDERS", subjects=["orders.>"], num_replicas=3))
+
+    jetlab = [*os.environ.get("JETLAB", "jetlab").split(), "--workspace", cluster.workspace]
+    subprocess.run([*jetlab, "fault", "add", "program.lose-ack", "orders", "--no-wait"], check=True)
+    ack = await publish(js, "orders.new", b"{}", "order-1")
+
+    stream = await js.stream_info("ORDERS")
+    await nc.close()
+    return ack.duplicate, stream.state.messages
+
+
 class Orders(unittest.TestCase):
     def test_no_order_is_lost_when_the_leader_is_killed(self):
         with start_cluster() as cluster:
             sent, stored = asyncio.run(publish_during_a_kill(cluster))
         self.assertEqual(stored, sent)
+
+    def test_an_order_is_stored_once_when_its_ack_is_lost(self):
+        with start_cluster() as cluster:
+            self.assertEqual(asyncio.run(publish_and_lose_the_ack(cluster)), (True, 1))
 
 
 if __name__ == "__main__":

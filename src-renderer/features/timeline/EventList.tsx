@@ -2,6 +2,7 @@ import type { KeyboardEvent } from 'react';
 import type { TimelineEvent } from '#domain/lab/timeline.ts';
 import { useTimeline } from '../../state/timeline.ts';
 import { clockMs } from '../../ui/times.ts';
+import { headlineOf } from './event-words.ts';
 import styles from './EventList.module.css';
 import { chooseEvent, momentAfter, neighbour } from './step-events.ts';
 import { timeEnd, useTimeView } from './time-view.ts';
@@ -60,7 +61,7 @@ export function EventList({ events }: EventListProps) {
           aria-posinset={from + i + 1}
           className="visually-hidden"
         >
-          {clockMs(event.at)} {event.title}
+          {clockMs(event.at)} {event.kind === 'program.gap' ? headlineOf(event) : event.title}
         </span>
       ))}
     </div>

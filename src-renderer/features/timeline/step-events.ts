@@ -19,8 +19,8 @@ export function shownEvent(
 }
 
 function isNews({ kind, lane, at, endedAt }: TimelineEvent): boolean {
-  if (kind === 'publish.gap') return endedAt !== null && endedAt - at >= SHORT_GAP_MS;
-  return lane !== 'advisories' && kind !== 'load.run';
+  if (kind === 'publish.gap' || kind === 'program.gap') return endedAt !== null && endedAt - at >= SHORT_GAP_MS;
+  return lane !== 'advisories' && kind !== 'load.run' && kind !== 'program.run';
 }
 
 /** The neighbour of an event, `null` at either end. */

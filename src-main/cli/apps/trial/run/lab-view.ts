@@ -66,7 +66,8 @@ export class LabView implements Disposable {
   async refresh(): Promise<void> {
     for (let times = 0; times < 2; times++) {
       const before = this.programs;
-      await this.until(() => this.programs !== before, 5_000);
+      // An empty list is not sent again.
+      await this.until(() => this.programs !== before, before.length === 0 ? 300 : 5_000);
     }
   }
 
