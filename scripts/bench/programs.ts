@@ -38,7 +38,7 @@ export async function programs({ rounds, seconds }: { rounds: number; seconds: n
   await measure(false, RATE);
   const figures: Record<string, object> = {};
   for (const [name, rate] of Object.entries({ paced: RATE, flatOut: Infinity })) {
-    const pairs = [];
+    const pairs: Record<'off' | 'on', Awaited<ReturnType<typeof measure>>>[] = [];
     for (let round = 0; round < rounds; round++)
       pairs.push({ off: await measure(false, rate), on: await measure(true, rate) });
     const both = (figure: 'perSecond' | 'core', digits: number) => ({

@@ -1,7 +1,7 @@
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';
 import { test } from 'vitest';
-import { hasPython } from '../../../../broker/testing/index.ts';
+import { hasPython } from '../../../../broker/testing/has-python.ts';
 import type { CliLab } from '../../testing/run-cli.ts';
 import { accusations, commandOf, programsLab, tryProgram } from './testing/programs.ts';
 
