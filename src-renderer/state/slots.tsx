@@ -20,6 +20,8 @@ export interface SlotProps {
   'lab.name': object;
   /** In the panel that opens there, after the addresses of the lab. */
   'lab.more': { onDone: () => void };
+  /** A section of the settings, before the keyboard shortcuts. */
+  'settings.more': object;
   /** Beside the ways to open a recording. */
   'recordings.open': { onOpen: (read: () => Promise<Recording>) => void };
   /** Beside the ways to begin a stream, or a consumer of `stream`. */
