@@ -58,6 +58,11 @@ fileAssociations:
     description: Jetlab recording
     mimeType: application/x-jetlab-replay
     role: Viewer
+  - ext: jetlab
+    name: Jetlab case
+    description: Jetlab case
+    mimeType: application/x-jetlab-case
+    role: Viewer
 linux:
   target: [AppImage, deb, rpm]
   # `jetlab` is the command line.

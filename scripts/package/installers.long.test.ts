@@ -65,6 +65,7 @@ describe('on a minimal Debian 12', { timeout: MINUTES }, () => {
     expect(await readFile(join(theme, 'index.theme'), 'utf8')).toContain('[scalable/apps]');
     await run('rsvg-convert', '--width=48', `--output=${join(work, 'icon.png')}`, join(theme, icon));
     expect(/^MimeType=(.+);$/m.exec(entry)?.[1]?.split(';').toSorted()).toEqual([
+      'application/x-jetlab-case',
       'application/x-jetlab-replay',
       'application/x-yaml',
       'application/yaml',

@@ -97,7 +97,7 @@ Scope: user
 UpgradeBehavior: install
 Commands: [jetlab]
 Protocols: [jetlab]
-FileExtensions: [jetlab-replay]
+FileExtensions: [jetlab, jetlab-replay]
 Installers:
 ${installers.join('\n')}`;
   const locale = `PackageLocale: en-US
