@@ -1,6 +1,7 @@
 import { JetlabError } from '#domain/errors.ts';
 import type { Host, ParamsOf, TopicName, ValueOf } from '../contract/index.ts';
 import { connectControl } from '../control/connect-control.ts';
+import { linkProject } from '../core/ground/workspace/project-folder.ts';
 import { requireNodeForLabs, type Cli } from './cli.ts';
 
 /** Time limit for the first value of a topic. */
@@ -49,6 +50,8 @@ async function withConnection<T>(cli: Cli, name: string, run: (lab: Lab) => Prom
   const { withSecret } = await import('./ask-secret.ts');
   const { chosenConnection, openBook } = await import('./own-book.ts');
   const { workspaceDir, install } = cli;
+  // The services find the schemas of a project through its workspace, whose lab may never have run.
+  if (cli.project !== null) linkProject(workspaceDir, cli.project);
   const book = await openBook(cli);
   const { id } = chosenConnection(cli, book.list.value, name);
   await using opened = await withSecret(

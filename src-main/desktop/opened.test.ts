@@ -39,7 +39,7 @@ test('a link is only a path of the app, without its query', async () => {
   });
 });
 
-test('a design comes with its text, a recording with its path', async () => {
+test('a design comes with its text, a recording and a case with their path', async () => {
   const design = join(folder, 'orders.yaml');
   const recording = join(folder, 'monday.jetlab-replay');
   await writeFile(design, 'version: 1\n');
@@ -47,6 +47,9 @@ test('a design comes with its text, a recording with its path', async () => {
 
   expect(await readOpened(design)).toEqual({ kind: 'text', name: 'orders.yaml', text: 'version: 1\n' });
   expect(await readOpened(recording)).toEqual({ kind: 'recording', path: recording });
+  await writeFile(join(folder, 'BUG.JETLAB'), '');
+  const [opened = ''] = openedArguments(['BUG.JETLAB'], folder);
+  expect(await readOpened(opened)).toEqual({ kind: 'file', path: join(folder, 'BUG.JETLAB') });
   await expect(readOpened(join(folder, 'none.yaml'))).rejects.toThrow(/no such file/);
   await expect(readOpened(join(folder, 'photo.png'))).rejects.toThrow(/does not know this kind/);
 });

@@ -29,5 +29,6 @@ test('commands of jetlab and nats reach the servers of the window, or are not sh
   expect(shown(on({ id: 'own/1', label: 'my shop' }))).toEqual([
     ...["jetlab why ORDERS --context 'own/my shop'", null, null],
   ]);
+  expect(shown({ kind: 'lab', workspace: '/data/my shop' })[0]).toBe("jetlab why ORDERS --workspace '/data/my shop'");
   expect(shown(undefined)).toEqual([null, null, null]);
 });

@@ -56,7 +56,7 @@ export function SaveCaseDialog({ onClose }: { onClose: () => void }) {
       }
     >
       <p>One file from which somebody else gets this project, this lab and the same failure.</p>
-      <div className="line">
+      <div className={styles.lines}>
         <Checkbox isOn={withData} onChange={setWithData}>
           Streams and buckets
         </Checkbox>
@@ -135,6 +135,11 @@ export function OpenCaseDialog({ given, onClose }: { given: string; onClose: () 
 
 function Contents({ contents }: { contents: CaseContents }) {
   const { name, parts, files, failures, masks, secrets, notes } = contents;
+  const remarks = [
+    ...(secrets.length === 0 ? ['Jetlab found nothing that looks like a secret.'] : []),
+    ...(masks.length > 0 ? [`Masked: ${masks.join(', ')}.`] : []),
+    ...notes,
+  ];
   return (
     <section className={styles.stack} aria-label="What is in the case">
       <h3 className={styles.heading}>
@@ -163,15 +168,13 @@ function Contents({ contents }: { contents: CaseContents }) {
         lines={failures.map(({ path, reasons }) => `${path}: ${reasons.join('; ')}`)}
       />
       <Lines title="Looks like a secret" kind="late" lines={secrets} />
-      <p className="text-2 fs-12">
-        <SafeText
-          text={[
-            ...(secrets.length === 0 ? ['Jetlab found nothing that looks like a secret.'] : []),
-            ...(masks.length > 0 ? [`Masked: ${masks.join(', ')}.`] : []),
-            ...notes,
-          ].join(' ')}
-        />
-      </p>
+      <ul className="text-2 fs-12">
+        {remarks.map((remark, i) => (
+          <li key={i}>
+            <SafeText text={remark} />
+          </li>
+        ))}
+      </ul>
     </section>
   );
 }

@@ -24,9 +24,11 @@ export function Outcome({ outcomes }: { outcomes: readonly RequestOutcome[] }) {
   const shown = outcomes[index];
   if (!shown)
     return (
-      <EmptyState icon="send" title="Not sent yet">
-        The ack or the answer appears here, with everything that the request expects.
-      </EmptyState>
+      <div className={styles.outcome}>
+        <EmptyState icon="send" title="Not sent yet">
+          The ack or the answer appears here, with everything that the request expects.
+        </EmptyState>
+      </div>
     );
   const before = outcomes[index + 1];
   return (

@@ -17,7 +17,7 @@ export function ProjectPanel({ onDone }: { onDone: () => void }) {
     navigate(`/designer/${design}`);
   };
   return (
-    <section className={styles.lines} aria-label="Projects">
+    <section className={styles.stack} aria-label="Projects">
       <h3 className={styles.heading}>Projects</h3>
       <ul className={styles.projects}>
         {known.map((one) => (

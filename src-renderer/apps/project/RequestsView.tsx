@@ -4,7 +4,7 @@ import type { ProjectView } from '#domain/project/project.ts';
 import { ActionButton, menuEntry, useActionTools } from '../../actions/index.ts';
 import { toastRefusal } from '../../actions/toast-refusal.ts';
 import { showRecording } from '../../features/replay/index.ts';
-import { useHost, useTopic } from '../../host/index.ts';
+import { useAnswer, useHost, useTopic } from '../../host/index.ts';
 import { currentSite, navigate } from '../../state/route.ts';
 import { Button } from '../../ui/Button.tsx';
 import { EmptyState } from '../../ui/EmptyState.tsx';
@@ -131,7 +131,7 @@ function ArrivalNote({ arrival }: { arrival: NonNullable<ProjectView['arrival']>
 }
 
 function NoRequests({ folder, onCreate }: { folder: string; onCreate: () => void }) {
-  const templates = useTopic('publish.saved', null)?.templates.length ?? 0;
+  const templates = useAnswer('request.templates', null).answer?.count ?? 0;
   return (
     <div className={styles.empty}>
       <EmptyState

@@ -21,10 +21,11 @@ export function TimesChart({ points }: { points: readonly EndpointPoint[] }) {
     const point = { x, y: averageMs === null ? null : HEIGHT - (HEIGHT * averageMs) / (highest || 1) };
     return at - (points[i - 1]?.at ?? at) > MOST_APART_MS ? [{ x, y: null }, point] : [point];
   });
+  const dots = line.flatMap(({ x, y }) => (y === null ? [] : `M${x.toFixed(1)} ${y.toFixed(1)}h0`));
   const sum = (of: 'requests' | 'errors'): number => points.reduce((total, one) => total + one[of], 0);
   const words = `${counted(sum('requests'), 'request')}, ${counted(sum('errors'), 'error')}`;
   return (
-    <div>
+    <div className={styles.times}>
       <p className={styles.axis}>
         <span>Mean time, up to {formatLength(highest)}</span>
       </p>
@@ -38,6 +39,7 @@ export function TimesChart({ points }: { points: readonly EndpointPoint[] }) {
         aria-label={`Mean time from ${clock(first.at)} to ${clock(last.at)}: ${formatLength(Math.min(...times))} to ${formatLength(highest)}; ${words}`}
       >
         <path d={linePath(line)} vectorEffect="non-scaling-stroke" />
+        <path className={styles.dots} d={dots.join('')} vectorEffect="non-scaling-stroke" />
       </svg>
       <p className={styles.axis}>
         <span>{clock(first.at)}</span>

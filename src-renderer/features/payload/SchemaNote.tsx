@@ -17,7 +17,7 @@ export function SchemaNote({ verdict }: { verdict: SchemaVerdict | null }) {
     );
   return (
     <Note kind="late" title={`Does not fit ${schemaName(verdict)}`} role="status">
-      <SafeText text={`${verdict.problems.join('; ')}.`} />
+      <SafeText text={`${verdict.problems.join('; ').replace(/^it /, 'It ')}.`} />
     </Note>
   );
 }

@@ -72,7 +72,10 @@ export function languageOf(language: EditorLanguage): Extension {
 export function completionFrom(complete: () => CodeEditorProps['complete']): Extension {
   return autocompletion({
     override: [
-      async ({ state, pos, explicit }) => {
+      async (context) => {
+        const { state, pos, explicit } = context;
+        // Asks again after each key. Otherwise an empty answer that comes late leaves the list closed.
+        context.addEventListener('abort', () => undefined, { onDocChange: true });
         const found = await complete()?.(state.doc.toString(), pos);
         if (!found || found.options.length === 0 || (!explicit && found.from === pos)) return null;
         return { from: found.from, options: found.options.map((one) => ({ ...one })) };

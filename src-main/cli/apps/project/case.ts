@@ -10,6 +10,7 @@ import { readCase } from '../../../core/apps/project/case/case-file.ts';
 import { unpackCase } from '../../../core/apps/project/case/unpack-case.ts';
 import { rootOf } from '../../../core/apps/project/known-projects.ts';
 import { startWebHost } from '../../../core/apps/project/other-host.ts';
+import { workspaceDir } from '../../../core/ground/workspace/paths.ts';
 import { requireNodeForLabs, type Cli } from '../../cli.ts';
 import type { Style } from '../../format/style.ts';
 import { waitFor, withLab } from '../../lab.ts';
@@ -94,9 +95,10 @@ async function save(cli: Cli, file: string, options: SaveOptions): Promise<void>
 
 async function open(cli: Cli, file: string, options: { to?: string; open: boolean }): Promise<void> {
   requireNodeForLabs();
-  const { out, install, workspaceDir } = cli;
+  const { out, install, site } = cli;
+  const root = rootOf(site.workspace ?? workspaceDir(process.env));
   const to = options.to === undefined ? null : resolve(options.to);
-  const { about, folder, workspace } = unpackCase(resolve(file), rootOf(workspaceDir), to);
+  const { about, folder, workspace } = unpackCase(resolve(file), root, to);
   if (!out.isJson) out.lines([...caseLines(about, out.style), '', `Its project is in ${folder}.`]);
   await startWebHost(workspace, { entries: install.entries, opensBrowser: options.open });
   const { problems } = await arrivalIn({ ...cli, workspaceDir: workspace, context: null });

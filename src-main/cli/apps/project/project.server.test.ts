@@ -1,43 +1,19 @@
-import { execFileSync, spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync } from 'node:fs';
-import { cp, mkdir, mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
+import { cp, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { createServer, type AddressInfo, type Server } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { unzipSync } from 'fflate';
-import { afterAll, beforeAll, expect, test } from 'vitest';
+import { afterAll, expect, test } from 'vitest';
 import type { RequestOutcome } from '#domain/request/outcome.ts';
 import type { ServiceView } from '#domain/service/service.ts';
-import { findTestBlock, testServerProgram, until } from '../../../../broker/testing/index.ts';
+import { until } from '../../../../broker/testing/index.ts';
+import { cloneShop, ENTRY, EXAMPLE } from './testing/shop.ts';
 
-const ROOT = join(import.meta.dirname, '../../../..');
-const ENTRY = join(ROOT, 'out/main/cli.js');
+const cloned = await cloneShop();
+const { home, shop, start, jetlab, jetlabIn } = cloned;
+afterAll(() => cloned[Symbol.asyncDispose]());
 
-/** The example, as somebody else gets it: a clone in an empty folder. */
-let home: string;
-let shop: string;
-let env: NodeJS.ProcessEnv;
-/** The workspaces of the cases that were opened. */
-const opened: string[] = [];
-const running: ChildProcess[] = [];
-
-interface Answer {
-  code: number | null;
-  out: string;
-  err: string;
-}
-
-function start(program: string, args: string[], extra: NodeJS.ProcessEnv = {}, cwd = shop) {
-  const child = spawn(program, args, { cwd, env: { ...env, ...extra }, stdio: ['ignore', 'pipe', 'pipe'] });
-  const told = { out: '', err: '' };
-  child.stdout.on('data', (chunk: Buffer) => (told.out += chunk.toString()));
-  child.stderr.on('data', (chunk: Buffer) => (told.err += chunk.toString()));
-  const ended = new Promise<Answer>((resolve) => child.once('close', (code) => resolve({ code, ...told })));
-  return { child, told, ended };
-}
-
-const jetlab = (...args: string[]): Promise<Answer> => start(process.execPath, [ENTRY, ...args]).ended;
+/** Those of the lab of the shop, with commas between them. */
+let urls = '';
 
 /** An experiment finds only the leader of its own stream, so this one names the node. */
 const killing = (node: string): string => `name: The leader of ORDERS dies
@@ -61,38 +37,6 @@ async function takenPort(): Promise<Server> {
   }
 }
 
-beforeAll(async () => {
-  home = await mkdtemp(join(tmpdir(), 'jetlab project-'));
-  shop = join(home, 'shop');
-  const origin = join(home, 'origin');
-  await cp(join(ROOT, 'docs/examples/shop'), origin, { recursive: true });
-  const commit = ['-c', 'user.name=test', '-c', 'user.email=test@example.invalid', 'commit', '--message', 'Shop'];
-  for (const args of [['init'], ['add', '.'], commit, ['clone', '.', shop]])
-    execFileSync('git', args, { cwd: origin, env: { PATH: process.env['PATH'], HOME: home }, stdio: 'ignore' });
-  const { base } = await findTestBlock(['n1', 'n2', 'n3']);
-  const { JETLAB_WORKSPACE: _, ...usual } = process.env;
-  env = {
-    ...usual,
-    ...{
-      HOME: home,
-      XDG_CONFIG_HOME: join(home, 'config'),
-      XDG_DATA_HOME: join(home, 'data'),
-      LOCALAPPDATA: join(home, 'data'),
-    },
-    ...{
-      JETLAB_FIRST_PORT: String(base),
-      JETLAB_NATS_SERVER: testServerProgram().path,
-      JETLAB_CACHE: join(home, 'cache'),
-    },
-  };
-});
-afterAll(async () => {
-  for (const child of running) child.kill();
-  for (const workspace of opened) await jetlab('down', '--workspace', workspace);
-  await jetlab('down');
-  await rm(home, { recursive: true, force: true, maxRetries: 5 });
-});
-
 test('somebody who gets the folder of a project has its lab, its requests and its mocks', async () => {
   const up = await jetlab('up', '--detach');
   expect(up).toMatchObject({ code: 0 });
@@ -103,15 +47,11 @@ test('somebody who gets the folder of a project has its lab, its requests and it
   const hasOne = async () => /ORDERS +orders\.\*\.created +1 /.test((await jetlab('streams')).out);
   await until('the first message is in the list', hasOne, { everyMs: 500 });
 
-  const url = [...new Set(up.out.match(/nats:\/\/[\d.:]+/g))].join();
-  const mock = start(process.execPath, [ENTRY, 'mock']);
-  running.push(mock.child);
+  urls = [...new Set(up.out.match(/nats:\/\/[\d.:]+/g))].join();
+  const mock = start([ENTRY, 'mock']);
   await until('the mock answers', () => mock.told.out.includes('Payments answers'), { lastSeen: () => mock.told.err });
-  for (const name of ['orders.mjs', 'worker.mjs']) {
-    // Its packages are those of the checkout.
-    const program = join(ROOT, 'docs/examples/shop', name);
-    running.push(start(process.execPath, [program], { NATS_URL: url }).child);
-  }
+  // Their packages are those of the checkout.
+  const programs = ['orders.mjs', 'worker.mjs'].map((name) => start([join(EXAMPLE, name)], { NATS_URL: urls }));
   await until('the order service listens', async () => (await jetlab('request', 'run')).code === 0, { everyMs: 500 });
 
   const sent = await jetlab('request', 'run', '--env', 'local', '--junit', 'report.xml', '--json');
@@ -138,6 +78,7 @@ test('somebody who gets the folder of a project has its lab, its requests and it
   expect(new Set(requests.map((one) => one.outcome.isMet))).toEqual(new Set([true, false]));
   await until('the shop works again', async () => (await jetlab('request', 'run')).code === 0, { everyMs: 500 });
 
+  for (const { child } of programs) child.kill();
   mock.child.kill('SIGINT');
   expect(await mock.ended).toMatchObject({ code: 130 });
   expect(mock.told.out).toContain('payments.charge  answered');
@@ -159,8 +100,7 @@ test('a body that does not fit the schema of the design is named', async () => {
 });
 
 test('check-traffic counts what does not fit, by subject and field', async () => {
-  const check = start(process.execPath, [ENTRY, 'design', 'check-traffic', '--for', '5m']);
-  running.push(check.child);
+  const check = start([ENTRY, 'design', 'check-traffic', '--for', '5m']);
   await until('it listens', () => check.told.err.includes('Listening'), { lastSeen: () => check.told.err });
 
   const wrong = await jetlab('pub', 'payments.charge', '{"id":"{{uuid}}","total":"{{n}}"}', '--core', '--count', '3');
@@ -202,12 +142,12 @@ test('a request that is not as expected ends with 1 and says why', async () => {
 
 test('a project whose ports are taken says so, and runs on others; a design that its lab refuses is not called made', async () => {
   const other = join(home, 'one');
-  await cp(join(ROOT, 'docs/examples/shop'), other, { recursive: true });
+  await cp(EXAMPLE, other, { recursive: true });
   const file = join(other, 'jetlab.yaml');
   await using taken = await takenPort();
   const { port } = taken.address() as AddressInfo;
   await writeFile(file, `${await readFile(file, 'utf8')}lab: { nodes: 1, ports: ${port} }\n`);
-  const inOther = (...args: string[]): Promise<Answer> => start(process.execPath, [ENTRY, ...args], {}, other).ended;
+  const inOther = jetlabIn(other);
 
   const refused = await inOther('up', '--detach');
   const { out } = await inOther('up', '--detach', '--port-base', 'auto');
@@ -220,69 +160,30 @@ test('a project whose ports are taken says so, and runs on others; a design that
 });
 
 test('outside of a project, requests need a path, and an unknown environment is named', async () => {
-  const outside = start(process.execPath, [ENTRY, 'request', 'run'], { JETLAB_WORKSPACE: join(home, 'other') });
+  const outside = start([ENTRY, 'request', 'run'], { JETLAB_WORKSPACE: join(home, 'other') });
   expect((await outside.ended).err).toContain('There is no jetlab.yaml');
 
   expect((await jetlab('request', 'run', '--env', 'staging')).err).toContain('It has local.');
 });
 
-test('an environment whose context this computer lacks sends nothing, and says how to get it', async () => {
-  const file = join(shop, 'jetlab.yaml');
+test('an environment whose context is missing says how to get it, and then works without a lab', async () => {
+  const build = join(home, 'build');
+  await cp(EXAMPLE, build, { recursive: true });
+  const inBuild = jetlabIn(build);
+  const file = join(build, 'jetlab.yaml');
   await writeFile(file, `${await readFile(file, 'utf8')}  staging: { context: shop-staging }\n`);
 
-  expect(await jetlab('request', 'run', '--env', 'staging')).toMatchObject({
+  expect(await inBuild('request', 'run', '--env', 'staging')).toMatchObject({
     ...{
       code: 1,
       out: '',
       err: expect.stringMatching(/staging works on the connection shop-staging[^]*nats context add/),
     },
   });
-});
 
-test('somebody who opens a case sees the same failure, and nothing that was masked', async () => {
-  for (const child of running) child.kill();
-  await jetlab('pub', 'orders.bug.created', '{"email":"ada@example.org","token":"t-123456"}');
-  await jetlab('kv', 'put', 'settings', 'limit', '5');
-  await mkdir(join(shop, 'requests/bugs'));
-  await writeFile(
-    join(shop, 'requests/bugs/limit.yaml'),
-    'jetlab: request\nsubject: ping\nhow: core\nexpect: { keys: [{ bucket: settings, key: limit, value: 9 }], eventually: 1ms }\n',
+  await mkdir(join(home, 'config/nats/context'), { recursive: true });
+  await writeFile(join(home, 'config/nats/context/shop-staging.json'), JSON.stringify({ url: urls }));
+  expect((await inBuild('request', 'run', join(shop, 'schema.yaml'), '--env', 'staging')).out).toContain(
+    'customer is missing',
   );
-  const failure = 'settings has the key limit as expected: expected 9, got 5';
-  expect((await jetlab('request', 'run', 'requests/bugs')).out).toContain(failure);
-
-  const refused = await jetlab('case', 'save', join(home, 'exact.jetlab'));
-  expect(refused).toMatchObject({ code: 1, out: expect.stringContaining('ORDERS: the field token') });
-  expect(refused.out).toContain(`bugs/limit.yaml: ${failure}`);
-  expect(existsSync(join(home, 'exact.jetlab'))).toBe(false);
-  const masks = ['--mask', '$..token', '--mask', '$..email'];
-  expect(await jetlab('case', 'save', join(home, 'masked'), ...masks)).toMatchObject({ code: 0 });
-  expect(await jetlab('case', 'save', join(home, 'exact.jetlab'), '--anyway')).toMatchObject({ code: 0 });
-  await jetlab('down');
-
-  for (const name of ['masked', 'exact']) {
-    const path = join(home, `${name}.jetlab`);
-    const hasEmail = Object.values(unzipSync(await readFile(path))).some((bytes) => {
-      const text = Buffer.from(bytes).toString('latin1');
-      const decoded = [...text.matchAll(/"base64":"([^"]*)"/g)].map(([, one = '']) => atob(one));
-      return [text, ...decoded].some((one) => one.includes('ada@example.org'));
-    });
-    expect(hasEmail).toBe(name === 'exact');
-
-    const told = await start(process.execPath, [ENTRY, 'case', 'open', path, '--no-open', '--json'], {}, home).ended;
-    expect(told).toMatchObject({ code: 0 });
-    const { folder, workspace, problems } = JSON.parse(told.out) as { folder: string; workspace: string; problems: [] };
-    opened.push(workspace);
-    const there = (...args: string[]): Promise<Answer> => start(process.execPath, [ENTRY, ...args], {}, folder).ended;
-
-    expect(problems).toEqual([]);
-    expect((await there('services')).out).toBe('No service answers.\n');
-    expect((await there('request', 'run', 'requests/bugs')).out).toContain(failure);
-    const { figures } = JSON.parse((await there('consumer', 'info', 'ORDERS', 'worker', '--json')).out) as {
-      figures: { num_pending: number; num_ack_pending: number };
-    };
-    expect(figures.num_pending + figures.num_ack_pending).toBeGreaterThan(0);
-    expect((await there('recording', 'list', '--json')).out).toContain('"imported"');
-    await there('down');
-  }
 });

@@ -15,7 +15,12 @@ export const project = {
    * can go; `window` opens a window for it, and gives `null`.
    */
   'project.open': command({
-    input: z.object({ workspace: z.string(), how: z.enum(['here', 'window']) }),
+    input: z.object({
+      workspace: z.string(),
+      how: z.enum(['here', 'window']),
+      /** The screen to show. */
+      path: z.string().regex(/^\/[^\s#?]*$/),
+    }),
     output: z.object({ url: z.string().nullable() }),
   }),
 };

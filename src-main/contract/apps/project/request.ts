@@ -69,6 +69,8 @@ export const request = {
   }),
   /** What a request came to on these servers, here or on the command line: the last 20 runs, newest first. */
   'request.outcomes': topic({ params: z.object({ path }), value: z.array(RequestOutcome) }),
-  /** Writes the templates of the Publish form as files. Those that have a file stay as they are. */
+  /** How many templates the Publish form has: here and, for a project, in the lab without one. */
+  'request.templates': command({ input: z.null(), output: z.object({ count: z.number().int() }) }),
+  /** Writes these templates as files. Those that have a file stay as they are. */
   'request.adoptTemplates': command({ input: z.null(), output: z.object({ files: z.array(z.string()) }) }),
 };

@@ -3,7 +3,7 @@ import type { Traits } from '../traits.ts';
 export const project: Traits = {
   reads: [
     ...(['request.read', 'request.save', 'request.remove', 'request.check', 'request.complete'] as const),
-    ...(['request.keepSecret', 'request.adoptTemplates', 'mock.stop'] as const),
+    ...(['request.keepSecret', 'request.templates', 'request.adoptTemplates', 'mock.stop'] as const),
     ...(['service.look', 'service.times', 'service.form'] as const),
   ],
   always: ['project.', 'request.', 'mock.files', 'case.read', 'case.open'],

@@ -1,10 +1,12 @@
 import { existsSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
 import { isJetlabError, JetlabError } from '#domain/errors.ts';
 import { DEFAULT_VERSIONS } from '#domain/lab/server-version.ts';
 import type { ProjectView } from '#domain/project/project.ts';
 import { serviceSamples } from '#domain/service/service-samples.ts';
 import { project as part } from '../../../contract/apps/project/project.ts';
+import type { InputOf } from '../../../contract/index.ts';
 import { Cell } from '../../ground/serve/cell.ts';
 import { serve } from '../../ground/serve/serve.ts';
 import { pageUrl } from '../../ground/workspace/run-file.ts';
@@ -18,6 +20,9 @@ import { readProject, type Project } from './read-project.ts';
 import { Secrets } from './request/secrets.ts';
 import { remarksOn, setUp } from './set-up.ts';
 import { watchFolders } from './watch-project.ts';
+
+/** Prometheus must get the figures of the nodes also while one of them holds up the services. */
+const SERVICES_MS = 2_500;
 
 /** The lab of a folder with a `jetlab.yaml`, the way to the other projects, and cases. */
 export const project: App = (floors) => {
@@ -50,8 +55,9 @@ export const project: App = (floors) => {
   // Also without a window: the design can be another one after a switch of the branch.
   if (file !== null) ends.defer(watchFolders(() => [file, projectOf(root)?.design ?? file].map(dirname), tell));
   metrics.alsoRead(async () => {
-    const { services, problem } = await board.hostFor('app').call('service.look', null);
-    return problem === null ? serviceSamples(services) : [];
+    const late = delay(SERVICES_MS, null, { ref: false });
+    const found = await Promise.race([board.hostFor('app').call('service.look', null), late]);
+    return found?.problem === null ? serviceSamples(found.services) : [];
   });
   board.add({
     ...serve(part, {
@@ -67,7 +73,7 @@ export const project: App = (floors) => {
         });
       },
       'project.known': () => knownProjects(root),
-      'project.open': async ({ workspace: other, how }) => ({ url: await open(floors, other, how) }),
+      'project.open': async (wanted) => ({ url: await open(floors, wanted) }),
     }),
     ...serveCases(floors),
   });
@@ -76,13 +82,12 @@ export const project: App = (floors) => {
 /** @throws JetlabError `project-missing`, `not-allowed` */
 async function open(
   { workspace, options, ends }: Floors,
-  other: string,
-  how: 'here' | 'window',
+  { workspace: other, how, path }: InputOf<'project.open'>,
 ): Promise<string | null> {
   if (!knownProjects(workspace.files.root).some((known) => known.workspace === other))
     throw new JetlabError('project-missing', { folder: other });
   if (how === 'window' && options.hostKind === 'desktop') {
-    startDesktopApp(other);
+    startDesktopApp(other, path);
     return null;
   }
   let run = how === 'here' ? runningHost(other) : null;
@@ -93,7 +98,7 @@ async function open(
     run = started.run;
   }
   if (how === 'window') return null;
-  if (run.servesPages) return pageUrl(run);
+  if (run.servesPages) return pageUrl(run).replace('/#', () => `${path}#`);
   throw new JetlabError('not-allowed', {
     reason: 'the desktop app has this project open',
     wayOut: 'Go to its window.',

@@ -136,6 +136,20 @@ test('when a mock and the real service both answer, the result says who did', as
   await lab.call('mock.stop', { id });
 });
 
+test('a mock that is a service tells its own delays and refusals', async () => {
+  const answers = '[{ times: 1, error: { code: 503, description: busy } }, { body: done, delay: 40ms }]';
+  const text = `jetlab: mock\nsubject: mail.send\nservice: { name: mail }\nanswers: ${answers}\n`;
+  const { id } = await lab.call('mock.start', { name: 'mail.yaml', text });
+
+  const steps = [await send('subject: mail.send\nexpect: { error: 503 }'), await send('subject: mail.send')];
+  const [endpoint] = totalsOf(await serviceNamed('mail'));
+  await lab.call('mock.stop', { id });
+
+  expect(steps.flatMap(failures)).toEqual([]);
+  expect(endpoint).toMatchObject({ name: 'send', requests: 2, errors: 1, lastError: '503 busy' });
+  expect(endpoint?.averageMs).toBeGreaterThan(15);
+});
+
 test('on a read-only connection, services are found and not called', async () => {
   const service = await new Svcm(client).add({ name: 'stock', version: '1.0.0' });
   await client.flush();
@@ -145,6 +159,9 @@ test('on a read-only connection, services are found and not called', async () =>
   await lab.call('connection.setMayChange', { id: 'context/prod', mayChange: false, confirm: '' });
   const prod = lab.core.hostFor('app', 'context/prod');
 
+  // The commands that a window shows name it, so that they work outside the folder.
+  for (const host of [lab.host, prod])
+    host.watch('site.state', null, ({ workspace }) => expect(workspace).toBe(lab.workspace))();
   expect((await prod.call('service.look', null)).services).toMatchObject([{ name: 'stock' }]);
   const text = 'jetlab: request\nsubject: stock\nhow: request\n';
   await expect(prod.call('request.run', { path: 'a.yaml', text, environment: null })).rejects.toMatchObject({

@@ -7,7 +7,8 @@ import { projectOf } from './project-folders.ts';
 
 /** The workspace without a project, below which those of the projects are. */
 export function rootOf(workspace: string): string {
-  return basename(dirname(workspace)) === 'projects' ? dirname(dirname(workspace)) : workspace;
+  const isOfProject = basename(dirname(workspace)) === 'projects' && linkedProject(workspace) !== null;
+  return isOfProject ? dirname(dirname(workspace)) : workspace;
 }
 
 /** The lab without a project first, then the projects by name. */

@@ -61,8 +61,9 @@ export async function startWebHost(
 }
 
 /** Starts the desktop app, in which this runs, for another workspace. If it runs there already, it comes to the front. */
-export function startDesktopApp(workspace: string): void {
+export function startDesktopApp(workspace: string, path: string): void {
   const { ELECTRON_RUN_AS_NODE: _, ...env } = process.env;
+  const link = path === '/' ? [] : [`jetlab://open${path}`];
   // A checkout runs Electron's own program, which needs the folder of the app.
   const app =
     'defaultApp' in process && process.defaultApp
@@ -71,7 +72,7 @@ export function startDesktopApp(workspace: string): void {
           .filter((arg) => !arg.startsWith('-'))
           .slice(0, 1)
       : [];
-  spawn(env['APPIMAGE'] ?? process.execPath, [...app, '--workspace', workspace], {
+  spawn(env['APPIMAGE'] ?? process.execPath, [...app, '--workspace', workspace, ...link], {
     detached: true,
     stdio: 'ignore',
     env,

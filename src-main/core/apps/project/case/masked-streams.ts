@@ -2,6 +2,7 @@ import { createReadStream, readdirSync } from 'node:fs';
 import { appendFile, mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { setTimeout as delay } from 'node:timers/promises';
 import { z } from 'zod';
 import { ConsumerConfig } from '#domain/consumer/config/schema.ts';
 import { StreamConfig } from '#domain/stream/config/schema.ts';
@@ -36,6 +37,7 @@ const Line = z.object({
 });
 
 const AT_ONCE = 200;
+const AGAIN_MS = 50;
 const ACK_MS = 20_000;
 
 /** Writes the streams into a folder, those that others copy from first. Returns sentences about what is left out. */
@@ -126,13 +128,25 @@ async function unpackOne(lab: Site, file: string, made: Set<string>): Promise<vo
     whySilent: () => null,
     nodeOf: () => null,
   } as const;
-  const send = async ({ seq, subject, headers, base64 }: z.infer<typeof Line>): Promise<string | null> => {
+  const send = async (
+    { seq, subject, headers, base64 }: z.infer<typeof Line>,
+    isFirst: boolean,
+  ): Promise<string | null> => {
     if (!takes(config.subjects ?? [], subject)) return `it does not take ${subject}`;
     const payload = Buffer.from(base64, 'base64');
-    const result = await publishOne(
-      { subject, payload, reply: '', headers: headers.length > 0 ? headersOf(headers) : undefined },
-      to,
-    );
+    const message = { subject, payload, reply: '', headers: headers.length > 0 ? headersOf(headers) : undefined };
+    let result = await publishOne(message, to);
+    // A new stream is not heard of on every server at once.
+    const deadline = performance.now() + ACK_MS;
+    while (
+      isFirst &&
+      result.at === 'refused' &&
+      result.error.code === 'no-stream-listens' &&
+      performance.now() < deadline
+    ) {
+      await delay(AGAIN_MS);
+      result = await publishOne(message, to);
+    }
     if (result.at !== 'acked') return result.at === 'refused' ? result.error.message : 'no ack came';
     for (const [i, { ackedUpTo }] of consumers.entries())
       if (seq <= ackedUpTo) acked[i] = Math.max(acked[i] ?? 0, result.ack.seq);
@@ -141,7 +155,12 @@ async function unpackOne(lab: Site, file: string, made: Set<string>): Promise<vo
   const refusals: string[] = [];
   const waiting: Promise<string | null>[] = [];
   const settle = async () => refusals.push(...(await Promise.all(waiting.splice(0))).filter((one) => one !== null));
-  for await (const line of lines) if (waiting.push(send(Line.parse(JSON.parse(line)))) >= AT_ONCE) await settle();
+  let isFirst = true;
+  for await (const line of lines) {
+    waiting.push(send(Line.parse(JSON.parse(line)), isFirst));
+    if (isFirst || waiting.length >= AT_ONCE) await settle();
+    isFirst = false;
+  }
   await settle();
   if (!isForConsumers) await makeConsumers();
   if (refusals.length > 0)

@@ -60,7 +60,7 @@ export async function planCase(floors: Floors, { masks, withData, withRecording 
   const recording = recordings.find(({ origin }) => origin === 'live') ?? null;
   if (recording !== null)
     parts.push({
-      what: `the recording of ${formatLength(recording.to - recording.from)}, with the logs of the servers`,
+      what: `the recording of ${formatLength((recording.state === 'recording' ? Date.now() : recording.to) - recording.from)}, with the logs of the servers`,
       bytes: null,
     });
 
@@ -130,16 +130,17 @@ async function secretsOf(site: Site, { config: { name }, state }: StreamDetail, 
   return [...found].map((what) => `${name}: ${what}`);
 }
 
-/** What came instead of an expected value quotes messages and answers, so only the expectation stays. */
+/** What came instead of an expected value quotes messages and answers, so it stays only where nothing came. */
 function maskedOutcome(outcome: RequestOutcome, mask: Mask): RequestOutcome {
   const steps = outcome.steps.map(({ answer, result, checks, ...step }) => {
+    const isUnanswered = result?.at === 'refused' || result?.at === 'indeterminate';
     const masked = answer === null ? null : mask.payload(Buffer.from(answer));
     const hidden = (pairs: [string, string][]) =>
       pairs.map(([name, value]): [string, string] => [name, mask.header(name, value)]);
     return {
       ...step,
       answer: masked === null ? null : Buffer.from(masked).toString('utf8'),
-      checks: checks.map((check) => ({ ...check, found: null })),
+      checks: checks.map((check) => ({ ...check, found: isUnanswered ? check.found : null })),
       result:
         result?.at === 'replied'
           ? {

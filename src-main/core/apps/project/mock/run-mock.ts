@@ -21,12 +21,21 @@ export async function runMock(
 ): Promise<() => Promise<void>> {
   const used = file.answers.map(() => 0);
   const { subject, queue, service } = file;
+  const done = { requests: 0, nanos: 0, errors: 0, lastError: '' };
   const handle = (message: Msg): void => {
+    const startedAt = performance.now();
     const body = new TextDecoder().decode(message.data);
     const call = { at: Date.now(), subject: message.subject, body: body.slice(0, SHOWN_CHARACTERS) };
     void answer(file, used, message, body)
-      .catch((error: unknown) => `could not answer: ${error instanceof Error ? error.message : String(error)}`)
-      .then((did) => onCall({ ...call, did }));
+      .catch((error: unknown): Answered => ({
+        did: `could not answer: ${error instanceof Error ? error.message : String(error)}`,
+      }))
+      .then(({ did, error }) => {
+        done.requests += 1;
+        done.nanos += Math.round((performance.now() - startedAt) * 1e6);
+        if (error !== undefined) [done.errors, done.lastError] = [done.errors + 1, error];
+        onCall({ ...call, did });
+      });
   };
   if (service === undefined) {
     const heard = connection.subscribe(subject, {
@@ -39,7 +48,18 @@ export async function runMock(
     return () => heard.drain();
   }
   const running = await new Svcm(connection).add({ ...service, ...(queue !== undefined && { queue }) });
-  running.addEndpoint('mock', {
+  // The library measures only until the handler returns, so it sees neither a delay nor a refusal.
+  const measured = running.stats.bind(running);
+  running.stats = async () => {
+    const stats = await measured();
+    const { requests, nanos, errors, lastError } = done;
+    const figures = {
+      ...{ num_requests: requests, num_errors: errors, last_error: lastError },
+      ...{ processing_time: nanos, average_processing_time: Math.round(nanos / (requests || 1)) },
+    };
+    return { ...stats, endpoints: (stats.endpoints ?? []).map((one) => ({ ...one, ...figures })) };
+  };
+  running.addEndpoint(subject.split('.').findLast((token) => /^[\w-]+$/.test(token)) ?? 'mock', {
     subject,
     handler: (error, message) => {
       if (error === null) handle(message);
@@ -49,8 +69,14 @@ export async function runMock(
   return async () => void (await running.stop());
 }
 
-/** One answer to one request. Returns what the mock did. */
-async function answer(file: NamedMock, used: number[], message: Msg, body: string): Promise<string> {
+/** What the mock did with a request, and the refusal that it sent. */
+interface Answered {
+  did: string;
+  error?: string;
+}
+
+/** One answer to one request. */
+async function answer(file: NamedMock, used: number[], message: Msg, body: string): Promise<Answered> {
   const headers = Object.fromEntries(
     message.headers?.keys().map((name) => [name, message.headers?.get(name) ?? '']) ?? [],
   );
@@ -59,11 +85,11 @@ async function answer(file: NamedMock, used: number[], message: Msg, body: strin
   const how = file.answers[chosen];
   if (how === undefined) {
     send(message, '', errorHeaders(400, 'no answer of the mock fits this request'), file.name);
-    return 'no answer fits';
+    return { did: 'no answer fits', error: '400 no answer fits' };
   }
   const index = used[chosen] ?? 0;
   used[chosen] = index + 1;
-  if (how.silent) return 'silent';
+  if (how.silent) return { did: 'silent' };
   const filler = new Filler(
     { ...file.variables, ...variablesOf(asked) },
     { index, now: Date.now(), random: Math.random },
@@ -73,12 +99,14 @@ async function answer(file: NamedMock, used: number[], message: Msg, body: strin
   return respond(message, how, filler, file.name);
 }
 
-function respond(message: Msg, { body, headers, error }: MockAnswer, filler: Filler, name: string): string {
+function respond(message: Msg, { body, headers, error }: MockAnswer, filler: Filler, name: string): Answered {
   const pairs = Object.entries(headers).map(([header, value]): Pair => [header, filler.text(value)]);
   const text = body === undefined ? '' : textOf(filler.value(body));
   const refusal = error === undefined ? [] : errorHeaders(error.code, filler.text(error.description));
   const isHeard = send(message, text, [...pairs, ...refusal], name);
-  return !isHeard ? 'nobody asked for an answer' : error === undefined ? 'answered' : `refused with ${error.code}`;
+  if (!isHeard) return { did: 'nobody asked for an answer' };
+  if (error === undefined) return { did: 'answered' };
+  return { did: `refused with ${error.code}`, error: refusal.map(([, value]) => value).join(' ') };
 }
 
 type Pair = [name: string, value: string];

@@ -17,7 +17,8 @@ import { nameIn, readText, requireSmall, versionOf, yamlFilesIn } from './reques
 import { RequestHistory } from './request-history.ts';
 import { runRequest } from './run-request.ts';
 import { Secrets } from './secrets.ts';
-import { templateText } from './template-text.ts';
+import { templateFiles } from './template-text.ts';
+import { templatesFor } from './templates.ts';
 
 type Files = ValueOf<'request.files'>;
 /** Nobody reads a large folder before a window shows it. */
@@ -79,6 +80,7 @@ export class RequestService {
       'request.keepSecret': ({ name, secret }) => this.#secrets.write(name, secret),
       'request.run': ({ path, text, environment }) => this.#run(path, text, environment ?? undefined),
       'request.outcomes': ({ path }) => this.#outcomesOf(path),
+      'request.templates': async () => ({ count: (await templatesFor(host, workspace)).length }),
       'request.adoptTemplates': () => this.#adoptTemplates(),
     });
   }
@@ -148,22 +150,12 @@ export class RequestService {
   }
 
   async #adoptTemplates(): Promise<{ files: string[] }> {
-    const { templates } = await firstValue(this.#host);
-    const files = templates.flatMap(({ name, draft }) => {
-      const path = `templates/${name.replaceAll(/[^\p{L}\p{N}_-]+/gu, '-').slice(0, 100) || 'template'}.yaml`;
+    const files = templateFiles(await templatesFor(this.#host, this.#workspace)).flatMap(({ path, text, body }) => {
       if (existsSync(this.#at(path))) return [];
-      this.#save(path, templateText(name, draft), null);
+      this.#save(path, text, null);
+      if (body !== null) writeFileSync(this.#at(`${path}.body`), body);
       return [path];
     });
     return { files };
   }
-}
-
-function firstValue(host: Host): Promise<ValueOf<'publish.saved'>> {
-  return new Promise((done) => {
-    const stop = host.watch('publish.saved', null, (value) => {
-      done(value);
-      queueMicrotask(() => stop());
-    });
-  });
 }

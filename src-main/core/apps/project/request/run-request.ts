@@ -108,6 +108,7 @@ async function runStep(step: RequestStep, variables: Variables, kept: Variables,
     // The text says it all, and can be searched for secrets.
     outcome.result = result.at === 'replied' && outcome.answer !== null ? { ...result, payload: '' } : result;
     outcome.checks.push(...checksOf({ ...step, expect: first }, result, outcome.answer));
+    if (outcome.checks.some(({ isMet }) => !isMet)) return outcome;
     for (const [name, path] of Object.entries(step.keep)) {
       const value = partAt(valuesOf(result, outcome.answer), path);
       if (value === undefined) failed(outcome, `There is a value at ${path}`, 'none');

@@ -1,9 +1,29 @@
 import { stringify } from 'yaml';
 import { NO_OPTIONS } from '#domain/message/empty-draft.ts';
 import type { PublishDraft } from '#domain/message/publish-draft.ts';
+import type { SavedTemplate } from '#domain/message/publish.ts';
+import { MOST_REQUEST_CHARACTERS } from '#domain/request/request-file.ts';
 
-/** A template of the Publish form as a request file. */
-export function templateText(
+/** The files of templates, by their path below the folder of requests. A `body` that is too large for one lies beside it. */
+export function templateFiles(
+  templates: readonly SavedTemplate[],
+): { path: string; text: string; body: Buffer | null }[] {
+  // Some systems take names that differ only by their case for the same.
+  const taken = new Set<string>();
+  return templates.map(({ name, draft }) => {
+    const word = name.replaceAll(/[^\p{L}\p{N}_-]+/gu, '-').slice(0, 60) || 'template';
+    let file = `${word}.yaml`;
+    for (let n = 2; taken.has(file.toLowerCase()); n += 1) file = `${word}-${n}.yaml`;
+    taken.add(file.toLowerCase());
+    const [path, text] = [`templates/${file}`, templateText(name, draft)];
+    if (text.length <= MOST_REQUEST_CHARACTERS) return { path, text, body: null };
+    const rest = templateText(name, { ...draft, body: '', encoding: 'text' });
+    const body = Buffer.from(draft.body, draft.encoding === 'base64' ? 'base64' : 'utf8');
+    return { path, text: rest + stringify({ bodyFile: `${file}.body` }), body };
+  });
+}
+
+function templateText(
   name: string,
   { subject, headers, body, encoding, how, timeoutMs, options }: PublishDraft,
 ): string {

@@ -14,6 +14,8 @@ import type { NamedSubject } from '../request/known-subjects.ts';
 import { findServices, type FoundInstance } from './find-services.ts';
 
 const LOOK_EVERY_MS = 2_000;
+/** The connection stays for the next question of Prometheus, which counts connections. */
+const IDLE_MS = 90_000;
 /** About five minutes. */
 const MOST_POINTS = 150;
 const MOST_CHANGES = 200;
@@ -39,7 +41,7 @@ export class ServiceService {
         if (isWatched) return void this.#look();
         // What was there is not what is there when somebody looks again.
         this.#list.set({ ...this.#list.value, lookedAt: null, problem: null });
-        if (this.#looking === null) this.#rest();
+        if (this.#looking === null) this.#next();
       },
     });
     site.onRun(() => {
@@ -83,9 +85,16 @@ export class ServiceService {
     clearTimeout(this.#timer);
     return (this.#looking ??= this.#ask().finally(() => {
       this.#looking = null;
-      if (this.#list.isWatched) this.#timer = setTimeout(() => void this.#look(), LOOK_EVERY_MS).unref();
-      else this.#rest();
+      this.#next();
     }));
+  }
+
+  #next(): void {
+    clearTimeout(this.#timer);
+    this.#timer = this.#list.isWatched
+      ? setTimeout(() => void this.#look(), LOOK_EVERY_MS)
+      : setTimeout(() => this.#rest(), IDLE_MS);
+    this.#timer.unref();
   }
 
   async #ask(): Promise<void> {

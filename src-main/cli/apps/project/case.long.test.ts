@@ -1,0 +1,55 @@
+import { existsSync } from 'node:fs';
+import { mkdir, readFile, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { unzipSync } from 'fflate';
+import { expect, test } from 'vitest';
+import { cloneShop } from './testing/shop.ts';
+
+test('somebody who opens a case sees the same failure, and nothing that was masked', async () => {
+  await using cloned = await cloneShop();
+  const { home, shop, jetlab, jetlabIn } = cloned;
+  expect(await jetlab('up', '--detach')).toMatchObject({ code: 0 });
+  await jetlab('pub', 'orders.bug.created', '{"email":"ada@example.org","token":"t-123456"}');
+  await jetlab('kv', 'put', 'settings', 'limit', '5');
+  await mkdir(join(shop, 'requests/bugs'));
+  await writeFile(
+    join(shop, 'requests/bugs/limit.yaml'),
+    'jetlab: request\nsubject: ping\nhow: core\nexpect: { keys: [{ bucket: settings, key: limit, value: 9 }], eventually: 1ms }\n',
+  );
+  const failure = 'settings has the key limit as expected: expected 9, got 5';
+  expect((await jetlab('request', 'run', 'requests/bugs')).out).toContain(failure);
+
+  const refused = await jetlab('case', 'save', join(home, 'exact.jetlab'));
+  expect(refused).toMatchObject({ code: 1, out: expect.stringContaining('ORDERS: the field token') });
+  expect(refused.out).toContain(`bugs/limit.yaml: ${failure}`);
+  expect(existsSync(join(home, 'exact.jetlab'))).toBe(false);
+  const masks = ['--mask', '$..token', '--mask', '$..email'];
+  expect(await jetlab('case', 'save', join(home, 'masked'), ...masks)).toMatchObject({ code: 0 });
+  expect(await jetlab('case', 'save', join(home, 'exact.jetlab'), '--anyway')).toMatchObject({ code: 0 });
+  await jetlab('down');
+
+  for (const name of ['masked', 'exact']) {
+    const path = join(home, `${name}.jetlab`);
+    const hasEmail = Object.values(unzipSync(await readFile(path))).some((bytes) => {
+      const text = Buffer.from(bytes).toString('latin1');
+      const decoded = [...text.matchAll(/"base64":"([^"]*)"/g)].map(([, one = '']) => atob(one));
+      return [text, ...decoded].some((one) => one.includes('ada@example.org'));
+    });
+    expect(hasEmail).toBe(name === 'exact');
+
+    const told = await jetlabIn(home)('case', 'open', path, '--no-open', '--json');
+    expect(told).toMatchObject({ code: 0 });
+    const { folder, problems } = JSON.parse(told.out) as { folder: string; problems: string[] };
+    const there = jetlabIn(folder);
+
+    expect(problems).toEqual([]);
+    expect((await there('services')).out).toBe('No service answers.\n');
+    expect((await there('request', 'run', 'requests/bugs')).out).toContain(failure);
+    const { figures } = JSON.parse((await there('consumer', 'info', 'ORDERS', 'worker', '--json')).out) as {
+      figures: { num_pending: number; num_ack_pending: number };
+    };
+    expect(figures.num_pending + figures.num_ack_pending).toBe(2);
+    expect((await there('recording', 'list', '--json')).out).toContain('"imported"');
+    await there('down');
+  }
+});

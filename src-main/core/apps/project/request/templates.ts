@@ -1,0 +1,26 @@
+import type { SavedTemplate } from '#domain/message/publish.ts';
+import type { Host } from '../../../../contract/index.ts';
+import { LabStore } from '../../../ground/workspace/lab-store.ts';
+import { workspaceFiles } from '../../../ground/workspace/paths.ts';
+import { rootOf } from '../known-projects.ts';
+
+/** The templates of the Publish form. A project has a workspace of its own, so it also gets those from before it. */
+export async function templatesFor(host: Host, workspace: string): Promise<SavedTemplate[]> {
+  let own: SavedTemplate[] = [];
+  host.watch('publish.saved', null, ({ templates }) => (own = templates))();
+  const earlier = rootOf(workspace) === workspace ? [] : await templatesIn(rootOf(workspace));
+  return [...own, ...earlier.filter(({ name }) => !own.some((one) => one.name === name))];
+}
+
+async function templatesIn(workspace: string): Promise<SavedTemplate[]> {
+  // Not at the top: commands for other servers load this file, and have no database.
+  const { default: Database } = await import('better-sqlite3');
+  try {
+    using ends = new DisposableStack();
+    const opened = new Database(workspaceFiles(workspace).database, { readonly: true, fileMustExist: true });
+    return new LabStore(ends.adopt(opened, () => opened.close())).read('publish-templates') ?? [];
+  } catch {
+    // That lab has never run.
+    return [];
+  }
+}
