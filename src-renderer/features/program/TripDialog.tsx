@@ -3,7 +3,9 @@ import { writeFaultCommand } from '#domain/lab/fault-command.ts';
 import { REFUSAL_WORDS } from '#domain/program/trip-words.ts';
 import { Refusal, Trip, type TripKind } from '#domain/program/trip.ts';
 import { useCall } from '../../host/index.ts';
+import { commandHere } from '../../state/command-site.ts';
 import { useFaultBound } from '../../state/fault-bound.ts';
+import { useWorld } from '../../state/world.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Code } from '../../ui/Code.tsx';
 import { Dialog } from '../../ui/Dialog.tsx';
@@ -25,6 +27,7 @@ export function TripDialog({ program, onClose }: { program: string; onClose: () 
   const [how, setHow] = useState<Refusal>('no-responders');
   const [texts, setTexts] = useState({ count: '', subject: '', consumer: '', delayMs: '' });
   const boundMs = useFaultBound((state) => state.boundMs);
+  const world = useWorld();
   const inject = useCall('fault.inject');
   const usual: Record<string, unknown> = Trip.parse({ kind, program, consumer: 'any' });
   const given = (name: keyof typeof texts) => texts[name].trim() || undefined;
@@ -53,6 +56,7 @@ export function TripDialog({ program, onClose }: { program: string; onClose: () 
         )}
       </Field>
     );
+  const command = read.success && commandHere(world, writeFaultCommand(read.data, { boundMs }));
   const set = async () => {
     if (read.success && (await inject.call({ recipe: read.data, boundMs }))) onClose();
   };
@@ -60,10 +64,11 @@ export function TripDialog({ program, onClose }: { program: string; onClose: () 
     <Dialog
       title={`Trip messages of ${program}`}
       icon="bolt"
+      size="lg"
       onClose={onClose}
       leave="Cancel"
       footer={
-        <Button variant="primary" busy={inject.isBusy} isDisabled={!read.success} onPress={set}>
+        <Button size="lg" variant="primary" busy={inject.isBusy} isDisabled={!read.success} onPress={set}>
           Set the fault
         </Button>
       }
@@ -80,7 +85,7 @@ export function TripDialog({ program, onClose }: { program: string; onClose: () 
       {field('delayMs', 'Delay', String(usual['delayMs']), 'ms')}
       {field('subject', 'Only on the subject', 'any')}
       {field('consumer', 'Only of the consumer', 'any')}
-      {read.success && <Code label="Command" text={writeFaultCommand(read.data, { boundMs })} />}
+      {command && <Code label="Command" text={command} />}
       {inject.error && <ErrorNote error={inject.error} />}
     </Dialog>
   );

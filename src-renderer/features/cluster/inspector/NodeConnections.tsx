@@ -13,13 +13,13 @@ interface NodeConnectionsProps {
 /** The most connections in the inspector. The Monitor shows all. */
 const MOST = 50;
 
-/** The clients of one node, Jetlab's own marked. */
+/** The applications on one node. */
 export function NodeConnections({ connections, isLive }: NodeConnectionsProps) {
   if (!isLive) return <p className={styles.foot}>Connections are not recorded. Press Esc to return to live.</p>;
   if (!connections) return null;
   return (
     <>
-      {connections.length === 0 && <p className={styles.foot}>This node has no client connections.</p>}
+      {connections.length === 0 && <p className={styles.foot}>No application is connected to this node.</p>}
       {connections.length > 0 && (
         <table className={styles.connections}>
           <thead>
@@ -33,10 +33,7 @@ export function NodeConnections({ connections, isLive }: NodeConnectionsProps) {
           <tbody>
             {connections.slice(0, MOST).map((c) => (
               <tr key={c.cid}>
-                <td title={c.name ?? undefined}>
-                  {c.name ?? `Client ${c.cid}`}
-                  {c.own && ' (Jetlab)'}
-                </td>
+                <td title={c.name ?? undefined}>{c.name ?? `Client ${c.cid}`}</td>
                 <td className={styles.number}>{rttWords(c)}</td>
                 <td className={styles.number}>{count(c.inMessages)}</td>
                 <td className={styles.number}>{count(c.outMessages)}</td>

@@ -28,7 +28,9 @@ interface NodeInspectorProps {
 export function NodeInspector({ node, cluster, onClose }: NodeInspectorProps) {
   const tab = useClusterView((state) => state.nodeTab);
   const openNode = useClusterView((state) => state.openNode);
-  const connections = useTopic(cluster.isLive ? 'node.connections' : null, { nodes: [node.name] });
+  const connections = useTopic(cluster.isLive ? 'node.connections' : null, { nodes: [node.name] })?.filter(
+    ({ own }) => !own,
+  );
   const view = viewNode(node.state, node.vitals?.startedAt ?? null, cluster.now, goesOnAt(node.name, cluster.faults));
   const member = cluster.group?.members.find((m) => m.node === node.name);
   const marks = markNode(node.name, cluster.links, cluster.faults);

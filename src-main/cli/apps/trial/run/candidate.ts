@@ -11,8 +11,22 @@ const CONNECTS_MS = 120_000;
 /** Clients ask for messages every 30 s, and notice a silent end of such a request only then. */
 export const GOES_ON_MS = 45_000;
 
+/** What a program does more seldom than this, beside other work, is not tried. */
+const SELDOM_MS = 10_000;
+
 /** What shows that a program works: its answers, or without any its publishes; its acks, or without any what it takes. */
-type Sign = { program: string; count: keyof Counts };
+const SIGNS = [
+  ['answered', 'published'],
+  ['acked', 'taken'],
+] as const;
+type Sign = { program: string; count: (typeof SIGNS)[number][number] };
+
+const MISSING: Record<Sign['count'], string> = {
+  answered: 'had no publish acked',
+  published: 'published nothing',
+  acked: 'acked no message',
+  taken: 'took no message',
+};
 
 /** The programs of a trial: all that the command connects, or the one that was named. */
 export class Candidate {
@@ -42,6 +56,16 @@ export class Candidate {
     return this.#view.programs.filter(({ name }) => this.#names.has(name));
   }
 
+  /** The same, without the subjects and consumers that they no longer use. */
+  get atWork(): WatchedProgram[] {
+    return this.programs.map((one) => {
+      const [publishes, takes] = SIGNS.map((counts) =>
+        this.#signs.some(({ program, count }) => program === one.name && counts.some((is) => is === count)),
+      );
+      return { ...one, subjects: publishes ? one.subjects : [], consumers: takes ? one.consumers : [] };
+    });
+  }
+
   get names(): string[] {
     return [...this.#names];
   }
@@ -57,7 +81,7 @@ export class Candidate {
 
   /** Starts the command for the first time, and finds its programs. @throws JetlabError `program-not-tried` */
   async begin(): Promise<void> {
-    const isConnected = this.#command === null || (await this.#start(() => this.#adopt()));
+    const isConnected = this.#command === null || (await this.#start(() => this.adopt()));
     const hidden = this.programs.find(({ notWatched }) => notWatched !== null);
     if (hidden)
       throw notTried(
@@ -77,15 +101,28 @@ export class Candidate {
     );
   }
 
-  /** Remembers what the programs do while nothing is wrong. */
-  learn(): void {
-    this.#adopt();
-    this.#signs = this.programs.flatMap(({ name, total }) =>
-      [['answered', 'published'] as const, ['acked', 'taken'] as const].flatMap((counts) => {
-        const count = counts.find((one) => total[one] > 0);
-        return count === undefined ? [] : [{ program: name, count }];
-      }),
-    );
+  /**
+   * Watches the programs for at least this time, and remembers what they keep doing. What one does only at its start, such as
+   * filling a stream, is not missed later. `false` if they do nothing.
+   */
+  async learn(leastMs: number): Promise<boolean> {
+    const start = new Map(this.programs.map(({ name, total }) => [name, total]));
+    const signs = (since?: typeof start) =>
+      this.programs.flatMap(({ name, total }) =>
+        SIGNS.flatMap((counts) => {
+          const count = counts.find((one) => total[one] > 0);
+          return count !== undefined && total[count] > (since?.get(name)?.[count] ?? 0)
+            ? [{ program: name, count }]
+            : [];
+        }),
+      );
+    const waitFor = (isTrue: () => boolean, ms: number) =>
+      this.#view.until(() => this.adopt() && (isTrue() || this.ended !== undefined), ms);
+    await waitFor(() => false, leastMs);
+    await waitFor(() => signs(start).length === signs().length, SELDOM_MS);
+    await waitFor(() => signs(start).length > 0, GOES_ON_MS - SELDOM_MS);
+    this.#signs = signs(start);
+    return this.#signs.length > 0;
   }
 
   /** Waits until each program does again what it did at first. `null` if they do. */
@@ -103,10 +140,16 @@ export class Candidate {
     const hasNone = this.programs.find(({ name }) => name === sign.program)?.nodes.length === 0;
     if (hasNone)
       return { ...mistake, kind: 'no-reconnect', did: `It had no connection ${time} after the fault was over.` };
-    const what =
-      { answered: 'had no publish acked', acked: 'acked no message', taken: 'took no message' }[sign.count as string] ??
-      'published nothing';
-    return { ...mistake, kind: 'silent', did: `It ${what} for ${time} after the fault was over.` };
+    return { ...mistake, kind: 'silent', did: `It ${MISSING[sign.count]} for ${time} after the fault was over.` };
+  }
+
+  /** Takes the programs that have connected since the command began. */
+  adopt(): boolean {
+    if (this.#command === null) return true;
+    for (const { name, connectedAt } of this.#view.programs) {
+      if (connectedAt >= this.#since && !this.#others.has(name)) this.#names.add(name);
+    }
+    return this.#names.size > 0;
   }
 
   /** One more instance. `false` if it does not connect. */
@@ -143,15 +186,6 @@ export class Candidate {
     );
     if (instance.ended !== null) await this.#view.refresh();
     return isConnected();
-  }
-
-  /** Takes the programs that have connected since the command began. */
-  #adopt(): boolean {
-    if (this.#command === null) return true;
-    for (const { name, connectedAt } of this.#view.programs) {
-      if (connectedAt >= this.#since && !this.#others.has(name)) this.#names.add(name);
-    }
-    return this.#names.size > 0;
   }
 
   #twins(): WatchedProgram[] {

@@ -1,7 +1,10 @@
 import { JetlabError } from '#domain/errors.ts';
 import { EMPTY_DRAFT, NO_OPTIONS } from '#domain/message/empty-draft.ts';
 import { parseTemplate, type Template } from '#domain/message/message-template.ts';
+import type { WatchedProgram } from '#domain/program/program.ts';
 import type { LabView } from './lab-view.ts';
+
+type Consumers = WatchedProgram['consumers'];
 
 const EVERY_MS = 140;
 /** So many messages may wait for the program. A slow one gets no pile. */
@@ -11,7 +14,7 @@ const ANYWAY_MS = 2_000;
 
 /** Messages for a worker that nobody else feeds, as fast as it does them and at most seven a second. */
 export class Feed implements Disposable {
-  readonly subjects: readonly string[];
+  subjects: readonly string[];
   isPaused = false;
   /** The first refusal, while no message was stored. */
   refusal: string | null = null;
@@ -23,14 +26,26 @@ export class Feed implements Disposable {
 
   /**
    * @param subjects a wildcard stands for three keys in turn
-   * @param done how many messages the programs have done so far
+   * @param o.done how many messages the programs have done so far
+   * @param o.consumers if they move to a new stream, as some do at each start, the feed follows them
    */
-  constructor(view: LabView, subjects: readonly string[], payload: string, done: () => number) {
+  constructor(
+    view: LabView,
+    subjects: readonly string[],
+    payload: string,
+    { done, consumers }: { done(): number; consumers(): Consumers },
+  ) {
     this.#view = view;
     this.subjects = subjects;
     this.#payload = payloadOf(payload);
     let [credit, counted, sentAt] = [AHEAD, done(), 0];
+    const streams = new Set(consumers().map(({ stream }) => stream));
     this.#timer = setInterval(() => {
+      const moved = consumers().filter(
+        ({ stream }) => !streams.has(stream) && view.streams.some(({ name }) => name === stream),
+      );
+      for (const { stream } of moved) streams.add(stream);
+      if (moved.length > 0) void subjectsOf(view, moved).then((now) => now.length > 0 && (this.subjects = now));
       credit = Math.min(AHEAD, credit + Math.max(0, done() - counted));
       counted = done();
       if (this.isPaused || (credit === 0 && performance.now() - sentAt < ANYWAY_MS)) return;
@@ -55,6 +70,19 @@ export class Feed implements Disposable {
   [Symbol.dispose](): void {
     clearInterval(this.#timer);
   }
+}
+
+/** A subject that each of these consumers reads. */
+export async function subjectsOf(view: LabView, consumers: Consumers): Promise<string[]> {
+  const subjects = await Promise.all(
+    consumers.map(async ({ stream, name }) => {
+      const { config } = (await view.host.call('consumer.get', { stream, name }).catch(() => null)) ?? {};
+      if (config === undefined) return [];
+      const ofStream = view.streams.find((one) => one.name === stream)?.subjects[0];
+      return config.filter_subject || (config.filter_subjects?.[0] ?? ofStream ?? []);
+    }),
+  );
+  return [...new Set(subjects.flat())];
 }
 
 /** @throws JetlabError `bad-input` */

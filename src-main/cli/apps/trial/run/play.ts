@@ -4,7 +4,7 @@ import type { FaultRecipe, Injection } from '#domain/lab/fault.ts';
 import type { Question } from '#domain/program/evidence.ts';
 import { SITUATIONS, type Situation, type SituationId } from '#domain/program/situations.ts';
 import { isTrip } from '#domain/program/trip.ts';
-import type { ProgramVerdict } from '#domain/program/verdict.ts';
+import type { Mistake, ProgramVerdict } from '#domain/program/verdict.ts';
 import type { Played } from '#domain/trial/report.ts';
 import { aimsOf } from './aims.ts';
 import { GOES_ON_MS, type Candidate } from './candidate.ts';
@@ -60,13 +60,28 @@ export class Play {
     };
   }
 
-  /** @param since for the first situation, which also judges the start of the program */
-  async run(since?: number): Promise<void> {
+  /**
+   * The first situation: no fault, and a verdict from the start of the program on. Says why no other one can be played, if so.
+   */
+  async watch(from: number): Promise<string | null> {
+    const { candidate, patienceMs } = this.#stage;
+    const isAtWork = await candidate.learn(SITUATIONS.steady.lasts);
+    await this.#settle({ programs: candidate.names, from, to: Date.now(), patienceMs });
+    this.played.tookMs = Date.now() - from;
+    // A program that has done its work is not at fault.
+    if (candidate.ended?.ended === 'exit code 0')
+      return 'The program has done its work and ended. A trial needs one that keeps running.';
+    if (!isAtWork && !candidate.ended) return 'The program has done nothing since its start.';
+    this.#wentOn(await candidate.whyNotGoingOn());
+    return this.played.wentOn ? null : 'The program does not keep working when nothing goes wrong.';
+  }
+
+  async run(): Promise<void> {
     const startedAt = Date.now();
     const faults = this.#faults();
     if (typeof faults === 'string') return void (this.played.skipped = faults);
     try {
-      await this.#play(faults, since);
+      await this.#play(faults);
     } catch (error) {
       if (
         !isJetlabError(error) ||
@@ -96,19 +111,18 @@ export class Play {
   #faults(): FaultRecipe[] | string {
     const { view, candidate } = this.#stage;
     const situation = this.#situation;
-    if (this.played.id === 'steady') return [];
     if (situation.process && !candidate.isOwnProcess) return 'Jetlab kills only a program that it has started.';
-    const aims = aimsOf(situation, candidate.programs, view);
+    const aims = aimsOf(situation, candidate.atWork, view);
     if (typeof aims === 'string') return aims;
     const faults = aims.map((aim) => situation.faults(aim));
     // Each program can have its own message hit, but one node is enough.
     return faults.flat().every(isTrip) && !situation.process ? faults.flat() : (faults[0] ?? []);
   }
 
-  async #play(faults: FaultRecipe[], since: number | undefined): Promise<void> {
+  async #play(faults: FaultRecipe[]): Promise<void> {
     const { view, candidate, feed, patienceMs } = this.#stage;
     const isOneAtATime = this.#situation.isOneAtATime === true && feed !== null && (await this.#quiet(feed));
-    const from = since ?? Date.now();
+    const from = Date.now();
     if (this.#situation.process === 'one-of-two-killed' && !(await this.#addInstance())) return;
     for (const recipe of faults)
       this.#set.push((await view.host.call('fault.inject', { recipe, boundMs: BOUND_MS })).id);
@@ -116,7 +130,6 @@ export class Play {
     await this.#last(faults);
     await this.#heal();
     if (this.#situation.process === 'killed') await candidate.restart();
-    if (this.played.id === 'steady') candidate.learn();
 
     const asked = { programs: candidate.names, from, patienceMs, killedAt: this.#killedAt, isOneAtATime };
     if (isOneAtATime) {
@@ -126,13 +139,13 @@ export class Play {
       await this.#settle({ ...asked, to: Date.now() });
       feed.isPaused = false;
     }
-    // A program that has done its work and ended well is not at fault.
-    if (this.played.id === 'steady' && candidate.ended?.ended === 'exit code 0')
-      return this.#settle({ ...asked, to: Date.now() });
-    let stuck = await candidate.whyNotGoingOn();
+    const stuck = await candidate.whyNotGoingOn();
     if (!isOneAtATime) await this.#settle({ ...asked, to: Date.now() });
     // A time-out can end it long after the fault.
-    stuck ??= await candidate.whyNotGoingOn();
+    this.#wentOn(stuck ?? (await candidate.whyNotGoingOn()));
+  }
+
+  #wentOn(stuck: Mistake | null): void {
     this.played.wentOn = stuck === null;
     if (stuck) this.played.mistakes.push(stuck);
   }

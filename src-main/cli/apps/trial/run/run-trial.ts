@@ -7,7 +7,7 @@ import type { Lab } from '../../../lab.ts';
 import type { Progress } from '../progress.ts';
 import { consumersOf } from './aims.ts';
 import { Candidate, GOES_ON_MS, notTried } from './candidate.ts';
-import { Feed, payloadOf } from './feed.ts';
+import { Feed, payloadOf, subjectsOf } from './feed.ts';
 import type { ProgramCommand } from './instance.ts';
 import { LabView } from './lab-view.ts';
 import { Play, type Stage } from './play.ts';
@@ -77,23 +77,21 @@ async function playAll(stage: Stage, plan: TrialPlan, progress: Progress): Promi
   });
   const plays: Play[] = [];
   /** Those since the last start of the program. After it, an equal message is no retry. */
-  let ofThisRun: Play[] = [];
+  const ofThisRun: Play[] = [];
   let givenUp: string | null = null;
   for (const id of plan.situations) {
     const play = new Play(id, stage);
     plays.push(play);
     progress.doing(SITUATIONS[id].title);
     if ('process' in SITUATIONS[id]) await judgeAgain(view, ofThisRun.splice(0));
-    if (givenUp === null) await play.run(id === 'steady' ? startedAt : undefined);
+    if (id === 'steady') givenUp = await play.watch(startedAt);
+    else if (givenUp === null) await play.run();
     else play.played.skipped = givenUp;
     ofThisRun.push(play);
     progress.played(resultOf(play.played, rules()));
-    if (givenUp !== null || id === plan.situations.at(-1) || (play.played.wentOn !== false && !candidate.ended))
-      continue;
-    givenUp = id === 'steady' ? 'The program does not keep working when nothing goes wrong.' : null;
-    await judgeAgain(view, ofThisRun);
-    ofThisRun = [];
-    givenUp ??=
+    if (givenUp !== null || id === plan.situations.at(-1) || play.played.wentOn !== false) continue;
+    await judgeAgain(view, ofThisRun.splice(0));
+    givenUp =
       (await candidate.restart()) && (await candidate.whyNotGoingOn()) === null
         ? null
         : 'The program had stopped working.';
@@ -127,10 +125,11 @@ async function getGoing(stage: Stage, plan: TrialPlan): Promise<void> {
   const isActive = () => candidate.sum('published') + candidate.sum('taken') > 0;
   const done = () => candidate.sum('acked') || candidate.sum('taken');
   const waitFor = (isTrue: () => boolean, ms: number) =>
-    view.until(() => (candidate.learn(), isTrue() || candidate.ended !== undefined), ms);
+    view.until(() => candidate.adopt() && (isTrue() || candidate.ended !== undefined), ms);
   if (plan.feed === null) await waitFor(() => isActive() || consumers().length > 0, GOES_ON_MS);
   const subjects = plan.feed === null ? await idleSubjects(stage, consumers) : [plan.feed];
-  if (subjects.length > 0) stage.feed = new Feed(view, subjects, plan.payload, done);
+  if (subjects.length > 0)
+    stage.feed = new Feed(view, subjects, plan.payload, { done, consumers: plan.feed === null ? consumers : () => [] });
   const isFed = () => (stage.feed === null ? isActive() : candidate.sum('taken') > 0);
   await waitFor(() => isFed() || Boolean(stage.feed?.refusal), stage.feed === null ? 0 : GOES_ON_MS);
   if (isFed() || (candidate.ended && isActive())) return;
@@ -156,15 +155,5 @@ async function idleSubjects(
     taken = candidate.sum('taken');
     if (taken > 0) await view.pause(IDLE_MS);
   }
-  const subjects = await Promise.all(
-    consumers().map(async ({ stream, name }) => {
-      const { config } = (await view.host.call('consumer.get', { stream, name }).catch(() => null)) ?? {};
-      if (config === undefined) return [];
-      return (
-        config.filter_subject ||
-        (config.filter_subjects?.[0] ?? view.streams.find((one) => one.name === stream)?.subjects[0] ?? [])
-      );
-    }),
-  );
-  return [...new Set(subjects.flat())];
+  return subjectsOf(view, consumers());
 }
