@@ -139,8 +139,8 @@ export class Candidate {
     const time = formatLength(withinMs);
     const hasNone = this.programs.find(({ name }) => name === sign.program)?.nodes.length === 0;
     if (hasNone)
-      return { ...mistake, kind: 'no-reconnect', did: `It had no connection ${time} after the fault was over.` };
-    return { ...mistake, kind: 'silent', did: `It ${MISSING[sign.count]} for ${time} after the fault was over.` };
+      return { ...mistake, kind: 'no-reconnect', did: `It had no connection for ${time}, although all nodes were up.` };
+    return { ...mistake, kind: 'silent', did: `It ${MISSING[sign.count]} for ${time}, although no fault was set.` };
   }
 
   /** Takes the programs that have connected since the command began. */

@@ -68,11 +68,12 @@ export class Play {
     const isAtWork = await candidate.learn(SITUATIONS.steady.lasts);
     await this.#settle({ programs: candidate.names, from, to: Date.now(), patienceMs });
     this.played.tookMs = Date.now() - from;
+    const stuck = isAtWork || candidate.ended ? await candidate.whyNotGoingOn() : null;
     // A program that has done its work is not at fault.
     if (candidate.ended?.ended === 'exit code 0')
       return 'The program has done its work and ended. A trial needs one that keeps running.';
     if (!isAtWork && !candidate.ended) return 'The program has done nothing since its start.';
-    this.#wentOn(await candidate.whyNotGoingOn());
+    this.#wentOn(stuck);
     return this.played.wentOn ? null : 'The program does not keep working when nothing goes wrong.';
   }
 
