@@ -24,6 +24,7 @@ import { objects } from './objects.ts';
 import { otherClusters } from './other-clusters.ts';
 import { programs } from './programs.ts';
 import { recording } from './recording.ts';
+import { requests } from './requests.ts';
 import { secondCluster } from './second-cluster.ts';
 import { shapes } from './shapes.ts';
 import { shown } from './shown.ts';
@@ -85,6 +86,7 @@ const measures: Record<string, () => Promise<object>> = {
     ),
   'live-tail': () => liveTail({ seconds: quick ? 6 : 60 }),
   history: () => history({ hours: quick ? 0.1 : 1 }),
+  requests: () => requests({ files: 3_000, rounds: quick ? 2 : 10 }),
   recording: () => recording({ seconds: quick ? 15 : 120 }),
   transfer: () => transfer({ messages: quick ? 5_000 : 100_000 }),
   objects: () =>
