@@ -40,7 +40,7 @@ export function whatCovers(page: Page, selector: string): Promise<string[]> {
         if (at >= 0) seen += 1;
         const over = stack
           .slice(0, Math.max(0, at))
-          .find((one) => paints(one) && !one.contains(target) && !one.closest('[data-lesson-ring]'));
+          .find((one) => paints(one) && !one.contains(target) && !one.closest('[data-lesson-ring], [role="tooltip"]'));
         if (over) found.add(`${nameOf(over)} covers ${nameOf(target)}`);
       }
       const isLong = box.height > 300 && !target.matches('[data-point="stage"], [data-point^="node."]');

@@ -50,6 +50,13 @@ test('a guide leads a new user to a failover, and a reload keeps the screen', as
   await guide.getByRole('button', { name: `Start ${first}` }).click();
   await expect(app.cluster.node(first)).toHaveAccessibleName(/, Up, follower of ORDERS/);
 
+  // It is still at hand when the lab has a stream, a node is down and the load has ended.
+  await app.command('stop load');
+  await app.cluster.kill(first);
+  await app.command('failover');
+  await expect(guide).toContainText(/n\d leads FAILOVER\. Hold its Kill/);
+  await app.ready();
+
   if (info.project.name === 'desktop') return; // It has no address bar.
   await app.open('Streams');
   await app.streams.openForm();

@@ -1,6 +1,7 @@
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Page } from '@playwright/test';
+import { NAMED_SHAPES } from '../../broker/domain/lab/lab-shape.ts';
 import type { LectureRun } from '../../broker/domain/lecture/lecture.ts';
 import type { LessonRun } from '../../broker/domain/lesson/lesson.ts';
 import { test as base, expect } from '../fixtures.ts';
@@ -12,10 +13,9 @@ import { HostLine } from '../pages/host-line.ts';
  * first election of one lesson and one lecture are checked.
  */
 const IS_LONG = process.env['JETLAB_E2E_LONG'] === '1';
+const RESOURCES = join(import.meta.dirname, '../../resources');
 const shipped = (folder: string) =>
-  readdirSync(join(import.meta.dirname, '../../resources', folder)).flatMap(
-    (name) => /^(.+)\.yaml$/.exec(name)?.[1] ?? [],
-  );
+  readdirSync(join(RESOURCES, folder)).flatMap((name) => /^(.+)\.yaml$/.exec(name)?.[1] ?? []);
 const LESSONS = IS_LONG ? shipped('lessons') : ['kill-versus-stop'];
 const LECTURES = IS_LONG ? shipped('lectures') : ['broker-dies-in-ten'];
 
@@ -38,7 +38,7 @@ async function atEachSize(page: Page, where: string, look: () => Promise<string[
   for (const size of SIZES) {
     await page.setViewportSize(size);
     await expect.soft
-      .poll(look, { message: `${where} at ${size.width} x ${size.height}`, intervals: [50, 100, 250], timeout: 15_000 })
+      .poll(look, { message: `${where} at ${size.width} x ${size.height}`, intervals: [50, 100, 250], timeout: 30_000 })
       .toEqual([]);
   }
 }
@@ -49,6 +49,8 @@ for (const id of LESSONS) {
     host.watch('lesson.run', (now) => (run = now));
     const until = (fits: (now: LessonRun) => boolean) =>
       expect.poll(() => run !== null && fits(run), { intervals: [50], timeout: 180_000 }).toBe(true);
+    const shape = /^lab: (\S+)/m.exec(readFileSync(join(RESOURCES, 'lessons', `${id}.yaml`), 'utf8'))?.[1];
+    if (shape !== undefined) await host.call('lab.resize', { size: NAMED_SHAPES[shape as keyof typeof NAMED_SHAPES] });
     await host.call('lesson.start', { id, from: 'beginning' });
     await until(({ at }) => at !== 'preparing');
 

@@ -73,7 +73,7 @@ steps:
     title: What it looks like
     text: |
       Nothing waits to be delivered, nothing is in flight: the consumer looks idle. The stream still holds the task.
-    point: deadLetters.list
+    point: consumers.list
     until:
       all:
         - { see: consumer.pending, stream: LAB_TASKS, consumer: worker, is: 0 }

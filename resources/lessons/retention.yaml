@@ -114,7 +114,7 @@ steps:
     text: |
       Create the consumer `audit` on `LAB_INTEREST`, and publish 4 messages to `lab.interest`. Now they are kept until `audit` has
       acked them. Ack one.
-    point: consumers.byHand
+    point: consumers.new
     until:
       all:
         - { see: consumer.ackFloor, stream: LAB_INTEREST, consumer: audit, atLeast: 1 }

@@ -5,6 +5,7 @@ import { findPoint } from '../../state/points.ts';
 import { cx } from '../../ui/cx.ts';
 import { usePointed } from './pointed.ts';
 import styles from './PointRing.module.css';
+import { uncover } from './uncover.ts';
 import { usePointBox } from './use-point-box.ts';
 
 interface PointRingProps {
@@ -25,8 +26,11 @@ export function PointRing({ points, label, onTaken }: PointRingProps) {
     return () => usePointed.setState({ point: null });
   }, [first]);
   useEffect(() => {
-    // Scrolls the element into view, once for each step.
-    if (first) findPoint(first)?.scrollIntoView({ block: 'nearest', inline: 'nearest' });
+    // Brings the element into view, once for each step.
+    const element = first && findPoint(first);
+    if (!element) return;
+    uncover(element);
+    element.scrollIntoView({ block: 'nearest', inline: 'nearest' });
   }, [first, label]);
   return createPortal(
     <div ref={ring} className={styles.ring} aria-hidden="true" data-lesson-ring="">

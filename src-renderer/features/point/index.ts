@@ -2,6 +2,7 @@ import { lazy } from 'react';
 
 /** The door of the feature: a ring around the element that Jetlab points at. */
 export { usePointed } from './pointed.ts';
+export { uncover } from './uncover.ts';
 
 /** Loaded when it is first shown. */
 export const PointRing = lazy(async () => ({ default: (await import('./PointRing.tsx')).PointRing }));

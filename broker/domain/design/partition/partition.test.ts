@@ -94,7 +94,7 @@ describe('the proposal', () => {
     const second = accepted(first, { partitions: 6 });
 
     expect(lintDesign(first).map(({ text }) => text)).toEqual([]);
-    expect(hasPartitions(first, proposePartitions(first, { partitions: 12 }))).toBe(true);
+    expect(hasPartitions(first, proposePartitions(first, {}))).toBe(true);
     expect(hasPartitions(first, proposePartitions(first, { partitions: 6 }))).toBe(false);
     expect(second).toEqual(accepted(design as Design, { way, partitions: 6 }));
   });

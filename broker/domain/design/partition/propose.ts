@@ -105,7 +105,10 @@ export function proposePartitions(design: Design, wish: PartitionWish): Partitio
   const eachPerSecond = 1_000 / (workMs + ROUND_TRIP_MS);
   const needed = Math.ceil((perSecond ?? 0) / (eachPerSecond * BUSY_SHARE) / workers);
   // Two for each worker at least, so that several share the work of one that dies.
-  const partitions = wish.partitions ?? Math.min(MOST_PARTITIONS, Math.max(2, needed) * workers);
+  const proposed = Math.min(MOST_PARTITIONS, Math.max(2, needed) * workers);
+  // Another number would move keys, and a worker's code must fit the consumers that there are.
+  const present = design.consumers.filter((one) => isConsumerOf(one, name, prefix)).length;
+  const partitions = wish.partitions ?? (present || proposed);
   const rules = patterns.map((one) => ({ from: one.pattern, to: partitionedSubject(one, prefix, partitions) }));
   const origins = others.filter((one) => rules.some(({ from }) => collides(streamSubjects(one), from)));
   const sources = origins
@@ -148,13 +151,12 @@ export function proposePartitions(design: Design, wish: PartitionWish): Partitio
 export function acceptPartitions(design: Design, plan: PartitionPlan): Change {
   const { stream, consumerPrefix: prefix } = plan;
   const isThere = design.streams.some(({ name }) => name === stream.name);
-  const isEarlier = (one: PlannedConsumer) => one.stream === stream.name && consumerName(one).startsWith(`${prefix}-`);
   const after: Design = {
     ...design,
     streams: isThere
       ? design.streams.map((one) => (one.name === stream.name ? keepingOwn(one, stream) : one))
       : [...design.streams, stream],
-    consumers: [...design.consumers.filter((one) => !isEarlier(one)), ...plan.consumers],
+    consumers: [...design.consumers.filter((one) => !isConsumerOf(one, stream.name, prefix)), ...plan.consumers],
     mappings: [...design.mappings.filter((one) => !isOf(one, prefix)), ...plan.mappings],
   };
   return changeBetween(design, after, `Add ${formatCountOf(plan.partitions, 'partition')} by {${plan.key}}`);
@@ -287,6 +289,10 @@ function wayWarnings(design: Design, plan: PartitionPlan, origins: readonly Plan
 /** The architect may have changed replicas or limits since the first plan. */
 function keepingOwn({ subjects: _subjects, sources: _sources, ...own }: PlannedStream, next: PlannedStream) {
   return { ...next, ...own };
+}
+
+function isConsumerOf(consumer: PlannedConsumer, stream: string, prefix: string): boolean {
+  return consumer.stream === stream && consumerName(consumer).replace(/\d+$/, '') === `${prefix}-`;
 }
 
 function isOf(mapping: PlannedMapping, prefix: string): boolean {

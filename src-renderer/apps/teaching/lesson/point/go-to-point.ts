@@ -1,6 +1,7 @@
 import { type PointName } from '#domain/lab/points.ts';
 import type { LessonRun } from '#domain/lesson/lesson.ts';
 import { pointOf } from '#domain/lesson/points.ts';
+import { uncover } from '../../../../features/point/index.ts';
 import { publishDrawer } from '../../../../features/publish/index.ts';
 import { findPoint } from '../../../../state/points.ts';
 import { navigate } from '../../../../state/route.ts';
@@ -38,6 +39,7 @@ const FIELD = 'input:not([disabled], [type="checkbox"], [type="file"]), textarea
 
 /** Puts the keyboard's focus on the element, on the first field in it, or on the first thing in it that takes the focus. */
 function focusPoint(element: HTMLElement): void {
+  uncover(element);
   element.scrollIntoView({ block: 'nearest', inline: 'nearest' });
   const inside = (selector: string) => element.querySelector<HTMLElement>(selector);
   const target = element.matches(FOCUSABLE) ? element : (inside(FIELD) ?? inside(FOCUSABLE));
