@@ -11,7 +11,7 @@ interface Point {
 type PointPlace =
   /** On every screen: navigation, top bar, timeline. */
   | { on: 'window' }
-  /** A path of the window. `:stream`, `:consumer` and `:bucket` mean the first ones of the lesson. */
+  /** A path of the window. `:stream`, `:consumer`, `:bucket` and `:key` mean the first ones of the lesson. */
   | { on: 'path'; path: string }
   /** The publish drawer, which can be open on any screen. */
   | { on: 'drawer' };
@@ -96,7 +96,7 @@ const PLAIN = {
   'kv.new': { words: 'the button New bucket', at: on('/kv') },
   'kv.list': { words: 'the list of buckets', at: on('/kv') },
   'kv.keys': { words: 'the keys of the bucket', at: on('/kv/:bucket') },
-  'kv.value': { words: 'the value of the key', at: on('/kv/:bucket') },
+  'kv.value': { words: 'the value of the key', at: on('/kv/:bucket/:key') },
   'objects.new': { words: 'the button New bucket of objects', at: on('/objects') },
   'monitor.connections': { words: 'the connections of the nodes', at: on('/monitor/connections') },
   'monitor.logs': { words: 'the logs of the nodes', at: on('/monitor/logs') },

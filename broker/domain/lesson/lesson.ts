@@ -182,11 +182,12 @@ export const LessonRun = z.object({
   step: LessonStepView,
   /** Progress of preparing or restoring the lab; `null` if neither has begun. */
   work: LessonWork.nullable(),
-  /** The present meaning of `:stream`, `:consumer`, `:bucket` and of the roles of nodes. */
+  /** The present meaning of `:stream`, `:consumer`, `:bucket`, `:key` and of the roles of nodes. */
   places: z.object({
     stream: z.string().nullable(),
     consumer: z.string().nullable(),
     bucket: z.string().nullable(),
+    key: z.string().nullable().optional(),
     leader: NodeName.nullable(),
     follower: NodeName.nullable(),
     named: NodeName.nullable(),

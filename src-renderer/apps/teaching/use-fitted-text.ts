@@ -21,7 +21,9 @@ export function useFittedText<T extends HTMLElement>(): RefObject<T | null> {
     const [sizes, changes] = [new ResizeObserver(fit), new MutationObserver(fit)];
     sizes.observe(box);
     changes.observe(box, { childList: true, characterData: true, subtree: true });
+    document.fonts.addEventListener('loadingdone', fit);
     return () => {
+      document.fonts.removeEventListener('loadingdone', fit);
       sizes.disconnect();
       changes.disconnect();
     };

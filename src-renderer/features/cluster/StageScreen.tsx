@@ -7,9 +7,11 @@ import { ProgramLanes } from '../program/index.ts';
 import { ClusterBar } from './ClusterBar.tsx';
 import { ClusterNotices } from './ClusterNotices.tsx';
 import { ClusterInspector } from './inspector/ClusterInspector.tsx';
+import { RoomPrograms } from './RoomPrograms.tsx';
 import { Stage } from './Stage.tsx';
 import styles from './StageScreen.module.css';
 import { useCluster } from './use-cluster.ts';
+import { useIsRoom } from './use-room.ts';
 
 interface StageScreenProps {
   lab: LabSnapshot;
@@ -22,6 +24,8 @@ export function StageScreen({ lab, isToldByEvents = false }: StageScreenProps) {
   const cluster = useCluster(lab, isToldByEvents);
   useRttRecorder();
   const isInspectorOpen = useView((state) => state.isInspectorOpen);
+  // A lesson on a projector keeps the table of programs, because it has their buttons.
+  const isSlide = useIsRoom() && document.documentElement.hasAttribute('data-audience');
   return (
     <div className="fill-row">
       <div className={styles.body}>
@@ -29,7 +33,7 @@ export function StageScreen({ lab, isToldByEvents = false }: StageScreenProps) {
         <ClusterNotices cluster={cluster} />
         <Suspense fallback={null}>{cluster.isLive && <FailoverGuide />}</Suspense>
         <Stage cluster={cluster} />
-        {cluster.isLive && <ProgramLanes />}
+        {cluster.isLive && (isSlide ? <RoomPrograms /> : <ProgramLanes />)}
       </div>
       {isInspectorOpen && <ClusterInspector cluster={cluster} />}
     </div>

@@ -6,6 +6,7 @@ import { useClusterView } from '../../../state/cluster-view.ts';
 import { usePresenter } from '../../../state/presenter.ts';
 import { useReplay } from '../../../state/replay.ts';
 import { navigate } from '../../../state/route.ts';
+import { useView } from '../../../state/view.ts';
 
 /** Shows what the scene names in this window, which the audience's windows follow. @param leads this window presents */
 export function useLectureStage(leads: boolean): LectureRun | null {
@@ -15,6 +16,8 @@ export function useLectureStage(leads: boolean): LectureRun | null {
   const show = useEffectEvent(() => {
     if (shown === null) return;
     navigate(shown.scene.path);
+    // The spotlight selects a node, whose details would lie over the stage.
+    useView.getState().showInspector(false);
     if (shown.scene.group !== null) useClusterView.getState().chooseGroup(shown.scene.group);
   });
   useEffect(() => {

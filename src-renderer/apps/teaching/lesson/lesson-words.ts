@@ -75,9 +75,9 @@ export function pathOfPoint(point: PointName, places: LessonRun['places']): stri
   if (at.on !== 'path') return null;
   const path: string[] = [];
   for (const part of at.path.split('/')) {
-    const name = part.startsWith(':') ? places[part.slice(1) as 'stream' | 'consumer' | 'bucket'] : part;
+    const name = part.startsWith(':') ? places[part.slice(1) as 'stream' | 'consumer' | 'bucket' | 'key'] : part;
     // Until the lesson has created it, show the list in which it will appear.
-    if (name === null) break;
+    if (name == null) break;
     path.push(encodeURIComponent(name));
   }
   return path.join('/');

@@ -3,7 +3,8 @@ import { usePointed } from '../../../features/point/index.ts';
 import { useTopic } from '../../../host/index.ts';
 import { useMoment } from '../../../state/moment.ts';
 import { usePresenter } from '../../../state/presenter.ts';
-import { LectureCard, useLectureStage } from '../lecture/index.ts';
+import { usePath } from '../../../state/route.ts';
+import { LectureCard, SceneFigures, showsFigures, useLectureStage } from '../lecture/index.ts';
 import { useRootMark } from '../use-root-mark.ts';
 import { Blank } from './Blank.tsx';
 import { useClicker } from './use-clicker.ts';
@@ -20,6 +21,7 @@ export function PresenterDock() {
   const lecture = useLectureStage(isPresenting || isProjector);
   const isTalk = lecture !== null && !lecture.isTrial;
   const showsScene = isTalk && lecture.at !== 'over' && isProjector && !isPresenting;
+  const hasFigures = showsFigures(lecture, usePath());
   useClicker(isProjector || isPresenting || isTalk, isPresenting);
   useSpotlight();
   useRootMark('data-audience', showsScene);
@@ -33,12 +35,13 @@ export function PresenterDock() {
   );
   return (
     <>
+      <Suspense fallback={null}>{showsScene && hasFigures && <SceneFigures run={lecture} />}</Suspense>
       {/* The presenter can use a panel next to the stage, which the audience does not see. */}
       {!isPresenting && <Blank says />}
       {/* Without a second screen, the room sees this window. */}
       {showsScene && (
         <Suspense fallback={null}>
-          <LectureCard hasFigures />
+          <LectureCard hasFigures={!hasFigures} />
         </Suspense>
       )}
       {isPresenting && (

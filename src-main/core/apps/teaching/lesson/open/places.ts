@@ -21,6 +21,7 @@ export function placesOf(file: LessonFile, step: LessonStep | null, facts: Facts
     stream,
     consumer: consumerOf(stream, named, facts),
     bucket,
+    key: named.find((one) => one.key !== undefined)?.key ?? null,
     leader: facts.groups.find(({ id }) => id === `stream/${led}`)?.leader ?? null,
     follower: stream === null ? null : nodeMeant(`follower of ${stream}`, facts),
     named: node === undefined ? null : nodeMeant(node, facts),
@@ -41,6 +42,7 @@ interface Named {
   see?: string;
   stream?: string | undefined;
   consumer?: string | undefined;
+  key?: string | undefined;
   node?: string | undefined;
 }
 
