@@ -15,6 +15,7 @@ import type { LabView } from './lab-view.ts';
 const BOUND_MS = 180_000;
 /** An election takes 4 to 9 s, and as long again when the votes were split. */
 const MEANWHILE_MS = 25_000;
+const NO_SUCCESSOR_MS = 5_000;
 const QUIET_MS = 1_000;
 const JUDGE_EVERY_MS = 500;
 /** The longest wait for a retry or a redelivery, whatever the ack_wait. */
@@ -189,12 +190,24 @@ export class Play {
       areTrips ? GOES_ON_MS : BOUND_MS,
     );
     if (typeof lasts === 'number') await view.until(() => candidate.ended !== undefined, lasts);
-    if (lasts === 'meanwhile') await candidate.whyNotGoingOn(MEANWHILE_MS);
+    if (lasts === 'meanwhile') await candidate.whyNotGoingOn(this.#canElect() ? MEANWHILE_MS : NO_SUCCESSOR_MS);
     if (lasts === 'over' && !areTrips)
       await view.until(() => this.#injections().every(({ endedAt }) => endedAt !== null), BOUND_MS);
     if (process === undefined) return;
     candidate.kill();
     this.#killedAt = Date.now();
+  }
+
+  /** Whether the streams of the programs have enough replicas to go on without one node. */
+  #canElect(): boolean {
+    const { view, candidate } = this.#stage;
+    const used = candidate.atWork.flatMap(({ streams, consumers }) => [
+      ...streams,
+      ...consumers.map(({ stream }) => stream),
+    ]);
+    return view.groups.some(
+      ({ kind, stream, replicas }) => kind === 'stream' && used.includes(stream ?? '') && replicas >= 3,
+    );
   }
 
   async #heal(): Promise<void> {
