@@ -84,6 +84,10 @@ export class Play {
     if (typeof faults === 'string') return void (this.played.skipped = faults);
     try {
       await this.#play(faults);
+      const { id, verdict, unknown } = this.played;
+      if (id === 'redelivery' && verdict?.takenAgain === 0 && unknown.length === 0) {
+        this.played.skipped = 'Its consumer did not deliver the message again.';
+      }
     } catch (error) {
       if (
         !isJetlabError(error) ||
