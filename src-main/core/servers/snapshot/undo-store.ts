@@ -54,16 +54,22 @@ export class UndoStore {
     this.#told = tell;
   }
 
-  /** Reads the snapshots of earlier runs, and deletes incomplete ones. */
+  /**
+   * Reads the snapshots of earlier runs, and deletes incomplete ones, which have no entry file. One whose entry cannot be read
+   * stays as it is: another version may have written it, and its folder is still a backup.
+   */
   async open(now = Date.now()): Promise<void> {
     const names = await readdir(this.#dir).catch(() => []);
     const read = await Promise.all(
       names.map(async (name) => {
-        const text = await readFile(join(this.#dir, name, ENTRY_FILE), 'utf8').catch(() => null);
-        const entry = text === null ? null : parseEntry(text);
-        if (entry?.id === name) return [entry];
-        await rm(join(this.#dir, name), { recursive: true, force: true });
-        return [];
+        try {
+          const entry = Snapshot.parse(JSON.parse(await readFile(join(this.#dir, name, ENTRY_FILE), 'utf8')));
+          return entry.id === name ? [entry] : [];
+        } catch (error) {
+          const isIncomplete = (error as NodeJS.ErrnoException).code === 'ENOENT';
+          if (isIncomplete) await rm(join(this.#dir, name), { recursive: true, force: true });
+          return [];
+        }
       }),
     );
     this.#list = read.flat().toSorted((a, b) => b.takenAt - a.takenAt);
@@ -150,13 +156,5 @@ export class UndoStore {
     if (kept.length === this.#list.length) return;
     this.#list = kept;
     this.#told?.();
-  }
-}
-
-function parseEntry(text: string): Snapshot | null {
-  try {
-    return Snapshot.parse(JSON.parse(text));
-  } catch {
-    return null;
   }
 }
