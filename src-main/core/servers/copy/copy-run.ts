@@ -7,8 +7,9 @@ import type { PublishTo } from '../publish/publish-one.ts';
 import type { Site } from '../site/site.ts';
 import { createStream } from '../stream/create-stream.ts';
 import { settledMeta } from '../stream/meta-quorum.ts';
+import { updateStream } from '../stream/update-stream.ts';
 import { addProblem, copyConsumers, copyMessages } from './copy-stream.ts';
-import { labConfig } from './lab-config.ts';
+import { labConfig, whileCopied } from './lab-config.ts';
 import type { Mask } from './mask.ts';
 import { shareOfFirst } from './order.ts';
 
@@ -42,7 +43,7 @@ export class CopyRun {
     const { lab, plan } = this.#o;
     requireWholeObjects(origin, plan, most);
     const config = labConfig(origin.config, lab.board.nodes.length, new Set(this.#made.keys()));
-    await createStream(lab.run.account, config, await settledMeta(lab));
+    await createStream(lab.run.account, whileCopied(config)?.config ?? config, await settledMeta(lab));
     this.#made.set(config.name, config);
     return config;
   }
@@ -72,9 +73,14 @@ export class CopyRun {
   async #copy(origin: StreamDetail, state: CopiedStream, most: number | null, tell: () => void): Promise<void> {
     const { lab, plan } = this.#o;
     const config = this.#made.get(state.stream) ?? (await this.make(origin, most));
-    const copying = { ...this.#o, origin, config, most, state, tell };
-    if (plan.consumers) await copyConsumers(copying, lab.run.account);
-    await copyMessages(copying);
+    const prefix = whileCopied(config)?.prefix ?? null;
+    const copying = { ...this.#o, origin, config, prefix, most, state, tell };
+    try {
+      if (plan.consumers) await copyConsumers(copying, lab.run.account);
+      await copyMessages(copying);
+    } finally {
+      if (prefix !== null) await updateStream(lab.run.account, config, null, await settledMeta(lab));
+    }
   }
 }
 

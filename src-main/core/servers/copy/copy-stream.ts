@@ -22,6 +22,8 @@ export interface Copying {
   origin: StreamDetail;
   /** As the lab has it. */
   config: StreamConfig;
+  /** What the stream takes before each subject while it is copied; see `whileCopied`. */
+  prefix: string | null;
   plan: CopyPlan;
   most: number | null;
   mask: Mask;
@@ -61,16 +63,21 @@ export async function copyMessages(o: Copying): Promise<void> {
   }
 }
 
-function send(message: StoredMessage, { config, mask, to, state }: Copying, waiting: AckWindow): void {
+function send(message: StoredMessage, { config, prefix, mask, to, state }: Copying, waiting: AckWindow): void {
   const { seq, subject, headers, data } = message;
   const [origin] = headers.find(([name]) => name.toLowerCase() === 'nats-stream-source')?.[1].split(' ') ?? [];
   if (config.sources?.some(({ name }) => name === origin)) return leave(state, 'inherited', 1);
   // Another stream of the lab could take it.
-  if (!takes(config.subjects ?? [config.name], subject)) return leave(state, 'untaken', 1);
+  if (prefix === null && !takes(config.subjects ?? [config.name], subject)) return leave(state, 'untaken', 1);
   const payload = mask.payload(data);
   if (payload === null) return leave(state, 'unmaskable', 1);
   const kept = headers.flatMap(([name, value]) => (isActing(name) ? [] : [[name, mask.header(name, value)] as const]));
-  const outgoing = { subject, payload, reply: '', headers: kept.length === 0 ? undefined : headersOf(kept) };
+  const outgoing = {
+    subject: `${prefix ?? ''}${subject}`,
+    payload,
+    reply: '',
+    headers: kept.length === 0 ? undefined : headersOf(kept),
+  };
   waiting.enter(payload.length);
   void publishOne(outgoing, to).then((result) => {
     waiting.leave(payload.length);

@@ -9,6 +9,7 @@ import { expect, test } from 'vitest';
 import type { ConnectionId } from '#domain/connection/connection.ts';
 import type { CopyPlan } from '#domain/connection/copy.ts';
 import { NEW_CONNECTION } from '#domain/connection/own-connection.ts';
+import { EMPTY_DRAFT } from '#domain/message/empty-draft.ts';
 import { forAllTests } from '../../../../broker/testing/for-all-tests.ts';
 import { ConfiguredServer, oldServerProgram, until } from '../../../../broker/testing/index.ts';
 import { openWith } from '../site/testing/open-with.ts';
@@ -108,6 +109,27 @@ test.each([
   await remove();
 });
 
+test.each([
+  { name: 'MOVED', subject_transform: { src: 'MOVED.*', dest: 'v2.moved.{{wildcard(1)}}' }, stored: 'v2.moved.a' },
+  // The stream also takes what its transform makes, and would transform that again.
+  { name: 'INSIDE', subject_transform: { src: 'INSIDE.>', dest: 'INSIDE.v2.>' }, stored: 'INSIDE.v2.a' },
+])('$name comes with its subject transform, and its messages as they are stored', async ({ stored, ...config }) => {
+  const { name, subject_transform } = config;
+  const subjects = [`${name}.>`];
+  const connection = await shop.connect();
+  const manager = await jetstreamManager(connection);
+  await manager.streams.add({ ...config, subjects });
+  await manager.consumers.add(name, { durable_name: 'reader', ack_policy: 'explicit', filter_subject: stored });
+  await jetstream(connection).publish(`${name}.a`, 'old');
+
+  const job = await copied({ stream: name });
+  await lab.call('publish.send', { ...EMPTY_DRAFT, subject: `${name}.a`, body: 'new' });
+
+  expect(job.streams).toMatchObject([{ at: 'done', copied: 1, consumers: 1, problems: [] }]);
+  expect(await messagesIn(name)).toMatchObject(['old', 'new'].map((text) => ({ subject: stored, text })));
+  expect((await lab.call('stream.get', { name })).config).toMatchObject({ subjects, subject_transform });
+});
+
 test('a copy that is cancelled says how far it came', async () => {
   const manager = await jetstreamManager(await shop.connect());
   await manager.streams.add({ name: 'LARGE', subjects: ['large'] });
@@ -137,7 +159,12 @@ test('a whole account: buckets, mirrors and sources work in the lab, within the 
   );
   for (const name of ['EU', 'US']) await manager.streams.add({ name, subjects: [`${name.toLowerCase()}.>`] });
   await manager.streams.add({ name: 'A_MIRROR', mirror: { name: 'EU' } });
-  await manager.streams.add({ name: 'ALL', subjects: ['all.>'], sources: [{ name: 'EU' }, { name: 'US' }] });
+  await manager.streams.add({
+    name: 'ALL',
+    subjects: ['all.>'],
+    sources: [{ name: 'EU' }, { name: 'US' }],
+    subject_transform: { src: 'all.>', dest: 'own.>' },
+  });
   await manager.streams.add({ name: 'AWAY', mirror: { name: 'X', external: { api: '$JS.far.API', deliver: '' } } });
   for (let at = 1; at <= 30; at += 1) await jetstream(connection).publish(`eu.${at}`, String(at));
   await jetstream(connection).publish('us.1', 'us');

@@ -2,7 +2,7 @@ import { JetlabError } from '#domain/errors.ts';
 import type { StreamConfig, StreamSource } from '#domain/stream/config/schema.ts';
 
 /** Belongs to the place of the stream, not to its behaviour. */
-const OF_THE_PLACE = ['placement', 'republish', 'subject_transform', 'sealed', 'first_seq', 'mirror_direct'] as const;
+const OF_THE_PLACE = ['placement', 'republish', 'sealed', 'first_seq', 'mirror_direct'] as const;
 
 /**
  * The configuration of a copied stream, fitted to the lab. Mirrors and sources stay if the lab has a copy of their origin.
@@ -27,6 +27,19 @@ export function labConfig(config: StreamConfig, nodes: number, copied: ReadonlyS
     // An even number of replicas needs the same majority as the next odd one.
     num_replicas: Math.min(config.num_replicas ?? 1, nodes),
   };
+}
+
+/**
+ * What a stream with a subject transform is while its messages are copied. Their subjects are already transformed, so the stream
+ * would not take them, or would transform them again. It takes them behind `prefix` and removes only that. Its sources have to
+ * wait, because their messages need the real transform. `null` if the stream takes its messages as it is.
+ */
+export function whileCopied(config: StreamConfig): { config: StreamConfig; prefix: string } | null {
+  const { sources: _sources, subjects, ...rest } = config;
+  if (!config.subject_transform || !subjects?.length) return null;
+  const prefix = `_JETLAB_COPY.${config.name}.`;
+  const src = `${prefix}>`;
+  return { prefix, config: { ...rest, subjects: [...subjects, src], subject_transform: { src, dest: '>' } } };
 }
 
 function isHere({ name, external }: StreamSource, copied: ReadonlySet<string>): boolean {
