@@ -27,6 +27,7 @@ export function objectList(
       const startedAt = performance.now();
       let entries = new Map<string, ObjectEntry>();
       let gone = new Set<string>();
+      let owners = new NuidOwners();
       let isListed = false;
       let isClosed = false;
       let scanned: 'no' | 'under way' | 'yes' = 'no';
@@ -83,6 +84,12 @@ export function objectList(
             if (meta.deleted) gone.add(name);
             else entries.set(name, meta.entry);
             if (!meta.deleted) count += 1;
+            const formerName = owners.give(name, meta.deleted ? '' : meta.entry.nuid);
+            // Before that, both names are stored: somebody began to rename it and did not finish.
+            if (formerName !== null && isListed) {
+              entries.delete(formerName);
+              gone.add(formerName);
+            }
           }
           if (entries.size + gone.size >= MOST_AT_ONCE) flush();
           timer ??= setTimeout(flush, FLUSH_MS);
@@ -92,6 +99,7 @@ export function objectList(
           if (how === 'anew') {
             entries.clear();
             gone.clear();
+            owners = new NuidOwners();
             isListed = false;
             count = 0;
           }
@@ -113,4 +121,33 @@ export function objectList(
       };
     },
   };
+}
+
+/**
+ * Which name has which chunks. Every client renames an object by writing the new name and purging the old one, and no
+ * message tells of a purge. Only the nuid shows that it is the same object.
+ */
+class NuidOwners {
+  readonly #nuids = new Map<string, string>();
+  readonly #names = new Map<string, string>();
+
+  /**
+   * Returns the other name that had these chunks, or `null`.
+   *
+   * @param nuid empty if the name has no object any more
+   */
+  give(name: string, nuid: string): string | null {
+    this.#forget(name);
+    if (nuid === '') return null;
+    const former = this.#names.get(nuid) ?? null;
+    if (former !== null) this.#forget(former);
+    this.#nuids.set(name, nuid);
+    this.#names.set(nuid, name);
+    return former;
+  }
+
+  #forget(name: string): void {
+    this.#names.delete(this.#nuids.get(name) ?? '');
+    this.#nuids.delete(name);
+  }
 }

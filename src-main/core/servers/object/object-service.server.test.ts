@@ -186,6 +186,24 @@ test('renaming keeps the bytes, and an old revision is refused', async () => {
   });
 });
 
+test('the list loses the old name of an object that Jetlab or another client renames', async () => {
+  const bucket = 'assets';
+  const { revision } = await put(bucket, 'note 1', Buffer.from('words'));
+  const list = core.feed('object.list', { bucket });
+  const notes = async (name: string) => {
+    await until(`${name} is listed`, () => names(list.items).includes(name));
+    return names(list.items).filter((one) => one.startsWith('note '));
+  };
+  await until('the whole list', () => list.items.some(({ kind }) => kind === 'listed'));
+
+  const kept = { description: '', headers: {}, metadata: {} };
+  await core.call('object.edit', { bucket, name: 'note 1', revision, to: 'note 2', ...kept });
+  expect(await notes('note 2')).toEqual(['note 2']);
+
+  await (await new Objm(app).open(bucket)).update('note 2', { name: 'note 3' });
+  expect(await notes('note 3')).toEqual(['note 3']);
+});
+
 test('copies an object to another bucket with its own chunks', async () => {
   await put('assets', 'logo.png', randomBytes(150_000));
 
