@@ -13,14 +13,18 @@ export class ConfiguredServer implements AsyncDisposable {
   readonly monitorPort: number;
   /** Pauses its process (`SIGSTOP`), lets it go on (`SIGCONT`), or asks it to end (`SIGTERM`), which it tells the others. */
   readonly signal: (signal: 'SIGSTOP' | 'SIGCONT' | 'SIGTERM') => void;
+  /** What it has written to its log so far. */
+  readonly log: () => string;
   readonly #stop: () => Promise<void>;
   readonly #connections: NatsConnection[] = [];
 
   private constructor(
     ports: { client: number; monitor: number },
     signal: ConfiguredServer['signal'],
+    log: () => string,
     stop: () => Promise<void>,
   ) {
+    this.log = log;
     this.signal = signal;
     this.clientPort = ports.client;
     this.monitorPort = ports.monitor;
@@ -63,7 +67,12 @@ export class ConfiguredServer implements AsyncDisposable {
         },
         { lastSeen: () => log },
       );
-      return new ConfiguredServer(ports, (signal) => void server.kill(signal), stop);
+      return new ConfiguredServer(
+        ports,
+        (signal) => void server.kill(signal),
+        () => log,
+        stop,
+      );
     } catch (error) {
       await stop();
       throw error;

@@ -3,7 +3,7 @@ import { Kvm } from '@nats-io/kv';
 import { expect, test } from 'vitest';
 import type { ConnectionId } from '#domain/connection/connection.ts';
 import { newStreamConfig } from '#domain/stream/config/index.ts';
-import { ConfiguredServer, oldServerProgram } from '../../../../broker/testing/index.ts';
+import { ConfiguredServer, oldServerProgram, until } from '../../../../broker/testing/index.ts';
 import { openLine } from './testing/open-line.ts';
 import { openWith, valueOf } from './testing/open-with.ts';
 
@@ -58,13 +58,14 @@ test('a context of the nats command line shows its streams, messages and keys, a
   await valueOf(shop, 'stream.list', null, (list) => list.some(({ name }) => name === 'NEW'));
 });
 
-test('a user who may read one stream sees that one, and the subject that is denied', async () => {
+test('a user who may read one stream sees that one, and the subject that is denied, which is asked once', async () => {
   await using server = await ConfiguredServer.start(`authorization { users: [
     { user: "root", password: "root" },
     { user: "bob", password: "bob", permissions: {
       publish: ["$JS.API.INFO", "$JS.API.STREAM.INFO.ORDERS", "$JS.API.DIRECT.GET.ORDERS.>", "$SYS.REQ.USER.INFO"],
       subscribe: ["_INBOX.>"] } } ] }`);
-  const manager = await jetstreamManager(await server.connect({ user: 'root', pass: 'root' }));
+  const root = await server.connect({ user: 'root', pass: 'root' });
+  const manager = await jetstreamManager(root);
   for (const name of ['ORDERS', 'SALARIES']) await manager.streams.add({ name, subjects: [name.toLowerCase()] });
   await using lab = await openWith({ shop: { url: `127.0.0.1:${server.clientPort}`, user: 'bob', password: 'bob' } });
   const shop = lab.core.hostFor('app', 'context/shop');
@@ -77,6 +78,28 @@ test('a user who may read one stream sees that one, and the subject that is deni
     at: 'open',
     problem: { code: 'not-permitted', details: { subject: '$JS.API.STREAM.LIST' } },
   });
+
+  // Each new message shows that Jetlab has looked again.
+  for (const count of [1, 2]) {
+    await jetstream(root).publish('orders');
+    await valueOf(shop, 'stream.list', null, ([orders]) => orders?.messages === count);
+  }
+  const denied = () => server.log().match(/(?<=Violation.* Subject ")[^"]+/g) ?? [];
+  await until('the log has the denied list', () => denied().some((subject) => subject === '$JS.API.STREAM.LIST'));
+  expect(denied()).toEqual([...new Set(denied())]);
+});
+
+test('changes that are allowed for a while end by themselves, also in an open window', async () => {
+  await using server = await ConfiguredServer.start('');
+  await using lab = await openWith({ shop: { url: `127.0.0.1:${server.clientPort}` } });
+  const shop = lab.core.hostFor('app', 'context/shop');
+  await valueOf(shop, 'site.state', null, (now) => now.kind === 'remote' && now.at === 'open');
+
+  await lab.call('connection.setMayChange', { id: 'context/shop', mayChange: true, confirm: 'shop', forMs: 200 });
+
+  await valueOf(shop, 'site.state', null, (now) => now.kind === 'remote' && !now.connection.mayChange);
+  const removal = shop.call('stream.remove', { name: 'ORDERS', confirm: 'ORDERS' });
+  await expect(removal).rejects.toMatchObject({ code: 'read-only' });
 });
 
 test('a lost connection is marked and comes back by itself, with the streams that were created meanwhile', async () => {
