@@ -1,4 +1,4 @@
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import type { HostClient } from '../host/index.ts';
 import { worldOf } from './world.ts';
 
@@ -11,6 +11,7 @@ function hostWith(values: Record<string, unknown>) {
       watchers.set(name, onValue);
       return () => watchers.delete(name);
     },
+    call: (name: string) => Promise.resolve(values[name]),
     connection: () => ({ at: 'open' }),
     onConnection: () => () => undefined,
   } as unknown as HostClient;
@@ -62,4 +63,17 @@ test('the world is right before anybody listens', () => {
   set('load.status', { at: 'idle' });
 
   expect(worldOf(host).current().load).toEqual({ at: 'idle' });
+});
+
+test('the destination follows the logins of the lab', async () => {
+  const { host, set } = hostWith({ 'site.state': { kind: 'lab' }, 'site.help': { login: { user: null } } });
+  const source = worldOf(host);
+  const leave = source.subscribe(() => undefined);
+  await vi.waitFor(() => expect(source.current().destination).toEqual({ login: { user: null } }));
+
+  set('site.help', { login: { user: 'ann' } });
+  set('access.state', { users: ['ann'] });
+
+  await vi.waitFor(() => expect(source.current().destination).toEqual({ login: { user: 'ann' } }));
+  leave();
 });

@@ -9,7 +9,7 @@ import type { RaftGroup } from '#domain/lab/raft.ts';
 import type { Settings } from '#domain/lab/settings.ts';
 import type { StreamSummary } from '#domain/stream/stream.ts';
 import type { PlainTopic, TopicName, ValueOf } from '../../src-main/contract/index.ts';
-import { notifySoon, useAnswer, useHost, useTopic, type HostClient } from '../host/index.ts';
+import { notifySoon, useHost, useTopic, type HostClient } from '../host/index.ts';
 import { isLive, useMoment } from './moment.ts';
 
 /** What actions decide by: the host's snapshots as this window mirrors them. `undefined` until the host has answered. */
@@ -19,6 +19,8 @@ export interface World {
   isLive: boolean;
   /** What the window works on. */
   site: SiteState | undefined;
+  /** How a program connects there. */
+  destination: Destination | undefined;
   lab: LabSnapshot | undefined;
   groups: RaftGroup[] | undefined;
   streams: StreamSummary[] | undefined;
@@ -67,7 +69,25 @@ function createSource(host: HostClient): WorldSource {
   const listeners = new Set<() => void>();
   let world: World | null = null;
   let leave: (() => void)[] = [];
+  let destination: Destination | undefined;
+  /** What the destination was last asked for. */
+  let asked: string | null = null;
+  const askDestination = (): void => {
+    const site = host.peek('site.state', null);
+    if (site === undefined) return;
+    const place = site.kind === 'lab' ? host.peek('lab.snapshot', null)?.ports : site.connection;
+    const key = JSON.stringify([place, host.peek('access.state', null), host.connection().at]);
+    if (key === asked) return;
+    asked = key;
+    const keep = (answer?: Destination): void => {
+      if (key !== asked) return;
+      destination = answer;
+      tell();
+    };
+    host.call('site.help', null).then(keep, () => keep());
+  };
   const tell = (): void => {
+    askDestination();
     world = null;
     for (const listener of listeners) listener();
   };
@@ -85,6 +105,7 @@ function createSource(host: HostClient): WorldSource {
       ...Object.fromEntries(Object.entries(TOPICS).map(([key, name]) => [key, host.peek(name, null)])),
       isConnected: host.connection().at === 'open',
       isLive: isLive(),
+      destination,
       topic,
     }) as World;
   return {
@@ -101,7 +122,9 @@ function createSource(host: HostClient): WorldSource {
     subscribe(listener) {
       listeners.add(listener);
       if (listeners.size === 1) {
-        leave = [...Object.values(TOPICS).map(watch), host.onConnection(tell), useMoment.subscribe(tell)];
+        const topics = [...Object.values(TOPICS), 'access.state'] as const;
+        leave = [...topics.map(watch), host.onConnection(tell), useMoment.subscribe(tell)];
+        askDestination();
       }
       return () => {
         if (!listeners.delete(listener) || listeners.size > 0) return;
@@ -141,10 +164,10 @@ export function useServerCount(): number | null {
   return isPartlyKnown ? Math.max(MOST_REPLICAS, most) : most;
 }
 
+const NOWHERE: Destination = { servers: [], login: NO_LOGIN_HELP };
+
 /** How a program connects to the servers of this window. */
 export function useDestination(): Destination {
-  const lab = useTopic('lab.snapshot', null);
-  const access = useTopic('access.state', null);
-  const { answer } = useAnswer('site.help', null, { again: JSON.stringify([lab?.ports, access]) });
-  return answer ?? { servers: [], login: NO_LOGIN_HELP };
+  const source = worldOf(useHost());
+  return useSyncExternalStore(source.subscribe, () => source.current().destination ?? NOWHERE);
 }
