@@ -52,6 +52,14 @@ async function visit(page: Page, path: string): Promise<void> {
   }, path);
 }
 
+/** An application, at the address that the window shows. */
+async function connectTo(app: App) {
+  await app.open('Connections');
+  const address = /nats:\/\/127\.0\.0\.1:\d+/;
+  const shown = await app.page.getByText(address).first().innerText();
+  return connect({ servers: address.exec(shown)?.[0] ?? '' });
+}
+
 async function openBy({ page, palette }: App, { at, by }: Way): Promise<Locator | null> {
   await visit(page, at);
   if (typeof by === 'string') {
@@ -78,14 +86,7 @@ test('every dialog begins in its first field, and Esc closes it and gives the fo
   test.slow();
   await app.ready();
   const { page } = app;
-  await app.open('Connections');
-  const address = /nats:\/\/127\.0\.0\.1:\d+/.exec(
-    await page
-      .getByText(/nats:\/\/127\.0\.0\.1:\d+/)
-      .first()
-      .innerText(),
-  );
-  const client = await connect({ servers: address?.[0] ?? '' });
+  const client = await connectTo(app);
   const manager = await jetstreamManager(client);
   await manager.streams.add({ name: 'ORDERS', subjects: ['orders.>'], num_replicas: 3 });
   await manager.consumers.add('ORDERS', { durable_name: 'billing' });
@@ -160,4 +161,60 @@ test('Enter does what the main button says, and a menu closes by Esc after its o
   await expect(drawer).toBeVisible();
   await page.keyboard.press('Escape');
   await expect(drawer).toBeHidden();
+});
+
+test('keys reach a form from its choices too, and the focus is never lost', async ({ app }) => {
+  await app.ready();
+  const { page } = app;
+  const { keyboard } = page;
+  const client = await connectTo(app);
+  const manager = await jetstreamManager(client);
+  await manager.streams.add({ name: 'ORDERS', subjects: ['orders.>'] });
+  await manager.consumers.add('ORDERS', { durable_name: 'billing', ack_policy: 'explicit' });
+  await manager.streams.add({ name: 'KV_app', subjects: ['$KV.app.>'], max_msgs_per_subject: 1, allow_direct: true });
+
+  await test.step('Tab reaches the editor of a dialog, and leaves it', async () => {
+    await visit(page, '/kv/app');
+    await page.getByRole('button', { name: 'Key', exact: true }).press('Enter');
+    const dialog = page.getByRole('dialog', { name: 'New key in app' });
+    const value = dialog.getByRole('textbox', { name: 'Value of the new key' });
+    await expect(value).toBeVisible();
+    await keyboard.type('db');
+    await keyboard.press('Tab');
+    await keyboard.press('Tab');
+    await expect(value).toBeFocused();
+    await keyboard.type('{"port":1}');
+    await keyboard.press('Tab');
+    await expect(dialog.getByRole('button', { name: 'Cancel' })).toBeFocused();
+    await keyboard.press('Shift+Tab');
+    await keyboard.press('ControlOrMeta+Enter');
+    await expect(dialog).toBeHidden();
+    expect((await manager.streams.getMessage('KV_app', { last_by_subj: '$KV.app.db' }))?.string()).toBe('{"port":1}');
+    await client.close();
+  });
+
+  await test.step('Enter on the chosen option presses the main button', async () => {
+    await openBy(app, { at: '/streams/ORDERS/consumers/billing', by: 'reset billing' });
+    const dialog = page.getByRole('dialog', { name: 'Reset billing' });
+    await expect(dialog.getByRole('radio', { checked: true })).toBeFocused();
+    await keyboard.press('Enter');
+    await expect(dialog).toBeHidden();
+  });
+
+  await test.step('the form of a change has the focus, and Ctrl Enter goes on from a button', async () => {
+    await page.getByRole('button', { name: 'Edit billing' }).press('Enter');
+    const form = page.getByRole('form', { name: 'Edit billing' });
+    const step = form.getByRole('heading').first();
+    await expect(step).toBeFocused();
+    const first = await step.innerText();
+    await form.getByRole('button', { disabled: false }).first().press('ControlOrMeta+Enter');
+    await expect(step).not.toHaveText(first);
+  });
+
+  await test.step('a form that disappears gives the focus to the screen', async () => {
+    await app.command('show dead letters');
+    await page.getByRole('textbox', { name: 'Stream name' }).press('Enter');
+    await expect(page.getByText('No dead letters')).toBeVisible();
+    await expect(page.getByRole('heading', { level: 1 })).toBeFocused();
+  });
 });

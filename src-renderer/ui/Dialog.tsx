@@ -86,11 +86,11 @@ interface ContentProps {
 /** Is there only while the dialog is open. */
 function Content({ role, submits, children }: ContentProps) {
   const dialog = useRef<HTMLElement>(null);
-  const onKeyDown = useDialogKeys(dialog, submits);
+  const keys = useDialogKeys(dialog, submits);
   useFocusBack(dialog);
   return (
     <AriaDialog ref={dialog} role={role} className={cx(styles.dialog)}>
-      <div role="presentation" className={styles.content} onKeyDown={onKeyDown}>
+      <div role="presentation" className={styles.content} {...keys}>
         {children}
       </div>
     </AriaDialog>

@@ -2,10 +2,11 @@ import { useEffect, useLayoutEffect, type KeyboardEvent, type RefObject } from '
 
 /** Time for the code of an editor to load, also on a busy machine. */
 const FRAMES = 600;
+const CHOSEN = '[role="radio"][aria-checked="true"]';
 const FIELDS = [
   'input:not([type="hidden"], [type="file"], [type="checkbox"], [readonly], :disabled)',
   'textarea:not([readonly], :disabled)',
-  '[role="radio"][aria-checked="true"]',
+  CHOSEN,
   '[aria-haspopup="listbox"]:not(:disabled)',
   // A code editor.
   '[data-typing]',
@@ -16,7 +17,8 @@ const MAIN = `${LAST}:not([data-leave])`;
 
 /**
  * What a hand expects of a dialog: its first field has the focus, or its last button if there is none, and Enter in a
- * field presses that button, unless it only closes. Esc and the way back are those of the overlay around it.
+ * field or on the chosen option presses that button, unless it only closes. Mod+Enter does so anywhere.
+ * Esc and the way back are those of the overlay around it.
  *
  * @param submits `false` where something can be lost. Then Enter does nothing, and no button has the focus
  */
@@ -46,15 +48,25 @@ export function useDialogKeys(dialog: RefObject<HTMLElement | null>, submits: bo
     return () => cancelAnimationFrame(frame);
   }, [dialog, submits]);
 
-  return (event: KeyboardEvent<HTMLElement>): void => {
-    const { key, target, currentTarget, nativeEvent } = event;
-    if (!submits || key !== 'Enter' || event.defaultPrevented || nativeEvent.isComposing) return;
-    const isCommand = event.ctrlKey || event.metaKey;
-    // A field in a form of its own submits that.
-    const isField = target instanceof HTMLInputElement && target.form === null && !isToggle(target);
-    if (!isCommand && !isField) return;
+  const submit = (event: KeyboardEvent<HTMLElement>, isField: boolean): void => {
+    const { key, repeat, currentTarget, nativeEvent } = event;
+    if (!submits || key !== 'Enter' || repeat || event.defaultPrevented || nativeEvent.isComposing) return;
+    if (!event.ctrlKey && !event.metaKey && !isField) return;
     event.preventDefault();
+    event.stopPropagation();
     currentTarget.querySelector<HTMLElement>(MAIN)?.click();
+  };
+  return {
+    onKeyDown(event: KeyboardEvent<HTMLElement>): void {
+      const { target } = event;
+      // A field in a form of its own submits that.
+      submit(event, target instanceof HTMLInputElement && target.form === null && !isToggle(target));
+    },
+    // Buttons keep Enter to themselves, and choices and lists are made of buttons.
+    onKeyDownCapture(event: KeyboardEvent<HTMLElement>): void {
+      const { target, currentTarget } = event;
+      if (target instanceof HTMLButtonElement && currentTarget.contains(target)) submit(event, target.matches(CHOSEN));
+    },
   };
 }
 

@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { Fragment, useState } from 'react';
 import type { Access, AccessState } from '#domain/access/access.ts';
 import { useCall, useTopic } from '../../host/index.ts';
 import { announce } from '../../ui/announcer.ts';
@@ -45,10 +45,12 @@ function Editor({ state }: { state: AccessState }) {
     announce(`Logins saved. ${how[done.how]}${lost}`);
   };
   return (
-    <div className={styles.page} key={round}>
-      <LoginChoice access={shown} state={state} onChange={change} />
-      <UserTable access={shown} onChange={(accounts) => change({ accounts })} />
-      <AccountTables access={shown} onChange={change} />
+    <div className={styles.page}>
+      <Fragment key={round}>
+        <LoginChoice access={shown} state={state} onChange={change} />
+        <UserTable access={shown} onChange={(accounts) => change({ accounts })} />
+        <AccountTables access={shown} onChange={change} />
+      </Fragment>
       <div className={styles.save}>
         {write.error && <ErrorNote error={write.error} />}
         <div className="line">

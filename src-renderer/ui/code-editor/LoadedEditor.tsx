@@ -69,6 +69,10 @@ export default function LoadedEditor({
       }),
     });
     view.dom.style.height = '100%';
+    // A dialog moves the focus by itself at each Tab, and does not look into shadow roots. So the host is the stop.
+    element.tabIndex = 0;
+    // The host hands the focus to the first element that can take it, which is not the text.
+    view.scrollDOM.addEventListener('focus', () => view.focus());
     editor.current = { view, changing };
     return () => {
       view.destroy();

@@ -1,9 +1,10 @@
-import { useEffect, useRef, type FormEvent, type ReactNode } from 'react';
+import { useEffect, useRef, type FormEvent, type KeyboardEvent, type ReactNode } from 'react';
 import { matches, shownKeys } from '../../../actions/index.ts';
 import { announce } from '../../../ui/announcer.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Keys } from '../../../ui/Kbd.tsx';
 import { Steps, type Step } from '../../../ui/Steps.tsx';
+import { useFirstFocus } from '../../../ui/use-first-focus.ts';
 import styles from './WizardFrame.module.css';
 
 interface WizardFrameProps<T extends string> {
@@ -55,6 +56,8 @@ export function WizardFrame<T extends string>({
   blocked = null,
 }: WizardFrameProps<T>) {
   const heading = useRef<HTMLHeadingElement>(null);
+  // For a first step in which no field takes the focus.
+  useFirstFocus(heading, true);
   const shown = useRef(current);
   const index = steps.findIndex((step) => step.id === current);
   const before = steps[index - 1];
@@ -75,6 +78,13 @@ export function WizardFrame<T extends string>({
     event.preventDefault();
     goOn();
   };
+  const onKey = (event: KeyboardEvent) => {
+    // Enter alone starts a new line in a list of subjects.
+    if (!matches(event.nativeEvent, 'Mod+Enter')) return;
+    event.preventDefault();
+    event.stopPropagation();
+    goOn();
+  };
   return (
     <div className="fill-column">
       {bar}
@@ -85,11 +95,10 @@ export function WizardFrame<T extends string>({
           aria-label={label}
           noValidate
           onSubmit={submit}
-          onKeyDown={(event) => {
-            // Enter alone starts a new line in a list of subjects.
-            if (!matches(event.nativeEvent, 'Mod+Enter')) return;
-            event.preventDefault();
-            goOn();
+          onKeyDown={onKey}
+          // Buttons keep Enter to themselves, and choices and lists are made of buttons.
+          onKeyDownCapture={(event) => {
+            if (event.target instanceof HTMLButtonElement) onKey(event);
           }}
         >
           <div className={styles.fields} data-scroll="">

@@ -1,9 +1,10 @@
-import { useState } from 'react';
+import { useRef, useState } from 'react';
 import { useCall, useTopic } from '../../../host/index.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { ErrorNote } from '../../../ui/ErrorNote.tsx';
 import { Input } from '../../../ui/Input.tsx';
+import { useFocusBack } from '../../../ui/screen-focus.ts';
 import { Select } from '../../../ui/Select.tsx';
 import styles from './DeadLetters.module.css';
 
@@ -20,6 +21,8 @@ export function CreateCapture() {
   const [name, setName] = useState('DEAD_LETTERS');
   const [days, setDays] = useState<(typeof AGES)[number]['id']>('30');
   const create = useCall('deadLetters.create');
+  const form = useRef<HTMLFormElement>(null);
+  useFocusBack(form);
   return (
     <div className={styles.note}>
       <EmptyState
@@ -27,6 +30,7 @@ export function CreateCapture() {
         title="No stream records dead letters"
         actions={
           <form
+            ref={form}
             className="line wrap"
             onSubmit={(event) => {
               event.preventDefault();
