@@ -3,6 +3,7 @@ import { misfitWords, schemaName } from '#domain/message/schema-words.ts';
 import { Icon } from '../../ui/Icon.tsx';
 import { Note } from '../../ui/Note.tsx';
 import { SafeText } from '../../ui/SafeText.tsx';
+import styles from './SchemaNote.module.css';
 
 /** What the schema of its subject says about a payload. Nothing without a schema. */
 export function SchemaNote({ verdict }: { verdict: SchemaVerdict | null }) {
@@ -27,8 +28,8 @@ export function MisfitMark({ misfit }: { misfit: string | undefined }) {
   if (misfit === undefined) return null;
   const words = `Does not fit its schema: ${misfit}`;
   return (
-    <span className="text-late" title={words}>
-      <Icon name="warn" size={12} label={words} />{' '}
+    <span className={styles.mark} title={words}>
+      <Icon name="warn" size={12} label={words} />
     </span>
   );
 }

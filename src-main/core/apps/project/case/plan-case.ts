@@ -64,8 +64,23 @@ export async function planCase(floors: Floors, { masks, withData, withRecording 
       bytes: null,
     });
 
-  const configs = withData ? await host.call('stream.configs', null) : [];
-  const all = await Promise.all(configs.map((config) => host.call('stream.get', { name: config.name })));
+  // The servers leave out a stream whose only node is down, which the list of Jetlab still has.
+  const named = withData ? [...floors.streams.list, ...(await host.call('stream.configs', null))] : [];
+  const configs = [...new Map(named.map((one) => [one.name, one])).values()];
+  // A broken lab is what cases are for.
+  const all: StreamDetail[] = [];
+  const silent: typeof configs = [];
+  for (const config of configs) {
+    const found = await host.call('stream.get', { name: config.name }).catch(() => null);
+    if (found === null) silent.push(config);
+    else all.push(found);
+  }
+  for (const config of silent)
+    notes.push(
+      mask === null
+        ? `${config.name} does not answer. Its files are in the saved state, but Jetlab has neither counted nor searched them.`
+        : `${config.name} is left out: it does not answer.`,
+    );
   const hasPaths = masks.some((one) => one.startsWith('$'));
   const streams = all.filter(({ config }) => !hasPaths || !config.name.startsWith('OBJ_'));
   for (const { config } of all.filter((one) => !streams.includes(one)))
@@ -73,6 +88,9 @@ export async function planCase(floors: Floors, { masks, withData, withRecording 
   for (const stream of streams) secrets.push(...(await secretsOf(lab, stream, mask)));
   const isExact = withData && mask === null;
   const inMemory = streams.filter(({ config, state }) => isExact && config.storage === 'memory' && state.messages > 0);
+  const loses = [...inMemory.map(({ config }) => config), ...(isExact ? silent : [])]
+    .filter(({ storage }) => storage === 'memory')
+    .map((config) => config.name);
   const messages = sum(streams.filter((one) => !inMemory.includes(one)).map(({ state }) => state.messages));
   const held = `${formatCountOf(streams.length, 'stream')} with ${formatCountOf(messages, 'message')}`;
   if (isExact) {
@@ -82,7 +100,7 @@ export async function planCase(floors: Floors, { masks, withData, withRecording 
     if (mode !== 'open' || certificates !== null)
       secrets.push('the saved state: the passwords and keys of the logins of the lab');
     notes.push('The saved state has the files of the servers. Deleted messages can still be in them.');
-    for (const { config } of inMemory) notes.push(`${config.name} is in memory, so the case has none of its messages.`);
+    for (const stream of loses) notes.push(`${stream} is in memory, so the case has none of its messages.`);
   } else if (withData) {
     parts.push({ what: `a masked copy of ${held}`, bytes: sum(streams.map(({ state }) => state.bytes)) });
     notes.push(
@@ -100,7 +118,7 @@ export async function planCase(floors: Floors, { masks, withData, withRecording 
   const found = [...new Set(secrets)];
   const more = found.length - MOST_SECRETS;
   const told = {
-    ...{ name, parts, files, masks, notes, restarts: isExact, loses: inMemory.map(({ config }) => config.name) },
+    ...{ name, parts, files, masks, notes, restarts: isExact, loses },
     secrets: more > 0 ? [...found.slice(0, MOST_SECRETS), `${formatCount(more)} more`] : found,
     failures: runs.flatMap(({ path, outcomes: [last] }) =>
       last === undefined || last.isMet ? [] : [{ path, reasons: last.steps.flatMap(failures) }],

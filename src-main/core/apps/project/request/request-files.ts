@@ -95,5 +95,7 @@ export function versionOf(text: string): string {
 
 /** A path as people write it on every system. */
 export function nameIn(folder: string, path: string): string {
-  return relative(folder, path).replaceAll(sep, '/');
+  // For thousands of files, `relative` takes longer than reading their folders.
+  const below = path.startsWith(folder + sep) ? path.slice(folder.length + 1) : relative(folder, path);
+  return below.replaceAll(sep, '/');
 }
