@@ -7,5 +7,9 @@ export { kvOffers } from './kv-actions.tsx';
 /** Loaded when it is first shown. */
 export const KvScreen = lazyScreen(async () => (await import('./KvScreen.tsx')).KvScreen);
 
-/** For a conflict of any text. Loaded at the first one, so it needs a `Suspense` around it. */
+/**
+ * For a conflict of any text. Loaded at the first one, so it needs a `Suspense` around it.
+ *
+ * @public for apps, which can be missing
+ */
 export const MergeDialog = lazy(async () => ({ default: (await import('./entry/MergeDialog.tsx')).MergeDialog }));

@@ -86,7 +86,11 @@ export function linkedProject(workspace: string): string | null {
 /** Among the designs of a workspace: where those are that belong to its project. */
 const ELSEWHERE = 'elsewhere.json';
 
-/** Says which files of other folders count as designs, by their ids. Writing it also tells those who watch the designs. */
+/**
+ * Says which files of other folders count as designs, by their ids. Writing it also tells those who watch the designs.
+ *
+ * @public for apps, which can be missing
+ */
 export function linkDesigns(designs: string, paths: Readonly<Record<string, string>>): void {
   mkdirSync(designs, { recursive: true });
   // A command and the host can write it at once, and neither may read half of it.
@@ -95,7 +99,11 @@ export function linkDesigns(designs: string, paths: Readonly<Record<string, stri
   renameSync(beside, file);
 }
 
-/** The paths of the designs in other folders, by their ids. */
+/**
+ * The paths of the designs in other folders, by their ids.
+ *
+ * @public for apps, which can be missing
+ */
 export function linkedDesigns(designs: string): Map<string, string> {
   try {
     const paths = JSON.parse(readFileSync(join(designs, ELSEWHERE), 'utf8')) as Record<string, unknown>;
