@@ -2,6 +2,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Locator, Page } from '@playwright/test';
+import { company } from '#domain/design/system/testing/company.ts';
 import { printDesign } from '#domain/design/text/print.ts';
 import { tempFolder } from '../../src-main/core/testing/temp-folder.ts';
 import { madeUp } from './made-up-design.ts';
@@ -63,6 +64,60 @@ export async function designPage({ edits, scrollSeconds }: { edits: number; scro
     scrollFps: { whileLinting, afterLint: still, wanted: '≥ 50' },
     heapMB: { before: mb(heapBefore), after: mb(await heapOf(page)) },
   };
+}
+
+/** The system map with 500 subjects: from an edit to the frame that shows it, by domain and by service. */
+export async function designMap({ edits }: { edits: number }): Promise<object> {
+  using folder = tempFolder('jetlab-map-');
+  await mkdir(join(folder.path, 'designs'), { recursive: true });
+  await writeFile(join(folder.path, 'designs', 'company.yaml'), printDesign(company(500)));
+  await using browser = await openBrowser();
+  await using lab = await WebLab.start(folder.path);
+  const page = await browser.newPage({ viewport: { width: 1440, height: 900 } });
+  await page.goto(lab.url);
+  await page.getByRole('link', { name: 'Designer' }).click();
+  await page.getByRole('row', { name: /^company/ }).dblclick();
+  await page.getByRole('radio', { name: 'System' }).click();
+  // An edit that changes teams, boxes and lines. Undo and redo repeat it.
+  await page.getByRole('option', { name: 'Service analytics' }).click();
+  await page.getByRole('button', { name: 'Edit' }).click();
+  await page.getByRole('textbox', { name: 'Owner' }).fill('finance');
+  await page.getByRole('button', { name: 'Change service' }).click();
+  const times: Record<string, object> = {};
+  for (const layout of ['By domain', 'By service']) {
+    await page.getByRole('radio', { name: layout }).click();
+    const all: number[] = [];
+    for (let i = 0; i < 2 * Math.ceil(edits / 2) + 4; i += 1) all.push(await redrawn(page, i % 2 === 1));
+    // The browser compiles the code in the first ones.
+    times[layout] = spread(all.slice(4), 1);
+  }
+  return { editToMapMs: { of: '500 subjects, 54 services', ...times, wanted: '< 100 ms' } };
+}
+
+async function redrawn(page: Page, isRedo: boolean): Promise<number> {
+  await delay(300);
+  return page.evaluate(async (shiftKey) => {
+    const boxes = (): number => document.querySelectorAll('svg[role="listbox"] [role="option"]').length;
+    const before = boxes();
+    const startedAt = performance.now();
+    const isMac = navigator.userAgent.includes('Mac');
+    document.body.dispatchEvent(
+      new KeyboardEvent('keydown', {
+        key: 'z',
+        code: 'KeyZ',
+        ctrlKey: !isMac,
+        metaKey: isMac,
+        shiftKey,
+        bubbles: true,
+      }),
+    );
+    do {
+      // A task after the frame's callback runs when the frame is painted.
+      await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
+      if (performance.now() - startedAt > 30_000) throw new Error('the map did not change');
+    } while (boxes() === before);
+    return performance.now() - startedAt;
+  }, isRedo);
 }
 
 /** The present step of the bench, to see where it hangs. */

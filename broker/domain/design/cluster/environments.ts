@@ -84,7 +84,11 @@ export function compareEnvironments(environments: readonly Environment[]): Envir
       environments[at]?.plan === 'stated' && !(field in (configs[at] ?? {}));
     const fields = [...new Set(there.flatMap((config) => Object.keys(config)))].filter((field) => {
       const values = configs.flatMap((config, at) => (config === null || isOpen(field, at) ? [] : [config[field]]));
-      return values.some((value) => !isSameValue(value, values[0]));
+      // Two environments of a design also differ where only one sets a field.
+      const planned = configs.flatMap((config, at) =>
+        config !== null && environments[at]?.plan ? [config[field]] : [],
+      );
+      return [values, planned].some((some) => some.some((value) => !isSameValue(value, some[0])));
     });
     return {
       ...{ kind, name, presence },

@@ -7,6 +7,8 @@ export interface ReviewedChange {
   kind: 'subject' | 'placeholder' | 'stream' | 'consumer' | 'mapping' | 'role' | 'design';
   /** In the newer version, unless it went. */
   name: string;
+  /** The name of a subject in the older version, if it was another. */
+  was?: string;
   what: 'added' | 'removed' | 'renamed' | 'widened' | 'narrowed' | 'changed';
   risk: Risk;
   text: string;

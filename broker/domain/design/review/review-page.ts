@@ -110,7 +110,11 @@ function emphasisOf({ changes, affected }: Review, { routes }: System): Emphasis
   const TONES = { breaks: 'down', look: 'late', safe: 'lit' } as const;
   // The worst come last, and so count.
   const changed = new Map(
-    changes.toReversed().map(({ kind, name, risk }) => [`${kind} ${name}` as Thing, TONES[risk]]),
+    changes
+      .toReversed()
+      .flatMap(({ kind, name, was = name, risk }) =>
+        [name, was].map((one) => [`${kind} ${one}` as Thing, TONES[risk]] as const),
+      ),
   );
   const met = routes.flatMap((route) => {
     const tone = changed.get(`subject ${route.subject.name}`);

@@ -31,8 +31,9 @@ export function subjectChanges(base: Version, head: Version): ReviewedChange[] {
   for (const pair of pairSubjects(base.design, head.design)) {
     const { before, after } = pair;
     const name = (after ?? before)?.subject ?? '';
+    const was = before && before.subject !== name ? { was: before.subject } : {};
     const tell: Tell = (what, risk, text, affects = []) =>
-      void changes.push({ kind: 'subject', name, what, risk, text, affects: unique(affects) });
+      void changes.push({ kind: 'subject', name, ...was, what, risk, text, affects: unique(affects) });
     if (before && after) {
       nameChange(pair, usageBefore(before), tell);
       usageChanges(usageBefore(before), usageAfter(after), tell);

@@ -92,13 +92,14 @@ export function draw({ cards, links, captions }: Picture, look: Look): Shape[] {
 
 /** What the lines mean. Its height is `LEGEND`. */
 export function legend({ cards, links }: Picture, y: number, c: Palette, rates = 'planned rate'): Shape {
+  const hasRates = links.some((link) => link.routes.some((route) => route.subject.rate !== null));
   const dashes = { stroke: c['line-control'], 'stroke-width': 1.3, 'stroke-dasharray': '5 3' };
   const marks = { stroke: c.critical, 'stroke-width': 10, 'stroke-dasharray': '5 3' };
   const entries = [
     ['Loss-critical', { stroke: c.critical, 'stroke-width': 3 }],
     ['May be lost, or not declared', { stroke: c['line-control'], 'stroke-width': 3 }],
     ...(links.some((link) => link.isCore) ? [['Core NATS, no stream', dashes] as const] : []),
-    [`Width: ${rates}`, { stroke: c['line-control'], 'stroke-width': 7 }],
+    ...(hasRates ? [[`Width: ${rates}`, { stroke: c['line-control'], 'stroke-width': 7 }] as const] : []),
     ...(cards.some((card) => [card, ...card.parts].some((one) => one.isUnplanned))
       ? [['Not in the design', { ...dashes, stroke: c.cut, 'stroke-width': 10 }] as const]
       : []),

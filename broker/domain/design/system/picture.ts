@@ -145,7 +145,7 @@ export function bundled(hops: readonly Hop[]): Bundle[] {
     return {
       ...{ key, routes, subjects, from: own[0]?.from ?? '', to: own[0]?.to ?? '' },
       title: [what, rateText(rate)].filter(Boolean).join(', '),
-      width: rate === null ? 1.5 : round(1 + (widest - 1) * Math.sqrt(rate / most)),
+      width: rate === null ? (all.length > 50 ? 1.5 : 2) : round(1 + (widest - 1) * Math.sqrt(rate / most)),
       isCritical: subjects.some((one) => one.planned.durability === 'loss-critical'),
       isCore: own.every((hop) => hop.isCore),
     };

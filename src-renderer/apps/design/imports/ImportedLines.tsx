@@ -44,7 +44,12 @@ const columns: Column<Row>[] = [
     width: 'minmax(0, 2fr)',
     cell: (row) => {
       if (row.is === 'left out') return <span className={styles.left}>left out</span>;
-      if (row.is === 'subject') return <SubjectText subject={row.became} className={styles.subject} />;
+      if (row.is === 'subject')
+        return (
+          <span title={row.became}>
+            <SubjectText subject={row.became} className={styles.subject} />
+          </span>
+        );
       return (
         <>
           {row.is} <SafeText className="mono" text={row.became} />
@@ -76,6 +81,7 @@ export function ImportedLines({ title, lines }: { title: string; lines: readonly
   const [shown, setShown] = useState<Shown>('all');
   const [selected, setSelected] = useState<string | null>(null);
   const all = useMemo(() => lines.map((line, at): Row => ({ ...line, key: String(at) })), [lines]);
+  const hasRemarks = lines.some((line) => line.why !== '');
   const hasParts = lines.some((line) => line.part !== '');
   const options = (['all', 'left out', 'remarks'] as const)
     .map((id) => ({ id, sum: lines.filter(IS[id]).length }))
@@ -94,7 +100,7 @@ export function ImportedLines({ title, lines }: { title: string; lines: readonly
       <div className={styles.lines} style={{ height: Math.min(MOST_HEIGHT, (rows.length + 1) * ROW + 2) }}>
         <DataTable
           label="Lines of the file"
-          columns={hasParts ? [partColumn, ...columns] : columns}
+          columns={[...(hasParts ? [partColumn] : []), ...columns.filter(({ id }) => hasRemarks || id !== 'why')]}
           rows={rows}
           rowHeight={ROW}
           keyOf={(row) => row.key}

@@ -33,3 +33,7 @@ test('reads every value back from the text that it shows', () => {
     expect(readConfig(showConfig(value, unit), unit)).toEqual({ value });
   }
 });
+
+test('a duration of a year is shown as days', () => {
+  expect(showConfig(365 * 86_400e9, 'nanos')).toBe('365d');
+});

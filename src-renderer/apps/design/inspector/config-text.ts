@@ -1,17 +1,16 @@
 import type { FieldUnit } from '#domain/config/config-field.ts';
+import { valueInFile } from '#domain/design/text/print.ts';
 import { isJetlabError } from '#domain/errors.ts';
 import { checkSubject, describeSubjectProblem } from '#domain/subject/subject.ts';
 import { parseBytes } from '#domain/text/bytes.ts';
-import { nanosFromWire, parseDuration, writeDuration } from '#domain/text/duration.ts';
+import { parseDuration } from '#domain/text/duration.ts';
 
 /** A value of a configuration as it is typed: `7d`, `1.5 GB`, `a.>, b.>`. Empty for none. */
 export function showConfig(value: unknown, unit: FieldUnit): string {
   if (value === undefined || value === null) return '';
   switch (unit) {
     case 'nanos':
-      return typeof value === 'number' && value > 0 && Number.isSafeInteger(value)
-        ? writeDuration(nanosFromWire(value))
-        : String(value);
+      return String(valueInFile('max_age', value));
     case 'nanos-list':
       return Array.isArray(value) ? value.map((one) => showConfig(one, 'nanos')).join(', ') : String(value);
     case 'subjects':

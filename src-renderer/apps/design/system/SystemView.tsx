@@ -51,11 +51,19 @@ function SystemMap({ id, design, traffic }: SystemViewProps) {
   const system = useMemo(() => trail.reduce((part, { holds }) => partOf(part, holds), whole), [whole, trail]);
   const isWhole = trail.length === 0;
   const kept = design.map?.places;
+  // A few subjects would be lost in a large window.
+  const enlarged =
+    system.subjects.length <= 6 && system.stores.length <= 3
+      ? within(Math.min(room.width / 1_030, room.height / 520), 1, 1.35)
+      : 1;
   const picture = useMemo(() => {
     if (room.width === 0) return null;
-    const size = { width: Math.max(NARROWEST, room.width), height: showsAll ? Infinity : room.height };
+    const size = {
+      width: Math.max(NARROWEST, Math.floor(room.width / enlarged)),
+      height: showsAll ? Infinity : Math.floor(room.height / enlarged),
+    };
     return (by === 'domain' ? layOutByDomain : layOutByService)(system, size, isWhole ? { ...kept, ...held } : {});
-  }, [system, by, room, showsAll, isWhole, kept, held]);
+  }, [system, by, room, enlarged, showsAll, isWhole, kept, held]);
   const chosen = useMemo(() => {
     const items = new Map((picture ? itemsOf(picture) : []).map((item) => [item.key, item]));
     return keys.flatMap((key) => items.get(key) ?? []);
@@ -110,7 +118,8 @@ function SystemMap({ id, design, traffic }: SystemViewProps) {
         <div className={styles.scroll}>
           {picture && picture.cards.length > 0 && (
             <SystemCanvas
-              {...{ picture, scale, chosen }}
+              {...{ picture, chosen }}
+              scale={scale * enlarged}
               routes={system.routes}
               emphasis={impact}
               onChoose={setKeys}
