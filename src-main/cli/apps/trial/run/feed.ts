@@ -4,7 +4,7 @@ import { parseTemplate, type Template } from '#domain/message/message-template.t
 import type { WatchedProgram } from '#domain/program/program.ts';
 import type { LabView } from './lab-view.ts';
 
-type Consumers = WatchedProgram['consumers'];
+export type Consumers = WatchedProgram['consumers'];
 
 const EVERY_MS = 140;
 /** So many messages may wait for the program. A slow one gets no pile. */

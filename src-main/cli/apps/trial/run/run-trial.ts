@@ -1,3 +1,4 @@
+import { isDeepStrictEqual } from 'node:util';
 import { JetlabError } from '#domain/errors.ts';
 import { SITUATIONS, type SituationId } from '#domain/program/situations.ts';
 import type { Harm } from '#domain/program/verdict.ts';
@@ -7,7 +8,7 @@ import type { Lab } from '../../../lab.ts';
 import type { Progress } from '../progress.ts';
 import { consumersOf } from './aims.ts';
 import { Candidate, GOES_ON_MS, notTried } from './candidate.ts';
-import { Feed, payloadOf, subjectsOf } from './feed.ts';
+import { Feed, payloadOf, subjectsOf, type Consumers } from './feed.ts';
 import type { ProgramCommand } from './instance.ts';
 import { LabView } from './lab-view.ts';
 import { Play, type Stage } from './play.ts';
@@ -143,17 +144,22 @@ async function getGoing(stage: Stage, plan: TrialPlan): Promise<void> {
   );
 }
 
-/** Where the consumers of the programs read, if no message comes there by itself. */
-async function idleSubjects(
-  { view, candidate }: Stage,
-  consumers: () => { stream: string; name: string }[],
-): Promise<string[]> {
-  // It may have begun with old messages.
-  await view.until(() => candidate.ended !== undefined, IDLE_MS);
-  for (let taken = -1, looks = 0; consumers().length > 0 && taken !== candidate.sum('taken'); looks++) {
-    if (looks === 3 || candidate.ended) return [];
-    taken = candidate.sum('taken');
-    if (taken > 0) await view.pause(IDLE_MS);
-  }
-  return subjectsOf(view, consumers());
+/** Where the consumers of the programs read, if nobody publishes there. Old messages would run out during the trial. */
+async function idleSubjects({ view, candidate }: Stage, consumers: () => Consumers): Promise<string[]> {
+  const hasEnded = () => view.until(() => candidate.ended !== undefined, IDLE_MS);
+  const lastSequences = () =>
+    Promise.all(
+      consumers().map(({ stream: name }) =>
+        view.host.call('stream.get', { name }).then(
+          ({ state }) => state.last_seq,
+          () => null,
+        ),
+      ),
+    );
+  // A program can fill its own stream first.
+  if ((await hasEnded()) || consumers().length === 0) return [];
+  const [taken, before] = [candidate.sum('taken'), await lastSequences()];
+  if (await hasEnded()) return [];
+  const isFed = candidate.sum('taken') > taken && !isDeepStrictEqual(await lastSequences(), before);
+  return isFed ? [] : subjectsOf(view, consumers());
 }
