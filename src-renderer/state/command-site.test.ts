@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
+import { NO_LOGIN_HELP } from '#domain/code/login/login-help.ts';
 import type { Connection } from '#domain/connection/connection.ts';
-import { sampleLab, sampleNode } from '#domain/lab/testing/samples.ts';
 import { commandHere } from './command-site.ts';
 import type { World } from './world.ts';
 
-const lab = sampleLab({ nodes: [sampleNode('n1')] });
+const open = { servers: ['nats://127.0.0.1:4222'], login: NO_LOGIN_HELP };
 const connection: Connection = {
   ...{ id: 'context/ngs', label: 'ngs', description: '', colour: null, urls: ['nats://10.0.0.1:4222'] },
   ...{ login: 'credentials', isSelected: false, mayChange: true, problem: null },
@@ -14,21 +14,27 @@ const on = (over: Partial<Connection>): World['site'] => ({
 });
 
 test('commands of jetlab and nats reach the servers of the window, or are not shown', () => {
-  const shown = (site: World['site']) =>
-    ['jetlab why ORDERS', 'jetlab kill n1', 'nats stream purge ORDERS --force'].map((one) =>
-      commandHere({ site, lab }, one),
-    );
+  const purge = 'nats stream purge ORDERS --force';
+  const shown = (site: World['site'], destination: World['destination']) =>
+    ['jetlab why ORDERS', 'jetlab kill n1', purge].map((one) => commandHere({ site, destination }, one));
 
-  expect(shown({ kind: 'lab' })).toEqual([
-    ...['jetlab why ORDERS', 'jetlab kill n1'],
-    `nats stream purge ORDERS --force --server nats://127.0.0.1:${lab.nodes[0]?.ports.client}`,
+  expect(shown({ kind: 'lab' }, open)).toEqual([
+    'jetlab why ORDERS',
+    'jetlab kill n1',
+    `${purge} --no-context --server nats://127.0.0.1:4222`,
   ]);
-  expect(shown(on({}))).toEqual([
-    ...['jetlab why ORDERS --context ngs', null, 'nats stream purge ORDERS --force --context ngs'],
+  expect(shown(on({}), { ...open, context: 'ngs' })).toEqual([
+    'jetlab why ORDERS --context ngs',
+    null,
+    `${purge} --context=ngs`,
   ]);
-  expect(shown(on({ id: 'own/1', label: 'my shop' }))).toEqual([
-    ...["jetlab why ORDERS --context 'own/my shop'", null, null],
+  expect(shown(on({ id: 'own/1', label: 'my shop' }), { ...open, login: { ...NO_LOGIN_HELP, user: 'ann' } })).toEqual([
+    "jetlab why ORDERS --context 'own/my shop'",
+    null,
+    `${purge} --no-context --server nats://127.0.0.1:4222 --user ann --password "$NATS_PASSWORD"`,
   ]);
-  expect(shown({ kind: 'lab', workspace: '/data/my shop' })[0]).toBe("jetlab why ORDERS --workspace '/data/my shop'");
-  expect(shown(undefined)).toEqual([null, null, null]);
+  const elsewhere = shown({ kind: 'lab', workspace: '/data/my shop' }, open);
+  expect(elsewhere[0]).toBe("jetlab why ORDERS --workspace '/data/my shop'");
+  expect(shown({ kind: 'lab' }, undefined)).toEqual(['jetlab why ORDERS', 'jetlab kill n1', null]);
+  expect(shown(undefined, undefined)).toEqual([null, null, null]);
 });

@@ -22,6 +22,11 @@ export function natsFor(words: Words): PlainNats | null {
   return commands && (commands.map((one) => `nats ${one.map(shellWord).join(' ')}`) as unknown as PlainNats);
 }
 
+/** One command of the `nats` command line, whose words are already quoted for a shell. */
+export function plainNats(command: string): PlainNats {
+  return [command] as unknown as PlainNats;
+}
+
 /** The text to copy. `null` if the commands need the system account, and the destination has no login for it. */
 export function natsOn(to: Destination, plain: PlainNats): string | null {
   const commands = plain as unknown as string[];
