@@ -18,6 +18,12 @@ interface SourceBarProps {
 export function SourceBar({ live }: SourceBarProps) {
   const { status, add, remove } = live;
   const [isAdding, setAdding] = useState(false);
+  // The button replaces the form, so it takes the focus that the form had.
+  const [wasInForm, setWasInForm] = useState(false);
+  const leaveForm = () => {
+    setAdding(false);
+    setWasInForm(true);
+  };
   const hasSources = status !== undefined && status.sources.length > 0;
   return (
     <div className={styles.bar} {...pointMark('live.listen')}>
@@ -31,13 +37,15 @@ export function SourceBar({ live }: SourceBarProps) {
       {!hasSources || isAdding ? (
         <SourceForm
           onAdd={async (source) => {
+            // The source can arrive before the answer.
+            setAdding(true);
             await add(source);
-            setAdding(false);
+            leaveForm();
           }}
-          onCancel={hasSources ? () => setAdding(false) : undefined}
+          onCancel={hasSources ? leaveForm : undefined}
         />
       ) : (
-        <Button icon="plus" onPress={() => setAdding(true)}>
+        <Button icon="plus" autoFocus={wasInForm} onPress={() => setAdding(true)}>
           Add source
         </Button>
       )}

@@ -85,6 +85,7 @@ export function SourceForm({ onAdd, onCancel }: SourceFormProps) {
         aria-invalid={error !== null}
         placeholder={draft.kind === 'stream' ? 'all subjects' : draft.kind === 'system' ? '$SYS.>' : 'orders.>'}
         list={listId}
+        autoFocus={onCancel !== undefined}
         value={draft.subject}
         onChange={(subject) => change({ subject })}
         className={styles.subjectField}

@@ -1,4 +1,4 @@
-import { useState, type FormEvent } from 'react';
+import { useRef, useState, type FormEvent } from 'react';
 import { create } from 'zustand';
 import type { SearchState, StreamFacts } from '#domain/message/message.ts';
 import { useCall, useTopic } from '../../../host/index.ts';
@@ -10,6 +10,7 @@ import { IconButton } from '../../../ui/IconButton.tsx';
 import { Input } from '../../../ui/Input.tsx';
 import { Note } from '../../../ui/Note.tsx';
 import { SafeText } from '../../../ui/SafeText.tsx';
+import { useFocusBack } from '../../../ui/screen-focus.ts';
 import { Switch } from '../../../ui/Switch.tsx';
 import styles from '../messages.module.css';
 import { EMPTY_FORM, queryOf, type FormProblems, type SearchForm } from './search-form.ts';
@@ -31,6 +32,8 @@ export function SearchPanel({ facts, filter, selected, onSelect, onShow, onClose
   const last = useLastSearch(facts.stream);
   const [form, setForm] = useState<SearchForm>(last.form ?? EMPTY_FORM);
   const [problems, setProblems] = useState<FormProblems>({});
+  const fields = useRef<HTMLFormElement>(null);
+  useFocusBack(fields);
   const start = useCall('message.startSearch');
   const state: SearchState | null | undefined = useTopic(last.id === null ? null : 'message.search', {
     id: last.id ?? '',
@@ -71,7 +74,12 @@ export function SearchPanel({ facts, filter, selected, onSelect, onShow, onClose
         <span className="grow" />
         <IconButton icon="close" label="Close search" onPress={onClose} />
       </header>
-      <form className={styles.form} onSubmit={(event) => void search(event)}>
+      <form
+        ref={fields}
+        className={styles.form}
+        onKeyDown={({ key }) => key === 'Escape' && onClose()}
+        onSubmit={(event) => void search(event)}
+      >
         <Field
           label={form.isRegex ? 'Regular expression for the payload' : 'Text in the payload'}
           error={problems.text}
