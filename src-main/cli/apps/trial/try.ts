@@ -65,7 +65,8 @@ export function tryCommand(command: Command, cli: () => Cli): void {
     .addHelpText('after', HELP)
     .action(async (words: string[], options: TryOptions) => {
       if ((words.length === 0) === (options.client === undefined)) {
-        command.error('error: write the command of the program after --, or its name with --client');
+        const code = words.length === 0 ? 'commander.missingArgument' : 'commander.conflictingOption';
+        command.error('error: write the command of the program after --, or its name with --client', { code });
       }
       const plan = planOf(words, options, cli());
       const progress = new Progress(cli().out, plan.situations.length);
