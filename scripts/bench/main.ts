@@ -6,7 +6,7 @@ import { appKilled } from './app-killed.ts';
 import { audit } from './audit.ts';
 import { checker } from './checker.ts';
 import { commands } from './commands.ts';
-import { designPage } from './design-page.ts';
+import { designMap, designPage } from './design-page.ts';
 import { design } from './design.ts';
 import { everydayStart } from './everyday-start.ts';
 import { faultProof } from './fault-proof.ts';
@@ -49,6 +49,7 @@ const measures: Record<string, () => Promise<object>> = {
   'second-cluster': () => secondCluster({ rounds: quick ? 1 : 8 }),
   throughput: () => throughput({ rounds: quick ? 1 : 6 }),
   design: () => design({ rounds: quick ? 1 : 8 }),
+  'design-map': () => designMap({ edits: quick ? 4 : 20 }),
   'design-page': () => designPage(quick ? { edits: 4, scrollSeconds: 2 } : { edits: 30, scrollSeconds: 8 }),
   shown: () => shown({ rounds: quick ? 1 : 8 }),
   lists: () =>
