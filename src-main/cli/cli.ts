@@ -13,6 +13,8 @@ export interface Cli {
   context: string | null;
   /** What the commands that it shows must name. */
   site: CommandSite;
+  /** Whose acts the timeline shows. The commands that `jetlab mcp` starts are the assistant's. */
+  actor: 'cli' | 'assistant';
   install: Install;
   interrupt: Interrupt;
 }

@@ -66,6 +66,7 @@ function makeCli(options: GlobalOptions, entryUrl: string, interrupt: Interrupt)
     },
     context,
     site: { context, workspace },
+    actor: process.env['JETLAB_ACTOR'] === 'assistant' ? 'assistant' : 'cli',
     get install() {
       return { ...hostEntries(entryUrl), self: fileURLToPath(entryUrl) };
     },

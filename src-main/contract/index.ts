@@ -2,6 +2,7 @@ import type { z } from 'zod';
 import type { JetlabError } from '#domain/errors.ts';
 import { access } from './access.ts';
 import { alert } from './alert.ts';
+import { assistant } from './apps/assistant/index.ts';
 import { design } from './apps/design/index.ts';
 import { experiment } from './apps/experiment/index.ts';
 import { project } from './apps/project/index.ts';
@@ -85,6 +86,7 @@ export const contract = {
   ...project,
   ...labState,
   ...teaching,
+  ...assistant,
   ...recording,
   ...recovery,
   ...window,

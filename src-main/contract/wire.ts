@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import { ConnectionId } from '#domain/connection/connection.ts';
 import { ErrorValue } from '#domain/error-value.ts';
+import { ClientActor } from '#domain/lab/node.ts';
 
 /**
  * The frames of both transports, Electron's IPC and the loopback socket. The socket carries long ones in parts: those of
@@ -27,7 +28,7 @@ export const ClientFrame = z.discriminatedUnion('t', [
     /** The token of the host, or a pass that a page exchanges for the token. */
     token: z.string().max(256),
     /** The kind of client. The host records it as the actor of its actions. A window by default. */
-    as: z.enum(['app', 'cli']).optional(),
+    as: ClientActor.optional(),
     /** Asks the host to prove in its welcome that it also knows the token. */
     nonce: z.string().max(256).optional(),
     /** This client accepts long texts compressed, in parts (`long-text.ts`). */

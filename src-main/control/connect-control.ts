@@ -1,5 +1,6 @@
 import type { ConnectionId } from '#domain/connection/connection.ts';
 import { JetlabError } from '#domain/errors.ts';
+import type { ClientActor } from '#domain/lab/node.ts';
 import type { Batch } from '../contract/contract.ts';
 import type { Host } from '../contract/index.ts';
 import { workspaceFiles } from '../core/ground/workspace/paths.ts';
@@ -30,7 +31,7 @@ const RECONNECT_MS = 250;
  */
 export async function connectControl(
   workspaceDir: string,
-  options: { as?: 'app' | 'cli'; waitMs?: number } = {},
+  options: { as?: ClientActor; waitMs?: number } = {},
 ): Promise<ControlClient> {
   const runFile = workspaceFiles(workspaceDir).runFile;
   const connect = (): Promise<ControlLine | null> => openLine(runFile, options.as ?? 'app');

@@ -1,3 +1,4 @@
+import type { ClientActor } from '#domain/lab/node.ts';
 import type { ClientFrame, HostFrame } from '../contract/wire.ts';
 import { readRunFile, SOCKET_PATH, type RunFile } from '../core/ground/workspace/run-file.ts';
 import { ControlLine } from './control-line.ts';
@@ -7,7 +8,7 @@ import { LoopbackSocket } from './loopback-socket.ts';
 const GREETING_MS = 10_000;
 
 /** Tries once to reach the host of a run file. `null` if there is none, or if another program answers. */
-export async function openLine(runFile: string, as: 'app' | 'cli'): Promise<ControlLine | null> {
+export async function openLine(runFile: string, as: ClientActor): Promise<ControlLine | null> {
   const run = readRunFile(runFile);
   if (run === null) return null;
   const { nonce, proof } = run.proof ?? (await ownProof(run));

@@ -100,7 +100,7 @@ export type SetFault = Pick<Injection, 'nodes' | 'startedAt' | 'endedAt'>;
 /** The faults that are set, and the nodes that the user has taken away without one. */
 export function actsOf(faults: readonly SetFault[], { nodes }: Pick<LabSnapshot, 'nodes'>): Act[] {
   const set = faults.filter(({ endedAt }) => endedAt === null);
-  const taken = nodes.filter(({ state }) => 'by' in state && (state.by === 'app' || state.by === 'cli'));
+  const taken = nodes.filter(({ state }) => 'by' in state && state.by !== null && state.by !== 'supervisor');
   return [
     ...set.map(({ nodes: broken, startedAt }) => ({ nodes: broken, at: startedAt })),
     ...taken.map(({ name, state }) => ({ nodes: [name], at: state.since })),

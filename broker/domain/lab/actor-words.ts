@@ -7,6 +7,8 @@ export function byWords(by: Actor | null): string {
       return ' by you';
     case 'cli':
       return ' from the command line';
+    case 'assistant':
+      return ' by the assistant';
     case 'supervisor':
       return ' by Jetlab';
     case null:

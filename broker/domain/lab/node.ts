@@ -5,8 +5,12 @@ export const NodeName = z.string().regex(/^n[1-9]$/, 'a node is named n1, n2, â€
 export type NodeName = z.infer<typeof NodeName>;
 
 /** Who started an action. `null` if that is unknown, because Jetlab does not guess. */
-export const Actor = z.enum(['app', 'cli', 'supervisor']);
+export const Actor = z.enum(['app', 'cli', 'assistant', 'supervisor']);
 export type Actor = z.infer<typeof Actor>;
+
+/** Who can connect to a host. */
+export const ClientActor = Actor.exclude(['supervisor']);
+export type ClientActor = z.infer<typeof ClientActor>;
 
 const since = z.number().describe('milliseconds since the epoch');
 const pid = z.number().int();

@@ -54,6 +54,11 @@ export class CliLab implements AsyncDisposable {
     );
   }
 
+  /** What starts a command, for a library that starts it itself. */
+  commandOf(...args: string[]): { command: string; args: string[]; env: Record<string, string> } {
+    return { command: process.execPath, args: [ENTRY, ...args], env: this.#env as Record<string, string> };
+  }
+
   /** Starts a command in a terminal of Linux. What is written to `child.stdin` is typed there. */
   startInTerminal(...args: string[]): RunningCommand {
     const line = [process.execPath, ENTRY, ...args].map((word) => `'${word}'`).join(' ');

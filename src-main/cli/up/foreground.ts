@@ -38,7 +38,7 @@ export async function upInForeground(
     rendererDir: cli.install.rendererDir,
     port: 0,
   });
-  const { host } = running.core;
+  const host = running.core.hostFor(cli.actor);
   const ended = Promise.race([interrupted.then(() => 'interrupted' as const), running.core.shutdownAsked]);
   try {
     await applyOptions(host, options);

@@ -119,6 +119,8 @@ export function byWhom(actor: Actor | null): string {
       return ' by you';
     case 'cli':
       return ' by command line';
+    case 'assistant':
+      return ' by the assistant';
     case 'supervisor':
       return ' by Jetlab';
     case null:

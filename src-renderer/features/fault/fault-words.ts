@@ -53,7 +53,7 @@ function provedWhen({ at, tookMs }: FaultProof): string {
 
 /** "by you", "by command line", "by Jetlab". */
 export function byWhom(actor: Actor): string {
-  return { app: 'by you', cli: 'by command line', supervisor: 'by Jetlab' }[actor];
+  return { app: 'by you', cli: 'by command line', assistant: 'by the assistant', supervisor: 'by Jetlab' }[actor];
 }
 
 /** When it began and when it heals: "Set 9 s ago, heals in 51 s". */

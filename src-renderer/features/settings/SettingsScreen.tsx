@@ -1,6 +1,7 @@
 import { useEffect } from 'react';
 import { KeyTable } from '../../actions/index.ts';
 import { useCall, useTopic } from '../../host/index.ts';
+import { Slot } from '../../state/slots.tsx';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { ScreenBar } from '../../ui/ScreenBar.tsx';
 import { Skeleton } from '../../ui/Skeleton.tsx';
@@ -10,6 +11,7 @@ import { ClusterSettings } from './ClusterSettings.tsx';
 import { DesktopSettings } from './DesktopSettings.tsx';
 import { MetricsSettings } from './MetricsSettings.tsx';
 import styles from './SettingsScreen.module.css';
+import { SettingsSection } from './SettingsSection.tsx';
 import { WindowSettings } from './WindowSettings.tsx';
 
 /** Everything that can be set; each change takes effect at once. */
@@ -29,24 +31,19 @@ export function SettingsScreen() {
             <>
               <WindowSettings settings={settings} onChange={(part) => void update.call(part)} />
               <ClusterSettings settings={settings} onChange={(part) => void update.call(part)} />
-              <section className={styles.block} aria-labelledby="alerts">
-                <h2 id="alerts">Alerts</h2>
-                <div className={styles.panel}>
-                  <AlertSettings settings={settings} onChange={(part) => void update.call(part)} />
-                </div>
-              </section>
+              <SettingsSection id="alerts" title="Alerts">
+                <AlertSettings settings={settings} onChange={(part) => void update.call(part)} />
+              </SettingsSection>
               <DesktopSettings settings={settings} onChange={(part) => void update.call(part)} />
             </>
           ) : (
             <Skeleton height={200} />
           )}
           <MetricsSettings />
-          <section className={styles.block} aria-labelledby="keys">
-            <h2 id="keys">Keyboard shortcuts</h2>
-            <div className={styles.panel}>
-              <KeyTable />
-            </div>
-          </section>
+          <Slot name="settings.more" />
+          <SettingsSection id="keys" title="Keyboard shortcuts">
+            <KeyTable />
+          </SettingsSection>
           <About />
         </div>
       </div>

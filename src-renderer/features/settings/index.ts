@@ -4,3 +4,4 @@ export { showDiagnostics } from './show-diagnostics.tsx';
 
 /** The door of the feature: settings of the app and the lab. Loaded when it is first shown. */
 export const SettingsScreen = lazyScreen(async () => (await import('./SettingsScreen.tsx')).SettingsScreen);
+export { SettingsSection } from './SettingsSection.tsx';

@@ -46,7 +46,7 @@ export function HistoryPlace() {
               <tr key={id}>
                 <td className="mono">{dateAndClock(at)}</td>
                 <th scope="row">{title}</th>
-                <td>{by === 'cli' ? 'command line' : 'window'}</td>
+                <td>{by === 'cli' ? 'command line' : by === 'assistant' ? by : 'window'}</td>
                 <td>{takenBackAt === null ? OUTCOMES[report.outcome] : `Taken back ${dateAndClock(takenBackAt)}`}</td>
                 <td className={styles.quiet}>
                   <Button size="sm" variant="quiet" onPress={() => setShown(id)}>

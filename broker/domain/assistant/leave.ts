@@ -1,0 +1,40 @@
+import { z } from 'zod';
+import { JetlabError } from '#domain/errors.ts';
+
+/** What an assistant may do only if the user agrees. `jetlab mcp --allow` agrees in advance. */
+export const Leave = z.enum(['delete', 'flood', 'run']);
+export type Leave = z.infer<typeof Leave>;
+
+/** More than this in one call is a flood. */
+export const FLOOD = { messages: 1_000, bytes: 10_000_000 };
+
+/**
+ * Refuses to send to what can be a subject of the servers: a message there could delete a stream or a key without a question. A
+ * field or a wildcard in the first token can become anything. Services answer on `$SRV`, and only tell.
+ *
+ * @throws JetlabError `not-allowed`
+ */
+export function refuseReserved(subject: string | null | undefined): void {
+  const [first = ''] = (subject ?? '').trim().split('.');
+  if (first === '$SRV' || !(first.startsWith('$') || first.includes('{{') || first === '>')) return;
+  throw new JetlabError('not-allowed', {
+    reason: `${subject} can be a subject of the servers themselves, where a message changes or deletes things`,
+    wayOut:
+      'Begin the subject with a fixed word without $. For streams, consumers and keys use configure, put_key and delete.',
+  });
+}
+
+/**
+ * What headers can cost the user, as sentences.
+ *
+ * @throws JetlabError `not-allowed` if one lets the servers send to a subject of their own
+ */
+export function harmOfHeaders(headers: readonly (readonly [string, string])[]): string[] {
+  return headers.flatMap(([given, value]) => {
+    const name = given.trim().toLowerCase();
+    if (name === 'nats-trace-dest' || name === 'nats-schedule-target') refuseReserved(value);
+    if (name === 'nats-expected-last-msg-id')
+      return 'If the expected id is wrong, nats-server can end the stream for good.';
+    return /^nats-.*rollup/.test(name) ? 'A rollup header makes the stream delete earlier messages.' : [];
+  });
+}

@@ -1,0 +1,18 @@
+import { mkdir, writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import type { Call } from './call.ts';
+
+/**
+ * Adds a picture to the answer, and returns the path of its file, for clients that show none. It is a resource, because models
+ * refuse an image that is SVG, and some clients then lose the conversation. The next picture of this name replaces the file.
+ */
+export async function showPicture(call: Call, name: string, svg: string): Promise<string> {
+  const folder = join(call.session.cli.workspaceDir, 'pictures');
+  const file = join(folder, `${name}.svg`);
+  await mkdir(folder, { recursive: true });
+  await writeFile(file, svg);
+  const link = { uri: pathToFileURL(file).href, name: `${name}.svg`, mimeType: 'image/svg+xml' };
+  call.pictures.push({ type: 'resource_link', ...link, annotations: { audience: ['user'] } });
+  return file;
+}

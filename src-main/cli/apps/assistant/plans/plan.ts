@@ -1,0 +1,66 @@
+import { plainValues } from '#domain/assistant/plain-config.ts';
+import type { FieldChange } from '#domain/config/config-diff.ts';
+import type { ConfigProblem } from '#domain/config/config-problem.ts';
+import { valueOf, type Lab } from '../../../lab.ts';
+import type { Call } from '../call.ts';
+
+/** What a configuration would do. `check_config` tells it, `configure` also applies it. */
+export interface Plan {
+  /** `STREAM` or `STREAM/CONSUMER`. */
+  name: string;
+  isNew: boolean;
+  /** This session has created it. */
+  isOwn: boolean;
+  /** Sentences: what it deletes, or what nobody can change back. */
+  harm: string[];
+  told: object;
+  /** Returns when the thing was created, by the server's clock. */
+  apply: () => Promise<string>;
+}
+
+type Fields = Parameters<typeof plainValues>[1];
+
+export const BUCKET_FIELDS: Fields = [
+  { name: 'ttl', unit: 'nanos' },
+  { name: 'maxBytes', unit: 'bytes' },
+];
+
+/** How many servers there are, and their version. */
+export async function serversOf(lab: Lab, { session }: Call): Promise<{ servers: number; version: string | null }> {
+  const { version } = await lab.host.call('publish.place', { bytes: 0 });
+  const told = { version: version && `${version.join('.')}.0` };
+  // Other servers may not tell their number. Five is enough for every stream.
+  if (session.cli.context !== null) return { ...told, servers: 5 };
+  const { nodes, program } = await valueOf(lab, 'lab.snapshot', null);
+  return { servers: nodes.length, version: program?.version ?? told.version };
+}
+
+/** Problems and changes in the form in which the assistant writes configurations. */
+export function findingsOf(
+  problems: readonly ConfigProblem<string, object>[],
+  changes: readonly FieldChange<string>[] | null,
+  fields: Fields,
+) {
+  const plain = (field: string, value: unknown) => plainValues({ [field]: value ?? null }, fields)[field];
+  const of = (severity: string) =>
+    problems
+      .filter((one) => one.severity === severity)
+      .map(({ field, text, ways = [] }) => {
+        const fixes = ways.filter(({ patch }) => Object.keys(patch).length > 0);
+        return {
+          field,
+          text,
+          fixes: fixes.length > 0 ? fixes.map(({ patch }) => plainValues(patch as never, fields)) : undefined,
+        };
+      });
+  return {
+    refused: [
+      ...of('error'),
+      ...(changes ?? []).flatMap(({ field, refused: text }) => (text === undefined ? [] : { field, text })),
+    ],
+    changes: changes?.map(({ field, from, to, moves, note }) => ({
+      ...{ field, old: plain(field, from), new: plain(field, to), effect: moves ?? note },
+    })),
+    advice: of('advice'),
+  };
+}

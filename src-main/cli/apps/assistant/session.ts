@@ -1,0 +1,91 @@
+import type { Leave } from '#domain/assistant/leave.ts';
+import { isJetlabError } from '#domain/errors.ts';
+import type { Injection } from '#domain/lab/fault.ts';
+import type { Cli } from '../../cli.ts';
+import { withLab } from '../../lab.ts';
+import { clearOwn } from './clear-fault.ts';
+import { runJetlab } from './run-jetlab.ts';
+
+/** What belongs to one assistant, from its start of `jetlab mcp` to its end. Each call has its own connection to the host. */
+export class Session implements AsyncDisposable {
+  readonly cli: Cli;
+  readonly isReadOnly: boolean;
+  /** Kinds of acts, and single acts, that need no question. */
+  readonly allowed: Set<string>;
+  /**
+   * What it has created, as `STREAM` or `STREAM/CONSUMER`, with the server's time of the creation. If somebody creates the name
+   * again, the time differs, and it is theirs.
+   */
+  readonly made = new Map<string, string>();
+  hasStartedLab = false;
+  readonly #faults = new Map<Injection, NodeJS.Timeout>();
+  readonly #calls = new Set<Promise<unknown>>();
+  #starting: Promise<void> | null = null;
+
+  constructor(cli: Cli, o: { isReadOnly: boolean; allowed: readonly Leave[] }) {
+    this.cli = { ...cli, actor: 'assistant' };
+    this.isReadOnly = o.isReadOnly || cli.context !== null;
+    this.allowed = new Set(o.allowed);
+  }
+
+  owns(name: string, created: string): boolean {
+    return this.made.get(name) === created;
+  }
+
+  /** The session ends only after this call. */
+  during<T>(call: Promise<T>): Promise<T> {
+    this.#calls.add(call);
+    return call.finally(() => this.#calls.delete(call));
+  }
+
+  /** Like `jetlab up --detach`: the lab stays after the session. Calls that come meanwhile wait for the same start. */
+  startLab(): Promise<void> {
+    const { workspace } = this.cli.site;
+    // Without --workspace it finds the project, and sets it up.
+    this.#starting ??= runJetlab(['up', '--detach', ...(workspace === null ? [] : ['--workspace', workspace])], {
+      outlives: true,
+    })
+      .then(
+        () => void (this.hasStartedLab = true),
+        // Another assistant may have been quicker.
+        (error: unknown) => withLab(this.cli, async () => undefined).catch(() => Promise.reject(error)),
+      )
+      .finally(() => (this.#starting = null));
+    return this.#starting;
+  }
+
+  /** Set while the lab starts: its host answers before its servers do. */
+  get starting(): Promise<void> | null {
+    return this.#starting;
+  }
+
+  /** Clears a fault after this time, or at the end of the session. The host would leave a killed node down. */
+  endLater(fault: Injection, afterMs: number): void {
+    const timer = setTimeout(() => void this.during(this.clearFaults([fault])).catch(() => undefined), afterMs);
+    this.#faults.set(fault, timer.unref());
+  }
+
+  /** @returns the titles of those that were still active */
+  async clearFaults(faults: readonly Injection[] = [...this.#faults.keys()]): Promise<string[]> {
+    if (faults.length === 0) return [];
+    for (const fault of faults) {
+      clearTimeout(this.#faults.get(fault));
+      this.#faults.delete(fault);
+    }
+    return withLab(this.cli, (lab) => clearOwn(lab, faults)).catch((error: unknown) => {
+      // Faults end with their lab.
+      if (isJetlabError(error, 'lab-not-running')) return [];
+      throw error;
+    });
+  }
+
+  async [Symbol.asyncDispose](): Promise<void> {
+    await Promise.allSettled(this.#calls);
+    await this.clearFaults();
+  }
+}
+
+/** The name that tools take: `kv/flags` for the stream of that bucket. */
+export function shownName(made: string): string {
+  return made.replace(/^KV_(?=[^/]+$)/, 'kv/');
+}

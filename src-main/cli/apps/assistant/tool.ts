@@ -1,0 +1,39 @@
+import { z } from 'zod';
+import { JetlabError } from '#domain/errors.ts';
+import { parseDuration, toMillis } from '#domain/text/duration.ts';
+import type { Call } from './call.ts';
+
+/** Something that an assistant can call. Its name, description and input are all that the assistant knows of it. */
+export interface Tool<Input extends z.ZodObject = z.ZodObject> {
+  name: string;
+  title: string;
+  description: string;
+  input: Input;
+  /** `adds` never takes anything away. Only `reads` is offered with `--read-only` and on other clusters. */
+  does: 'reads' | 'adds' | 'changes';
+  /** Other clusters do not have it. */
+  isLabOnly?: true;
+  /** The command of another app that it needs. Without that app, the tool is not offered. */
+  needs?: string;
+  /** What it returns is cut to size. A JetlabError is told with its help. */
+  run(input: z.output<Input>, call: Call): Promise<object>;
+}
+
+export function tool<Input extends z.ZodObject>(spec: Tool<Input>): Tool {
+  return spec;
+}
+
+/** A duration with its unit, read as milliseconds. */
+export const Millis = z.string().transform((text, context) => {
+  try {
+    return toMillis(parseDuration(text));
+  } catch {
+    context.addIssue({ code: 'custom', message: 'write a duration with its unit, such as 30s or 5m' });
+    return z.NEVER;
+  }
+});
+
+/** Input that the schema allows and the tool cannot use. */
+export function badInput(name: string, issue: string): JetlabError {
+  return new JetlabError('bad-input', { name, issues: [issue] });
+}

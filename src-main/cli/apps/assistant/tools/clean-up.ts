@@ -1,0 +1,87 @@
+import { z } from 'zod';
+import { toErrorData } from '#domain/errors.ts';
+import type { Lab } from '../../../lab.ts';
+import { runJetlab } from '../run-jetlab.ts';
+import { shownName, type Session } from '../session.ts';
+import { badInput, tool } from '../tool.ts';
+import { unless } from '../unless.ts';
+
+export const cleanUp = tool({
+  name: 'clean_up',
+  title: 'Clean up',
+  description:
+    'Ends your faults, and deletes the streams, consumers and buckets that you created with configure in this session. It touches nothing of the user: messages and keys that you wrote into their streams and buckets stay.',
+  input: z.strictObject({
+    keep: z
+      .array(z.string())
+      .default([])
+      .describe('what the user wants to keep: STREAM with its consumers, STREAM/CONSUMER, kv/BUCKET'),
+    stop_lab: z.boolean().default(false).describe('also stop the lab, if this session has started it'),
+  }),
+  does: 'changes',
+  async run({ keep, stop_lab: stopsLab }, call) {
+    const { session } = call;
+    const cleared = await session.clearFaults();
+    const kept = keep.map((name) => name.replace(/^kv\//, 'KV_'));
+    // A name with a slip must not cost the user what they wanted to keep.
+    const strange = kept.find(
+      (one) => ![...session.made.keys()].some((name) => name === one || streamOf(name) === one),
+    );
+    if (strange !== undefined)
+      throw badInput(
+        'clean_up',
+        `you have not created ${strange}; you have created: ${[...session.made.keys()].map(shownName).join(', ') || 'nothing'}`,
+      );
+    const isKept = (name: string) =>
+      kept.some((one) => one === name || one === streamOf(name) || streamOf(one) === name);
+    const results = [];
+    // A stream comes before its consumers, and its snapshot has them.
+    for (const name of [...session.made.keys()].filter((one) => !isKept(one))) {
+      call.signal.throwIfAborted();
+      call.progress(`Deleting ${name}`);
+      const lab = await call.lab();
+      const result = await removeOwn(lab, name, session).catch((error: unknown) => ({
+        name,
+        left: toErrorData(error, 'clean_up').message,
+      }));
+      if (result === null || !('left' in result)) session.made.delete(name);
+      if (result !== null) results.push(result);
+    }
+    const isStopped = stopsLab && session.hasStartedLab;
+    if (isStopped) {
+      await unless('lab-not-running', runJetlab(['down', '--workspace', session.cli.workspaceDir]));
+      session.hasStartedLab = false;
+    }
+    return {
+      ...{
+        cleared,
+        deleted: results.filter((one) => !('left' in one)),
+        notDeleted: results.filter((one) => 'left' in one),
+        kept: keep,
+      },
+      labStopped: stopsLab ? isStopped || 'No: this session has not started it.' : undefined,
+    };
+  },
+});
+
+function streamOf(name: string): string {
+  return name.split('/')[0] ?? name;
+}
+
+/** `null` if it is gone, or somebody else has created it again. */
+async function removeOwn({ host }: Lab, name: string, session: Session) {
+  const [stream = '', consumer] = name.split('/');
+  const of = await unless('stream-not-found', host.call('stream.get', { name: stream }));
+  if (of === null) return null;
+  if (consumer === undefined) {
+    if (!session.owns(name, of.created)) return null;
+    const { messages, snapshot } = await host.call('stream.remove', { name, confirm: name });
+    return { name: shownName(name), messages, undo: snapshot && `snapshot:${snapshot}` };
+  }
+  const now = await unless('consumer-not-found', host.call('consumer.get', { stream, name: consumer }));
+  if (now === null || !session.owns(name, now.created)) return null;
+  if ((await host.call('consumer.losses', { stream, change: { kind: 'remove', name: consumer } })) !== null)
+    return { name, left: `Without it, ${stream} would delete messages. Use delete, which asks the user.` };
+  await host.call('consumer.remove', { stream, name: consumer, confirm: consumer });
+  return { name };
+}

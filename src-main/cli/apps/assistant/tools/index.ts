@@ -1,0 +1,32 @@
+import { hasCommand } from '../other-apps.ts';
+import type { Session } from '../session.ts';
+import type { Tool } from '../tool.ts';
+import { checkDesign } from './check-design.ts';
+import { cleanUp } from './clean-up.ts';
+import { checkConfig, configure } from './configure.ts';
+import { remove, undo } from './delete.ts';
+import { runExperiment } from './experiment.ts';
+import { fault } from './fault.ts';
+import { election, history } from './history.ts';
+import { list } from './list.ts';
+import { publish, putKey } from './publish.ts';
+import { readMessages, readValue } from './read.ts';
+import { show, status } from './status.ts';
+import { tryProgram } from './try-program.ts';
+import { why } from './why.ts';
+
+const TOOLS: readonly Tool[] = [
+  ...[status, list, show, readMessages, readValue, history, election],
+  ...[why, checkConfig, checkDesign],
+  ...[configure, publish, putKey, remove, undo, fault, runExperiment, tryProgram, cleanUp],
+];
+
+/** A tool that would only refuse is not offered. */
+export function toolsFor({ isReadOnly, cli }: Session): Tool[] {
+  return TOOLS.filter(
+    ({ does, isLabOnly, needs }) =>
+      (does === 'reads' || !isReadOnly) &&
+      !(isLabOnly && cli.context !== null) &&
+      (needs === undefined || hasCommand(needs)),
+  );
+}

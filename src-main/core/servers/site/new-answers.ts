@@ -1,0 +1,18 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import type { Site } from './site.ts';
+
+/** A node that is frozen never answers. */
+const ANSWER_MS = 1_500;
+
+/** Asks all nodes at once, and waits until each has told something new. */
+export async function newAnswers({ run, watch }: Site): Promise<void> {
+  const before = new Set(watch.answers.map(({ jsz }) => jsz));
+  const isNew = (): boolean => watch.answers.every(({ jsz }) => jsz === null || !before.has(jsz));
+  const heard = Promise.withResolvers<void>();
+  const stop = watch.onAssets(() => {
+    if (isNew()) heard.resolve();
+  });
+  run.lookNow();
+  await Promise.race([heard.promise, delay(ANSWER_MS)]);
+  stop();
+}
