@@ -31,7 +31,7 @@ test('the audience window follows screen, spotlight, captions, replay and the bl
   await page.keyboard.press('PageUp');
   await expect(page.getByText(/, not live/).first()).toBeVisible();
   await expect(audiencePage.getByText(/, not live/).first()).toBeVisible();
-  await page.keyboard.press('F5');
+  await audiencePage.keyboard.press('F5');
   await expect(audiencePage.getByText(/, not live/)).toHaveCount(0);
 
   // The clicker also works while the audience's window has the focus.

@@ -3,7 +3,7 @@ import { importanceOf } from '#domain/lab/caption.ts';
 import type { LessonRun } from '#domain/lesson/lesson.ts';
 import type { ClickerMove } from '#domain/lesson/presenter.ts';
 import { chooseEvent, useTimeView } from '../../../features/timeline/index.ts';
-import { useFeed, useHost, useTopic } from '../../../host/index.ts';
+import { useHost, useLiveHost, useTopic } from '../../../host/index.ts';
 import { isLive, useMoment } from '../../../state/moment.ts';
 import { usePresenter } from '../../../state/presenter.ts';
 import { useTimeline } from '../../../state/timeline.ts';
@@ -70,7 +70,13 @@ function stepTimeline(by: 1 | -1, marks: readonly number[]): void {
 export function useClicker(isArmed: boolean, isPresenting: boolean): void {
   const move = useMoves();
   useKeys(isArmed, move);
-  useFeed(isPresenting ? 'presenter.presses' : null, null, ({ items }) => items.forEach(move));
+  // The host of a past moment has no feeds, and the clicker must go on from a replay.
+  const host = useLiveHost();
+  const onPress = useEffectEvent((pressed: ClickerMove) => move(pressed));
+  useEffect(() => {
+    if (!isPresenting) return undefined;
+    return host.follow('presenter.presses', null, ({ items }) => items.forEach((pressed) => onPress(pressed)));
+  }, [host, isPresenting]);
 }
 
 /** The audience's window passes the keys on to the presenter's. Without one it takes them itself. */
