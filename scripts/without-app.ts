@@ -27,6 +27,7 @@ const OWN: Record<string, readonly string[]> = {
   design: ['broker/domain/design', 'resources/designs'],
   project: ['broker/domain/project', 'broker/domain/request', 'broker/domain/mock', 'broker/domain/service'],
   experiment: ['broker/domain/experiment', 'broker/experiment', 'resources/experiments', 'resources/samples'],
+  assistant: ['broker/domain/assistant'],
   trial: ['broker/domain/trial'],
   teaching: [
     'broker/domain/lesson',

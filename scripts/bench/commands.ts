@@ -1,5 +1,7 @@
-import { spawnSync } from 'node:child_process';
+import { spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { join } from 'node:path';
+import { createInterface } from 'node:readline';
 import { CliLab } from '../../src-main/cli/testing/run-cli.ts';
 import { ensureBuilt } from '../launch/built-app.ts';
 import { median } from './statistics.ts';
@@ -38,13 +40,17 @@ export async function commands({ rounds }: { rounds: number }): Promise<object> 
       own: [] as number[],
     };
   });
+  const mcp = { name: 'mcp, first call', empty: [] as number[], own: [] as number[] };
+  await firstCallOf(lab.workspace);
   for (let round = 0; round < rounds; round++) {
+    mcp.empty.push(timeOf(['-e', '0']));
+    mcp.own.push(await firstCallOf(lab.workspace));
     for (const { command, empty, own } of times) {
       empty.push(timeOf(['-e', '0']));
       own.push(timeOf(command));
     }
   }
-  const ratios = times.map(({ name, empty, own }) => [name, round2(median(own) / median(empty))] as const);
+  const ratios = [...times, mcp].map(({ name, empty, own }) => [name, round2(median(own) / median(empty))] as const);
   return {
     rounds,
     emptyMs: Math.round(median(times.flatMap(({ empty }) => empty))),
@@ -60,6 +66,27 @@ function timeOf(args: string[]): number {
   const { status, stderr } = spawnSync(process.execPath, args, { encoding: 'utf8' });
   if (status !== 0) throw new Error(`${args.join(' ')} ended with ${status}: ${stderr}`);
   return performance.now() - startedAt;
+}
+
+/** In milliseconds, from the start of `jetlab mcp` to its answer to the tool `status`. */
+async function firstCallOf(workspace: string): Promise<number> {
+  const startedAt = performance.now();
+  const child = spawn(process.execPath, [JETLAB, '--workspace', workspace, 'mcp'], {
+    stdio: ['pipe', 'pipe', 'inherit'],
+  });
+  const lines = createInterface(child.stdout)[Symbol.asyncIterator]();
+  const send = (message: object) => child.stdin.write(`${JSON.stringify({ jsonrpc: '2.0', ...message })}\n`);
+  const params = { protocolVersion: '2025-11-25', capabilities: {}, clientInfo: { name: 'bench', version: '1' } };
+  send({ id: 1, method: 'initialize', params });
+  await lines.next();
+  send({ method: 'notifications/initialized' });
+  send({ id: 2, method: 'tools/call', params: { name: 'status', arguments: {} } });
+  const answer = String((await lines.next()).value);
+  const tookMs = performance.now() - startedAt;
+  if (!answer.includes('"phase":"ready"')) throw new Error(`jetlab mcp answered: ${answer}`);
+  child.stdin.end();
+  await once(child, 'close');
+  return tookMs;
 }
 
 function round2(value: number): number {

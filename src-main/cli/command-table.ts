@@ -1,4 +1,5 @@
 import { NODE_ACTS } from '#domain/lab/acts.ts';
+import { assistant } from './apps/assistant/commands.ts';
 import { design } from './apps/design/commands.ts';
 import { experiment } from './apps/experiment/commands.ts';
 import { project } from './apps/project/commands.ts';
@@ -202,6 +203,7 @@ export const GROUPS: readonly CommandGroup[] = [
     },
   },
   trial,
+  assistant,
   {
     title: 'Other clusters:',
     commands: {

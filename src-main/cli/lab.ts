@@ -23,7 +23,7 @@ export interface Lab {
  */
 export async function withLab<T>(cli: Cli, run: (lab: Lab) => Promise<T>): Promise<T> {
   if (cli.context !== null) return withConnection(cli, cli.context, run);
-  const client = await connectControl(cli.workspaceDir, { as: 'cli' });
+  const client = await connectControl(cli.workspaceDir, { as: cli.actor });
   const lost = Promise.withResolvers<never>();
   lost.promise.catch(() => undefined);
   client.onConnection((isConnected) => {

@@ -15,6 +15,7 @@ import { Cell } from '../../ground/serve/cell.ts';
 import { serve, type Served } from '../../ground/serve/serve.ts';
 import { accountFacts } from '../site/account-facts.ts';
 import { untoldGroups } from '../site/group-of.ts';
+import { newAnswers } from '../site/new-answers.ts';
 import type { Site, SiteRun } from '../site/site.ts';
 import { askMore, NOTHING_MORE } from './ask-more.ts';
 import { diagnoseThing, type Examiner } from './diagnose-thing.ts';
@@ -27,8 +28,6 @@ const SERVERS_EVERY_MS = 30_000;
 const PER_GROUP_MS = 30;
 /** How far apart two looks are that show whether a figure grows. */
 const TREND_MS = 10_000;
-/** The longest time that an audit waits for new answers. */
-const ANSWER_MS = 1_500;
 
 /** Runs the checks on what the servers told last, and asks them for little more. */
 export class HealthService {
@@ -180,26 +179,12 @@ export class HealthService {
 
   async #newPicture(): Promise<Picture> {
     if (!isOutside(this.#site)) {
-      await this.#newAnswers();
+      await newAnswers(this.#site);
       await this.#askMore();
       return this.#picture();
     }
     const [told] = await Promise.all([lookOutside(this.#site), this.#askMore()]);
     return this.#picture(told);
-  }
-
-  /** Asks all nodes at once, and waits until each has told something new. */
-  async #newAnswers(): Promise<void> {
-    const { run, watch } = this.#site;
-    const before = new Set(watch.answers.map(({ jsz }) => jsz));
-    const isNew = (): boolean => watch.answers.every(({ jsz }) => jsz === null || !before.has(jsz));
-    const heard = Promise.withResolvers<void>();
-    const stop = watch.onAssets(() => {
-      if (isNew()) heard.resolve();
-    });
-    run.lookNow();
-    await Promise.race([heard.promise, delay(ANSWER_MS)]);
-    stop();
   }
 
   async #findingsAbout(thing: Thing): Promise<Finding[]> {
