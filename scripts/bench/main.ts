@@ -78,7 +78,7 @@ const measures: Record<string, () => Promise<object>> = {
   checker: () => checker({ rounds: quick ? 1 : 5, operations: quick ? 100_000 : 1_000_000 }),
   'load-generator': () => loadGenerator({ rounds: quick ? 1 : 6, messages: quick ? 10_000 : 60_000 }),
   'fault-proof': () => faultProof({ rounds: quick ? 1 : 5 }),
-  programs: () => programs(quick ? { rounds: 1, seconds: 2 } : { rounds: 5, seconds: 8 }),
+  programs: () => programs(quick ? { rounds: 1, seconds: 2 } : { rounds: 5, seconds: 4 }),
   'idle-proxy': () => idleProxy({ rounds: quick ? 1 : 5, seconds: quick ? 1 : 10 }),
   listening: () => listening(quick ? { rounds: 1, seconds: 3 } : { rounds: 6, seconds: 10 }),
   messages: () =>
