@@ -11,6 +11,7 @@ import { readEvidence } from '../program/index.ts';
 import type * as api from './api.d.ts';
 import { ClusterError } from './cluster-error.ts';
 import { waitUntil } from './wait-until.ts';
+import '#domain/problem-texts.ts';
 
 const PATIENCE_MS = 30_000;
 const JUDGE_EVERY_MS = 250;

@@ -1,10 +1,11 @@
+import { connect as connectTls } from 'node:tls';
 import { jetstream, jetstreamManager, type JetStreamClient, type JetStreamManager } from '@nats-io/jetstream';
 import { connect, type NatsConnection } from '@nats-io/transport-node';
 import fc from 'fast-check';
 import { afterAll, beforeAll, expect, test } from 'vitest';
 import type { Client, Cluster } from '../embed/api.d.ts';
 import { startCluster } from '../embed/index.ts';
-import { testServerProgram } from '../testing/index.ts';
+import { startTestCluster, testServerProgram, until } from '../testing/index.ts';
 
 /** Long enough for a busy machine. Where a test knows that no answer comes, it does not wait for this. */
 const ANSWER_MS = 60_000;
@@ -165,6 +166,26 @@ test('refuses a client that it does not know, and a value that cannot be', async
   await expect(cluster.client('test').loseNextAck({ subject: 'a..b' })).rejects.toMatchObject({
     code: 'fault-impossible',
   });
+});
+
+test('lists a client that speaks TLS as not watched, and none of its own', async () => {
+  await using lab = await startTestCluster({ servers: 1 });
+  const { programs } = lab.host;
+  await programs.watch();
+  const load = await connect({ servers: lab.urls, name: 'jetlab-load' });
+
+  const socket = connectTls({ host: '127.0.0.1', port: Number(new URL(lab.urls[0] ?? '').port) }).on(
+    'error',
+    () => undefined,
+  );
+  await until('a program is listed', async () => (await programs.list()).length > 0);
+
+  expect(await programs.list()).toMatchObject([
+    { name: 'encrypted clients', notWatched: expect.stringContaining('TLS') },
+  ]);
+  expect(await programs.names()).toEqual(['jetlab-load']);
+  socket.destroy();
+  await load.close();
 });
 
 const FAULTS = [

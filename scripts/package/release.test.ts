@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
+import { globSync, readFileSync } from 'node:fs';
 import { mkdtemp, readdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -61,7 +61,9 @@ describe('the release workflow', () => {
   });
 
   test('passes actionlint, with the other workflows', async ({ skip }) => {
-    const { code, output } = await runQuietly('actionlint', [], { cwd: root });
+    // By itself it finds them only in a Git repository.
+    const workflows = globSync('.github/workflows/*.yml', { cwd: root });
+    const { code, output } = await runQuietly('actionlint', workflows, { cwd: root });
 
     if (code === NOT_INSTALLED) skip('actionlint is not installed');
     expect(code, output).toBe(0);

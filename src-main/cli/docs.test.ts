@@ -87,7 +87,7 @@ function commandsIn(text: string): string[] {
   return [...blocks, ...spans]
     .map((line) => /^(?:npx )?jetlab ((?!open\b)[a-z-].*?)(?:\s+(?:#|\||>|&&|2>).*)?$/.exec(line.trim())?.[1])
     .filter((line) => line !== undefined && !line.includes('…'))
-    .map((line) => String(line).replace('<name>', 'NAME'));
+    .map((line) => String(line).replace('<name>', 'NAME').replace(' [folder]', ''));
 }
 
 function leadsSomewhere(from: string, target: string, anchor: string | undefined): boolean {

@@ -3,7 +3,9 @@ import { lazy } from 'react';
 
 export { clusterOffers, showRaftLogs } from './cluster-offers.ts';
 export { ClusterScreen } from './ClusterScreen.tsx';
+/** @public for apps, which can be missing */
 export { useStageGroup } from './use-cluster.ts';
+/** @public for apps, which can be missing */
 export { useIsRoom } from './use-room.ts';
 export const RemoteClusterScreen = lazy(async () => ({
   default: (await import('./remote/RemoteClusterScreen.tsx')).RemoteClusterScreen,

@@ -66,7 +66,11 @@ export function useCluster(lab: LabSnapshot, isToldByEvents = false): Cluster {
   };
 }
 
-/** The group whose roles the stage shows, also while another screen is open. */
+/**
+ * The group whose roles the stage shows, also while another screen is open.
+ *
+ * @public for apps, which can be missing
+ */
 export function useStageGroup(): RaftGroup | null {
   const groups = useTopic('raft.groups', null) ?? NO_GROUPS;
   return useGroupOf(useMemo(() => orderGroups(groups), [groups]));

@@ -2,6 +2,7 @@ import { lazy } from 'react';
 
 /** The door of the feature: a ring around the element that Jetlab points at. */
 export { usePointed } from './pointed.ts';
+/** @public for apps, which can be missing */
 export { uncover } from './uncover.ts';
 
 /** Loaded when it is first shown. */

@@ -14,6 +14,7 @@ import { Field } from '../../ui/Field.tsx';
 import { Input } from '../../ui/Input.tsx';
 import { Select } from '../../ui/Select.tsx';
 import { TRIP_WORDS } from './trip-choices.ts';
+import '#domain/problem-texts.ts';
 
 const KINDS = Object.entries(TRIP_WORDS).map(([id, { label, of }]) => ({
   id: id as TripKind,

@@ -146,7 +146,7 @@ describe('exports for people and other tools', () => {
     const page = EXPORTS.markdown.text(hostile);
     for (const line of page.split('\n').filter((one) => one.startsWith('|'))) expect(line.endsWith('|')).toBe(true);
     expect(EXPORTS.markdown.text(orders)).toContain(
-      '| `orders.{region}.{orderId}.created` | A customer placed an order | event | loss-critical | ORDERS | 24/s | 620 B |',
+      '| `orders.{region}.{orderId}.created` | A customer placed an order | event | loss-critical |  | ORDERS | 24/s | 620 B | checkout |',
     );
     const chart = EXPORTS.mermaid.text(hostile);
     for (const line of chart.split('\n')) expect((line.match(/"/g) ?? []).length % 2).toBe(0);

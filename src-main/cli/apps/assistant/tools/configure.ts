@@ -9,6 +9,7 @@ import type { Call } from '../call.ts';
 import { BUCKET_FIELDS, type Plan } from '../plans/plan.ts';
 import { shownName } from '../session.ts';
 import { badInput, Millis, tool } from '../tool.ts';
+import '#domain/problem-texts.ts';
 
 const { durable_name: _, pause_until: __, ...consumerShape } = ConsumerConfig.shape;
 const bucketShape = KvBucketDraft.pick({

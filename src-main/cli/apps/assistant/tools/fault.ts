@@ -13,6 +13,7 @@ import { showPicture } from '../picture.ts';
 import { Millis, tool } from '../tool.ts';
 import { unless } from '../unless.ts';
 import { eventOf } from './history.ts';
+import '#domain/problem-texts.ts';
 
 /** How long to wait for a proof, and for the lab to recover. */
 const PATIENCE_MS = 45_000;
