@@ -76,7 +76,8 @@ describe('messages that a stream deletes because a consumer changes', () => {
     expect(losses).toEqual({ least: 2, most: 3, subjects: [`${stream}.b`], isAtOnce: false });
     expect(await pull(stream, 3)).toEqual([5, 6, 7]);
     const { findings } = await lab.call('doctor.consumer', { stream, consumer: 'worker' });
-    expect(findings.map(({ cause }) => cause)).toEqual([
+    // Their order depends on whether the messages are still there.
+    expect(findings.map(({ cause }) => cause).toSorted()).toEqual([
       `A change of its filter makes ${stream} delete 2 to 3 messages on ${stream}.b within minutes.`,
       // The server deletes them when it likes.
       expect.stringMatching(/has gone past them|No stored message is left/) as string,
