@@ -83,7 +83,9 @@ export class ScenePlayer {
     const { act, measure } = this.#parts.scene;
     if (!act) return;
     this.#since = Date.now();
-    await this.#measure(measure.filter(({ at }) => at === 'begin'));
+    const before = measure.filter(({ at }) => at === 'begin');
+    // The act aims at these nodes, so it waits for an election that is under way.
+    await this.#measure(before, before.some(({ see }) => see === 'leader' || see === 'node') ? UNTIL_MS : MEASURE_MS);
     this.#since = Date.now();
     for (const action of act.do) await this.#perform(action);
     const { until } = act;
@@ -135,7 +137,7 @@ export class ScenePlayer {
   }
 
   /** A value that stays unknown is shown as unknown. */
-  async #measure(measures: Scene['measure']): Promise<void> {
+  async #measure(measures: Scene['measure'], withinMs = MEASURE_MS): Promise<void> {
     const { values } = this.#parts;
     const isMissing = (): boolean => {
       for (const one of measures)
@@ -143,7 +145,7 @@ export class ScenePlayer {
       return measures.some(({ name }) => values.get(name) === null);
     };
     await new Patience(this.#signal)
-      .until('The values of the scene', () => !isMissing(), MEASURE_MS)
+      .until('The values of the scene', () => !isMissing(), withinMs)
       .catch(() => undefined);
     this.#signal.throwIfAborted();
   }
