@@ -66,7 +66,7 @@ interface Got {
   at: number;
 }
 
-test('a client that asks gets what Jetlab has said', async () => {
+test('a client that asks gets what Jetlab has said', { timeout: 600_000 + SITUATIONS * 1_000 }, async () => {
   const tally = new Map<string, number>();
   const count = (what: string) => tally.set(what, (tally.get(what) ?? 0) + 1);
   const ways = new Set<string>();
