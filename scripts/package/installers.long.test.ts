@@ -145,7 +145,7 @@ test('the container image has the libraries and kills a leader', { timeout: MINU
 /** A Debian with nothing but apt, and `ip` for a network of its own. */
 async function newSystem(suite: string): Promise<string> {
   const system = join(work, suite);
-  await run('mmdebstrap', '--variant=apt', '--include=iproute2', suite, system, 'http://deb.debian.org/debian');
+  await run('mmdebstrap', '--variant=apt', '--include=iproute2', suite, system);
   return system;
 }
 
