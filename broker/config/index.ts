@@ -1,4 +1,4 @@
-/** Door of the config room. */
+/** The configuration files of the servers. */
 export * from './access/index.ts';
 export { additionsFor, readCheck, takenField, type AdditionProblem } from './additions.ts';
 export { productionFiles } from './production/files.ts';

@@ -1,4 +1,4 @@
-/** Entry of the experiment room: run an experiment on a lab, write the report, verify a report. */
+/** Run an experiment on a lab, write the report, verify a report. */
 export { type Schedule, scheduleOf } from './schedule/schedule.ts';
 export { ExperimentRunner } from './run/experiment-runner.ts';
 export { tearDown } from './run/stream-setup.ts';

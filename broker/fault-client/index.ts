@@ -1,4 +1,4 @@
-/** Entry of the room for clients with a deliberate fault. */
+/** Clients with a deliberate fault. */
 export { type FaultyClient, openFaultyClient } from './faulty-client.ts';
 export { type ClientPlan, MARK_HEADER, type Wrong } from './protocol.ts';
 export type { Taken } from './member-protocol.ts';

@@ -1,4 +1,4 @@
-/** Entry of the fault room: the faults that Jetlab can set, and their proofs. */
+/** The faults that Jetlab can set, and their proofs. */
 export { ClusterStage, type ClusterStageOptions } from './cluster-stage.ts';
 export { type EndedBy, FaultDesk, type InjectOptions } from './fault-desk.ts';
 export type { MarkedMessage } from './marked-message.ts';

@@ -1,2 +1,2 @@
-/** Entry of the room for files that are written whole. */
+/** Files that are written whole. */
 export { move, moveNow, replaceFile } from './move.ts';

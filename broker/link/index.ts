@@ -1,4 +1,4 @@
-/** Entry of the link room. */
+/** Links: the TCP proxies between the servers, and in front of them. */
 export type { Connection } from './connection.ts';
 export type { Frame } from './frame-reader.ts';
 export type { Greeting } from './greeting.ts';

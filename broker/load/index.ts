@@ -1,4 +1,4 @@
-/** Entry of the load room: load on a stream, in its own process, and the parts for publishing. */
+/** Load on a stream, in its own process, and the parts for publishing. */
 export { AckGaps } from './ack-gaps.ts';
 export type { Answer } from './answer.ts';
 export { NO_FIGURES } from './figures.ts';

@@ -56,9 +56,9 @@ test('refuses a fixed block with a port that is in use', async () => {
   const { base } = await findTestBlock(nodes);
   await using _holder = await hold(base + 2001, '127.0.0.1');
 
-  const finding = findFreeBlock({ wanted: base, nodes });
+  const search = findFreeBlock({ wanted: base, nodes });
 
-  await expect(finding).rejects.toMatchObject({
+  await expect(search).rejects.toMatchObject({
     code: 'port-in-use',
     details: { port: base + 2001 },
     message: expect.stringContaining(`A lab with the first port ${base} needs it too`) as string,

@@ -1,4 +1,4 @@
-/** Entry of the ports room. */
+/** Finds free ports for a cluster. */
 export { claimFreeBlock, type ClaimedBlock } from './claim-block.ts';
 export { describeHolder } from './describe-holder.ts';
 export { findFreeBlock, type FreeBlock } from './find-free-block.ts';

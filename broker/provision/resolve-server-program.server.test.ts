@@ -29,13 +29,13 @@ test.runIf(existsSync('/etc/debian_version') && existsSync('/usr/share/keyrings/
     await using folder = await temporaryFolder();
     const steps = new Set<string>();
 
-    const finding = await debianArchive.find({
+    const lookup = await debianArchive.find({
       cacheDir: folder.dir,
       env: {},
       onProgress: (progress) => void steps.add(progress.text),
     });
 
-    expect(finding).toMatchObject({ found: { source: 'fetched', verification: 'signature of the package archive' } });
+    expect(lookup).toMatchObject({ found: { source: 'fetched', verification: 'signature of the package archive' } });
     expect([...steps].at(-1)).toMatch(/^Unpacking nats-server/);
     const versions = await readdir(join(folder.dir, 'nats-server'));
     expect(versions).toHaveLength(1);

@@ -17,12 +17,12 @@ export async function resolveServerProgram(
 ): Promise<ServerProgram> {
   const tried: string[] = [];
   for (const source of sources) {
-    const finding = await source.find(context);
-    if ('found' in finding) {
-      const { version } = finding.found;
-      if (context.version === undefined || isOfVersion(version, context.version)) return finding.found;
+    const lookup = await source.find(context);
+    if ('found' in lookup) {
+      const { version } = lookup.found;
+      if (context.version === undefined || isOfVersion(version, context.version)) return lookup.found;
       tried.push(`${source.name}: it has ${version}`);
-    } else if (finding.absent !== null) tried.push(finding.absent);
+    } else if (lookup.absent !== null) tried.push(lookup.absent);
   }
   throw new JetlabError('server-program-missing', { tried, version: context.version });
 }

@@ -24,7 +24,7 @@ export interface ProvisionContext {
 }
 
 /** `absent` says in a few words what Jetlab tried and why it failed; null when there was nothing to try. */
-export type Finding = { found: ServerProgram } | { absent: string | null };
+export type Lookup = { found: ServerProgram } | { absent: string | null };
 
 /**
  * A place where Jetlab looks for a server program. A source throws only if the user must know about it: the user's own
@@ -32,5 +32,5 @@ export type Finding = { found: ServerProgram } | { absent: string | null };
  */
 export interface ProgramSource {
   name: string;
-  find(context: ProvisionContext): Promise<Finding>;
+  find(context: ProvisionContext): Promise<Lookup>;
 }

@@ -1,4 +1,4 @@
-/** Entry of the testing room: real clusters for the tests of every room. */
+/** Real clusters for the tests of every folder. */
 export { BROKER_HOST_ENTRY, startTestCluster, type TestCluster, type TestClusterOptions } from './test-cluster.ts';
 export { startConfiguredCluster } from './configured-cluster.ts';
 export { ConfiguredServer } from './configured-server.ts';

@@ -38,14 +38,14 @@ test('a user creates, fixes, applies, loads, changes and exports a design by key
     map.getByRole('row', { name: /cancelled, critical, overlap of ORDERS and ORDERS_CANCELLED/ }),
   ).toBeVisible();
 
-  const findings = page.getByRole('grid', { name: 'Findings' });
-  await expect(findings.getByRole('row', { name: /Overlap/ })).toBeVisible();
+  const violations = page.getByRole('grid', { name: 'Violations' });
+  await expect(violations.getByRole('row', { name: /Overlap/ })).toBeVisible();
   await keyboard.press('F8');
-  await expect(findings.getByRole('row').first()).toBeFocused();
+  await expect(violations.getByRole('row').first()).toBeFocused();
   await keyboard.press('Space');
-  await expect(findings.getByRole('row', { name: /Overlap/ })).toBeHidden();
+  await expect(violations.getByRole('row', { name: /Overlap/ })).toBeHidden();
   await keyboard.press('F8');
-  await expect(findings.getByRole('row').first()).toBeFocused();
+  await expect(violations.getByRole('row').first()).toBeFocused();
   await keyboard.press('Space');
   await expect(page.getByRole('region', { name: 'Lint' }).getByText(/errors?$/)).toBeHidden();
 
@@ -130,7 +130,7 @@ test('opens broken, newer and hostile design files and shows their problems', as
   );
   const map = page.getByRole('treegrid', { name: 'Map of subjects' });
   await expect(map.getByRole('row', { name: /<script>\.\{__proto__\}\.b/ })).toBeVisible();
-  await expect(page.getByRole('grid', { name: 'Findings' })).toContainText('Token 2 is empty');
+  await expect(page.getByRole('grid', { name: 'Violations' })).toContainText('Token 2 is empty');
   await expect(page.locator('img[src="x"]')).toHaveCount(0);
 });
 
@@ -201,9 +201,9 @@ test('imports a table, adds pasted subjects with a stream, and shows what an edi
   for (const name of ['counted', 'moved', 'lost'])
     await expect(map.getByRole('row', { name: new RegExp(`^stock\\.${name}`) })).toBeVisible();
 
-  const finding = page.getByRole('grid', { name: 'Findings' }).getByRole('row', { name: /3 subjects of stock/ });
-  await finding.getByRole('button', { name: 'Add stream STOCK' }).click();
-  await expect(finding).toBeHidden();
+  const violation = page.getByRole('grid', { name: 'Violations' }).getByRole('row', { name: /3 subjects of stock/ });
+  await violation.getByRole('button', { name: 'Add stream STOCK' }).click();
+  await expect(violation).toBeHidden();
   await expect(map.getByRole('row', { name: /^stock\.counted, critical, stored by STOCK/ })).toBeVisible();
 
   const file = join(lab.workspace, 'designs', 'topics.yaml');

@@ -33,7 +33,7 @@ const test = base.extend<{ host: HostLine }>({
   },
 });
 
-/** Looks at each size until nothing is wrong, because a screen needs a moment to follow. Goes on after a finding. */
+/** Looks at each size until nothing is wrong, because a screen needs a moment to follow. Goes on after a problem. */
 async function atEachSize(page: Page, where: string, look: () => Promise<string[]>): Promise<void> {
   for (const size of SIZES) {
     await page.setViewportSize(size);

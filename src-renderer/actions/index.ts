@@ -1,4 +1,4 @@
-/** The door of the room: how features define, offer and show actions. */
+/** How features define, offer and show actions. */
 export { actionNamed, availability, defineAction, type Action, type ActionTools } from './action.ts';
 export { ActionButton } from './ActionButton.tsx';
 export { ActionMenu } from './ActionMenu.tsx';

@@ -1,4 +1,4 @@
-/** Door of the access room: who may connect to the servers, and with what. */
+/** Who may connect to the servers, and with what. */
 export { accessMap, accountsElsewhere, passwordUsers } from './accounts.ts';
 export { certificatesEnd, issueCertificates, makeAuthority, renewed } from './authority.ts';
 export { ACCESS_FOLDER, fileIn, loginFile, writeAccessFiles } from './files.ts';

@@ -11,7 +11,7 @@ export const VerdictWord = z.enum(['pass', 'fail', 'invalid', 'inconclusive']);
 export type VerdictWord = z.infer<typeof VerdictWord>;
 
 /** The result of one invariant for a run. */
-export const Finding = z.object({
+export const InvariantResult = z.object({
   id: z.string(),
   title: z.string(),
   /** `safety` is about data, `limit` about the limits for times, `validity` about the run itself. */
@@ -22,7 +22,7 @@ export const Finding = z.object({
   named: z.array(z.string()),
   count: z.number().int(),
 });
-export type Finding = z.infer<typeof Finding>;
+export type InvariantResult = z.infer<typeof InvariantResult>;
 
 export const VerdictFigures = z.object({
   attempted: z.number().int(),
@@ -46,7 +46,8 @@ export const Verdict = z.object({
   word: VerdictWord,
   /** The reason for the verdict in one sentence. */
   because: z.string(),
-  findings: z.array(Finding),
+  /** One for each invariant. Reports and `--json` have them by this name. */
+  findings: z.array(InvariantResult),
   figures: VerdictFigures,
   /** What this run does not prove, in sentences. */
   cannotSay: z.array(z.string()),

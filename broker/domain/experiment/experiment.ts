@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { ErrorValue } from '#domain/error-value.ts';
 import { FileProblem } from '#domain/yaml/file-problem.ts';
-import { Finding, VerdictFigures, VerdictWord } from './experiment-verdict.ts';
+import { InvariantResult, VerdictFigures, VerdictWord } from './experiment-verdict.ts';
 
 /** Milliseconds since the start of the run. */
 const inRun = z.number();
@@ -25,7 +25,7 @@ export const StepStatus = z.object({
 export type StepStatus = z.infer<typeof StepStatus>;
 
 /** An invariant during the run: `open` until there is a result. */
-export const LiveFinding = Finding.extend({ state: z.enum([...Finding.shape.state.options, 'open']) });
+export const LiveFinding = InvariantResult.extend({ state: z.enum([...InvariantResult.shape.state.options, 'open']) });
 export type LiveFinding = z.infer<typeof LiveFinding>;
 
 /** A period on the time axis: a fault, or no leader. `until` is null while it lasts. */
@@ -103,6 +103,7 @@ export const ExperimentRun = z.object({
   samples: z.array(Sample),
   bands: z.array(Band),
   marks: z.array(Mark),
+  /** One for each invariant. Reports and `--json` have them by this name. */
   findings: z.array(LiveFinding),
   /** `null` until Jetlab has read and checked everything, and after a cancelled run. */
   verdict: z.object({ word: VerdictWord, because: z.string() }).nullable(),

@@ -1,4 +1,4 @@
-import type { Finding, Verdict, VerdictWord } from '#domain/experiment/experiment-verdict.ts';
+import type { InvariantResult, Verdict, VerdictWord } from '#domain/experiment/experiment-verdict.ts';
 import type { History } from '../history/history.ts';
 import { cannotSay } from './cannot-say.ts';
 import { Evidence } from './evidence.ts';
@@ -8,18 +8,18 @@ import { INVARIANTS } from './registry.ts';
 /**
  * Gives a verdict on a history. The same history always gives the same verdict, also from an old report.
  *
- *     history -> Evidence -> each invariant -> findings -> the word
+ *     history -> Evidence -> each invariant -> results -> the word
  */
 export function check(history: History): Verdict {
   const evidence = new Evidence(history);
-  const findings = INVARIANTS.map(({ id, title, kind, check: judge }): Finding => {
+  const results = INVARIANTS.map(({ id, title, kind, check: judge }): InvariantResult => {
     const result = judge(evidence);
     return { id, title, kind, named: [], count: 0, ...result };
   });
   return {
-    ...wordOf(findings),
-    findings,
-    figures: figuresOf(evidence, findings),
+    ...wordOf(results),
+    findings: results,
+    figures: figuresOf(evidence, results),
     cannotSay: cannotSay(evidence),
   };
 }
@@ -28,13 +28,14 @@ export function check(history: History): Verdict {
  * Lost or changed data comes first, because nothing else can explain it away. Problems of the run itself come before
  * its times, which mean nothing then.
  */
-function wordOf(findings: readonly Finding[]): { word: VerdictWord; because: string } {
-  const violated = (kind: Finding['kind']) => findings.filter((one) => one.state === 'violated' && one.kind === kind);
-  const decided: [VerdictWord, Finding[]][] = [
+function wordOf(results: readonly InvariantResult[]): { word: VerdictWord; because: string } {
+  const violated = (kind: InvariantResult['kind']) =>
+    results.filter((one) => one.state === 'violated' && one.kind === kind);
+  const decided: [VerdictWord, InvariantResult[]][] = [
     ['fail', violated('safety')],
     ['invalid', violated('validity')],
     ['fail', violated('limit')],
-    ['inconclusive', findings.filter((one) => one.state === 'unknown')],
+    ['inconclusive', results.filter((one) => one.state === 'unknown')],
   ];
   for (const [word, [first, ...more]] of decided) {
     if (!first) continue;
@@ -44,7 +45,7 @@ function wordOf(findings: readonly Finding[]): { word: VerdictWord; because: str
         : ` There ${more.length === 1 ? 'is 1 more problem' : `are ${more.length} more problems`}.`;
     return { word, because: `${CONTRARY[word]}: “${first.title}”. ${first.text}${others}` };
   }
-  const asked = findings.filter((one) => one.state === 'holds').length;
+  const asked = results.filter((one) => one.state === 'holds').length;
   return {
     word: 'pass',
     because: `All ${asked} invariants hold, Jetlab proved every fault, and the lab recovered from every fault.`,

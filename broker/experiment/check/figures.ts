@@ -1,9 +1,9 @@
-import type { Finding, VerdictFigures } from '#domain/experiment/experiment-verdict.ts';
+import type { InvariantResult, VerdictFigures } from '#domain/experiment/experiment-verdict.ts';
 import { ACKED, INDETERMINATE, REFUSED } from '../history/outcome.ts';
 import type { Evidence } from './evidence.ts';
 
-/** The figures of a run. Some of them are counts of `findings`. */
-export function figuresOf(evidence: Evidence, findings: readonly Finding[]): VerdictFigures {
+/** The figures of a run. Some of them are counts of `results`. */
+export function figuresOf(evidence: Evidence, results: readonly InvariantResult[]): VerdictFigures {
   const { operations } = evidence.history;
   const { served } = evidence;
   const places = served && evidence.placesIn(served);
@@ -21,8 +21,8 @@ export function figuresOf(evidence: Evidence, findings: readonly Finding[]): Ver
     }
   }
   const countOf = (id: string): number | null => {
-    const finding = findings.find((one) => one.id === id);
-    return finding === undefined || finding.state === 'unknown' ? null : finding.count;
+    const result = results.find((one) => one.id === id);
+    return result === undefined || result.state === 'unknown' ? null : result.count;
   };
   return {
     ...counts,

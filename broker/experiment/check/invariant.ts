@@ -1,4 +1,4 @@
-import type { Finding } from '#domain/experiment/experiment-verdict.ts';
+import type { InvariantResult } from '#domain/experiment/experiment-verdict.ts';
 import type { Evidence } from './evidence.ts';
 
 /**
@@ -8,7 +8,7 @@ import type { Evidence } from './evidence.ts';
 export interface Invariant {
   readonly id: string;
   readonly title: string;
-  readonly kind: Finding['kind'];
+  readonly kind: InvariantResult['kind'];
   check(evidence: Evidence): Result;
 }
 

@@ -1,4 +1,4 @@
-// Does not import the index of the load room, which needs the client library: a verdict needs no network.
+// Does not import the index of broker/load, which needs the client library: a verdict needs no network.
 import { AckGaps, type GapChange } from '../../load/ack-gaps.ts';
 import type { History } from '../history/history.ts';
 import { ACKED } from '../history/outcome.ts';

@@ -165,7 +165,7 @@ describe('the stream leader is killed under load, R3', () => {
   test('a report with the texts of another version has the same verdict', () => {
     const made = { jetlab: '0', natsServer: '2', platform: 'test', cores: 1, node: '24' };
     const report = reportOf({ made, experiment: '', history: outcome.history, run: outcome.board.run });
-    const findings = report.verdict.findings.map((finding) => ({ ...finding, title: 'Other words', text: 'Others' }));
+    const findings = report.verdict.findings.map((result) => ({ ...result, title: 'Other words', text: 'Others' }));
 
     const older = { ...report, verdict: { ...report.verdict, because: 'Other words.', findings, cannotSay: [] } };
 

@@ -17,7 +17,7 @@ type Told = Pick<LiveFinding, 'state' | 'text'>;
 const OPEN: Told = { state: 'open', text: '' };
 
 /** Every invariant during the run: a violation shows at once, but an invariant holds only at the end. */
-export function formingFindings(forming: Forming): LiveFinding[] {
+export function formingResults(forming: Forming): LiveFinding[] {
   return INVARIANTS.map(({ id, title, kind }) => ({ id, title, kind, named: [], count: 0, ...told(id, forming) }));
 }
 

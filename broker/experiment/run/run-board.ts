@@ -10,7 +10,7 @@ import type { ClientStatus } from '../client/protocol.ts';
 import type { RunClock } from '../client/run-clock.ts';
 import type { AssertionRecord, FaultRecord, History } from '../history/history.ts';
 import type { Schedule } from '../schedule/schedule.ts';
-import { formingFindings } from './forming.ts';
+import { formingResults } from './forming.ts';
 import { gapStory } from './gap-story.ts';
 import type { StageEvent } from './stage.ts';
 import { stepTitle } from './step-words.ts';
@@ -233,7 +233,7 @@ export class RunBoard {
 
   #forming(assertions: readonly AssertionRecord[], longestGapMs: number): ExperimentRun['findings'] {
     const { publishGap } = this.#o.file.limits;
-    return formingFindings({
+    return formingResults({
       longestGapMs,
       limits: { publishGapMs: publishGap ?? null, recoveryMs: null, wholeAgainMs: null },
       faults: this.#faults ?? [],

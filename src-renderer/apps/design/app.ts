@@ -26,7 +26,7 @@ export const design: WindowApp = {
         ['Alt+S', 'Create a stream for the selected subjects'],
         ['F2', 'Rename on the map or in the table'],
         ['Mod+Enter', 'Add a subject below the selected one'],
-        ['F8', 'Go to the findings; Space applies a fix'],
+        ['F8', 'Go to the violations; Space applies a fix'],
       ],
     },
   ],

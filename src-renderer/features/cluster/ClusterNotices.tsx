@@ -7,7 +7,7 @@ import styles from './ClusterNotices.module.css';
 import type { Cluster } from './use-cluster.ts';
 import { useIsRoom } from './use-room.ts';
 
-/** Notices in a row of their own above the stage: a past moment is shown, ports have moved, findings of the start. */
+/** Notices in a row of their own above the stage: a past moment is shown, ports have moved, what the start has noticed. */
 export function ClusterNotices({ cluster }: { cluster: Cluster }) {
   const { notices } = cluster.lab;
   const dismiss = useCall('lab.dismissNotice');

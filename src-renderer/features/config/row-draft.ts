@@ -12,14 +12,14 @@ export function unreadableProblems(unreadable: Readonly<Record<string, string>>)
   }));
 }
 
-/** All problems: unreadable input first, then the rules' findings, without dismissed advice. */
+/** All problems: unreadable input first, then what the rules say, without dismissed advice. */
 export function openProblems(
   draft: Pick<DraftState<string>, 'unreadable' | 'kept'>,
   checked: readonly FormProblem[],
 ): FormProblem[] {
   const unreadable = unreadableProblems(draft.unreadable);
   const named = new Set(unreadable.map((problem) => problem.field));
-  // The rules saw an old value, so their findings about an unreadable field would mislead.
+  // The rules saw an old value, so what they say about an unreadable field would mislead.
   return [
     ...unreadable,
     ...checked.filter((problem) => !named.has(problem.field) && !draft.kept.has(problemId(problem))),

@@ -156,8 +156,8 @@ test('25 subjects get 3 to 5 streams, by the advice and by the fixes of lint', (
 
   for (const streams of [[], [{ name: 'ORDERS', subjects: ['orders.>'] }]]) {
     let linted: Design = { ...typed, streams };
-    for (let finding = lintDesign(linted)[0]; finding?.severity === 'error'; finding = lintDesign(linted)[0]) {
-      linted = applyChange(linted, finding.fixes[0]!.change(linted)).design;
+    for (let violation = lintDesign(linted)[0]; violation?.severity === 'error'; violation = lintDesign(linted)[0]) {
+      linted = applyChange(linted, violation.fixes[0]!.change(linted)).design;
     }
     expect(linted.streams.length).toBeGreaterThanOrEqual(3);
     expect(linted.streams.length).toBeLessThanOrEqual(5);

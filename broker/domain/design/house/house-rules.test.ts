@@ -98,15 +98,15 @@ const design: Design = {
 
 test('a fix renames a word everywhere, and lint counts each fault once', () => {
   const rules = rulesOf('words: { client: customer }\nseverity: warning');
-  const [finding, ...others] = lintDesign(design, rules).filter((one) => one.rule.startsWith('house'));
+  const [violation, ...others] = lintDesign(design, rules).filter((one) => one.rule.startsWith('house'));
 
   expect(others).toEqual([]);
-  expect(finding).toMatchObject({
+  expect(violation).toMatchObject({
     severity: 'warning',
     text: '2 subjects, such as orders.client.{order_id}.paid, have client, but the word is customer.',
     fixes: [{ title: 'Rename client to customer everywhere' }, { title: 'Apply all house rules' }],
   });
-  const next = applyChange(design, finding!.fixes[0]!.change(design)).design;
+  const next = applyChange(design, violation!.fixes[0]!.change(design)).design;
   expect(next.subjects[0]?.subject).toBe('orders.customer.{order_id}.paid');
   expect(next.streams).toEqual([
     { name: 'ORDERS', subjects: ['orders.customer.>'] },

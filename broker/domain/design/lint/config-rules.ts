@@ -15,18 +15,18 @@ import {
   type PlannedStream,
 } from '../document.ts';
 import { NANOS_FIELDS } from '../text/read-design.ts';
-import type { Told } from './finding.ts';
+import type { RuleResult } from './violation.ts';
 
 /** The highest value that the server accepts, because the number of servers is known only when the plan is applied. */
 const SERVERS = 5;
 /** Fields that other rules check. */
 const TOLD_ELSEWHERE = new Set(['name', 'durable_name', 'subjects', 'filter_subject', 'filter_subjects']);
 
-const ofStream = new WeakMap<PlannedStream, readonly Told[]>();
-const ofConsumer = new WeakMap<PlannedConsumer, { stream: PlannedStream; told: readonly Told[] }>();
+const ofStream = new WeakMap<PlannedStream, readonly RuleResult[]>();
+const ofConsumer = new WeakMap<PlannedConsumer, { stream: PlannedStream; told: readonly RuleResult[] }>();
 
 /** Configurations that the server would always refuse. */
-export function checkConfigs(design: Design): Told[] {
+export function checkConfigs(design: Design): RuleResult[] {
   const streams = new Map(design.streams.map((stream) => [stream.name, stream]));
   return [
     ...design.streams.flatMap(streamTold),
@@ -37,7 +37,7 @@ export function checkConfigs(design: Design): Told[] {
   ];
 }
 
-function streamTold(stream: PlannedStream): readonly Told[] {
+function streamTold(stream: PlannedStream): readonly RuleResult[] {
   let told = ofStream.get(stream);
   if (told === undefined) {
     const read = readStreamConfig({ ...wire(stream), subjects: [...streamSubjects(stream)] });
@@ -50,7 +50,7 @@ function streamTold(stream: PlannedStream): readonly Told[] {
   return told;
 }
 
-function consumerTold(consumer: PlannedConsumer, stream: PlannedStream): readonly Told[] {
+function consumerTold(consumer: PlannedConsumer, stream: PlannedStream): readonly RuleResult[] {
   const known = ofConsumer.get(consumer);
   if (known?.stream === stream) return known.told;
   const { stream: _stream, ...rest } = consumer;
@@ -76,7 +76,7 @@ interface Wrong {
   code?: number;
 }
 
-function refusedBy(wrong: readonly Wrong[], what: string, target: Told['target']): Told[] {
+function refusedBy(wrong: readonly Wrong[], what: string, target: RuleResult['target']): RuleResult[] {
   return wrong
     .filter((one) => one.severity === 'error' && !TOLD_ELSEWHERE.has(one.field))
     .map((one) => ({ rule: 'config-refused', target, text: `${what}, ${one.field}: ${one.text}${codeOf(one.code)}` }));

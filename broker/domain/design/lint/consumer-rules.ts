@@ -12,20 +12,20 @@ import {
 import { addItem, updateItem } from '../edit/items.ts';
 import { PatternIndex } from '../match/pattern-index.ts';
 import type { PlannedIndex } from '../match/planned-index.ts';
-import type { FindingTarget, Fix, Told } from './finding.ts';
 import { NAME_REFUSED, partialWildcards } from './names.ts';
+import type { Fix, RuleResult, ViolationTarget } from './violation.ts';
 
 interface Known {
   stream: PlannedStream | undefined;
   /** Revision of the planned subjects. */
   revision: number;
-  told: readonly Told[];
-  /** For filters that begin with a placeholder: one finding per filter. */
-  firsts: readonly { filter: string; told: Told }[];
+  told: readonly RuleResult[];
+  /** For filters that begin with a placeholder: one violation per filter. */
+  firsts: readonly { filter: string; told: RuleResult }[];
 }
 
 /**
- * Checks consumers with their streams and the planned subjects. Keeps the findings of a consumer if its stream and the
+ * Checks consumers with their streams and the planned subjects. Keeps the violations of a consumer if its stream and the
  * subjects have not changed.
  */
 export class ConsumerLint {
@@ -33,7 +33,7 @@ export class ConsumerLint {
   #around = '';
 
   /** @param revision changes whenever the subjects of `planned` change */
-  check(design: Design, planned: PlannedIndex, revision: number): Told[] {
+  check(design: Design, planned: PlannedIndex, revision: number): RuleResult[] {
     const streams = new Map(design.streams.map((stream) => [stream.name, stream]));
     const deadLetters = design.streams.flatMap(streamSubjects).filter((subject) => /^(?:\$JS|\*|>)/.test(subject));
     const mapped = design.mappings.flatMap(({ to }) =>
@@ -44,8 +44,8 @@ export class ConsumerLint {
       this.#around = around;
       this.#known = new WeakMap();
     }
-    const told: Told[] = [];
-    const firsts = new Map<string, Told>();
+    const told: RuleResult[] = [];
+    const firsts = new Map<string, RuleResult>();
     for (const consumer of design.consumers) {
       const stream = streams.get(consumer.stream);
       let known = this.#known.get(consumer);
@@ -66,9 +66,9 @@ function checkConsumer(
   { deadLetters, mapped }: { deadLetters: readonly string[]; mapped: readonly string[] },
   planned: PlannedIndex,
 ): Pick<Known, 'told' | 'firsts'> {
-  const told: Told[] = [];
+  const told: RuleResult[] = [];
   const name = consumerName(consumer);
-  const target: FindingTarget = { is: 'consumer', stream: consumer.stream, consumer: name };
+  const target: ViolationTarget = { is: 'consumer', stream: consumer.stream, consumer: name };
   if (NAME_REFUSED.test(name)) {
     told.push({
       rule: 'name-refused',
@@ -96,7 +96,7 @@ function checkConsumer(
   return { told, firsts: filters.flatMap((filter) => placeholderFirst(filter, name, target)) };
 }
 
-function placeholderFirst(filter: string, name: string, target: FindingTarget): Known['firsts'] {
+function placeholderFirst(filter: string, name: string, target: ViolationTarget): Known['firsts'] {
   const tokens = filter.split('.');
   const lastLiteral = tokens.findLastIndex((token) => token !== '*' && token !== '>');
   if (tokens[0] !== '*' || lastLiteral < 0) return [];
@@ -110,7 +110,7 @@ function checkFilter(
   stream: PlannedStream,
   planned: PlannedIndex,
   mapped: readonly string[],
-): Told[] {
+): RuleResult[] {
   const name = consumerName(consumer);
   const target = { is: 'consumer' as const, stream: consumer.stream, consumer: name };
   const own = streamSubjects(stream);
@@ -154,7 +154,7 @@ function withFilter(design: Design, target: { stream: string; consumer: string }
   return updateItem(design, 'consumers', at, { filter_subject: to });
 }
 
-function* checkWorkQueues(design: Design, streams: ReadonlyMap<string, PlannedStream>): Generator<Told> {
+function* checkWorkQueues(design: Design, streams: ReadonlyMap<string, PlannedStream>): Generator<RuleResult> {
   const seen = new Map<string, PatternIndex<{ order: number; consumer: PlannedConsumer }>>();
   for (const [order, consumer] of design.consumers.entries()) {
     if (streams.get(consumer.stream)?.['retention'] !== 'workqueue') continue;

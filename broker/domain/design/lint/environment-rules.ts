@@ -1,18 +1,18 @@
 import { consumerName, type Design } from '../document.ts';
 import { environmentNames, inEnvironment, NAMING_FIELDS, type Configured } from '../environment.ts';
 import { checkConfigs } from './config-rules.ts';
-import type { FindingTarget, Told } from './finding.ts';
 import { checkStreams } from './stream-rules.ts';
+import type { RuleResult, ViolationTarget } from './violation.ts';
 
 /**
  * Values of environments that would never be used, and what the server would refuse in one environment alone.
  *
  * @param common what was found with the common values
  */
-export function checkEnvironments(design: Design, common: readonly Told[]): Told[] {
+export function checkEnvironments(design: Design, common: readonly RuleResult[]): RuleResult[] {
   const names = environmentNames(design);
-  const unused = (item: Configured, what: string, target: FindingTarget): Told[] =>
-    Object.entries(item.environments ?? {}).flatMap(([name, values]): Told[] => {
+  const unused = (item: Configured, what: string, target: ViolationTarget): RuleResult[] =>
+    Object.entries(item.environments ?? {}).flatMap(([name, values]): RuleResult[] => {
       const naming = Object.keys(values).find((field) => NAMING_FIELDS.has(field));
       if (!names.includes(name))
         return [

@@ -6,7 +6,7 @@ import type { Change } from '../edit/change.ts';
 import { addItem, updateItem, updateSubjects } from '../edit/items.ts';
 import { PatternIndex } from '../match/pattern-index.ts';
 import { toPattern } from '../tokens.ts';
-import type { Fix } from './finding.ts';
+import type { Fix } from './violation.ts';
 
 const nothing: Change = { title: 'Change nothing', steps: [] };
 

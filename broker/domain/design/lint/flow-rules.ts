@@ -9,12 +9,12 @@ import { accountOf } from '../isolation/accounts.ts';
 import { neededSubjects } from '../isolation/least.ts';
 import { permissionsOf } from '../match/match-test.ts';
 import { toPattern } from '../tokens.ts';
-import type { FindingTarget, Fix, Told } from './finding.ts';
+import type { Fix, RuleResult, ViolationTarget } from './violation.ts';
 
 /** Checks of single roles. */
-export function checkRoles(roles: readonly PlannedRole[]): Told[] {
+export function checkRoles(roles: readonly PlannedRole[]): RuleResult[] {
   return roles.flatMap((role) =>
-    (['publish', 'subscribe'] as const).flatMap((side): Told[] => {
+    (['publish', 'subscribe'] as const).flatMap((side): RuleResult[] => {
       const { allow = [], deny = [] } = role[side] ?? {};
       const isMissing = allow.length === 0 && !(side === 'publish' && permissionsOf(role).allowResponses);
       if (deny.includes('>') || !(isMissing || allow.some((entry) => entry.split(/\s/)[0] === '>'))) return [];
@@ -50,7 +50,7 @@ function allowPlanned({ name }: PlannedRole, side: 'publish' | 'subscribe'): Fix
 }
 
 /**
- * Compares roles with the planned publishers and subscribers. Keeps the findings of a subject until it or a role
+ * Compares roles with the planned publishers and subscribers. Keeps the violations of a subject until it or a role
  * changes.
  */
 export class PermissionLint {
@@ -58,7 +58,7 @@ export class PermissionLint {
   #known = new WeakMap<PlannedSubject, readonly Denied[]>();
   #byService = new Map<string, PlannedRole[]>();
 
-  check({ roles, subjects }: Pick<Design, 'roles' | 'subjects'>): Told[] {
+  check({ roles, subjects }: Pick<Design, 'roles' | 'subjects'>): RuleResult[] {
     if (roles.length === 0) return [];
     if (roles !== this.#roles) {
       this.#roles = roles;
@@ -118,7 +118,7 @@ interface Denied {
 }
 
 /** @param all of one service and side */
-function tellDenied(all: readonly Denied[]): Told {
+function tellDenied(all: readonly Denied[]): RuleResult {
   const [{ role, service, side, subject, pattern }, ...others] = all as [Denied, ...Denied[]];
   const does = side === 'publish' ? 'publishes' : 'receives';
   const what = others.length === 0 ? subject : `${subject} and ${others.length} more`;
@@ -146,11 +146,11 @@ function tellDenied(all: readonly Denied[]): Told {
   };
 }
 
-export function checkMappings(design: Design): Told[] {
-  const told: Told[] = [];
+export function checkMappings(design: Design): RuleResult[] {
+  const told: RuleResult[] = [];
   const { mappings } = design;
   for (const [at, mapping] of mappings.entries()) {
-    const target: FindingTarget = { is: 'mapping', subject: mapping.subject };
+    const target: ViolationTarget = { is: 'mapping', subject: mapping.subject };
     const problems = mapping.to.flatMap(({ subject }) =>
       parseTransform(mapping.subject, subject).problems.map((problem) => describeTransformProblem(problem, subject)),
     );

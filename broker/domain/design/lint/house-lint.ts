@@ -4,19 +4,19 @@ import type { Change } from '../edit/change.ts';
 import { renameSubjects, type RenamedToken } from '../edit/rename-subjects.ts';
 import { HouseCheck, mendedName, type Breach } from '../house/check-names.ts';
 import type { HouseRules } from '../house/house-rules.ts';
-import type { Fix, Told } from './finding.ts';
+import type { Fix, RuleResult } from './violation.ts';
 
 const NONE: readonly Breach[] = [];
-/** Subjects that a finding names. */
+/** Subjects that a violation names. */
 const MOST_NAMED = 100;
 
-/** Checks subjects against the rules of a team. One finding for all subjects that break a rule in the same way. */
+/** Checks subjects against the rules of a team. One violation for all subjects that break a rule in the same way. */
 export class HouseLint {
   #rules: HouseRules | null = null;
   #check: HouseCheck | null = null;
   #known = new WeakMap<PlannedSubject, readonly Breach[]>();
 
-  check(subjects: readonly PlannedSubject[], rules: HouseRules | null): Told[] {
+  check(subjects: readonly PlannedSubject[], rules: HouseRules | null): RuleResult[] {
     if (rules !== this.#rules) {
       this.#rules = rules;
       this.#check = rules === null ? null : new HouseCheck(rules);
@@ -62,7 +62,7 @@ function toTold(
   { breach, subjects }: { breach: Breach; subjects: readonly string[] },
   check: HouseCheck,
   rules: HouseRules,
-): Told {
+): RuleResult {
   const [first = '', ...others] = subjects;
   const who = others.length === 0 ? `${first} has` : `${formatCount(subjects.length)} subjects, such as ${first}, have`;
   const fixes: Fix[] = [];

@@ -4,24 +4,24 @@ import { acceptProposal, adviseDesign } from '../advice/advise.ts';
 import { ageWords } from '../advice/reasons.ts';
 import type { PlannedStream, PlannedSubject } from '../document.ts';
 import type { Coverage } from '../match/coverage.ts';
-import type { Fix, Told } from './finding.ts';
 import { changeStream } from './fixes.ts';
+import type { Fix, RuleResult } from './violation.ts';
 
 /** A stream may keep a subject this many times as long as it needs. */
 const LONGER = 2;
 
-/** Subjects whose stream keeps them shorter than they ask for, or much longer. One finding for each stream and `keep`. */
+/** Subjects whose stream keeps them shorter than they ask for, or much longer. One violation for each stream and `keep`. */
 export function checkKeep(
   subjects: readonly PlannedSubject[],
   streams: ReadonlyMap<string, PlannedStream>,
   coverage: Coverage,
-): Told[] {
+): RuleResult[] {
   const timed = subjects.flatMap((planned) => {
     const { subject, keep } = planned;
     if (keep === undefined || keep === 'last' || keep === 'done') return [];
     return coverage.capturesOf(subject).map(({ stream }) => ({ planned, keep, stream }));
   });
-  return [...Map.groupBy(timed, ({ stream, keep }) => `${stream} ${keep}`).values()].flatMap((own): Told[] => {
+  return [...Map.groupBy(timed, ({ stream, keep }) => `${stream} ${keep}`).values()].flatMap((own): RuleResult[] => {
     const { planned, keep, stream } = own[0] as (typeof own)[number];
     const { max_age: age = 0, retention = 'limits' } = streams.get(stream) as PlannedStream;
     if (typeof age !== 'number' || !Number.isInteger(age) || age < 0) return [];

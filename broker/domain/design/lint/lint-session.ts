@@ -7,7 +7,6 @@ import { tokenTreeOf } from '../tree/token-tree.ts';
 import { checkConfigs } from './config-rules.ts';
 import { ConsumerLint } from './consumer-rules.ts';
 import { checkEnvironments } from './environment-rules.ts';
-import { toFinding, type Finding, type Told } from './finding.ts';
 import { checkMappings, checkRoles, PermissionLint } from './flow-rules.ts';
 import { HouseLint } from './house-lint.ts';
 import { checkKeep } from './keep-rules.ts';
@@ -18,9 +17,10 @@ import { checkDistinct } from './size-rules.ts';
 import { checkStorage } from './storage-rules.ts';
 import { checkStreams } from './stream-rules.ts';
 import { checkSubjectPlan, type SubjectContext } from './subject-rules.ts';
+import { toViolation, type RuleResult, type Violation } from './violation.ts';
 
-const NONE: readonly Told[] = [];
-/** Findings of a rule that the design has turned off. */
+const NONE: readonly RuleResult[] = [];
+/** Violations of a rule that the design has turned off. */
 const OFF = 'off';
 
 /**
@@ -39,12 +39,12 @@ export class LintSession {
   /** Revision of the names of planned subjects. */
   #revision = 0;
   #context: SubjectContext | null = null;
-  #bySubject = new WeakMap<PlannedSubject, readonly Told[]>();
+  #bySubject = new WeakMap<PlannedSubject, readonly RuleResult[]>();
   #distinctCounts = new Map<string, number | null>();
   #consumerLint = new ConsumerLint();
   #permissionLint = new PermissionLint();
   #lint: Design['lint'];
-  #findings = new WeakMap<Told, Finding | typeof OFF>();
+  #violations = new WeakMap<RuleResult, Violation | typeof OFF>();
   #houseLint = new HouseLint();
   #house: HouseRules | null = null;
   /** In the order of the screen. */
@@ -65,11 +65,11 @@ export class LintSession {
   };
 
   /**
-   * Findings by severity, errors first, then in the order of the design.
+   * Violations by severity, errors first, then in the order of the design.
    *
    * @param house rules of the team, if it has any
    */
-  lint(design: Design, house: HouseRules | null = null): Finding[] {
+  lint(design: Design, house: HouseRules | null = null): Violation[] {
     const before = this.#design;
     const changed = (...fields: (keyof Design)[]): boolean =>
       before === null || fields.some((field) => before[field] !== design[field]);
@@ -119,8 +119,8 @@ export class LintSession {
     return this.#coverage;
   }
 
-  #checkSubjects(subjects: readonly PlannedSubject[], context: SubjectContext): Told[] {
-    const all: Told[] = [];
+  #checkSubjects(subjects: readonly PlannedSubject[], context: SubjectContext): RuleResult[] {
+    const all: RuleResult[] = [];
     for (const subject of subjects) {
       let told = this.#bySubject.get(subject);
       if (told === undefined) {
@@ -132,7 +132,7 @@ export class LintSession {
     return all;
   }
 
-  /** Keeps the findings of subjects that none of the changed streams has or had. */
+  /** Keeps the violations of subjects that none of the changed streams has or had. */
   #streamsChanged(before: Design, design: Design): void {
     const [old, next] = [new Set(before.streams), new Set(design.streams)];
     const touched = [
@@ -164,21 +164,21 @@ export class LintSession {
     return true;
   }
 
-  /** Creates each finding once, until a severity changes. */
-  #inOrder(design: Design): Finding[] {
+  /** Creates each violation once, until a severity changes. */
+  #inOrder(design: Design): Violation[] {
     if (design.lint !== this.#lint) {
       this.#lint = design.lint;
-      this.#findings = new WeakMap();
+      this.#violations = new WeakMap();
     }
-    const by: Record<Finding['severity'], Finding[]> = { error: [], warning: [], note: [] };
+    const by: Record<Violation['severity'], Violation[]> = { error: [], warning: [], note: [] };
     for (const part of Object.values(this.#told)) {
       for (const told of part) {
-        let finding = this.#findings.get(told);
-        if (finding === undefined) {
-          finding = toFinding(told, design) ?? OFF;
-          this.#findings.set(told, finding);
+        let violation = this.#violations.get(told);
+        if (violation === undefined) {
+          violation = toViolation(told, design) ?? OFF;
+          this.#violations.set(told, violation);
         }
-        if (finding !== OFF) by[finding.severity].push(finding);
+        if (violation !== OFF) by[violation.severity].push(violation);
       }
     }
     return [...by.error, ...by.warning, ...by.note];
@@ -186,7 +186,7 @@ export class LintSession {
 }
 
 /** Checks a design once, for the command line and for tests. */
-export function lintDesign(design: Design, house: HouseRules | null = null): Finding[] {
+export function lintDesign(design: Design, house: HouseRules | null = null): Violation[] {
   return new LintSession().lint(design, house);
 }
 

@@ -10,7 +10,7 @@ import { lintDesign, LintSession } from './lint-session.ts';
 type Part = Partial<Design>;
 const subject = (text: string, rest: object = {}) => ({ subject: text, ...rest });
 
-/** For each rule, a design that breaks it, the text of the finding, and the fix if there is one. */
+/** For each rule, a design that breaks it, the text of the violation, and the fix if there is one. */
 const CASES: Record<LintRuleId, { broken: Part; says: string; fix?: string; house?: string }> = {
   overlap: {
     broken: {
@@ -264,11 +264,11 @@ test('tells of a role once, whatever number of subjects it denies', () => {
     roles: [{ name: 'shop', subscribe: { allow: ['c.>'] }, publish: { allow: ['c.>'] } }],
   };
 
-  const [finding, ...others] = lintDesign(design).filter((one) => one.rule === 'permission-denies');
+  const [violation, ...others] = lintDesign(design).filter((one) => one.rule === 'permission-denies');
 
   expect(others).toEqual([]);
-  expect(finding?.text).toBe('shop receives a.b and 1 more, but its role shop does not permit this.');
-  expect(applyChange(design, finding!.fixes[0]!.change(design)).design.roles[0]?.subscribe).toEqual({
+  expect(violation?.text).toBe('shop receives a.b and 1 more, but its role shop does not permit this.');
+  expect(applyChange(design, violation!.fixes[0]!.change(design)).design.roles[0]?.subscribe).toEqual({
     allow: ['c.>', 'a.b', 'a.c'],
   });
 });
@@ -292,21 +292,21 @@ test.each([
   ['orders.new', ['filter-matches-nothing']],
 ])('knows that a stream renames its messages: a filter %s', (filter_subject, rules) => {
   const renaming = { subject_transform: { src: 'orders.*', dest: 'v2.{{wildcard(1)}}' } };
-  const findings = lintDesign({
+  const violations = lintDesign({
     ...emptyDesign('x'),
     subjects: [subject('orders.new')],
     streams: [{ name: 'ORDERS', subjects: ['orders.*'], ...renaming }],
     consumers: [{ stream: 'ORDERS', durable_name: 'c', filter_subject }],
   });
 
-  expect(findings.map(({ rule }) => rule).filter((rule) => rule.startsWith('filter'))).toEqual(rules);
+  expect(violations.map(({ rule }) => rule).filter((rule) => rule.startsWith('filter'))).toEqual(rules);
 });
 
 test('the fix for two overlapping streams makes one a source of the other', () => {
   const design = { ...emptyDesign('x'), ...CASES.overlap.broken };
-  const [finding] = lintDesign(design);
+  const [violation] = lintDesign(design);
 
-  const { streams } = applyChange(design, finding?.fixes[0]?.change(design) ?? { title: '', steps: [] }).design;
+  const { streams } = applyChange(design, violation?.fixes[0]?.change(design) ?? { title: '', steps: [] }).design;
 
   expect(streams[1]).toEqual({
     name: 'LEDGER',
@@ -319,8 +319,8 @@ test('reports the unstored subjects of a branch once and offers one stream for t
   const critical = (text: string) => subject(text, { durability: 'loss-critical' });
   const tolerant = (text: string) => subject(text, { durability: 'loss-tolerant' });
   const mend = (design: Design): Design => {
-    const [finding] = lintDesign(design).filter((one) => one.rule === 'critical-not-stored');
-    const fix = finding?.fixes[0];
+    const [violation] = lintDesign(design).filter((one) => one.rule === 'critical-not-stored');
+    const fix = violation?.fixes[0];
     return fix === undefined ? design : mend(applyChange(design, fix.change(design)).design);
   };
   const design: Design = {
@@ -339,14 +339,14 @@ test('reports the unstored subjects of a branch once and offers one stream for t
     streams: [{ name: 'ORDERS', subjects: ['orders.*.created'] }],
   };
 
-  const findings = lintDesign(design).filter((one) => one.rule === 'critical-not-stored');
-  expect(findings.map((one) => one.fixes[0]?.title)).toEqual([
+  const violations = lintDesign(design).filter((one) => one.rule === 'critical-not-stored');
+  expect(violations.map((one) => one.fixes[0]?.title)).toEqual([
     'Add stream PAYMENTS',
     'Add stream FLEET',
     'Widen ORDERS',
     'Add stream STOCK',
   ]);
-  expect(findings[0]).toMatchObject({
+  expect(violations[0]).toMatchObject({
     target: { is: 'branch', path: 'payments' },
     text: '3 subjects of payments are loss-critical, but no stream stores them. Subscribers that are not connected miss them.',
   });
@@ -400,9 +400,9 @@ test('the fix that narrows a stream takes out all loss-tolerant subjects, and ke
     ] as Design['subjects'],
     streams: [{ name: 'FLEET', subjects: ['fleet.>', 'others.>'] }],
   };
-  const [finding] = lintDesign(design).filter((one) => one.rule === 'tolerant-stored');
+  const [violation] = lintDesign(design).filter((one) => one.rule === 'tolerant-stored');
 
-  const next = applyChange(design, finding!.fixes[0]!.change(design)).design;
+  const next = applyChange(design, violation!.fixes[0]!.change(design)).design;
 
   expect(next.streams[0]?.subjects).toEqual(['fleet.*.trip.>', 'fleet.*.alert', 'others.>']);
   expect(lintDesign(next).filter((one) => one.rule === 'tolerant-stored')).toEqual([]);
@@ -419,7 +419,7 @@ test('the fix that narrows a stream keeps its other subjects', () => {
   ]);
 });
 
-test('a lint session has the same findings as a new lint, after any edits', () => {
+test('a lint session has the same violations as a new lint, after any edits', () => {
   const token = fc.constantFrom('orders', 'Order', 'events', '{region}', '{id}', 'created', 'made', '$SYS', '>', 'b*');
   const text = fc.array(token, { minLength: 1, maxLength: 4 }).map((tokens) => tokens.join('.'));
   const durability = fc.constantFrom('loss-critical' as const, 'loss-tolerant' as const);
@@ -454,8 +454,8 @@ test('a lint session has the same findings as a new lint, after any edits', () =
       session.lint(design);
       for (const one of edits) {
         design = applyChange(design, one(design)).design;
-        const texts = session.lint(design).map((finding) => [finding.rule, finding.text]);
-        expect(texts).toEqual(lintDesign(design).map((finding) => [finding.rule, finding.text]));
+        const texts = session.lint(design).map((violation) => [violation.rule, violation.text]);
+        expect(texts).toEqual(lintDesign(design).map((violation) => [violation.rule, violation.text]));
       }
     }),
     { numRuns: 150 },

@@ -1,11 +1,11 @@
 import { tokensOf } from '#domain/subject/tokens.ts';
-import type { FindingTarget, Told } from './finding.ts';
+import type { RuleResult, ViolationTarget } from './violation.ts';
 
 /** Characters that are not allowed in names of streams and consumers. */
 export const NAME_REFUSED = /[ \t\r\n\f.*>/\\]/;
 
 /** Tokens that look like wildcards or placeholders but are literals. */
-export function partialWildcards(subjects: readonly string[], target: FindingTarget, whose: string): Told[] {
+export function partialWildcards(subjects: readonly string[], target: ViolationTarget, whose: string): RuleResult[] {
   return subjects.flatMap((subject) => {
     const token = tokensOf(subject).find((one) => one.is !== 'any' && one.is !== 'tail' && /[*>{}]/.test(one.text));
     if (token === undefined) return [];
@@ -14,7 +14,7 @@ export function partialWildcards(subjects: readonly string[], target: FindingTar
         rule: 'partial-wildcard',
         target,
         text: `${whose}: the server reads ${token.text} in ${subject} as a literal.`,
-      } satisfies Told,
+      } satisfies RuleResult,
     ];
   });
 }

@@ -1,11 +1,11 @@
 import type { Placeholder } from '../document.ts';
 import { placeholderAccepts } from '../placeholder.ts';
 import { patternFault } from '../token-pattern.ts';
-import type { Told } from './finding.ts';
+import type { RuleResult } from './violation.ts';
 
 /** Checks placeholders: regular expressions and values that are not valid. */
-export function checkPlaceholders(placeholders: readonly Placeholder[]): Told[] {
-  return placeholders.flatMap((placeholder): Told[] => {
+export function checkPlaceholders(placeholders: readonly Placeholder[]): RuleResult[] {
+  return placeholders.flatMap((placeholder): RuleResult[] => {
     const { name, type, pattern = '', values = [], examples = [] } = placeholder;
     const target = { is: 'placeholder' as const, name };
     const fault = type === 'pattern' ? patternFault(pattern) : null;

@@ -2,8 +2,8 @@ import type { Design } from '../document.ts';
 import { mergeBranches } from '../edit/branches.ts';
 import { toPattern } from '../tokens.ts';
 import type { TokenNode, TokenTree } from '../tree/token-tree.ts';
-import type { Fix, Told } from './finding.ts';
 import { isGenericTop } from './subject-rules.ts';
+import type { Fix, RuleResult } from './violation.ts';
 
 /** Different words for the same thing. The first one is the suggestion. */
 const SYNONYMS: readonly string[][] = [
@@ -34,8 +34,8 @@ interface Shape {
 const shapes = new Map<string, Shape>();
 
 /** Finds similar literals at the same level, and checks the words at the top level. */
-export function checkSiblings(tree: TokenTree): Told[] {
-  const told: Told[] = [];
+export function checkSiblings(tree: TokenTree): RuleResult[] {
+  const told: RuleResult[] = [];
   for (const root of tree.roots) {
     if (root.token.is === 'literal' && isGenericTop(root.token.text)) {
       const text = `The first token ${root.token.text} does not name a domain.`;
@@ -48,8 +48,8 @@ export function checkSiblings(tree: TokenTree): Told[] {
 }
 
 /** Finds subjects that differ only in the names of placeholders. */
-export function checkSamePatterns(design: Design): Told[] {
-  const told: Told[] = [];
+export function checkSamePatterns(design: Design): RuleResult[] {
+  const told: RuleResult[] = [];
   const seen = new Map<string, string>();
   for (const { subject } of design.subjects) {
     if (!subject.includes('{')) continue;
@@ -80,7 +80,7 @@ function patternOf(subject: string): string {
   return pattern;
 }
 
-function checkLevel(nodes: readonly TokenNode[], told: Told[]): void {
+function checkLevel(nodes: readonly TokenNode[], told: RuleResult[]): void {
   const byLower = new Map<string, TokenNode>();
   const byJoined = new Map<string, TokenNode>();
   const bySingular = new Map<string, TokenNode>();
@@ -116,7 +116,7 @@ function checkLevel(nodes: readonly TokenNode[], told: Told[]): void {
   }
 }
 
-function alike(rule: Told['rule'], a: TokenNode, b: TokenNode, how: string, merges = true): Told {
+function alike(rule: RuleResult['rule'], a: TokenNode, b: TokenNode, how: string, merges = true): RuleResult {
   const fixes: Fix[] = merges
     ? [
         {

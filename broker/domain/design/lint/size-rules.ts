@@ -3,7 +3,7 @@ import type { Placeholder, PlannedSubject } from '../document.ts';
 import type { Coverage } from '../match/coverage.ts';
 import { distinctOf } from '../placeholder.ts';
 import { placeholderNames } from '../tokens.ts';
-import type { Told } from './finding.ts';
+import type { RuleResult } from './violation.ts';
 
 /** Finds streams that would have too many different subjects for lists and memory. `known` is a cache of counts. */
 export function checkDistinct(
@@ -12,7 +12,7 @@ export function checkDistinct(
   placeholders: ReadonlyMap<string, Placeholder>,
   limit: number,
   known: Map<string, number | null> = new Map(),
-): Told[] {
+): RuleResult[] {
   const sums = new Map<string, { count: number; most: number; by: string }>();
   for (const { subject } of subjects) {
     if (!subject.includes('{')) continue;
@@ -32,7 +32,7 @@ export function checkDistinct(
       }
     }
   }
-  return [...sums].flatMap(([stream, { count, by }]): Told[] => {
+  return [...sums].flatMap(([stream, { count, by }]): RuleResult[] => {
     if (count <= limit) return [];
     const text = `${stream} will have about ${formatCount(count)} different subjects, most of them from ${by}. Listing them is slow.`;
     return [{ rule: 'many-subjects', target: { is: 'stream', stream }, also: [{ is: 'subject', subject: by }], text }];

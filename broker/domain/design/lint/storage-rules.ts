@@ -4,20 +4,20 @@ import { formatCount } from '#domain/text/count.ts';
 import { streamSubjects, type Placeholder, type PlannedStream, type PlannedSubject } from '../document.ts';
 import type { Coverage } from '../match/coverage.ts';
 import { checkPlannedSubject, toPattern } from '../tokens.ts';
-import type { Told } from './finding.ts';
 import { declare, storeBranch } from './fixes.ts';
 import { formStreams } from './keep-rules.ts';
+import type { RuleResult } from './violation.ts';
 
 /** Above this number, Jetlab looks at the needs of all subjects together. */
 const MANY_BRANCHES = 5;
 
-/** Finds loss-critical subjects that no stream stores: one finding for a branch, because one stream should have them all. */
+/** Finds loss-critical subjects that no stream stores: one violation for a branch, because one stream should have them all. */
 export function checkStorage(
   subjects: readonly PlannedSubject[],
   streams: readonly PlannedStream[],
   coverage: Coverage,
   placeholders: ReadonlyMap<string, Placeholder>,
-): Told[] {
+): RuleResult[] {
   const branches = new Map<string, string[]>();
   for (const planned of subjects) {
     const { subject, durability } = planned;
@@ -30,7 +30,7 @@ export function checkStorage(
   }
   if (branches.size > MANY_BRANCHES) return [manyBranches(branches)];
   const lasting = new Set(subjects.flatMap((one) => (one.keep === undefined ? [] : [one.subject])));
-  return [...branches].map(([branch, unstored]): Told => {
+  return [...branches].map(([branch, unstored]): RuleResult => {
     const [first = ''] = unstored;
     const pattern = toPattern(branch);
     const beside = streams.find((one) => {
@@ -63,8 +63,8 @@ export function checkStorage(
   });
 }
 
-/** One finding for all of them, because a stream for each branch would be too many. */
-function manyBranches(branches: ReadonlyMap<string, readonly string[]>): Told {
+/** One violation for all of them, because a stream for each branch would be too many. */
+function manyBranches(branches: ReadonlyMap<string, readonly string[]>): RuleResult {
   const unstored = [...branches.values()].flat();
   const [first = '', ...others] = branches.keys();
   return {

@@ -2,18 +2,18 @@ import { subjectIntersection } from '#domain/subject/subject-intersection.ts';
 import { streamSubjects, type Design, type PlannedStream } from '../document.ts';
 import { updateItem } from '../edit/items.ts';
 import { PatternIndex } from '../match/pattern-index.ts';
-import type { FindingTarget, Fix, Told } from './finding.ts';
 import { sourceFrom } from './fixes.ts';
 import { NAME_REFUSED, partialWildcards } from './names.ts';
 import { checkStreamSubjects } from './stream-subjects.ts';
+import type { Fix, RuleResult, ViolationTarget } from './violation.ts';
 
 /** Checks each stream alone, and compares it with the others. */
-export function checkStreams(design: Design): Told[] {
-  const told: Told[] = [];
+export function checkStreams(design: Design): RuleResult[] {
+  const told: RuleResult[] = [];
   const index = new PatternIndex<{ stream: PlannedStream; subject: string }>();
   const consumed = new Set(design.consumers.map((consumer) => consumer.stream));
   for (const stream of design.streams) {
-    const target: FindingTarget = { is: 'stream', stream: stream.name };
+    const target: ViolationTarget = { is: 'stream', stream: stream.name };
     const subjects = streamSubjects(stream);
     told.push(...byItself(stream));
     const others = new Map<PlannedStream, { theirs: string[]; common: string[] }>();
@@ -34,7 +34,7 @@ export function checkStreams(design: Design): Told[] {
         target,
         also: [
           { is: 'stream', stream: other.name },
-          ...what.map((subject): FindingTarget => ({ is: 'branch', path: subject })),
+          ...what.map((subject): ViolationTarget => ({ is: 'branch', path: subject })),
         ],
         text: `${stream.name} and ${other.name} both store ${shown}. The server refuses this (10065).`,
         fixes: [sourceFrom(stream.name, other.name, theirs), sourceFrom(other.name, stream.name, subjects)],
@@ -50,14 +50,14 @@ export function checkStreams(design: Design): Told[] {
   return told;
 }
 
-const alone = new WeakMap<PlannedStream, readonly Told[]>();
+const alone = new WeakMap<PlannedStream, readonly RuleResult[]>();
 
-/** Findings about the name and subjects of one stream, kept until the stream changes. */
-function byItself(stream: PlannedStream): readonly Told[] {
+/** Violations about the name and subjects of one stream, kept until the stream changes. */
+function byItself(stream: PlannedStream): readonly RuleResult[] {
   const known = alone.get(stream);
   if (known !== undefined) return known;
-  const told: Told[] = [];
-  const target: FindingTarget = { is: 'stream', stream: stream.name };
+  const told: RuleResult[] = [];
+  const target: ViolationTarget = { is: 'stream', stream: stream.name };
   if (NAME_REFUSED.test(stream.name) || stream.name.length > 255) {
     told.push({
       rule: 'name-refused',

@@ -5,9 +5,9 @@ import type { Placeholder, PlannedStream, PlannedSubject } from '../document.ts'
 import { addPlaceholder } from '../edit/branches.ts';
 import type { Coverage } from '../match/coverage.ts';
 import { checkPlannedSubject } from '../tokens.ts';
-import type { Fix, Told } from './finding.ts';
 import { declare, leaveOutTolerant, widenStream } from './fixes.ts';
 import type { USUAL_LIMITS } from './limits.ts';
+import type { Fix, RuleResult } from './violation.ts';
 
 export interface SubjectContext {
   coverage: Coverage;
@@ -26,10 +26,10 @@ const RESERVED = /^(?:\$|_INBOX(?:\.|$)|_R_(?:\.|$))/;
 const ALLOWED_RESERVED = /^\$(?:KV|O|JS\.EVENT|SYS\.ACCOUNT|SRV)\./;
 
 /** Checks of a single subject. */
-export function checkSubjectPlan(planned: PlannedSubject, context: SubjectContext): Told[] {
+export function checkSubjectPlan(planned: PlannedSubject, context: SubjectContext): RuleResult[] {
   const { subject } = planned;
-  const told: Told[] = [];
-  const tell = (rule: Told['rule'], text: string, fixes: Fix[] = []): void => {
+  const told: RuleResult[] = [];
+  const tell = (rule: RuleResult['rule'], text: string, fixes: Fix[] = []): void => {
     told.push({ rule, target: { is: 'subject', subject }, text, fixes });
   };
   const [fault] = checkPlannedSubject(subject);
@@ -44,7 +44,7 @@ export function checkSubjectPlan(planned: PlannedSubject, context: SubjectContex
   return told;
 }
 
-type Tell = (rule: Told['rule'], text: string, fixes?: Fix[]) => void;
+type Tell = (rule: RuleResult['rule'], text: string, fixes?: Fix[]) => void;
 
 function checkTokens(planned: PlannedSubject, tokens: readonly string[], context: SubjectContext, tell: Tell): void {
   const { subject } = planned;

@@ -89,7 +89,7 @@ describe('the proposal', () => {
   test.each([
     ['source', shop],
     ['mapping', { ...shop, streams: [], consumers: [] }],
-  ] as const)('as a %s gives a design without findings, which a second plan replaces', (way, design) => {
+  ] as const)('as a %s gives a design without violations, which a second plan replaces', (way, design) => {
     const first = parseDesign(printDesign(accepted(design as Design, { way, partitions: 12 }))).design!;
     const second = accepted(first, { partitions: 6 });
 

@@ -1,7 +1,7 @@
 import { formatCountOf } from '#domain/text/count.ts';
 import type { Design } from '../document.ts';
-import type { Finding } from '../lint/finding.ts';
 import { lintDesign } from '../lint/lint-session.ts';
+import type { Violation } from '../lint/violation.ts';
 import { systemOf } from '../system/system.ts';
 import { assetChanges } from './asset-changes.ts';
 import { RISKS, type ReviewedChange, type Risk } from './change.ts';
@@ -59,7 +59,7 @@ export function verdictOf({ changes, counts: { breaks, look, safe } }: Review): 
 
 /** Errors of lint stop an apply. */
 function newErrors(before: Design, after: Design): ReviewedChange[] {
-  const errorsOf = (design: Design): Finding[] => lintDesign(design).filter((one) => one.severity === 'error');
+  const errorsOf = (design: Design): Violation[] => lintDesign(design).filter((one) => one.severity === 'error');
   const known = new Set(errorsOf(before).map((one) => one.text));
   return errorsOf(after).flatMap(({ rule, text }): ReviewedChange[] =>
     known.has(text)

@@ -8,12 +8,15 @@ import { printDesign } from '../text/print.ts';
 
 const DIR = join(import.meta.dirname, '../../../../resources/designs');
 
-test.each(readdirSync(DIR))('the sample %s has no problems or lint findings and is written back unchanged', (file) => {
-  const text = readFileSync(join(DIR, file), 'utf8');
+test.each(readdirSync(DIR))(
+  'the sample %s has no problems or lint violations and is written back unchanged',
+  (file) => {
+    const text = readFileSync(join(DIR, file), 'utf8');
 
-  const { design, problems } = parseDesign(text);
+    const { design, problems } = parseDesign(text);
 
-  expect(problems).toEqual([]);
-  expect(printDesign(design ?? emptyDesign(''))).toBe(text);
-  expect(lintDesign(design ?? emptyDesign('')).map((one) => `${one.rule}: ${one.text}`)).toEqual([]);
-});
+    expect(problems).toEqual([]);
+    expect(printDesign(design ?? emptyDesign(''))).toBe(text);
+    expect(lintDesign(design ?? emptyDesign('')).map((one) => `${one.rule}: ${one.text}`)).toEqual([]);
+  },
+);

@@ -1,4 +1,4 @@
-import type { Finding } from '#domain/experiment/experiment-verdict.ts';
+import type { InvariantResult } from '#domain/experiment/experiment-verdict.ts';
 import type { ExperimentRun, GapStory, StepStatus } from '#domain/experiment/experiment.ts';
 import { formatCount } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
@@ -39,7 +39,7 @@ export function reportPage(report: ReportFile): string {
           <h2>What happened</h2>
           ${charts(run)} ${run.why ? story(run.why) : null}
           <h2>Verdict by invariant</h2>
-          ${findings(verdict.findings)}
+          ${invariants(verdict.findings)}
           <h2>What this run does not show</h2>
           <ul>
             ${verdict.cannotSay.map((sentence) => html`<li>${sentence}</li>`)}
@@ -141,14 +141,14 @@ function story({ lengthMs, publisher, parts, text }: GapStory): Markup {
     <div class="bar">${bars}</div>`;
 }
 
-const STATE_WORDS: Record<Finding['state'], string> = {
+const STATE_WORDS: Record<InvariantResult['state'], string> = {
   holds: 'Holds',
   violated: 'Violated',
   unknown: 'Not known',
   'not-asked': 'Not asked',
 };
 
-function findings(all: readonly Finding[]): Markup {
+function invariants(all: readonly InvariantResult[]): Markup {
   const rows = all.map(({ title, state, text, named, count }) => {
     const names = named.map((name) => html`<li class="mono">${name}</li>`);
     const more =

@@ -22,7 +22,7 @@ import { addPartitionCommand } from './partition.ts';
 import { putText } from './put-text.ts';
 import { addRenameCommand } from './rename.ts';
 import { addReviewCommand } from './review.ts';
-import { differenceLines, findingLines, keptLines, lintData, reportLines } from './words/design-words.ts';
+import { differenceLines, keptLines, lintData, reportLines, violationLines } from './words/design-words.ts';
 
 const ENVIRONMENT = [
   '--environment <name>',
@@ -76,7 +76,7 @@ export function designCommand(design: Command, cli: () => Cli): void {
         const text = assetsText(file, parsed);
         const errors = lintDesign(parsed.design).filter((one) => one.severity === 'error');
         if (errors.length > 0 && options.despiteErrors !== true) {
-          cli().out.answer(lintData(parsed, errors), (style) => findingLines(file, parsed, errors, style));
+          cli().out.answer(lintData(parsed, errors), (style) => violationLines(file, parsed, errors, style));
           cli().out.remark('Nothing was applied. Correct the errors, or use --despite-errors.');
           process.exitCode = EXIT.fail;
           return;

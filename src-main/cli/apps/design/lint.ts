@@ -11,7 +11,7 @@ import type { Cli } from '../../cli.ts';
 import { EXIT } from '../../exit-codes.ts';
 import { writeTextFile } from '../../text-file.ts';
 import { readDesignFile, writeDesignFile } from './design-file.ts';
-import { findingLines, lintData } from './words/design-words.ts';
+import { lintData, violationLines } from './words/design-words.ts';
 import { githubLines, sarifReport, type LintedFile } from './words/lint-reports.ts';
 
 const FORMATS = ['github', 'sarif'] as const;
@@ -44,7 +44,7 @@ export function addLintCommand(design: Command, cli: () => Cli): void {
       const linted = files.map((file) => lintFile(file, options));
       tell(cli(), linted, options, design.parent?.version() ?? '');
       const severities = new Set(
-        linted.flatMap(({ parsed, findings }) => [...parsed.problems, ...findings].map((one) => one.severity)),
+        linted.flatMap(({ parsed, violations }) => [...parsed.problems, ...violations].map((one) => one.severity)),
       );
       if (severities.has('error') || (options.strict === true && severities.has('warning')))
         process.exitCode = EXIT.fail;
@@ -63,7 +63,7 @@ function lintFile(file: string, { rules: given, fix }: LintOptions): LintedFile 
       return lintFile(file, given === undefined ? {} : { rules: given });
     }
   }
-  return { file, parsed, findings: lintDesign(parsed.design, rules) };
+  return { file, parsed, violations: lintDesign(parsed.design, rules) };
 }
 
 function mend(design: Design, rules: HouseRules | null): Design {
@@ -83,10 +83,10 @@ function tell(cli: Cli, linted: readonly LintedFile[], { as, out }: LintOptions,
     else if (text !== '') cli.out.lines(text);
     return;
   }
-  const data = linted.map(({ file, parsed, findings }) => ({ file, ...lintData(parsed, findings) }));
+  const data = linted.map(({ file, parsed, violations }) => ({ file, ...lintData(parsed, violations) }));
   // One file has always been an object of its own.
   cli.out.answer(data.length === 1 ? data[0] : data, (style) =>
-    linted.flatMap(({ file, parsed, findings }) => findingLines(file, parsed, findings, style)),
+    linted.flatMap(({ file, parsed, violations }) => violationLines(file, parsed, violations, style)),
   );
 }
 

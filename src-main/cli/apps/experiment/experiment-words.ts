@@ -1,4 +1,4 @@
-import type { Finding, Verdict, VerdictWord } from '#domain/experiment/experiment-verdict.ts';
+import type { InvariantResult, Verdict, VerdictWord } from '#domain/experiment/experiment-verdict.ts';
 import type { ExperimentEntry, ExperimentRun, RunSummary, StepStatus } from '#domain/experiment/experiment.ts';
 import { formatCount } from '#domain/text/count.ts';
 import { formatClockMs, formatLength } from '#domain/text/elapsed.ts';
@@ -62,7 +62,9 @@ export function runLines(run: ExperimentRun, style: Style): string[] {
     return ['', `${style.bad('no verdict')}: ${why}`, ...(run.failure ? [run.failure.help] : [])];
   }
   const { verdict, why, report } = run;
-  const judged = run.findings.flatMap((finding): Finding[] => (finding.state === 'open' ? [] : [finding as Finding]));
+  const judged = run.findings.flatMap((result): InvariantResult[] =>
+    result.state === 'open' ? [] : [result as InvariantResult],
+  );
   return [
     ...verdictLines({ ...verdict, findings: judged, figures: run.figures, cannotSay: run.cannotSay }, style),
     ...(why ? ['', `Why ${why.publisher} had no ack for ${formatLength(why.lengthMs)}: ${why.text}`] : []),
@@ -94,7 +96,7 @@ export function verdictLines(verdict: Verdict, style: Style): string[] {
       ['retried, then acked', formatCount(figures.retriedThenAcked)],
       ['without an answer', formatCount(figures.indeterminate)],
     ]),
-    ...told.flatMap((finding) => ['', ...findingLines(finding, style)]),
+    ...told.flatMap((result) => ['', ...resultLines(result, style)]),
     '',
     ...cannotSay.map((sentence) => style.faint(sentence)),
   ];
@@ -102,7 +104,7 @@ export function verdictLines(verdict: Verdict, style: Style): string[] {
 
 const MOST_NAMED = 10;
 
-function findingLines({ title, state, text, named, count }: Finding, style: Style): string[] {
+function resultLines({ title, state, text, named, count }: InvariantResult, style: Style): string[] {
   const word = state === 'violated' ? style.bad('violated') : style.late('not known');
   const names = named.slice(0, MOST_NAMED).map((name) => `  ${name}`);
   const more = count > names.length ? [`  and ${formatCount(count - names.length)} more`] : [];

@@ -1,8 +1,8 @@
-import type { FindingTarget } from '#domain/design/lint/finding.ts';
+import type { ViolationTarget } from '#domain/design/lint/violation.ts';
 import { useDesign, type Chosen } from './design-state.ts';
 
 /** A part of the design by its name, as a selection; `null` if it no longer exists. */
-export function chosenOf(target: FindingTarget): Chosen | null {
+export function chosenOf(target: ViolationTarget): Chosen | null {
   switch (target.is) {
     case 'subject':
       return { kind: 'branch', path: target.subject };

@@ -78,14 +78,14 @@ function chosenOf(on: string): Chosen {
   return { kind: 'branch', path: on };
 }
 
-/** Rules with a changed severity. Without this list, nobody could turn a rule on again, since it has no findings. */
+/** Rules with a changed severity. Without this list, nobody could turn a rule on again, since it has no violations. */
 function RulesPlan({ lint = {} }: { lint: Design['lint'] }) {
   const changed = Object.entries(lint);
   return (
     <Section title="Lint rules">
       <p className={styles.caption}>
         {changed.length === 0
-          ? 'All rules have their default severity. To change one, open the menu of a finding.'
+          ? 'All rules have their default severity. To change one, open the menu of a violation.'
           : 'These rules do not have their default severity.'}
       </p>
       {changed.map(([rule, severity]) => {

@@ -9,27 +9,27 @@ import { pathOfDesign } from '../designer-path.ts';
 import { chosenOf } from '../document/chosen-of.ts';
 import { useDesign } from '../document/design-state.ts';
 import { useScroll } from '../parts/use-scroll.ts';
-import { FINDING_HEIGHT, FindingRow } from './FindingRow.tsx';
 import { applyFix, applySafeFixes, useLint } from './lint-store.ts';
 import { useLintView } from './lint-view.ts';
 import styles from './LintPanel.module.css';
-import type { PlainFinding } from './plain-finding.ts';
+import type { PlainViolation } from './plain-violation.ts';
+import { VIOLATION_HEIGHT, ViolationRow } from './ViolationRow.tsx';
 
 const MOST_SHOWN = 100;
 const OVERSCAN = 4;
 
-/** The lint findings of the current design, each with a quick fix. Errors block Apply. */
+/** The lint violations of the current design, each with a quick fix. Errors block Apply. */
 export const LintPanel = memo(function LintPanel() {
   const { report, isBehind } = useLint();
   const id = useDesign((state) => state.id);
   const textProblems = useDesign((state) => state.textProblems);
   const { isOpen, at, setOpen, goTo } = useLintView();
-  const shown = report?.findings.slice(0, MOST_SHOWN) ?? [];
+  const shown = report?.violations.slice(0, MOST_SHOWN) ?? [];
   const current = Math.min(at, Math.max(0, shown.length - 1));
   const onChoose = useCallback(
-    (index: number, finding: PlainFinding) => {
+    (index: number, violation: PlainViolation) => {
       goTo(index);
-      choose(finding);
+      choose(violation);
     },
     [goTo],
   );
@@ -81,11 +81,11 @@ export const LintPanel = memo(function LintPanel() {
         </span>
       </header>
       {isOpen && report && shown.length > 0 && (
-        <Findings
+        <Violations
           shown={shown}
           current={current}
           count={report.counts.error + report.counts.warning + report.counts.note}
-          hasMore={report.findings.length > MOST_SHOWN}
+          hasMore={report.violations.length > MOST_SHOWN}
           goTo={goTo}
           onChoose={onChoose}
         />
@@ -94,24 +94,24 @@ export const LintPanel = memo(function LintPanel() {
   );
 });
 
-interface FindingsProps {
-  shown: readonly PlainFinding[];
+interface ViolationsProps {
+  shown: readonly PlainViolation[];
   /** The one that has the tab stop. */
   current: number;
   count: number;
   hasMore: boolean;
   goTo: (at: number) => void;
-  onChoose: (index: number, finding: PlainFinding) => void;
+  onChoose: (index: number, violation: PlainViolation) => void;
 }
 
 /** The rows in view, and the one that has the tab stop. */
-function Findings({ shown, current, count, hasMore, goTo, onChoose }: FindingsProps) {
+function Violations({ shown, current, count, hasMore, goTo, onChoose }: ViolationsProps) {
   const list = useRef<HTMLDivElement>(null);
   /** The next drawing gives the focus to the current one. */
   const wantsFocus = useRef(false);
   const { top, height } = useScroll(list);
-  const first = Math.floor(top / FINDING_HEIGHT) - OVERSCAN;
-  const last = Math.ceil((top + height) / FINDING_HEIGHT) + OVERSCAN;
+  const first = Math.floor(top / VIOLATION_HEIGHT) - OVERSCAN;
+  const last = Math.ceil((top + height) / VIOLATION_HEIGHT) + OVERSCAN;
   useEffect(() => {
     if (!wantsFocus.current) return;
     wantsFocus.current = false;
@@ -119,7 +119,7 @@ function Findings({ shown, current, count, hasMore, goTo, onChoose }: FindingsPr
   });
   const onKeyDown = (event: KeyboardEvent<HTMLElement>) => {
     if (!(event.target instanceof HTMLElement) || event.target.getAttribute('role') !== 'row') return;
-    const finding = shown[current];
+    const violation = shown[current];
     const steps: Record<string, number> = {
       ArrowDown: current + 1,
       ArrowUp: current - 1,
@@ -129,8 +129,8 @@ function Findings({ shown, current, count, hasMore, goTo, onChoose }: FindingsPr
     if (event.key in steps) {
       wantsFocus.current = true;
       goTo(Math.max(0, Math.min(shown.length - 1, steps[event.key] ?? 0)));
-    } else if (event.key === 'Enter' && finding) choose(finding);
-    else if (event.key === ' ' && finding && finding.fixes.length > 0) void applyFix(finding);
+    } else if (event.key === 'Enter' && violation) choose(violation);
+    else if (event.key === ' ' && violation && violation.fixes.length > 0) void applyFix(violation);
     else return;
     event.preventDefault();
   };
@@ -140,17 +140,17 @@ function Findings({ shown, current, count, hasMore, goTo, onChoose }: FindingsPr
       ref={list}
       role="grid"
       tabIndex={-1}
-      aria-label="Findings"
-      data-grid="findings"
+      aria-label="Violations"
+      data-grid="violations"
       aria-rowcount={count}
       onKeyDown={onKeyDown}
     >
-      <div role="rowgroup" className="virtual-rows" style={{ height: shown.length * FINDING_HEIGHT }}>
-        {shown.map((finding, i) =>
+      <div role="rowgroup" className="virtual-rows" style={{ height: shown.length * VIOLATION_HEIGHT }}>
+        {shown.map((violation, i) =>
           i === current || (i >= first && i <= last) ? (
-            <FindingRow
-              key={`${finding.rule} ${JSON.stringify(finding.target)} ${i}`}
-              finding={finding}
+            <ViolationRow
+              key={`${violation.rule} ${JSON.stringify(violation.target)} ${i}`}
+              violation={violation}
               index={i}
               isCurrent={i === current}
               onChoose={onChoose}
@@ -159,14 +159,14 @@ function Findings({ shown, current, count, hasMore, goTo, onChoose }: FindingsPr
         )}
       </div>
       {hasMore && (
-        <p className={styles.more}>This list shows the first {MOST_SHOWN} findings. Fix some to see the next ones.</p>
+        <p className={styles.more}>This list shows the first {MOST_SHOWN} violations. Fix some to see the next ones.</p>
       )}
     </div>
   );
 }
 
-/** Shows the item of a finding. */
-function choose({ target }: PlainFinding): void {
+/** Shows the item of a violation. */
+function choose({ target }: PlainViolation): void {
   const { choose: show } = useDesign.getState();
   const chosen = chosenOf(target);
   if (chosen) show(chosen);

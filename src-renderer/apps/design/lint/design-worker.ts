@@ -4,12 +4,12 @@ import { applyChange, type Change } from '#domain/design/edit/change.ts';
 import { parseHouseRules, type HouseRules } from '#domain/design/house/house-rules.ts';
 import { isolationOf } from '#domain/design/isolation/isolation.ts';
 import { acrossTenants } from '#domain/design/isolation/tenants.ts';
-import type { Finding } from '#domain/design/lint/finding.ts';
 import { LintSession } from '#domain/design/lint/lint-session.ts';
 import { safeFixes } from '#domain/design/lint/safe-fixes.ts';
+import type { Violation } from '#domain/design/lint/violation.ts';
 import { parseDesign } from '#domain/design/text/parse.ts';
 import { printDesign } from '#domain/design/text/print.ts';
-import { reportOf } from './plain-finding.ts';
+import { reportOf } from './plain-violation.ts';
 import type { Answers, FromWorker, Question, ToWorker } from './worker-messages.ts';
 
 /*
@@ -20,7 +20,7 @@ import type { Answers, FromWorker, Question, ToWorker } from './worker-messages.
 let design: Design | null = null;
 let revision = 0;
 let session = new LintSession();
-let findings: readonly Finding[] = [];
+let violations: readonly Violation[] = [];
 let rules: HouseRules | null = null;
 let isWaiting = false;
 
@@ -62,8 +62,8 @@ function lintSoon(): void {
     isWaiting = false;
     if (!design) return;
     const startedAt = performance.now();
-    findings = session.lint(design, rules);
-    tell({ is: 'linted', report: reportOf(findings, revision, performance.now() - startedAt) });
+    violations = session.lint(design, rules);
+    tell({ is: 'linted', report: reportOf(violations, revision, performance.now() - startedAt) });
   });
 }
 
@@ -74,11 +74,11 @@ function answerTo(asked: Design, question: Question): Answers[keyof Answers] {
 }
 
 function fixOf(at: number, fix: number, wanted: number): Change | null {
-  return design && wanted === revision ? (findings[at]?.fixes[fix]?.change(design) ?? null) : null;
+  return design && wanted === revision ? (violations[at]?.fixes[fix]?.change(design) ?? null) : null;
 }
 
 function allSafeFixes(wanted: number): Change | null {
-  return design && wanted === revision ? safeFixes(design, findings) : null;
+  return design && wanted === revision ? safeFixes(design, violations) : null;
 }
 
 function tell(message: FromWorker): void {

@@ -5,7 +5,7 @@ import { announce } from '../../../ui/announcer.ts';
 import { counted } from '../../../ui/figures.ts';
 import { showAdvice } from '../advice/advice-branch.ts';
 import { useDesign } from '../document/design-state.ts';
-import type { LintReport, PlainFinding } from './plain-finding.ts';
+import type { LintReport, PlainViolation } from './plain-violation.ts';
 import { stepsBetween } from './steps-between.ts';
 import type { Answers, FromWorker, Question, ToWorker } from './worker-messages.ts';
 
@@ -73,11 +73,17 @@ export function startLint(): () => void {
   };
 }
 
-/** Does a fix of a finding, or the first one. */
-export async function applyFix(finding: PlainFinding, fix = 0): Promise<void> {
-  const advice = finding.fixes[fix]?.advice;
+/** Does a fix of a violation, or the first one. */
+export async function applyFix(violation: PlainViolation, fix = 0): Promise<void> {
+  const advice = violation.fixes[fix]?.advice;
   if (advice) return showAdvice('', advice);
-  await doAsked((ask) => ({ do: 'fix', ask, at: finding.at, fix, revision: useLint.getState().report?.revision ?? 0 }));
+  await doAsked((ask) => ({
+    do: 'fix',
+    ask,
+    at: violation.at,
+    fix,
+    revision: useLint.getState().report?.revision ?? 0,
+  }));
 }
 
 /** Applies every fix that is safe. */
@@ -118,7 +124,7 @@ async function doAsked(message: (ask: number) => ToWorker): Promise<void> {
   post(message(ask));
   const change = await answer;
   if (!change || change.steps.length === 0) {
-    announce('The design has changed. Check the finding again.');
+    announce('The design has changed. Check the violation again.');
     return;
   }
   useDesign.getState().change(change);
@@ -142,7 +148,7 @@ function receive(message: FromWorker): void {
     return;
   }
   const before = useLint.getState().report;
-  const report = before ? { ...message.report, findings: keptFindings(before, message.report) } : message.report;
+  const report = before ? { ...message.report, violations: keptViolations(before, message.report) } : message.report;
   useLint.setState({ report, isBehind: report.revision !== revision });
   if (before && before.counts.error !== report.counts.error) {
     announce(report.counts.error === 0 ? 'Lint: all errors fixed' : `Lint: ${counted(report.counts.error, 'error')}`);
@@ -150,10 +156,10 @@ function receive(message: FromWorker): void {
 }
 
 /** Those that say the same as before are the same objects, so that their rows are not drawn again. */
-function keptFindings(before: LintReport, now: LintReport): readonly PlainFinding[] {
-  return now.findings.map((finding, i) => {
-    const old = before.findings[i];
-    return old && JSON.stringify(old) === JSON.stringify(finding) ? old : finding;
+function keptViolations(before: LintReport, now: LintReport): readonly PlainViolation[] {
+  return now.violations.map((violation, i) => {
+    const old = before.violations[i];
+    return old && JSON.stringify(old) === JSON.stringify(violation) ? old : violation;
   });
 }
 

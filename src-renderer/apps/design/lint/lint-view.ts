@@ -2,7 +2,7 @@ import { create } from 'zustand';
 
 interface LintViewState {
   isOpen: boolean;
-  /** The finding that has the tab stop. */
+  /** The violation that has the tab stop. */
   at: number;
   setOpen(isOpen: boolean): void;
   goTo(at: number): void;

@@ -3,7 +3,7 @@ import type { Design } from '#domain/design/document.ts';
 import type { Change, EditStep } from '#domain/design/edit/change.ts';
 import type { Isolation } from '#domain/design/isolation/isolation.ts';
 import type { TenantReach } from '#domain/design/isolation/tenants.ts';
-import type { LintReport } from './plain-finding.ts';
+import type { LintReport } from './plain-violation.ts';
 
 export type ToWorker =
   /** As text if possible, because parsing it again is faster for the page than copying the objects. */

@@ -33,7 +33,7 @@ export function useDesignerKeys(id: string): void {
 function commandOf(event: KeyboardEvent, id: string): (() => void) | null {
   if (matches(event, 'Mod+Enter')) return addBelowChosen;
   if (matches(event, 'Alt+S')) return addStream;
-  if (matches(event, 'F8')) return focusFindings;
+  if (matches(event, 'F8')) return focusViolations;
   const view = VIEW_KEYS.find(([keys]) => matches(event, keys))?.[1];
   if (view) {
     return () => {
@@ -54,11 +54,11 @@ function focusView(): void {
   setTimeout(() => document.querySelector<HTMLElement>(wanted)?.focus(), 60);
 }
 
-/** Moves the focus to the selected finding. Space applies its first fix. */
-function focusFindings(): void {
+/** Moves the focus to the selected violation. Space applies its first fix. */
+function focusViolations(): void {
   useLintView.getState().setOpen(true);
   requestAnimationFrame(() =>
-    document.querySelector<HTMLElement>('[data-grid="findings"] [role="row"][tabindex="0"]')?.focus(),
+    document.querySelector<HTMLElement>('[data-grid="violations"] [role="row"][tabindex="0"]')?.focus(),
   );
 }
 

@@ -10,7 +10,7 @@ export function ConsumerFacts({ consumer, now }: { consumer: ConsumerSummary; no
   return (
     <Facts
       rows={[
-        ['Lag (not yet delivered)', count(figures.num_pending)],
+        ['Pending (not yet delivered)', count(figures.num_pending)],
         acks && [
           'In flight',
           `${count(figures.num_ack_pending)}${consumer.max_ack_pending > 0 ? ` of ${count(consumer.max_ack_pending)}` : ''}`,
@@ -21,7 +21,7 @@ export function ConsumerFacts({ consumer, now }: { consumer: ConsumerSummary; no
           : ['Has subscribers', figures.push_bound === null ? '–' : figures.push_bound ? 'yes' : 'no'],
         ['Delivered to seq', count(figures.delivered.stream_seq)],
         acks && ['Ack floor', count(figures.ack_floor.stream_seq)],
-        acks && ['Ack floor lag', count(consumer.floorLag)],
+        acks && ['Above ack floor', count(consumer.floorLag)],
         acks && ['Last ack', lastAckAge(consumer, now)],
         ['Filters', consumer.filters.length === 0 ? 'all subjects' : consumer.filters.join('  ')],
       ]}

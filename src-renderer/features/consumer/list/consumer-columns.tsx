@@ -51,7 +51,7 @@ export function consumerColumns(o: {
       compare: byText((row) => `${row.kind} ${row.durable}`),
       cell: (row) => `${row.kind === 'pull' ? 'Pull' : 'Push'}${row.durable ? '' : ', eph.'}`,
     },
-    figureColumn('pending', 'Lag', '80px', (row) => row.figures.num_pending),
+    figureColumn('pending', 'Pending', '80px', (row) => row.figures.num_pending),
     figureColumn('inFlight', 'In flight', '74px', (row) => row.figures.num_ack_pending),
     figureColumn('redelivered', 'Redelivered', '88px', (row) => row.figures.num_redelivered),
     {
@@ -64,7 +64,7 @@ export function consumerColumns(o: {
     },
     {
       id: 'floor',
-      title: 'Ack floor lag',
+      title: 'Above ack floor',
       width: '92px',
       isNumber: true,
       compare: byNumber((row) => row.floorLag),

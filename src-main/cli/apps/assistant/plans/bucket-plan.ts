@@ -3,7 +3,7 @@ import { KvBucketDraft } from '#domain/kv/kv-config.ts';
 import { kvStreamName } from '#domain/kv/kv-key.ts';
 import { valueOf } from '../../../lab.ts';
 import type { Call } from '../call.ts';
-import { BUCKET_FIELDS, findingsOf, serversOf, type Plan } from './plan.ts';
+import { BUCKET_FIELDS, reviewOf, serversOf, type Plan } from './plan.ts';
 
 /** A smaller value deletes something. */
 const LIMITS = ['history', 'ttl', 'maxBytes', 'replicas'] as const;
@@ -25,7 +25,7 @@ export async function bucketPlan({ name: bucket, ...fields }: { name: string }, 
   );
   return {
     ...{ name, isNew: now === undefined, isOwn: now !== undefined && call.session.owns(name, now.created), harm },
-    told: { changes: findingsOf([], changes ?? null, BUCKET_FIELDS).changes, deletes: harm[0] },
+    told: { changes: reviewOf([], changes ?? null, BUCKET_FIELDS).changes, deletes: harm[0] },
     async apply() {
       await lab.host.call(now ? 'kv.updateBucket' : 'kv.createBucket', draft);
       return (await lab.host.call('stream.get', { name })).created;

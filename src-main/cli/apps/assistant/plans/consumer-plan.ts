@@ -13,7 +13,7 @@ import { formatDuration, nanosFromWire } from '#domain/text/duration.ts';
 import { valueOf } from '../../../lab.ts';
 import type { Call } from '../call.ts';
 import { unless } from '../unless.ts';
-import { findingsOf, serversOf, type Plan } from './plan.ts';
+import { reviewOf, serversOf, type Plan } from './plan.ts';
 
 interface Wanted {
   stream: string;
@@ -52,7 +52,7 @@ export async function consumerPlan({ stream, name, pause_for: pauseMs, ...fields
     // What a change deletes belongs to the stream.
     ...{ name: `${stream}/${name}`, isNew: now === null, isOwn: call.session.owns(stream, of.created), harm },
     told: {
-      ...findingsOf(checkConsumerConfig(config, place), changes, consumerFields),
+      ...reviewOf(checkConsumerConfig(config, place), changes, consumerFields),
       ...{ deletes: harm[0], withoutAck: scheduleOf(config), pausedUntil: until, resumed: pauseMs === 0 || undefined },
     },
     async apply() {

@@ -36,7 +36,7 @@ export async function serversOf(lab: Lab, { session }: Call): Promise<{ servers:
 }
 
 /** Problems and changes in the form in which the assistant writes configurations. */
-export function findingsOf(
+export function reviewOf(
   problems: readonly ConfigProblem<string, object>[],
   changes: readonly FieldChange<string>[] | null,
   fields: Fields,

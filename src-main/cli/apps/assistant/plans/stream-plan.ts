@@ -14,7 +14,7 @@ import { formatUptime } from '#domain/text/elapsed.ts';
 import { valueOf } from '../../../lab.ts';
 import type { Call } from '../call.ts';
 import { unless } from '../unless.ts';
-import { findingsOf, serversOf, type Plan } from './plan.ts';
+import { reviewOf, serversOf, type Plan } from './plan.ts';
 
 const FOR_EVER = ['deny_delete', 'deny_purge'];
 
@@ -39,7 +39,7 @@ export async function streamPlan(wanted: { name: string }, call: Call, traffic?:
     ...{ name, isNew: now === null, isOwn: now !== null && call.session.owns(name, now.created) },
     harm: (changes ?? []).flatMap(harmOf),
     told: {
-      ...findingsOf(checkStreamConfig(config, place), changes, streamFields),
+      ...reviewOf(checkStreamConfig(config, place), changes, streamFields),
       growth: estimate && {
         ...{ perDay: formatBytes(estimate.bytesPerDay), limit: estimate.limit, whenFull: estimate.whenFull },
         ...(estimate.fullAfter !== null && {

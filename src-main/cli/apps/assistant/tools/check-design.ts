@@ -62,17 +62,17 @@ consumers:
     const [linted, { assumed, proposals }] = await Promise.all([design<Linted>('lint'), design<Advice>('advise')]);
     const all = [...linted.problems, ...linted.findings];
     const count = (severity: string) => all.filter((one) => one.severity === severity).length;
-    const findings = fittingRows(
+    const violations = fittingRows(
       all
         .slice(0, 25)
         .map(({ severity, line, text: what, rule, fixes }) => ({ severity, line, text: what, rule, fixes })),
     );
     const shown = proposals.find(({ id }) => id === proposal) ?? proposals[0];
     return {
-      ...{ errors: count('error'), warnings: count('warning'), findings },
+      ...{ errors: count('error'), warnings: count('warning'), violations },
       more:
-        findings.length < all.length
-          ? `${all.length - findings.length} more come when these are corrected.`
+        violations.length < all.length
+          ? `${all.length - violations.length} more come when these are corrected.`
           : undefined,
       assumed,
       proposal: shown && {

@@ -3,7 +3,7 @@ import { endedSubjects } from '#domain/design/cluster/ended-subjects.ts';
 import { mappedAwayText } from '#domain/design/cluster/mapped-away.ts';
 import type { ApplyReport, DesignStep } from '#domain/design/design.ts';
 import type { Design } from '#domain/design/document.ts';
-import type { Finding } from '#domain/design/lint/finding.ts';
+import type { Violation } from '#domain/design/lint/violation.ts';
 import type { Renaming } from '#domain/design/rename/renaming.ts';
 import { followedText } from '#domain/design/rename/words.ts';
 import type { ParsedDesign } from '#domain/design/text/parse.ts';
@@ -14,30 +14,32 @@ import type { Style } from '../../../format/style.ts';
 type Read = ParsedDesign & { design: Design };
 
 /** What `--json` prints. */
-export function lintData(parsed: Read, findings: readonly Finding[]): object {
+export function lintData(parsed: Read, violations: readonly Violation[]): object {
   return {
     name: parsed.design.name,
     problems: parsed.problems,
-    findings: findings.map(({ fixes, ...finding }) => ({
-      ...finding,
-      ...placeOf(parsed, finding),
+    // Scripts read the violations by this name.
+    findings: violations.map(({ fixes, ...violation }) => ({
+      ...violation,
+      ...placeOf(parsed, violation),
       fixes: fixes.map((fix) => fix.title),
     })),
   };
 }
 
 /** In the format of compilers, which editors can open: `file:line:column: error …`. */
-export function findingLines(file: string, parsed: Read, findings: readonly Finding[], style: Style): string[] {
+export function violationLines(file: string, parsed: Read, violations: readonly Violation[], style: Style): string[] {
   const word = { error: style.bad, warning: style.late, note: style.faint };
   const problems = parsed.problems.map(
     (one) => `${file}:${one.line}:${one.column}: ${word[one.severity](one.severity)} ${one.text}`,
   );
-  const found = findings.map((one) => {
+  const found = violations.map((one) => {
     const { line, column } = placeOf(parsed, one);
     const ways = one.fixes.length === 0 ? '' : ` Possible fixes: ${one.fixes.map((fix) => fix.title).join('; ')}.`;
     return `${file}:${line}:${column}: ${word[one.severity](one.severity)} ${one.text}${ways} ${style.faint(`[${one.rule}]`)}`;
   });
-  const count = (severity: Finding['severity']): number => findings.filter((one) => one.severity === severity).length;
+  const count = (severity: Violation['severity']): number =>
+    violations.filter((one) => one.severity === severity).length;
   const sums = [
     formatCountOf(count('error') + parsed.problems.filter((one) => one.severity === 'error').length, 'error'),
     formatCountOf(count('warning') + parsed.problems.filter((one) => one.severity === 'warning').length, 'warning'),
@@ -141,8 +143,8 @@ export function stepLines({ title, refused, loses, irreversible }: DesignStep): 
   ];
 }
 
-/** The place that a finding is about. */
-export function placeOf(parsed: Read, { target }: Pick<Finding, 'target'>): { line: number; column: number } {
+/** The place that a violation is about. */
+export function placeOf(parsed: Read, { target }: Pick<Violation, 'target'>): { line: number; column: number } {
   const { design } = parsed;
   const path = ((): (string | number)[] => {
     switch (target.is) {

@@ -1,7 +1,7 @@
 import { relative, resolve, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { LINT_RULES } from '#domain/design/lint/catalogue.ts';
-import type { Finding } from '#domain/design/lint/finding.ts';
+import type { Violation } from '#domain/design/lint/violation.ts';
 import type { ReadDesign } from '../design-file.ts';
 import { placeOf } from './design-words.ts';
 
@@ -9,7 +9,7 @@ import { placeOf } from './design-words.ts';
 export interface LintedFile {
   file: string;
   parsed: ReadDesign;
-  findings: readonly Finding[];
+  violations: readonly Violation[];
 }
 
 interface Result {
@@ -23,7 +23,7 @@ interface Result {
 /** The rule of problems in the text of a design, which lint does not know. */
 const TEXT = 'text';
 
-function resultsOf({ parsed, findings }: LintedFile): Result[] {
+function resultsOf({ parsed, violations }: LintedFile): Result[] {
   return [
     ...parsed.problems.map(({ line, column, severity, text }) => ({
       rule: TEXT,
@@ -32,7 +32,7 @@ function resultsOf({ parsed, findings }: LintedFile): Result[] {
       line,
       column,
     })),
-    ...findings.map((one) => ({ ...placeOf(parsed, one), rule: one.rule, severity: one.severity, text: one.text })),
+    ...violations.map((one) => ({ ...placeOf(parsed, one), rule: one.rule, severity: one.severity, text: one.text })),
   ];
 }
 

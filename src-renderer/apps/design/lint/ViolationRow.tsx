@@ -8,25 +8,25 @@ import { Menu } from '../../../ui/Menu.tsx';
 import { SubjectText } from '../parts/SubjectText.tsx';
 import { applyFix } from './lint-store.ts';
 import styles from './LintPanel.module.css';
-import type { PlainFinding } from './plain-finding.ts';
+import type { PlainViolation } from './plain-violation.ts';
 import { setSeverity } from './set-severity.ts';
 
-const icons: Record<PlainFinding['severity'], IconName> = { error: 'error', warning: 'warn', note: 'info' };
+const icons: Record<PlainViolation['severity'], IconName> = { error: 'error', warning: 'warn', note: 'info' };
 
 /** Height of a row, in CSS pixels. */
-export const FINDING_HEIGHT = 29;
+export const VIOLATION_HEIGHT = 29;
 
-interface FindingRowProps {
-  finding: PlainFinding;
+interface ViolationRowProps {
+  violation: PlainViolation;
   index: number;
   isCurrent: boolean;
-  onChoose: (index: number, finding: PlainFinding) => void;
+  onChoose: (index: number, violation: PlainViolation) => void;
 }
 
-/** One finding with its quick fix. Only drawn again if its text has changed. */
-export const FindingRow = memo(function FindingRow({ finding, index, isCurrent, onChoose }: FindingRowProps) {
-  const rule = LINT_RULES[finding.rule];
-  const [first, ...others] = finding.fixes;
+/** One violation with its quick fix. Only drawn again if its text has changed. */
+export const ViolationRow = memo(function ViolationRow({ violation, index, isCurrent, onChoose }: ViolationRowProps) {
+  const rule = LINT_RULES[violation.rule];
+  const [first, ...others] = violation.fixes;
   return (
     <div
       role="row"
@@ -34,19 +34,19 @@ export const FindingRow = memo(function FindingRow({ finding, index, isCurrent, 
       aria-rowindex={index + 1}
       tabIndex={isCurrent ? 0 : -1}
       className={cx(styles.row, isCurrent && styles.current)}
-      style={{ top: index * FINDING_HEIGHT, height: FINDING_HEIGHT }}
-      onClick={() => onChoose(index, finding)}
+      style={{ top: index * VIOLATION_HEIGHT, height: VIOLATION_HEIGHT }}
+      onClick={() => onChoose(index, violation)}
     >
-      <span role="gridcell" className={cx(styles.rule, styles[finding.severity])} title={rule.why}>
-        <Icon name={icons[finding.severity]} size={14} label={finding.severity} />
+      <span role="gridcell" className={cx(styles.rule, styles[violation.severity])} title={rule.why}>
+        <Icon name={icons[violation.severity]} size={14} label={violation.severity} />
         {rule.title}
       </span>
-      <span role="gridcell" className={styles.text} title={finding.text}>
-        <WithSubjects text={finding.text} />
+      <span role="gridcell" className={styles.text} title={violation.text}>
+        <WithSubjects text={violation.text} />
       </span>
       <span role="gridcell" className={styles.fix}>
         {first && (
-          <Button size="sm" onPress={() => void applyFix(finding)}>
+          <Button size="sm" onPress={() => void applyFix(violation)}>
             {first.title}
           </Button>
         )}
@@ -59,7 +59,7 @@ export const FindingRow = memo(function FindingRow({ finding, index, isCurrent, 
               entries: others.map((fix, i) => ({
                 id: `fix ${i}`,
                 label: fix.title,
-                onSelect: () => void applyFix(finding, i + 1),
+                onSelect: () => void applyFix(violation, i + 1),
               })),
             },
             {
@@ -67,13 +67,13 @@ export const FindingRow = memo(function FindingRow({ finding, index, isCurrent, 
               entries: (['error', 'warning', 'note', 'off'] as const).map((severity) => ({
                 id: severity,
                 label: severity === 'off' ? 'Turn off' : severity,
-                isChosen: severity === finding.severity,
-                onSelect: () => setSeverity(finding.rule, severity),
+                isChosen: severity === violation.severity,
+                onSelect: () => setSeverity(violation.rule, severity),
               })),
             },
           ]}
         >
-          <IconButton icon="more" size="sm" label={`More about this finding: ${rule.why}`} />
+          <IconButton icon="more" size="sm" label={`More about this violation: ${rule.why}`} />
         </Menu>
       </span>
     </div>

@@ -2,8 +2,8 @@ import type { Design } from '../document.ts';
 import type { Change } from '../edit/change.ts';
 import { LINT_RULES, type LintRuleId, type LintSeverity } from './catalogue.ts';
 
-/** The items of a finding, by name, because positions in lists change with every edit. */
-export type FindingTarget =
+/** The items of a violation, by name, because positions in lists change with every edit. */
+export type ViolationTarget =
   | { is: 'subject'; subject: string }
   | { is: 'branch'; path: string }
   | { is: 'placeholder'; name: string }
@@ -21,34 +21,34 @@ export interface Fix {
   advice?: 'all' | 'new';
 }
 
-export interface Finding {
+export interface Violation {
   rule: LintRuleId;
   severity: Exclude<LintSeverity, 'off'>;
-  target: FindingTarget;
+  target: ViolationTarget;
   /** Other items that are part of the problem. */
-  also: FindingTarget[];
+  also: ViolationTarget[];
   text: string;
   fixes: Fix[];
 }
 
 /** The result of a rule. The design sets its severity. */
-export interface Told {
+export interface RuleResult {
   rule: LintRuleId;
-  target: FindingTarget;
+  target: ViolationTarget;
   text: string;
-  also?: FindingTarget[];
+  also?: ViolationTarget[];
   fixes?: Fix[];
   /** Instead of the default one of the rule. The design can still change it. */
   severity?: Exclude<LintSeverity, 'off'>;
 }
 
-function severityOf({ rule, severity }: Told, design: Pick<Design, 'lint'>): LintSeverity {
+function severityOf({ rule, severity }: RuleResult, design: Pick<Design, 'lint'>): LintSeverity {
   const set = design.lint;
   return set !== undefined && Object.hasOwn(set, rule) ? (set[rule] ?? 'off') : (severity ?? LINT_RULES[rule].severity);
 }
 
 /** `null` if the design has turned the rule off. */
-export function toFinding(told: Told, design: Pick<Design, 'lint'>): Finding | null {
+export function toViolation(told: RuleResult, design: Pick<Design, 'lint'>): Violation | null {
   const severity = severityOf(told, design);
   return severity === 'off' ? null : { ...told, severity, also: told.also ?? [], fixes: told.fixes ?? [] };
 }
