@@ -75,7 +75,7 @@ const fontLicenses: Plugin = {
  */
 export default defineConfig({
   main: {
-    // A release knows where newer ones appear; see src-main/core/ground/releases.
+    // A release knows where newer ones appear; see src-main/core/ground/workspace/settings.
     define: { 'process.env.JETLAB_RELEASES': JSON.stringify(process.env['JETLAB_RELEASES'] ?? '') },
     plugins: [clusterTypes, nothingUnused, record.begin],
     // Its variant for Node declares `require`, and so does electron-vite.
@@ -95,8 +95,8 @@ export default defineConfig({
           'broker-host': 'broker/host/main.ts',
           load: 'broker/load/main.ts',
           'search-worker': 'src-main/core/servers/message/search/worker.ts',
-          'import-worker': 'src-main/core/servers/kv/import/worker.ts',
-          'payload-worker': 'src-main/core/servers/payload/worker.ts',
+          'import-worker': 'src-main/core/servers/bucket/kv/import/worker.ts',
+          'payload-worker': 'src-main/core/servers/message/payload/worker.ts',
           'experiment-clients': 'broker/experiment/client/main.ts',
           'fault-client': 'broker/fault-client/main.ts',
           sample: 'src-main/core/apps/teaching/sample/main.ts',

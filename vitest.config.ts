@@ -29,8 +29,8 @@ const RARE = [
   'broker/cluster/sites.server.test.ts',
   'broker/fault/site-faults.server.test.ts',
   'broker/provision/*.server.test.ts',
-  'src-main/core/{apps/experiment,apps/teaching,lab/access,lab/recovery,servers/connection,servers/site}/**/*.server.test.ts',
-  'src-main/core/lab/server-versions.server.test.ts',
+  'src-main/core/{apps/experiment,apps/teaching,lab/cluster/access,lab/fault/recovery,servers/connection}/**/*.server.test.ts',
+  'src-main/core/lab/cluster/server-versions.server.test.ts',
   // Other servers count as lost only after minutes.
   'src-main/core/servers/health/remote-alerts.server.test.ts',
   'src-main/core/version-1.server.test.ts',

@@ -50,7 +50,7 @@ const rooms: Record<string, { allowed: string[]; refused: string[] }> = {
     refused: ["import 'electron'", "import '../../web/main.ts'", "import '../../../src-renderer/x.ts'"],
   },
   'src-main/core/ground/serve/x.ts': {
-    allowed: ["import '../yaml/x.ts'", "import '../../../contract/lab.ts'"],
+    allowed: ["import '../workspace/x.ts'", "import '../../../contract/lab.ts'"],
     refused: ["import '../../servers/site/site.ts'", "import type { T } from '../../lab/lab-service.ts'"],
   },
   'src-main/core/servers/stream/x.ts': {
@@ -58,7 +58,7 @@ const rooms: Record<string, { allowed: string[]; refused: string[] }> = {
     refused: ["import '../../lab/lab-service.ts'", "import type { T } from '../../apps/design/applier.ts'"],
   },
   'src-main/core/lab/fault/x.ts': {
-    allowed: ["import '../lab-service.ts'", "import '../../servers/site/site.ts'"],
+    allowed: ["import '../cluster/lab-service.ts'", "import '../../servers/site/site.ts'"],
     refused: ["import '../../apps/experiment/app.ts'", "import '#domain/experiment/experiment.ts'"],
   },
   'src-main/core/apps/design/x.ts': {

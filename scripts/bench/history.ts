@@ -5,9 +5,9 @@ import type { RaftGroup } from '#domain/lab/raft.ts';
 import { Jsz } from '../../broker/monitor/index.ts';
 import { openDatabase } from '../../src-main/core/ground/workspace/database.ts';
 import { HistoryStore } from '../../src-main/core/ground/workspace/history-store.ts';
-import type { Vitals } from '../../src-main/core/lab/vitals.ts';
-import { HistoryService, MOST_CHANGING } from '../../src-main/core/servers/history/history-service.ts';
-import type { LookedAt } from '../../src-main/core/servers/history/look-at-lab.ts';
+import type { Vitals } from '../../src-main/core/lab/cluster/vitals.ts';
+import { HistoryService, MOST_CHANGING } from '../../src-main/core/servers/health/history/history-service.ts';
+import type { LookedAt } from '../../src-main/core/servers/health/history/look-at-lab.ts';
 import { tempFolder } from '../../src-main/core/testing/temp-folder.ts';
 
 const TICK_MS = 5_000;

@@ -9,7 +9,7 @@ import { launchLoad } from '../../broker/load/index.ts';
 import { NO_LOGIN } from '../../broker/login/index.ts';
 import { NodeMonitor } from '../../broker/monitor/index.ts';
 import { startTestCluster, until } from '../../broker/testing/index.ts';
-import { RaftEars } from '../../src-main/core/lab/election/raft-ears.ts';
+import { RaftEars } from '../../src-main/core/lab/cluster/election/raft-ears.ts';
 import { spread } from './statistics.ts';
 
 const RATE = 10_000;

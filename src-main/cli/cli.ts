@@ -1,6 +1,6 @@
 import type { CommandSite } from '#domain/code/shown-command.ts';
 import { JetlabError } from '#domain/errors.ts';
-import type { HostEntries } from '../core/ground/entries.ts';
+import type { HostEntries } from '../core/ground/workspace/entries.ts';
 import type { Output } from './output.ts';
 
 /** What every command receives. */

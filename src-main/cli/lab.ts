@@ -45,7 +45,7 @@ export async function withLab<T>(cli: Cli, run: (lab: Lab) => Promise<T>): Promi
 /** Needs no lab: the services run in this process. */
 async function withConnection<T>(cli: Cli, name: string, run: (lab: Lab) => Promise<T>): Promise<T> {
   requireNodeForLabs();
-  const { openConnection } = await import('../core/servers/site/open-connection.ts');
+  const { openConnection } = await import('../core/servers/connection/open-connection.ts');
   const { SITE_PLUGS: plugs } = await import('../core/apps/site-plugs.ts');
   const { withSecret } = await import('./ask-secret.ts');
   const { chosenConnection, openBook } = await import('./own-book.ts');

@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { CommanderError } from 'commander';
 import { toErrorData } from '#domain/errors.ts';
-import { hostEntries } from '../core/ground/entries.ts';
+import { hostEntries } from '../core/ground/workspace/entries.ts';
 import { findWorkspace } from '../core/ground/workspace/paths.ts';
 import { linkedProject } from '../core/ground/workspace/project-folder.ts';
 import { version } from '../core/version.ts';

@@ -1,6 +1,6 @@
 import { join, resolve } from 'node:path';
 import { cacheDir } from '../../broker/provision/index.ts';
-import { hostEntries, type CoreEntries } from '../core/ground/entries.ts';
+import { hostEntries, type CoreEntries } from '../core/ground/workspace/entries.ts';
 import { findWorkspace } from '../core/ground/workspace/paths.ts';
 import { openedArguments } from './opened.ts';
 

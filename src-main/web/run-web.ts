@@ -3,7 +3,7 @@ import { isJetlabError, JetlabError } from '#domain/errors.ts';
 import { cacheDir } from '../../broker/provision/index.ts';
 import { passUrl } from '../control/pass.ts';
 import { startHost, type RunningHost } from '../control/start-host.ts';
-import { hostEntries } from '../core/ground/entries.ts';
+import { hostEntries } from '../core/ground/workspace/entries.ts';
 import { workspaceFiles } from '../core/ground/workspace/paths.ts';
 import { pageUrl, readRunFile, type RunFile } from '../core/ground/workspace/run-file.ts';
 import { version } from '../core/version.ts';

@@ -4,7 +4,7 @@ import { IMPORT_FORMATS, importFormatOf } from '#domain/kv/import-format.ts';
 import type { KvComparison, KvTaken } from '#domain/kv/kv-compare.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import type { InputOf } from '../../contract/index.ts';
-import { jobOver, uploadText } from '../../core/servers/kv/send-keys.ts';
+import { jobOver, uploadText } from '../../core/servers/bucket/kv/send-keys.ts';
 import type { Cli } from '../cli.ts';
 import { EXIT } from '../exit-codes.ts';
 import type { Style } from '../format/style.ts';

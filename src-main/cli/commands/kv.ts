@@ -9,7 +9,7 @@ import { subjectOfKey } from '#domain/message/schema-words.ts';
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { parseDuration } from '#domain/text/duration.ts';
 import type { ItemOf } from '../../contract/index.ts';
-import { jobOver, PART_CHARACTERS, uploadText } from '../../core/servers/kv/send-keys.ts';
+import { jobOver, PART_CHARACTERS, uploadText } from '../../core/servers/bucket/kv/send-keys.ts';
 import { integer, parsedBy } from '../arguments.ts';
 import type { Cli } from '../cli.ts';
 import { EXIT } from '../exit-codes.ts';

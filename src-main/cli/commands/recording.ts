@@ -48,7 +48,7 @@ export function recordingCommand(recording: Command, cli: () => Cli): void {
     .command('info <file>')
     .description('check a .jetlab-replay file and show what it contains; needs no lab')
     .action(async (file: string) => {
-      const { describeReplay } = await import('../../core/lab/recording/describe-replay.ts');
+      const { describeReplay } = await import('../../core/lab/timeline/recording/describe-replay.ts');
       const { REPORTS } = await import('../../core/apps/reports.ts');
       const info = await describeReplay(resolve(file), REPORTS[0] ?? null);
       cli().out.answer(info, (style) => recordingLines(info, style));

@@ -1,11 +1,11 @@
 import type { ClusterTimings } from '../../../broker/index.ts';
-import type { CoreEntries } from './entries.ts';
 import { Switchboard } from './serve/switchboard.ts';
-import { noWindow } from './settings/no-window.ts';
-import { serveTemplates } from './template/serve-templates.ts';
 import { AppLog } from './workspace/app-log.ts';
+import type { CoreEntries } from './workspace/entries.ts';
 import { workspaceFiles } from './workspace/paths.ts';
 import { linkedProject, linkProject } from './workspace/project-folder.ts';
+import { noWindow } from './workspace/settings/no-window.ts';
+import { serveTemplates } from './workspace/settings/serve-templates.ts';
 import { Workspace } from './workspace/workspace.ts';
 
 /** What a host tells the core about itself. Each floor takes from it what it needs. */

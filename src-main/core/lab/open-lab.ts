@@ -1,13 +1,13 @@
 import { causeOf } from '#domain/lab/cause.ts';
 import type { Ground } from '../ground/open-ground.ts';
-import { RELEASES_URL, watchReleases } from '../ground/releases/release-notice.ts';
+import { RELEASES_URL, watchReleases } from '../ground/workspace/settings/release-notice.ts';
 import type { Workspace } from '../ground/workspace/workspace.ts';
-import { LabAccount } from './lab-account.ts';
-import { LabService } from './lab-service.ts';
-import { RecordingService } from './recording/recording-service.ts';
+import { LabAccount } from './cluster/lab-account.ts';
+import { LabService } from './cluster/lab-service.ts';
 import { LabRecorder } from './timeline/record-lab.ts';
 import { SleepRecorder } from './timeline/record-sleep.ts';
 import { Recorder } from './timeline/recorder.ts';
+import { RecordingService } from './timeline/recording/recording-service.ts';
 
 /** How exactly the end of a run that was cut off is known. */
 const ALIVE_EVERY_MS = 5_000;

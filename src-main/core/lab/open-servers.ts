@@ -3,12 +3,12 @@ import { contract } from '../../contract/index.ts';
 import type { Ground } from '../ground/open-ground.ts';
 import { Cell } from '../ground/serve/cell.ts';
 import { ConnectionBook, type LabEdge } from '../servers/connection/connection-book.ts';
+import { CopyService } from '../servers/connection/copy/copy-service.ts';
 import type { Keychain } from '../servers/connection/keychain.ts';
-import { CopyService } from '../servers/copy/copy-service.ts';
-import { RemoteSites } from '../servers/site/remote-sites.ts';
-import { siteServices, type SitePlug } from '../servers/site/site-services.ts';
-import type { LabService } from './lab-service.ts';
-import { logSource } from './log-source.ts';
+import { RemoteSites } from '../servers/connection/remote-sites.ts';
+import { siteServices, type SitePlug } from '../servers/site-services.ts';
+import type { LabService } from './cluster/lab-service.ts';
+import { logSource } from './cluster/log-source.ts';
 import type { OpenedLab } from './open-lab.ts';
 
 export type OpenedServers = ReturnType<typeof openServers>;

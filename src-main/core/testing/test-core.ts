@@ -17,7 +17,7 @@ import {
 } from '../../contract/index.ts';
 import { serveMetrics } from '../../control/metrics-server.ts';
 import { createCore, type Core, type CoreOptions } from '../core.ts';
-import type { CoreEntries } from '../ground/entries.ts';
+import type { CoreEntries } from '../ground/workspace/entries.ts';
 import { noKeychain } from '../servers/connection/testing/keychains.ts';
 
 const entry = (path: string): string => fileURLToPath(new URL(`../../../${path}`, import.meta.url));
@@ -28,8 +28,8 @@ export const TEST_ENTRIES: CoreEntries = {
   experimentClients: entry('broker/experiment/client/main.ts'),
   faultClient: entry('broker/fault-client/main.ts'),
   sample: entry('src-main/core/apps/teaching/sample/main.ts'),
-  importWorker: entry('src-main/core/servers/kv/import/worker.ts'),
-  payloadWorker: entry('src-main/core/servers/payload/worker.ts'),
+  importWorker: entry('src-main/core/servers/bucket/kv/import/worker.ts'),
+  payloadWorker: entry('src-main/core/servers/message/payload/worker.ts'),
   searchWorker: entry('src-main/core/servers/message/search/worker.ts'),
   catalogue: entry('resources/experiments'),
   course: entry('resources/lessons'),

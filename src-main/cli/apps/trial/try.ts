@@ -6,7 +6,7 @@ import { SITUATION_IDS, SITUATIONS, type Situation } from '#domain/program/situa
 import { Allowed, TrySettings } from '#domain/program/try-settings.ts';
 import { trialJunit } from '#domain/trial/report-words.ts';
 import { harmsOf, USUALLY_ALLOWED } from '#domain/trial/report.ts';
-import { readYamlFile } from '../../../core/ground/yaml/read-yaml-file.ts';
+import { readYamlFile } from '../../../core/ground/workspace/files/yaml/read-yaml-file.ts';
 import { millis } from '../../arguments.ts';
 import type { Cli } from '../../cli.ts';
 import { EXIT } from '../../exit-codes.ts';

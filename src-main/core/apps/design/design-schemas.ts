@@ -1,5 +1,5 @@
 import { designSchemas } from '#domain/design/payload-schemas.ts';
-import { jsonRules, type SchemaRule, type SchemaSource } from '../../servers/payload/schema/schema-book.ts';
+import { jsonRules, type SchemaRule, type SchemaSource } from '../../servers/message/payload/schema/schema-book.ts';
 import type { DesignFiles } from './design-files.ts';
 import { readSource } from './read-source.ts';
 

@@ -2,7 +2,7 @@ import type { AccountExtras } from '#domain/access/lab-access.ts';
 import type { LiveAssets } from '#domain/design/cluster/live.ts';
 import type { PlannedConsumer, PlannedStream } from '#domain/design/document.ts';
 import type { AccountSession } from '../../ground/session/account-session.ts';
-import { listConsumers } from '../../servers/consumer/consumer-requests.ts';
+import { listConsumers } from '../../servers/stream/consumer-requests.ts';
 import { streamNames } from '../../servers/stream/stream-names.ts';
 
 /** Time limit for streams. They answer within milliseconds, or never if their nodes are down. */

@@ -11,7 +11,7 @@ import { printDesign } from '#domain/design/text/print.ts';
 import { toErrorData } from '#domain/errors.ts';
 import { environment } from '../../../contract/apps/design/environment.ts';
 import { serve, type Served } from '../../ground/serve/serve.ts';
-import type { OpenedSite } from '../../servers/site/remote-sites.ts';
+import type { OpenedSite } from '../../servers/site/site.ts';
 import type { DesignFiles } from './design-files.ts';
 import { readLiveAssets } from './live-assets.ts';
 import { readSource } from './read-source.ts';

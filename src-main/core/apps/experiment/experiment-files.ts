@@ -4,7 +4,7 @@ import { JetlabError } from '#domain/errors.ts';
 import type { ExperimentFile } from '#domain/experiment/experiment-file.ts';
 import type { ExperimentEntry, LabNeed } from '#domain/experiment/experiment.ts';
 import { fileText } from '#domain/text/file-text.ts';
-import { yamlText } from '../../ground/yaml/yaml-text.ts';
+import { yamlText } from '../../ground/workspace/files/yaml/yaml-text.ts';
 import { parseExperiment } from './file/parse-experiment.ts';
 
 type Place = ExperimentEntry['from'];

@@ -6,9 +6,9 @@ import { userLogin } from '../../../../broker/config/index.ts';
 import type { ExperimentStage, StageEvent } from '../../../../broker/experiment/index.ts';
 import { NodeMonitor } from '../../../../broker/monitor/index.ts';
 import type { Advisory } from '../../ground/session/advisory.ts';
+import type { LabService } from '../../lab/cluster/lab-service.ts';
+import { reloadConfig } from '../../lab/cluster/reload-config.ts';
 import type { FaultService } from '../../lab/fault/fault-service.ts';
-import type { LabService } from '../../lab/lab-service.ts';
-import { reloadConfig } from '../../lab/reload-config.ts';
 
 /** The running lab, as an experiment uses it. Close it after the run. */
 export interface LabStage extends ExperimentStage {

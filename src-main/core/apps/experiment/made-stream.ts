@@ -1,9 +1,9 @@
 import { tearDown } from '../../../../broker/experiment/index.ts';
 import type { AppLog } from '../../ground/workspace/app-log.ts';
 import type { LabStore } from '../../ground/workspace/lab-store.ts';
-import { untilApiAnswers } from '../../lab/api-answers.ts';
-import type { LabRun } from '../../lab/lab-run.ts';
-import type { LabService } from '../../lab/lab-service.ts';
+import { untilApiAnswers } from '../../lab/cluster/api-answers.ts';
+import type { LabRun } from '../../lab/cluster/lab-run.ts';
+import type { LabService } from '../../lab/cluster/lab-service.ts';
 
 /** A run that has created a stream. */
 interface Made {

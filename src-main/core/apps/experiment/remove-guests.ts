@@ -1,7 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { NO_GUESTS } from '#domain/access/guests.ts';
-import type { LabService } from '../../lab/lab-service.ts';
-import { reloadConfig } from '../../lab/reload-config.ts';
+import type { LabService } from '../../lab/cluster/lab-service.ts';
+import { reloadConfig } from '../../lab/cluster/reload-config.ts';
 
 /** A server that has just come back does not answer at once. */
 const TRIES = 10;

@@ -3,7 +3,7 @@ import { closeSync, mkdirSync, openSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { JetlabError } from '#domain/errors.ts';
-import type { CoreEntries } from '../../ground/entries.ts';
+import type { CoreEntries } from '../../ground/workspace/entries.ts';
 import { workspaceFiles } from '../../ground/workspace/paths.ts';
 import { readRunFile, type RunFile } from '../../ground/workspace/run-file.ts';
 

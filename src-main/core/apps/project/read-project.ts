@@ -3,7 +3,7 @@ import { basename, dirname, join } from 'node:path';
 import { JetlabError } from '#domain/errors.ts';
 import { ProjectFile } from '#domain/project/project-file.ts';
 import { fileText } from '#domain/text/file-text.ts';
-import { readYamlFile, type ReadYaml, type YamlProblem } from '../../ground/yaml/read-yaml-file.ts';
+import { readYamlFile, type ReadYaml, type YamlProblem } from '../../ground/workspace/files/yaml/read-yaml-file.ts';
 import { plainSecrets } from './request/plain-secrets.ts';
 
 /** A project with its paths as they are on this computer. */

@@ -9,7 +9,7 @@ import type { SetUp } from '#domain/project/project.ts';
 import { failures } from '#domain/request/outcome.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import type { Host } from '../../../contract/index.ts';
-import { jobOver, uploadText } from '../../servers/kv/send-keys.ts';
+import { jobOver, uploadText } from '../../servers/bucket/kv/send-keys.ts';
 import { callOther } from './call-other.ts';
 import type { Project } from './read-project.ts';
 import { parseRequest } from './request/parse-request.ts';

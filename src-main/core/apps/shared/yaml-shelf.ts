@@ -1,8 +1,8 @@
 import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { JetlabError } from '#domain/errors.ts';
-import type { ReadYaml, YamlProblem } from '../../ground/yaml/read-yaml-file.ts';
-import { yamlText } from '../../ground/yaml/yaml-text.ts';
+import type { ReadYaml, YamlProblem } from '../../ground/workspace/files/yaml/read-yaml-file.ts';
+import { yamlText } from '../../ground/workspace/files/yaml/yaml-text.ts';
 import { watchFolder } from './watch-folder.ts';
 
 export interface ShelfEntry<T> {

@@ -10,8 +10,8 @@ import { serve, type Served } from '../../ground/serve/serve.ts';
 import { stepDown } from '../../ground/session/step-down.ts';
 import type { AppLog } from '../../ground/workspace/app-log.ts';
 import type { LabStore } from '../../ground/workspace/lab-store.ts';
-import type { LabRun } from '../lab-run.ts';
-import type { LabService } from '../lab-service.ts';
+import type { LabRun } from '../cluster/lab-run.ts';
+import type { LabService } from '../cluster/lab-service.ts';
 import { FaultRecords } from './fault-records.ts';
 import { PoisonMessages } from './poison-messages.ts';
 

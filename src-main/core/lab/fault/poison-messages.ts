@@ -3,8 +3,8 @@ import type { Injection } from '#domain/lab/fault.ts';
 import type { ClusterStage, MarkedMessage } from '../../../../broker/fault/index.ts';
 import type { AppLog } from '../../ground/workspace/app-log.ts';
 import type { LabStore } from '../../ground/workspace/lab-store.ts';
-import { untilApiAnswers } from '../api-answers.ts';
-import type { LabRun } from '../lab-run.ts';
+import { untilApiAnswers } from '../cluster/api-answers.ts';
+import type { LabRun } from '../cluster/lab-run.ts';
 
 const PATIENCE_MS = 60_000;
 const AGAIN_MS = 500;

@@ -1,7 +1,7 @@
 import { LAB_ACCOUNT } from '#domain/access/access.ts';
 import { AccountSession } from '../../ground/session/account-session.ts';
-import { untilApiAnswers } from '../api-answers.ts';
-import type { LabRun } from '../lab-run.ts';
+import { untilApiAnswers } from '../cluster/api-answers.ts';
+import type { LabRun } from '../cluster/lab-run.ts';
 
 /** Works in an account of the lab. Jetlab has no lasting connection to those beside LAB. */
 export async function inAccount<T>(

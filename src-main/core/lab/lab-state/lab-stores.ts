@@ -5,8 +5,8 @@ import type { Persistence } from '#domain/lab/lab.ts';
 import type { NodeName } from '#domain/lab/node.ts';
 import { formatBytes } from '#domain/text/bytes.ts';
 import type { WorkspaceFiles } from '../../ground/workspace/paths.ts';
-import type { LabService } from '../lab-service.ts';
-import { measureFolder } from '../storage.ts';
+import type { LabService } from '../cluster/lab-service.ts';
+import { measureFolder } from '../cluster/storage.ts';
 
 /** Disk space that always stays free. */
 const SPARE_BYTES = 256 * 1024 ** 2;

@@ -4,14 +4,14 @@ import { fittedStream, type LabShape } from '#domain/lab/lab-shape.ts';
 import type { NodeName } from '#domain/lab/node.ts';
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import { patiently } from '../../ground/session/patiently.ts';
-import { newBackupFolder } from '../../servers/snapshot/new-backup-folder.ts';
-import { restoreSnapshot } from '../../servers/snapshot/restore-snapshot.ts';
-import { takeSnapshot } from '../../servers/snapshot/take-snapshot.ts';
-import { takesSnapshot } from '../../servers/snapshot/takes-snapshot.ts';
 import { createStream } from '../../servers/stream/create-stream.ts';
 import { readStream } from '../../servers/stream/read-stream.ts';
+import { newBackupFolder } from '../../servers/stream/snapshot/new-backup-folder.ts';
+import { restoreSnapshot } from '../../servers/stream/snapshot/restore-snapshot.ts';
+import { takeSnapshot } from '../../servers/stream/snapshot/take-snapshot.ts';
+import { takesSnapshot } from '../../servers/stream/snapshot/takes-snapshot.ts';
 import { streamNames } from '../../servers/stream/stream-names.ts';
-import type { LabRun } from '../lab-run.ts';
+import type { LabRun } from '../cluster/lab-run.ts';
 import type { WorkBoard } from './work-board.ts';
 
 /** The connections to the JetStream of the regions, and to that of each edge. */

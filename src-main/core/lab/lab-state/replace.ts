@@ -7,7 +7,7 @@ import type { LabState } from '#domain/lab/lab-state.ts';
 import type { Persistence } from '#domain/lab/lab.ts';
 import type { Actor } from '#domain/lab/node.ts';
 import type { LabStore } from '../../ground/workspace/lab-store.ts';
-import type { LabService } from '../lab-service.ts';
+import type { LabService } from '../cluster/lab-service.ts';
 import type { LabStores } from './lab-stores.ts';
 import type { KeptState, StateShelf } from './state-shelf.ts';
 import { makeMoves, type LabSettings, type Swap, type SwapJournal } from './swap.ts';

@@ -1,6 +1,6 @@
 import type { RaftGroup } from '#domain/lab/raft.ts';
 import type { StreamDetail } from '../../../../broker/monitor/index.ts';
-import { bestOf, holdings, type NodeAnswer } from '../stream/node-answers.ts';
+import { bestOf, holdings, type NodeAnswer } from '../site/node-answers.ts';
 
 /** Where the stream of a bucket is. */
 export interface BucketNodes {

@@ -1,4 +1,4 @@
-import { OrderedReader, type ReaderOptions, type ReadMessage } from './ordered-reader.ts';
+import { OrderedReader, type ReaderOptions, type ReadMessage } from '../message/ordered-reader.ts';
 
 /**
  * Reads all present messages of a stream in order. Continues if the node of its consumer fails.

@@ -9,7 +9,6 @@ import { connection as connectionPart } from '../../../contract/connection.ts';
 import { Cell } from '../../ground/serve/cell.ts';
 import { requireConfirmed } from '../../ground/serve/require-confirmed.ts';
 import { serve } from '../../ground/serve/serve.ts';
-import type { Access } from '../site/remote-site.ts';
 import { parseAddresses } from './addresses.ts';
 import { BookFile } from './book-file.ts';
 import { destinationOf } from './destination-of.ts';
@@ -18,6 +17,7 @@ import { systemKeychain, type Keychain } from './keychain.ts';
 import { describeContext, idOf, readLogin } from './login-of.ts';
 import { listContexts, type ContextFile } from './nats-contexts.ts';
 import { describeOwn, fieldsOf, pastedConnection } from './own-login.ts';
+import type { Access } from './remote-site.ts';
 import { Secrets } from './secrets.ts';
 
 /** Other programs change the files of the contexts. */

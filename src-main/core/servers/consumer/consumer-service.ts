@@ -3,16 +3,14 @@ import { checkKnown } from '#domain/consumer/config/checks/known.ts';
 import { filtersOf } from '#domain/consumer/config/defaults.ts';
 import { type ConsumerSummary } from '#domain/consumer/consumer.ts';
 import { consumer as consumerPart } from '../../../contract/consumer.ts';
+import { act, unheard, type Action, type ActionListener } from '../../ground/serve/act.ts';
 import { Cell } from '../../ground/serve/cell.ts';
 import { requireConfirmed } from '../../ground/serve/require-confirmed.ts';
 import { serve, type Served, type ValueSource } from '../../ground/serve/serve.ts';
-import { act, unheard, type Action, type ActionListener } from '../site/act.ts';
 import { requireKnownToAll } from '../site/require-known-to-all.ts';
 import { requireVersion } from '../site/require-version.ts';
 import type { Site } from '../site/site.ts';
 import { openTaskConnection } from '../site/task-connection.ts';
-import { readStream, subjectCounts } from '../stream/read-stream.ts';
-import { requireStreamUp } from '../stream/require-up.ts';
 import {
   createConsumer,
   nameOf,
@@ -24,7 +22,9 @@ import {
   unpinConsumer,
   updateConsumer,
   type ConsumerKey,
-} from './consumer-requests.ts';
+} from '../stream/consumer-requests.ts';
+import { readStream, subjectCounts } from '../stream/read-stream.ts';
+import { requireStreamUp } from '../stream/require-up.ts';
 import { consumerSummaries } from './consumer-summaries.ts';
 import { keeperLosses } from './keeper-losses.ts';
 import type { LossBook } from './loss-book.ts';

@@ -8,7 +8,7 @@ import { consumerGroupId } from '#domain/lab/raft-view.ts';
 import type { RaftGroup } from '#domain/lab/raft.ts';
 import { consumerFigures } from '#domain/monitor/consumer-figures.ts';
 import type { ConsumerDetail, StreamDetail } from '#domain/monitor/jsz.ts';
-import { holdings, type NodeAnswer } from '../stream/node-answers.ts';
+import { holdings, type NodeAnswer } from '../site/node-answers.ts';
 
 /** @property stream the state of the stream, by the same answer */
 type Held = { node: NodeName; detail: ConsumerDetail; stream: StreamDetail['state']; isOfLeader: boolean };

@@ -13,9 +13,9 @@ import {
 import type { AccountSession } from '../../ground/session/account-session.ts';
 import { readBatch } from '../message/direct-get.ts';
 import { readFromLeader } from '../message/leader-get.ts';
+import { consumerDetail } from '../stream/consumer-info.ts';
+import { listConsumers } from '../stream/consumer-requests.ts';
 import { readStream, subjectCounts } from '../stream/read-stream.ts';
-import { consumerDetail } from './consumer-info.ts';
-import { listConsumers } from './consumer-requests.ts';
 
 /** Of these many subjects, messages are counted exactly. Each needs a request or more. */
 const MOST_SUBJECTS = 200;

@@ -12,15 +12,15 @@ import { streamGroupId } from '#domain/lab/raft-view.ts';
 import type { StreamDetail } from '#domain/stream/stream.ts';
 import { subjectMatches } from '#domain/subject/subject.ts';
 import type { ItemSource } from '../../ground/serve/serve.ts';
-import { consumerDetail } from '../consumer/consumer-info.ts';
-import { listConsumers } from '../consumer/consumer-requests.ts';
-import { copyFacts } from '../doctor/copy-facts.ts';
-import { keptLines } from '../doctor/refusals.ts';
 import { hasNoJetStream } from '../site/find-streams.ts';
 import type { Site } from '../site/site.ts';
+import { consumerDetail } from '../stream/consumer-info.ts';
+import { listConsumers } from '../stream/consumer-requests.ts';
 import { forgottenAt } from '../stream/forgotten.ts';
 import { readStream, subjectCounts } from '../stream/read-stream.ts';
 import { CONNECTION_RULES } from './connection-causes.ts';
+import { copyFacts } from './doctor/copy-facts.ts';
+import { keptLines } from './doctor/refusals.ts';
 import { processCause } from './node-causes.ts';
 
 /** Long enough to see whether messages arrive. */

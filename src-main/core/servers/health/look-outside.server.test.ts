@@ -2,7 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { jetstreamManager } from '@nats-io/jetstream';
 import { expect, test } from 'vitest';
 import { ConfiguredServer, startConfiguredCluster, until } from '../../../../broker/testing/index.ts';
-import { openWith } from '../site/testing/open-with.ts';
+import { openWith } from '../connection/testing/open-with.ts';
 
 test('the system account audits the servers, another login only its own streams', async () => {
   await using server = await ConfiguredServer.start(`system_account: SYS

@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import type { HealthReport } from '#domain/health/report.ts';
 import { startConfiguredCluster, until } from '../../../../broker/testing/index.ts';
 import type { ValueOf } from '../../../contract/index.ts';
-import { openWith } from '../site/testing/open-with.ts';
+import { openWith } from '../connection/testing/open-with.ts';
 
 /** Longer than a finding must last to be news. */
 const LASTING_MS = 20_000;

@@ -2,7 +2,7 @@ import type { NodeName } from '#domain/lab/node.ts';
 import type { RaftGroup } from '#domain/lab/raft.ts';
 import type { ConsumerPosition, StreamFacts } from '#domain/message/message.ts';
 import type { ConsumerDetail } from '../../../../broker/monitor/index.ts';
-import { bestOf, holdings, type Holding, type NodeAnswer } from '../stream/node-answers.ts';
+import { bestOf, holdings, type Holding, type NodeAnswer } from '../site/node-answers.ts';
 
 /** Maximum number of consumer positions in a list. Others are only counted. */
 const MOST_POSITIONS = 200;

@@ -6,9 +6,9 @@ import { Jsz, type ConsumerDetail, type StreamDetail } from '../../../../broker/
 import type { Cell } from '../../ground/serve/cell.ts';
 import type { AccountSession } from '../../ground/session/account-session.ts';
 import type { Advisory } from '../../ground/session/advisory.ts';
-import type { NodeAnswer } from '../stream/node-answers.ts';
 import { findStreams, type Denied } from './find-streams.ts';
 import { groupOf, silentGroup } from './group-of.ts';
+import type { NodeAnswer } from './node-answers.ts';
 import type { SiteWatch } from './site.ts';
 
 /** In a cluster, one list of 200 streams costs its servers about 300 messages, so long lists are read less often. */

@@ -1,3 +1,4 @@
+import type { AccountExtras } from '#domain/access/lab-access.ts';
 import type { NodeName, NodeState } from '#domain/lab/node.ts';
 import type { RaftGroup } from '#domain/lab/raft.ts';
 import type { HeardPublish } from '../../../../broker/link/index.ts';
@@ -7,7 +8,7 @@ import type { Cell } from '../../ground/serve/cell.ts';
 import type { AccountSession } from '../../ground/session/account-session.ts';
 import type { Server } from '../../ground/session/dial.ts';
 import type { Pace } from '../../ground/session/pinned-connection.ts';
-import type { NodeAnswer } from '../stream/node-answers.ts';
+import type { NodeAnswer } from './node-answers.ts';
 
 /**
  * The servers that a service works on: the lab, or a cluster of somebody else. The services of streams, messages and
@@ -27,6 +28,14 @@ export interface Site {
   onRun(tell: () => void): () => void;
   /** Calls `end` each time before the run ends, so that its users can finish first. */
   beforeStop(end: () => void | Promise<void>): void;
+}
+
+/** Servers that stay connected until they are released. */
+export interface OpenedSite {
+  site: Site;
+  /** Mappings and users; `null` where Jetlab cannot read the configuration of the servers. */
+  extras: AccountExtras | null;
+  release(): void;
 }
 
 /** What is known about the servers. */

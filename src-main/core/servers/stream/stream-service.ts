@@ -3,16 +3,16 @@ import { isDeepStrictEqual } from 'node:util';
 import type { ConsumerSummary } from '#domain/consumer/consumer.ts';
 import { LastKnownStream, type StreamSummary } from '#domain/stream/stream.ts';
 import { stream as streamPart } from '../../../contract/stream.ts';
+import { act, unheard, type ActionListener } from '../../ground/serve/act.ts';
 import { Cell } from '../../ground/serve/cell.ts';
 import { serve, type Served } from '../../ground/serve/serve.ts';
 import type { SeenStream, SiteStore } from '../../ground/workspace/lab-store.ts';
-import { act, unheard, type ActionListener } from '../site/act.ts';
 import type { Site } from '../site/site.ts';
 import type { SubjectNames } from '../site/subject-names.ts';
-import type { SnapshotService } from '../snapshot/snapshot-service.ts';
-import type { Transfers } from '../snapshot/transfers.ts';
 import { rememberStreams } from './seen-streams.ts';
 import { streamHandlers } from './serve-streams.ts';
+import type { SnapshotService } from './snapshot/snapshot-service.ts';
+import type { Transfers } from './snapshot/transfers.ts';
 import { streamSummaries } from './stream-summaries.ts';
 
 /** How often to save the last known figures if nothing else has changed. */

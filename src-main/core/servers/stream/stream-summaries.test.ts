@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { RaftGroup } from '#domain/lab/raft.ts';
 import { sampleGroup } from '#domain/lab/testing/samples.ts';
 import { Jsz } from '#domain/monitor/jsz.ts';
-import type { NodeAnswer } from './node-answers.ts';
+import type { NodeAnswer } from '../site/node-answers.ts';
 import { streamSummaries } from './stream-summaries.ts';
 
 function group(leader: string | null, stream = 'ORDERS', nodes = ['n1', 'n2', 'n3']): RaftGroup {

@@ -2,7 +2,7 @@ import type { NodeName } from '#domain/lab/node.ts';
 import type { RaftGroup } from '#domain/lab/raft.ts';
 import type { StreamSummary } from '#domain/stream/stream.ts';
 import type { StreamDetail } from '../../../../broker/monitor/index.ts';
-import { bestOf, holdings, isUntold, type NodeAnswer } from './node-answers.ts';
+import { bestOf, holdings, isUntold, type NodeAnswer } from '../site/node-answers.ts';
 
 /**
  * The streams with their figures, by name, from the answers of the monitor ports. So a stream without a leader cannot

@@ -3,7 +3,7 @@ import { consumerFilters } from '#domain/design/document.ts';
 import { needsOldName, type Renaming } from '#domain/design/rename/renaming.ts';
 import type { AccountSession } from '../../../ground/session/account-session.ts';
 import { readFromLeader } from '../../../servers/bucket/read-message.ts';
-import { readConsumer } from '../../../servers/consumer/consumer-requests.ts';
+import { readConsumer } from '../../../servers/stream/consumer-requests.ts';
 
 /** Consumers that would skip messages if they let go of the old name now, as sentences. */
 export async function unreadOldNames(account: AccountSession, live: LiveAssets, renaming: Renaming): Promise<string[]> {

@@ -17,7 +17,7 @@ import { traffic } from '../../../../contract/apps/design/traffic.ts';
 import type { InputOf } from '../../../../contract/index.ts';
 import { Cell } from '../../../ground/serve/cell.ts';
 import { serve, type Served } from '../../../ground/serve/serve.ts';
-import { asText } from '../../../servers/kv/import/parsed-key.ts';
+import { asText } from '../../../servers/bucket/kv/import/parsed-key.ts';
 import type { Site } from '../../../servers/site/site.ts';
 import { openTaskConnection } from '../../../servers/site/task-connection.ts';
 import type { Applier } from '../applier.ts';

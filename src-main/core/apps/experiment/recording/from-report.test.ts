@@ -2,8 +2,8 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { contract } from '../../../../contract/index.ts';
-import { describeReplay } from '../../../lab/recording/describe-replay.ts';
-import { TestRecording } from '../../../lab/recording/testing/test-recording.ts';
+import { describeReplay } from '../../../lab/timeline/recording/describe-replay.ts';
+import { TestRecording } from '../../../lab/timeline/recording/testing/test-recording.ts';
 import { tempFolder } from '../../../testing/temp-folder.ts';
 import { experimentReports } from './from-report.ts';
 

@@ -3,9 +3,9 @@ import { JetlabError } from '#domain/errors.ts';
 import { ExperimentRun, type ExperimentStatus } from '#domain/experiment/experiment.ts';
 import { deltaOf } from '#domain/replay/delta.ts';
 import { readReport, type ReportHistory } from '../../../../../broker/experiment/index.ts';
-import { writeLine, type ChunkLine } from '../../../lab/recording/lines.ts';
-import type { ReplayContent } from '../../../lab/recording/replay-file.ts';
-import type { Reports } from '../../../lab/recording/reports.ts';
+import { writeLine, type ChunkLine } from '../../../lab/timeline/recording/lines.ts';
+import type { ReplayContent } from '../../../lab/timeline/recording/replay-file.ts';
+import type { Reports } from '../../../lab/timeline/recording/reports.ts';
 import { reportEvents } from './report-events.ts';
 
 const EVERY_MS = 250;

@@ -4,7 +4,7 @@ import { unzipSync, Zip, ZipDeflate } from 'fflate';
 import { JetlabError } from '#domain/errors.ts';
 import { CaseAbout } from '#domain/project/case.ts';
 import { formatBytes } from '#domain/text/bytes.ts';
-import { NewFile } from '../../../ground/files/new-file.ts';
+import { NewFile } from '../../../ground/workspace/files/new-file.ts';
 
 /*
  * A case is a ZIP archive:

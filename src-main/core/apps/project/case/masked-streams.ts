@@ -8,19 +8,19 @@ import { ConsumerConfig } from '#domain/consumer/config/schema.ts';
 import { StreamConfig } from '#domain/stream/config/schema.ts';
 import type { StreamDetail } from '#domain/stream/stream.ts';
 import { formatCountOf } from '#domain/text/count.ts';
-import { consumerDetail } from '../../../servers/consumer/consumer-info.ts';
-import { createConsumer, listConsumers } from '../../../servers/consumer/consumer-requests.ts';
-import { labConfig } from '../../../servers/copy/lab-config.ts';
-import type { Mask } from '../../../servers/copy/mask.ts';
-import { originsFirst } from '../../../servers/copy/order.ts';
-import { headersOf } from '../../../servers/publish/outgoing.ts';
-import { publishOne } from '../../../servers/publish/publish-one.ts';
+import { labConfig } from '../../../servers/connection/copy/lab-config.ts';
+import type { Mask } from '../../../servers/connection/copy/mask.ts';
+import { originsFirst } from '../../../servers/connection/copy/order.ts';
+import { headersOf } from '../../../servers/message/publish/outgoing.ts';
+import { publishOne } from '../../../servers/message/publish/publish-one.ts';
+import { isActing, takes } from '../../../servers/message/transfer/check-file.ts';
+import { readRange } from '../../../servers/message/transfer/read-stream.ts';
 import type { Site } from '../../../servers/site/site.ts';
 import { openTaskConnection } from '../../../servers/site/task-connection.ts';
+import { consumerDetail } from '../../../servers/stream/consumer-info.ts';
+import { createConsumer, listConsumers } from '../../../servers/stream/consumer-requests.ts';
 import { createStream } from '../../../servers/stream/create-stream.ts';
 import { settledMeta } from '../../../servers/stream/meta-quorum.ts';
-import { isActing, takes } from '../../../servers/transfer/check-file.ts';
-import { readRange } from '../../../servers/transfer/read-stream.ts';
 
 /*
  * The files of a server cannot be masked, so a case with masks has a copy of each stream: a file with a line for the stream

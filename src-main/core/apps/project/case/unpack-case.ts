@@ -4,7 +4,7 @@ import { z } from 'zod';
 import { JetlabError } from '#domain/errors.ts';
 import { LabState } from '#domain/lab/lab-state.ts';
 import { CASE_EXTENSION, type CaseAbout } from '#domain/project/case.ts';
-import { safeSegment } from '../../../ground/files/file-name.ts';
+import { safeSegment } from '../../../ground/workspace/files/file-name.ts';
 import { workspaceFiles } from '../../../ground/workspace/paths.ts';
 import { linkProject, PROJECT_FILE, projectWorkspace } from '../../../ground/workspace/project-folder.ts';
 import { KeptRuns, RequestHistory } from '../request/request-history.ts';

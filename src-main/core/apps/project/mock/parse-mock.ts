@@ -1,5 +1,5 @@
 import { MockFile } from '#domain/mock/mock-file.ts';
-import { readYamlFile, type ReadYaml } from '../../../ground/yaml/read-yaml-file.ts';
+import { readYamlFile, type ReadYaml } from '../../../ground/workspace/files/yaml/read-yaml-file.ts';
 import { plainSecrets } from '../request/plain-secrets.ts';
 
 /** Reads the YAML of a mock. Problems are in the order of the text. */

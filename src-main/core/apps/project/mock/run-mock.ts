@@ -7,7 +7,7 @@ import type { MockCall } from '#domain/mock/mock.ts';
 import { MOCK_HEADER } from '#domain/mock/who-answered.ts';
 import { jsonOr } from '#domain/request/differences.ts';
 import { Filler, textOf } from '#domain/request/fill-in.ts';
-import { headersOf } from '../../../servers/publish/outgoing.ts';
+import { headersOf } from '../../../servers/message/publish/outgoing.ts';
 
 const SHOWN_CHARACTERS = 500;
 

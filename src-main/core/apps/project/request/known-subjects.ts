@@ -1,6 +1,6 @@
 import { completeSubject } from '#domain/subject/complete.ts';
 import type { Host } from '../../../../contract/index.ts';
-import type { SchemaBook } from '../../../servers/payload/schema/schema-book.ts';
+import type { SchemaBook } from '../../../servers/message/payload/schema/schema-book.ts';
 import { callOther } from '../call-other.ts';
 
 const MOST = 60;

@@ -1,5 +1,5 @@
 import { RequestSequence, SingleRequest, type RequestFile, type RequestStep } from '#domain/request/request-file.ts';
-import { readYamlFile, type ReadYaml, type Wrong } from '../../../ground/yaml/read-yaml-file.ts';
+import { readYamlFile, type ReadYaml, type Wrong } from '../../../ground/workspace/files/yaml/read-yaml-file.ts';
 import { plainSecrets } from './plain-secrets.ts';
 
 type Sequence = typeof RequestSequence._output;

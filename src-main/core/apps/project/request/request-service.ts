@@ -6,7 +6,7 @@ import { request as part } from '../../../../contract/apps/project/request.ts';
 import type { Host, ValueOf } from '../../../../contract/index.ts';
 import { Cell } from '../../../ground/serve/cell.ts';
 import { serve, type Served } from '../../../ground/serve/serve.ts';
-import type { SchemaBook } from '../../../servers/payload/schema/schema-book.ts';
+import type { SchemaBook } from '../../../servers/message/payload/schema/schema-book.ts';
 import { watchFolder } from '../../shared/watch-folder.ts';
 import { environmentOf, folderOf, projectOf } from '../project-folders.ts';
 import { folderCell } from '../watch-project.ts';

@@ -5,7 +5,7 @@ import { gzipSync } from 'node:zlib';
 import protobuf from 'protobufjs';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { linkProject } from '../../../ground/workspace/project-folder.ts';
-import { schemasOf } from '../../../servers/payload/schema/schema-book.ts';
+import { schemasOf } from '../../../servers/message/payload/schema/schema-book.ts';
 import { readProject } from '../read-project.ts';
 import { projectSchemas, readSchemas } from './project-schemas.ts';
 

@@ -1,7 +1,7 @@
 import { JetlabError } from '#domain/errors.ts';
 import { checkLecture } from '#domain/lecture/check-lecture.ts';
 import { LectureFile } from '#domain/lecture/lecture-file.ts';
-import { readYamlFile, type ReadYaml } from '../../../ground/yaml/read-yaml-file.ts';
+import { readYamlFile, type ReadYaml } from '../../../ground/workspace/files/yaml/read-yaml-file.ts';
 import { YamlShelf, type ShelfParts } from '../../shared/yaml-shelf.ts';
 
 /** Reads the YAML of a lecture. Problems are in the order of the text. If there are any, there is no lecture. */

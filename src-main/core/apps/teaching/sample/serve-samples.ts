@@ -4,7 +4,7 @@ import { clientUrls } from '#domain/lab/client-urls.ts';
 import type { SampleName } from '#domain/lesson/samples.ts';
 import { sample } from '../../../../contract/apps/teaching/sample.ts';
 import { serve, type Served } from '../../../ground/serve/serve.ts';
-import type { LabService } from '../../../lab/lab-service.ts';
+import type { LabService } from '../../../lab/cluster/lab-service.ts';
 
 /** Starts and kills the sample programs. They end with the lab. */
 export function serveSamples(lab: LabService, entry: string): Served<typeof sample> {

@@ -1,0 +1,87 @@
+import { existsSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+
+/** Files and folders that a core needs. */
+export interface CoreEntries {
+  /** The files of the processes that it starts. */
+  brokerHost: string;
+  load: string;
+  experimentClients: string;
+  faultClient: string;
+  /** The sample programs of lessons. */
+  sample: string;
+  /** The file of the thread that decodes payloads. */
+  payloadWorker: string;
+  /** The file of the thread that reads long texts of keys. */
+  importWorker: string;
+  /** The file of the thread that searches a stream. */
+  searchWorker: string;
+  /** The folder of the experiments that come with Jetlab. */
+  catalogue: string;
+  /** The folder of the lessons that come with Jetlab. */
+  course: string;
+  /** The folder of the lectures that come with Jetlab. */
+  lectures: string;
+  /** The folder of the lab states that come with Jetlab. */
+  labStates: string;
+}
+
+export interface HostEntries {
+  entries: CoreEntries;
+  /** The built pages; `null` if there is no build. */
+  rendererDir: string | null;
+  /** The folder of the nats-server in a packaged app. */
+  bundledDir: string | undefined;
+}
+
+/**
+ * Paths of the other parts of Jetlab, for an entry file from the build (`out/main/web.js`) or from the source
+ * (`src-main/web/main.ts`).
+ *
+ * @param entryUrl `import.meta.url` of the entry file itself, because the build may move shared code to another folder
+ */
+export function hostEntries(entryUrl: string): HostEntries {
+  const file = fileURLToPath(entryUrl);
+  const folder = dirname(file);
+  const isSource = file.endsWith('.ts');
+  const root = join(folder, '../..', '../..');
+  const catalogue = join(root, 'resources', 'experiments');
+  const course = join(root, 'resources', 'lessons');
+  const lectures = join(root, 'resources', 'lectures');
+  const labStates = join(root, 'resources', 'lab-states');
+  const renderer = join(root, 'out', 'renderer');
+  return {
+    entries: isSource
+      ? {
+          brokerHost: join(root, 'broker', 'host', 'main.ts'),
+          load: join(root, 'broker', 'load', 'main.ts'),
+          experimentClients: join(root, 'broker', 'experiment', 'client', 'main.ts'),
+          faultClient: join(root, 'broker', 'fault-client', 'main.ts'),
+          sample: join(root, 'src-main/core/apps/teaching/sample/main.ts'),
+          payloadWorker: join(root, 'src-main/core/servers/message/payload/worker.ts'),
+          importWorker: join(root, 'src-main/core/servers/bucket/kv/import/worker.ts'),
+          searchWorker: join(root, 'src-main/core/servers/message/search/worker.ts'),
+          catalogue,
+          course,
+          lectures,
+          labStates,
+        }
+      : {
+          brokerHost: join(folder, 'broker-host.js'),
+          load: join(folder, 'load.js'),
+          experimentClients: join(folder, 'experiment-clients.js'),
+          faultClient: join(folder, 'fault-client.js'),
+          sample: join(folder, 'sample.js'),
+          payloadWorker: join(folder, 'payload-worker.js'),
+          importWorker: join(folder, 'import-worker.js'),
+          searchWorker: join(folder, 'search-worker.js'),
+          catalogue,
+          course,
+          lectures,
+          labStates,
+        },
+    rendererDir: existsSync(join(renderer, 'index.html')) ? renderer : null,
+    bundledDir: root.endsWith('app.asar') ? join(root, '../..', 'nats-server') : undefined,
+  };
+}

@@ -1,0 +1,19 @@
+import { JetlabError } from '#domain/errors.ts';
+import { window } from '../../../../contract/window.ts';
+import { Cell } from '../../serve/cell.ts';
+import { serve } from '../../serve/serve.ts';
+
+const refuse = (): never => {
+  throw new JetlabError('not-allowed', {
+    reason: 'this page is in a browser, and only the desktop app has a window of its own',
+    wayOut: 'Use the menu of your browser.',
+  });
+};
+
+/** The window part of the contract for pages in a browser. The desktop app has its own (`desktop/window-part.ts`). */
+export const noWindow = serve(window, {
+  'window.value': () => new Cell(null),
+  'window.act': refuse,
+  'window.openAtLogin': refuse,
+  'window.takeOpened': refuse,
+});

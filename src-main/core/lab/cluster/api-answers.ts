@@ -1,0 +1,36 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import type { AccountSession } from '../../ground/session/account-session.ts';
+
+/** An answer takes a few milliseconds. A server that ignored the first request answers a later one. */
+const FIRST_TRY_MS = 100;
+/** Each attempt gets more time than the one before, because the machine may be slow. */
+const PATIENCE_GROWS = 1.4;
+const LONGEST_TRY_MS = 2_000;
+const PAUSE_MS = 25;
+/** Longer than any measured delay. If a node ends in the meantime, there may never be an answer. */
+const PATIENCE_MS = 20_000;
+
+/**
+ * Sends requests to the account's JetStream API until it answers. After a restart with data, a new meta leader may
+ * ignore requests for about a second although every node reports itself as healthy (measured with 2.15.1). An
+ * application that connects then would get a timeout. Returns `false` if there was no answer in time, or if the run is
+ * over.
+ */
+export async function untilApiAnswers(account: AccountSession, over: AbortSignal): Promise<boolean> {
+  const deadline = performance.now() + PATIENCE_MS;
+  for (let withinMs = FIRST_TRY_MS; !over.aborted && performance.now() < deadline; withinMs *= PATIENCE_GROWS) {
+    if (await isAnswered(account, Math.min(withinMs, LONGEST_TRY_MS))) return true;
+    await delay(PAUSE_MS);
+  }
+  return false;
+}
+
+async function isAnswered(account: AccountSession, withinMs: number): Promise<boolean> {
+  try {
+    const manager = await account.manager('$JS.API.INFO', withinMs);
+    await manager.getAccountInfo();
+    return true;
+  } catch {
+    return false;
+  }
+}

@@ -1,0 +1,24 @@
+import type { Actor, NodeName, NodeState } from '#domain/lab/node.ts';
+import type { RaftGroup } from '#domain/lab/raft.ts';
+import { unheard, type ActionListener } from '../../ground/serve/act.ts';
+import type { Advisory } from '../../ground/session/advisory.ts';
+
+/** Events of the lab, for the timeline. Called at once, in order, and not awaited. */
+export interface LabListener extends ActionListener {
+  onLab(change: 'started' | 'ready' | 'stopping' | 'stopped' | 'failed', by: Actor | null, words: string): void;
+  onNodeState(node: NodeName, state: NodeState, previous: NodeState, by: Actor | null): void;
+  /** `before` is the earlier state of the group; `null` if it was unknown. */
+  onElected(advisory: Advisory, before: RaftGroup | null): void;
+  onAdvisory(advisory: Advisory): void;
+  /** The present state of the groups: terms, leaders, quorum. */
+  onGroups(groups: readonly RaftGroup[]): void;
+}
+
+export const nobody: LabListener = {
+  ...unheard,
+  onLab: () => {},
+  onNodeState: () => {},
+  onElected: () => {},
+  onAdvisory: () => {},
+  onGroups: () => {},
+};

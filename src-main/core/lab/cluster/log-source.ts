@@ -1,0 +1,36 @@
+import type { LogLine, NodeName } from '#domain/lab/node.ts';
+import type { ItemSource } from '../../ground/serve/serve.ts';
+import type { LabService } from './lab-service.ts';
+
+/**
+ * The log of the given nodes, or of all that the lab has, across runs of the lab. A new run starts with new lines;
+ * readers keep the lines that they have.
+ */
+export function logSource(lab: LabService, chosen: readonly NodeName[] | 'all'): ItemSource<LogLine> {
+  return {
+    subscribe(deliver) {
+      let stop = (): void => {};
+      let isFresh = true;
+      const attach = (): void => {
+        stop();
+        isFresh = true;
+        const run = lab.runOrNull;
+        const nodes = chosen === 'all' ? lab.board.allNodes : chosen;
+        stop =
+          run === null || nodes.length === 0
+            ? () => {}
+            : run.host.followLog([...nodes], (items, dropped) => {
+                deliver({ items, dropped }, isFresh);
+                isFresh = false;
+              });
+      };
+      deliver({ items: [], dropped: 0 }, true);
+      const unlisten = lab.onRun(attach);
+      attach();
+      return () => {
+        unlisten();
+        stop();
+      };
+    },
+  };
+}

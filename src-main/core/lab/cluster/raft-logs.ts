@@ -1,0 +1,71 @@
+import { isDeepStrictEqual } from 'node:util';
+import type { RaftLog } from '#domain/lab/raft.ts';
+import { Cell } from '../../ground/serve/cell.ts';
+import type { ValueSource } from '../../ground/serve/serve.ts';
+import type { LabService } from './lab-service.ts';
+
+const MOST_RECORDED = 12;
+
+/** The logs of the watched Raft groups, updated with each answer of the nodes. */
+export class RaftLogs {
+  readonly #lab: LabService;
+  readonly #cells = new Map<string, Cell<RaftLog | null>>();
+  /** The recorder watches these all the time, so they are no reason to ask often. */
+  readonly #all = new Cell<RaftLog[]>([], { measureEveryMs: 1_000 });
+
+  constructor(lab: LabService) {
+    this.#lab = lab;
+    lab.watch.onAssets(() => this.#heard());
+    lab.watch.alsoWatchedBy(() => this.#cells.size > 0);
+  }
+
+  get all(): ValueSource<RaftLog[]> {
+    return this.#all;
+  }
+
+  /** All watchers of a group share one source. It is removed with the last watcher. */
+  of(group: string): ValueSource<RaftLog | null> {
+    return {
+      subscribe: (deliver) => {
+        let cell = this.#cells.get(group);
+        if (cell === undefined) {
+          cell = new Cell<RaftLog | null>(this.#lab.watch.raftLogOf(group), {
+            onWatched: (isWatched) => {
+              if (!isWatched) this.#cells.delete(group);
+              this.#lab.watch.watchersChanged();
+            },
+          });
+          this.#cells.set(group, cell);
+        }
+        return cell.subscribe(deliver);
+      },
+    };
+  }
+
+  #heard(): void {
+    if (this.#all.isWatched) this.#hearAll();
+    for (const [group, cell] of this.#cells) {
+      const log = this.#lab.watch.raftLogOf(group);
+      if (isSame(cell.value, log)) continue;
+      const isElection = cell.value?.leader !== log?.leader || cell.value?.term !== log?.term;
+      cell.set(log, isElection ? 'now' : 'measure');
+    }
+  }
+
+  #hearAll(): void {
+    const withRaft = this.#lab.board.groups.value.filter((group) => group.term !== null);
+    const rank = (kind: string) => (kind === 'consumer' ? 1 : 0);
+    const logs = withRaft
+      .toSorted((a, b) => rank(a.kind) - rank(b.kind))
+      .slice(0, MOST_RECORDED)
+      .flatMap(({ id }) => this.#lab.watch.raftLogOf(id) ?? []);
+    const before = this.#all.value;
+    if (logs.length === before.length && logs.every((log, i) => isSame(before[i] ?? null, log))) return;
+    this.#all.set(logs, 'measure');
+  }
+}
+
+/** A new time alone is not a change. */
+function isSame(a: RaftLog | null, b: RaftLog | null): boolean {
+  return a === null || b === null ? a === b : isDeepStrictEqual({ ...a, at: 0 }, { ...b, at: 0 });
+}

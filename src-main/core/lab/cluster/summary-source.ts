@@ -1,0 +1,35 @@
+import { isDeepStrictEqual } from 'node:util';
+import type { LabSnapshot, LabSummary } from '#domain/lab/lab.ts';
+import type { LoadStatus } from '#domain/lab/load.ts';
+import { Cell } from '../../ground/serve/cell.ts';
+import type { ValueSource } from '../../ground/serve/serve.ts';
+import { isUp } from './phase.ts';
+
+interface SummarySources {
+  lab: ValueSource<LabSnapshot>;
+  faults: ValueSource<{ endedAt: number | null }[]>;
+  load: ValueSource<LoadStatus>;
+}
+
+/** The lab in a few facts. Taps its sources, which then do not count as watched. */
+export class SummarySource {
+  readonly value = new Cell<LabSummary>({
+    ...{ phase: 'off', up: 0, nodes: 0, faults: 0 },
+    ...{ load: null, experiment: null, lesson: null },
+  });
+
+  constructor(sources: SummarySources) {
+    sources.lab.tap?.(({ phase, nodes }) =>
+      this.change({ phase, up: nodes.filter(({ state }) => isUp(state)).length, nodes: nodes.length }),
+    );
+    sources.faults.tap?.((all) => this.change({ faults: all.filter(({ endedAt }) => endedAt === null).length }));
+    sources.load.tap?.((load) =>
+      this.change({ load: load.at === 'idle' || load.at === 'ended' ? null : load.plan.stream }),
+    );
+  }
+
+  change(part: Partial<LabSummary>): void {
+    const next = { ...this.value.value, ...part };
+    if (!isDeepStrictEqual(next, this.value.value)) this.value.set(next);
+  }
+}

@@ -1,0 +1,29 @@
+import { requireAllowed } from '#domain/lab/acts.ts';
+import type { NodeName, WipePreview } from '#domain/lab/node.ts';
+import type { SeenStream } from '../../ground/workspace/lab-store.ts';
+import type { LabService } from './lab-service.ts';
+import { measureFolder, removeFolder } from './storage.ts';
+
+/** What would be lost by wiping the node, and which data other nodes have. */
+export async function previewWipe(lab: LabService, node: NodeName, seen: readonly SeenStream[]): Promise<WipePreview> {
+  const { bytes, files } = await measureFolder(lab.storeDir(node));
+  const streams = seen
+    .filter((stream) => stream.replicas.includes(node))
+    .map((stream) => ({
+      name: stream.name,
+      messages: stream.messages,
+      bytes: stream.bytes,
+      keptBy: stream.replicas.filter((replica) => replica !== node).toSorted(),
+    }));
+  return { node, bytes, files, streams };
+}
+
+/** Deletes all stored data of the node. Only while it has no process. Returns what was lost. */
+export async function wipe(lab: LabService, node: NodeName, seen: readonly SeenStream[]): Promise<WipePreview> {
+  requireAllowed(node, 'wipe', lab.board.state(node));
+  const lost = await previewWipe(lab, node, seen);
+  const run = lab.runOrNull;
+  if (run === null) await removeFolder(lab.storeDir(node));
+  else await run.cluster.wipeNode(node);
+  return lost;
+}

@@ -1,0 +1,92 @@
+import { constants, copyFileSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { readFile } from 'node:fs/promises';
+import { dirname, join, resolve } from 'node:path';
+import { promisify } from 'node:util';
+import { gunzip, gzip } from 'node:zlib';
+import { JetlabError } from '#domain/errors.ts';
+import type { TimelineEvent } from '#domain/lab/timeline.ts';
+import { downloadsFolder } from '../../../ground/workspace/files/downloads-folder.ts';
+import { numbered, safeSegment } from '../../../ground/workspace/files/file-name.ts';
+import { MOST_UNPACKED } from './bounds.ts';
+import type { RecordingFolder } from './recording-folder.ts';
+import { writeReplay, type ReplayContent } from './replay-file.ts';
+import type { SessionRecorder } from './session-recorder.ts';
+import { withoutPaths } from './without-paths.ts';
+
+const EXTENSION = '.jetlab-replay';
+const MOST_NUMBERED = 1_000;
+
+/**
+ * Prepares the recording for another machine, without the paths of this one. A running recording is saved up to now.
+ */
+export async function packRecording(
+  folder: RecordingFolder,
+  o: {
+    recorder: SessionRecorder | null;
+    events(range: { from: number; to: number }): TimelineEvent[];
+    version: string;
+    workspace: string;
+  },
+): Promise<Buffer> {
+  const fresh = (await o.recorder?.packed()) ?? null;
+  const clean = withoutPaths(o.workspace);
+  const chunks: ReplayContent['chunks'] = [];
+  for (const chunk of folder.chunks) {
+    const packed = await repacked(await readFile(folder.chunkPath(chunk)), clean);
+    chunks.push({ from: chunk.from, until: chunk.until, packed });
+  }
+  if (fresh) chunks.push({ ...fresh, packed: await repacked(fresh.packed, clean) });
+  const [first] = chunks;
+  const last = chunks.at(-1);
+  if (!first || !last) throw new JetlabError('recording-unknown', { recording: folder.about.id });
+  const { name, origin, dropped, marks } = folder.about;
+  const told = folder.readEvents() ?? o.events({ from: first.from, to: last.until });
+  const events = JSON.parse(clean(JSON.stringify(told))) as TimelineEvent[];
+  return writeReplay({ name, origin, dropped, marks, events, chunks }, o.version);
+}
+
+async function repacked(packed: Uint8Array, clean: (json: string) => string): Promise<Uint8Array> {
+  const text = (await promisify(gunzip)(packed, { maxOutputLength: MOST_UNPACKED })).toString();
+  return await promisify(gzip)(clean(text));
+}
+
+/** Writes the file. Never overwrites another one. @throws JetlabError `file-unwritable` */
+export async function saveFile(file: Buffer, name: string, wanted: string | null): Promise<string> {
+  if (wanted !== null) return writeNew(file, resolve(wanted));
+  const dir = await downloadsFolder();
+  const fileName = `${safeSegment(name)}${EXTENSION}`;
+  for (let count = 1; count < MOST_NUMBERED; count += 1) {
+    try {
+      return writeNew(file, join(dir, numbered(fileName, count)));
+    } catch (error) {
+      if (!isTaken(error)) throw error;
+    }
+  }
+  throw new JetlabError('file-unwritable', {
+    path: join(dir, fileName),
+    reason: 'too many files with this name already exist',
+  });
+}
+
+function writeNew(file: Buffer, path: string): string {
+  const part = `${path}.${process.pid}.part`;
+  try {
+    mkdirSync(dirname(path), { recursive: true });
+    writeFileSync(part, file);
+    copyFileSync(part, path, constants.COPYFILE_EXCL);
+    return path;
+  } catch (cause) {
+    const reason = isExisting(cause) ? 'a file with this name already exists' : String((cause as Error).message);
+    throw new JetlabError('file-unwritable', { path, reason }, { cause });
+  } finally {
+    rmSync(part, { force: true });
+  }
+}
+
+function isTaken(error: unknown): boolean {
+  return error instanceof JetlabError && isExisting(error.cause);
+}
+
+function isExisting(error: unknown): boolean {
+  return error instanceof Error && 'code' in error && error.code === 'EEXIST';
+}

@@ -1,0 +1,51 @@
+import { isJetlabError } from '#domain/errors.ts';
+import type { AccountSession } from '../../../ground/session/account-session.ts';
+import { patiently } from '../../../ground/session/patiently.ts';
+import { findMeta } from './find-object.ts';
+import { chunkSubject, streamOf } from './names.ts';
+import { ACK_MS } from './patience.ts';
+
+/** Deletes the chunks of a nuid. Retries during elections. @param signal stops waiting for a leader */
+export async function purgeChunks(
+  account: AccountSession,
+  bucket: string,
+  nuid: string,
+  signal: AbortSignal | null = null,
+): Promise<number> {
+  const stream = streamOf(bucket);
+  const context = { request: `removing chunks of ${stream}`, stream, timeoutMs: ACK_MS };
+  const answer = await patiently(signal, () =>
+    account.request(`$JS.API.STREAM.PURGE.${stream}`, { filter: chunkSubject(bucket, nuid) }, context),
+  );
+  return typeof answer['purged'] === 'number' ? answer['purged'] : 0;
+}
+
+/** Chunks that may be deleted, and the subject for the name of their object. */
+export interface ForsakenChunks {
+  bucket: string;
+  nuid: string;
+  /** Missing in records of older versions. */
+  subject?: string | undefined;
+}
+
+/**
+ * Deletes chunks that no object uses any more. First asks the leader, because the name may have been written just
+ * before the host ended, or without an ack. If the bucket no longer exists, the chunks do not either.
+ *
+ * @throws any other error; then the record must be kept
+ */
+export async function removeForsaken(
+  account: AccountSession,
+  { bucket, nuid, subject }: ForsakenChunks,
+  signal: AbortSignal | null = null,
+): Promise<void> {
+  // Without a subject this cannot be checked. The search for leftover chunks finds them.
+  if (subject === undefined) return;
+  try {
+    const now = await patiently(signal, () => findMeta(account, bucket, subject, 'leader'));
+    if (now !== null && !now.deleted && now.entry.nuid === nuid) return;
+    await purgeChunks(account, bucket, nuid, signal);
+  } catch (error) {
+    if (!isJetlabError(error, 'stream-not-found')) throw error;
+  }
+}

@@ -1,0 +1,79 @@
+import type { AccountSession } from '../../../ground/session/account-session.ts';
+import type { SiteStore } from '../../../ground/workspace/lab-store.ts';
+import { removeForsaken, type ForsakenChunks } from './remove-chunks.ts';
+import type { ObjectUpload } from './upload.ts';
+
+const AGAIN_MS = 15_000;
+
+/**
+ * Chunks without a name: those of running uploads, and those that could not be deleted because there was no leader.
+ * Recorded before the first chunk is sent, so that Jetlab can delete them after a crash of the host or a lost quorum.
+ *
+ *     begin ──> under way ──name written, or chunks removed──> end
+ *                   └──────no leader──> left ──tried again──────^
+ */
+export class UnnamedChunks {
+  readonly #account: () => AccountSession;
+  readonly #store: SiteStore;
+  readonly #all = new Map<string, { chunks: ForsakenChunks; isLeft: boolean }>();
+  #timer: NodeJS.Timeout | null = null;
+
+  constructor(o: { account: () => AccountSession; store: SiteStore }) {
+    this.#account = o.account;
+    this.#store = o.store;
+  }
+
+  nuids(bucket: string): string[] {
+    return [...this.#all].flatMap(([nuid, { chunks }]) => (chunks.bucket === bucket ? [nuid] : []));
+  }
+
+  /** Call this before the first chunk is sent. */
+  begin(upload: ObjectUpload): void {
+    this.#all.set(upload.nuid, { chunks: upload.place, isLeft: false });
+    this.#remember();
+  }
+
+  /** The name was written, or the chunks are deleted. */
+  end(nuid: string): void {
+    this.#all.delete(nuid);
+    this.#remember();
+  }
+
+  /** Ends an unfinished upload. @returns a notice if some chunks could not be deleted now */
+  async abort(upload: ObjectUpload): Promise<string | null> {
+    const { left } = await upload.abort();
+    const one = this.#all.get(upload.nuid);
+    if (left === 0 || one === undefined) {
+      this.end(upload.nuid);
+      return null;
+    }
+    one.isLeft = true;
+    this.#again();
+    return `Up to ${left} unused chunks are still in ${one.chunks.bucket}, because its leader did not answer. Jetlab deletes them when it does.`;
+  }
+
+  /** Deletes the remaining chunks, also those of an earlier host. @throws the first error; then all records are kept */
+  async sweep(): Promise<void> {
+    for (const chunks of this.#store.read('object-uploads') ?? [])
+      if (!this.#all.has(chunks.nuid)) this.#all.set(chunks.nuid, { chunks, isLeft: true });
+    for (const [nuid, { chunks, isLeft }] of this.#all) {
+      if (!isLeft) continue;
+      await removeForsaken(this.#account(), chunks);
+      this.end(nuid);
+    }
+  }
+
+  #again(): void {
+    this.#timer ??= setTimeout(() => {
+      this.#timer = null;
+      this.sweep().catch(() => this.#again());
+    }, AGAIN_MS).unref();
+  }
+
+  #remember(): void {
+    this.#store.write(
+      'object-uploads',
+      [...this.#all.values()].map(({ chunks }) => chunks),
+    );
+  }
+}

@@ -1,0 +1,45 @@
+import type { ConnectionId } from '#domain/connection/connection.ts';
+import type { Host } from '../../../contract/index.ts';
+import type { CoreEntries } from '../../ground/workspace/entries.ts';
+import { workspaceFiles } from '../../ground/workspace/paths.ts';
+import type { SitePlug } from '../site-services.ts';
+import type { ConnectionBook } from './connection-book.ts';
+import { RemoteSites } from './remote-sites.ts';
+
+/**
+ * A host for the servers of one connection, without a lab and without a database.
+ *
+ * @returns `refused` rejects if the servers do not tell their streams or consumers. A list then never gets a value
+ */
+export async function openConnection(o: {
+  id: ConnectionId;
+  book: ConnectionBook;
+  workspaceDir: string;
+  entries: CoreEntries;
+  plugs: readonly SitePlug[];
+}): Promise<AsyncDisposable & { host: Host; refused: Promise<never> }> {
+  const sites = new RemoteSites({
+    book: o.book,
+    lab: null,
+    store: { read: () => null, write: () => undefined },
+    files: workspaceFiles(o.workspaceDir),
+    entries: o.entries,
+    plugs: o.plugs,
+    shared: o.book.served,
+    onBug: () => undefined,
+  });
+  try {
+    await sites.ready(o.id);
+  } catch (error) {
+    await sites[Symbol.asyncDispose]();
+    throw error;
+  }
+  const refused = Promise.withResolvers<never>();
+  refused.promise.catch(() => undefined);
+  sites.siteOf(o.id).watch.onFailure(refused.reject);
+  return {
+    host: sites.hostFor(o.id, 'cli'),
+    refused: refused.promise,
+    [Symbol.asyncDispose]: () => sites[Symbol.asyncDispose](),
+  };
+}

@@ -1,0 +1,18 @@
+import { judgeCase, type DoctorCase } from '#domain/doctor/case-file.ts';
+import { explainStay } from '#domain/doctor/stay/explain-stay.ts';
+import { doctor as doctorPart } from '../../../../contract/doctor.ts';
+import { serve, type Served } from '../../../ground/serve/serve.ts';
+import { consumerCase } from './consumer-case.ts';
+import { publishCase } from './publish-case.ts';
+import type { Sources } from './sources.ts';
+import { stayCase } from './stay-case.ts';
+
+/** Finds out why something is stuck: reads the figures, twice where they must stand still, and lets the rules judge. */
+export function serveDoctor(o: Sources): Served<typeof doctorPart> {
+  return serve(doctorPart, {
+    'doctor.consumer': async (of) => judgeCase(await consumerCase(o, of)),
+    'doctor.publish': async (of) => judgeCase(await publishCase(o, of)),
+    'doctor.message': async (of) => explainStay(await stayCase(o, of)),
+    'doctor.case': (of): Promise<DoctorCase> => ('consumer' in of ? consumerCase(o, of) : publishCase(o, of)),
+  });
+}

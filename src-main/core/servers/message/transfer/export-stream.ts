@@ -1,0 +1,53 @@
+import { once } from 'node:events';
+import { createWriteStream } from 'node:fs';
+import { rm } from 'node:fs/promises';
+import type { AccountSession } from '../../../ground/session/account-session.ts';
+import { CSV_HEAD, writeCsv, writeLine } from './message-line.ts';
+import { readRange, type Range } from './read-stream.ts';
+import type { Job } from './transfer-job.ts';
+
+/** How many characters to write at once. One text for a whole batch was slower. */
+const PIECE = 64 * 1024;
+
+/** Writes the messages of a range to a file. After an error or a cancellation, deletes the incomplete file. */
+export async function exportStream(
+  account: AccountSession,
+  o: Range & { format: 'ndjson' | 'csv'; path: string },
+  job: Job,
+): Promise<void> {
+  const file = createWriteStream(o.path, { highWaterMark: 1024 * 1024 });
+  const failed = once(file, 'error').then(([error]) => Promise.reject(error as Error));
+  failed.catch(() => undefined);
+  let done = 0;
+  let bytes = 0;
+  let isWhole = false;
+  const lineOf = o.format === 'csv' ? writeCsv : writeLine;
+  const write = async (text: string): Promise<void> => {
+    const piece = Buffer.from(text);
+    bytes += piece.length;
+    if (!file.write(piece)) await Promise.race([once(file, 'drain'), failed]);
+  };
+  try {
+    if (o.format === 'csv') await write(`${CSV_HEAD}\n`);
+    for await (const messages of readRange(account, o, job.signal)) {
+      if (job.signal.aborted) break;
+      let text = '';
+      for (const message of messages) {
+        text += `${lineOf(message)}\n`;
+        if (text.length < PIECE) continue;
+        await write(text);
+        text = '';
+      }
+      if (text !== '') await write(text);
+      done += messages.length;
+      job.set({ done, bytes });
+    }
+    file.end();
+    await Promise.race([once(file, 'finish'), failed]);
+    job.set({ done, bytes });
+    isWhole = !job.signal.aborted;
+  } finally {
+    file.destroy();
+    if (!isWhole) await rm(o.path, { force: true });
+  }
+}

@@ -1,0 +1,77 @@
+import { JetlabError } from '#domain/errors.ts';
+import { subjectMatches } from '#domain/subject/subject.ts';
+import type { AccountSession } from '../../../ground/session/account-session.ts';
+import { isPassing, patiently } from '../../../ground/session/patiently.ts';
+import { readBatch, type Batch, type DirectQuery, type StoredMessage } from '../direct-get.ts';
+import { readFromLeader } from '../leader-get.ts';
+
+const BATCH = 1_000;
+const BATCH_BYTES = 8 * 1024 * 1024;
+/** Parallel requests to the leader, if each message needs one. */
+const LANES = 32;
+const SILENCE_MS = 20_000;
+
+export interface Range {
+  stream: string;
+  subject: string | null;
+  /** First and last sequence, both included. */
+  from: number;
+  to: number;
+}
+
+/**
+ * The messages of a range in order, without a consumer, in batches. Uses direct reads if the stream allows them,
+ * otherwise one request to the leader per message. Waits while a leader is elected. Requests the next batch while the
+ * caller works on this one.
+ */
+export async function* readRange(
+  account: AccountSession,
+  range: Range,
+  signal: AbortSignal | null = null,
+): AsyncGenerator<StoredMessage[]> {
+  const { stream, subject, to } = range;
+  /** `null` if nobody answers direct reads, because the stream does not allow them or has no leader now. */
+  const read = (seq: number): Promise<Batch | null> => {
+    const from = { seq, ...(subject === null ? {} : { next_by_subj: subject }) };
+    const batch = readBatch(account, stream, from, { count: BATCH, maxBytes: BATCH_BYTES, silenceMs: SILENCE_MS }).then(
+      (found) => (found.isSure ? found : null),
+      (error: unknown) => {
+        if (error instanceof JetlabError && isPassing(error)) return null;
+        throw error;
+      },
+    );
+    // The caller may stop early. Then nobody waits for the next batch, and its error must not be unhandled.
+    batch.catch(() => undefined);
+    return batch;
+  };
+  let next = read(range.from);
+  for (let at = range.from; at <= to;) {
+    const batch = await next;
+    const { messages, last = messages.at(-1)?.seq } =
+      batch === null ? await readByLeader(account, { ...range, from: at }, signal) : { messages: batch.messages };
+    if (last === undefined) return;
+    at = last + 1;
+    if (at <= to) next = read(at);
+    const inRange = messages.filter((one) => one.seq <= to);
+    if (inRange.length > 0) yield inRange;
+  }
+}
+
+/**
+ * The next messages of a range, each with a request of its own. None if there are no more. `last` is the last sequence that
+ * was read, also if its subject is not wanted.
+ */
+async function readByLeader(
+  account: AccountSession,
+  { stream, subject, from, to }: Range,
+  signal: AbortSignal | null,
+): Promise<{ messages: StoredMessage[]; last?: number }> {
+  const read = (query: DirectQuery) => patiently(signal, () => readFromLeader(account, stream, query));
+  const seqs = Array.from({ length: Math.min(LANES, to - from + 1) }, (_, i) => from + i);
+  const found = (await Promise.all(seqs.map((seq) => read({ seq })))).filter((one) => one !== null);
+  const wanted = subject === null ? found : found.filter((one) => subjectMatches(one.subject, subject));
+  if (wanted.length > 0) return { messages: wanted, last: from + seqs.length - 1 };
+  // The leader knows where the next one is.
+  const next = await read({ seq: from + seqs.length, next_by_subj: subject ?? '>' });
+  return { messages: next === null ? [] : [next] };
+}

@@ -1,0 +1,73 @@
+import { z } from 'zod';
+import { ConsumerConfig } from '#domain/consumer/config/schema.ts';
+import type { ConsumerDetail } from '#domain/consumer/consumer.ts';
+import { revisionOf, withoutServerWords } from './own-config.ts';
+
+const count = z.number().catch(0);
+const text = z.string().catch('');
+const textOrNull = z.string().nullable().catch(null);
+const flag = z.boolean().catch(false);
+
+const Position = z
+  .object({ consumer_seq: count, stream_seq: count, last_active: textOrNull })
+  .catch({ consumer_seq: 0, stream_seq: 0, last_active: null });
+
+/**
+ * The used fields of the answer of `$JS.API.CONSUMER.INFO`. Missing fields, or fields of another type, become empty.
+ */
+const Info = z.object({
+  stream_name: text,
+  name: text,
+  created: text,
+  config: ConsumerConfig,
+  delivered: Position,
+  ack_floor: Position,
+  num_ack_pending: count,
+  num_redelivered: count,
+  num_waiting: count,
+  num_pending: count,
+  paused: flag,
+  /** Nanoseconds. */
+  pause_remaining: count,
+  push_bound: flag,
+  priority_groups: z.array(z.object({ group: text, pinned_client_id: textOrNull, pinned_ts: textOrNull })).catch([]),
+  cluster: z
+    .object({
+      leader: textOrNull,
+      raft_group: textOrNull,
+      replicas: z.array(z.object({ name: text, current: flag, offline: flag, lag: count })).catch([]),
+    })
+    .nullable()
+    .catch(null),
+});
+
+/** A CONSUMER.INFO answer (or that of a creation or an update) in the format of the contract. */
+export function consumerDetail(answer: unknown): ConsumerDetail {
+  const info = Info.parse(answer);
+  const config = withoutServerWords(info.config);
+  const isPush = (config.deliver_subject ?? '') !== '';
+  return {
+    stream: info.stream_name,
+    name: info.name,
+    config,
+    revision: revisionOf(config),
+    created: info.created,
+    figures: {
+      num_pending: info.num_pending,
+      num_ack_pending: info.num_ack_pending,
+      num_redelivered: info.num_redelivered,
+      num_waiting: info.num_waiting,
+      delivered: info.delivered,
+      ack_floor: info.ack_floor,
+      paused: info.paused,
+      pauseRemainingMs: info.paused ? info.pause_remaining / 1e6 : null,
+      push_bound: isPush ? info.push_bound : null,
+      priority_groups: info.priority_groups,
+    },
+    cluster: {
+      leader: info.cluster?.leader ?? null,
+      group: info.cluster?.raft_group ?? null,
+      replicas: (info.cluster?.replicas ?? []).map(({ name, ...rest }) => ({ node: name, ...rest })),
+    },
+  };
+}

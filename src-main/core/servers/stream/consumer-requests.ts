@@ -1,0 +1,196 @@
+import { setTimeout as delay } from 'node:timers/promises';
+import { checkConsumerConfig } from '#domain/consumer/config/check.ts';
+import { everyInsteadOfNone, filtersOf } from '#domain/consumer/config/defaults.ts';
+import type { ConsumerConfig } from '#domain/consumer/config/schema.ts';
+import type { ConsumerDetail } from '#domain/consumer/consumer.ts';
+import { isJetlabError, JetlabError } from '#domain/errors.ts';
+import type { AccountSession } from '../../ground/session/account-session.ts';
+import { consumerDetail } from './consumer-info.ts';
+import { changedFields, wireConfig } from './own-config.ts';
+import { readStream } from './read-stream.ts';
+import { explained } from './refusal-words.ts';
+import { requireAssetName } from './require-up.ts';
+
+export interface ConsumerKey {
+  stream: string;
+  name: string;
+}
+
+/** If a node is down, a new consumer may have to wait for an election. */
+const PATIENCE_MS = 12_000;
+const INFO_PATIENCE_MS = 3_000;
+const SETTLED_WITHIN_MS = 2_000;
+const LOOK_EVERY_MS = 40;
+
+/** @throws JetlabError `consumer-not-found`, `stream-not-found`, `no-leader`, `server-timeout`, `no-server` */
+export async function readConsumer(account: AccountSession, key: ConsumerKey): Promise<ConsumerDetail> {
+  return consumerDetail(await ask(account, 'INFO', key, {}, `the state of ${key.name}`, INFO_PATIENCE_MS));
+}
+
+/**
+ * Creates the consumer. Refuses if it exists with another configuration (`consumer-exists`). Without a name, the server
+ * chooses one and the consumer is ephemeral.
+ */
+export async function createConsumer(
+  account: AccountSession,
+  stream: string,
+  config: ConsumerConfig,
+): Promise<ConsumerDetail> {
+  return write(account, stream, config, 'create');
+}
+
+/**
+ * Replaces the whole configuration, like `updateStream`. @throws JetlabError `changed-meanwhile`, `invalid-config` …
+ */
+export async function updateConsumer(
+  account: AccountSession,
+  stream: string,
+  config: ConsumerConfig,
+  revision: string | null,
+): Promise<ConsumerDetail> {
+  const name = nameOf(config);
+  const now = await readConsumer(account, { stream, name });
+  const fields = revision === null ? [] : changedFields(revision, now.revision);
+  if (fields.length > 0) throw new JetlabError('changed-meanwhile', { what: name, fields });
+  return write(
+    account,
+    stream,
+    { ...config, ...everyInsteadOfNone(filtersOf(config), filtersOf(now.config)) },
+    'update',
+  );
+}
+
+async function write(
+  account: AccountSession,
+  stream: string,
+  config: ConsumerConfig,
+  action: 'create' | 'update',
+): Promise<ConsumerDetail> {
+  requireAssetName('stream', stream);
+  const name = nameOf(config);
+  if (name !== '') requireAssetName('consumer', name);
+  const wire = Object.fromEntries(
+    Object.entries(wireConfig(config)).filter(
+      ([field, value]) => !((field === 'name' || field === 'durable_name') && value === ''),
+    ),
+  );
+  const subject = `$JS.API.CONSUMER.CREATE.${stream}${name === '' ? '' : `.${name}`}`;
+  const body = { stream_name: stream, config: wire, ...(name === '' ? {} : { action }) };
+  const request = `the ${action === 'create' ? 'creation' : 'change'} of ${name === '' ? 'a consumer' : name}`;
+  const answer = await account
+    .request(subject, body, { request, stream, consumer: name, timeoutMs: PATIENCE_MS })
+    .catch(async (refusal: unknown) => {
+      if (!isJetlabError(refusal, 'invalid-config')) throw refusal;
+      const { config: own } = await readStream(account, stream);
+      throw explained(refusal, checkConsumerConfig(config, { stream: own, existing: [] }));
+    });
+  return consumerDetail(answer);
+}
+
+export function nameOf(config: ConsumerConfig): string {
+  return config.durable_name || config.name || '';
+}
+
+/**
+ * Deletes the consumer. If its node is down, no answer comes although the deletion works. Then the list of names shows
+ * the result.
+ */
+export async function removeConsumer(account: AccountSession, key: ConsumerKey): Promise<void> {
+  try {
+    await ask(account, 'DELETE', key, {}, `the deletion of ${key.name}`, 5_000);
+  } catch (error) {
+    const isSilence = (['server-timeout', 'no-leader', 'server-disconnected'] as const).some((code) =>
+      isJetlabError(error, code),
+    );
+    if (!isSilence || !(await isGone(account, key))) throw error;
+  }
+}
+
+async function isGone(account: AccountSession, { stream, name }: ConsumerKey): Promise<boolean> {
+  const names = await listConsumers(account, stream, 'NAMES').catch(() => null);
+  return names !== null && !names.includes(name);
+}
+
+/**
+ * All consumers of a stream, or their names. The API returns 256 at a time, or 1,024 names.
+ *
+ * @throws JetlabError `no-leader` for a consumer that does not answer
+ */
+export async function listConsumers(
+  account: AccountSession,
+  stream: string,
+  what: 'LIST' | 'NAMES',
+): Promise<unknown[]> {
+  const context = { request: `the consumers of ${stream}`, stream, timeoutMs: INFO_PATIENCE_MS };
+  const found: unknown[] = [];
+  for (;;) {
+    const answer = await account.request(`$JS.API.CONSUMER.${what}.${stream}`, { offset: found.length }, context);
+    const [missing] = Array.isArray(answer['missing']) ? answer['missing'].map(String) : [];
+    if (missing !== undefined) throw new JetlabError('no-leader', { asset: `${stream} > ${missing}` });
+    const page: unknown[] = Array.isArray(answer['consumers']) ? answer['consumers'] : [];
+    found.push(...page);
+    if (page.length === 0 || found.length >= Number(answer['total'] ?? 0)) return found;
+  }
+}
+
+/** Stops deliveries until `until`; `null` resumes. Returns the new state. */
+export async function pauseConsumer(
+  account: AccountSession,
+  key: ConsumerKey,
+  until: string | null,
+): Promise<ConsumerDetail> {
+  const body = until === null ? {} : { pause_until: until };
+  const asked = `the ${until === null ? 'resumption' : 'pause'} of ${key.name}`;
+  const answer = await ask(account, 'PAUSE', key, body, asked, 5_000);
+  // The meta leader answers before the consumer's own leader knows about the change.
+  const deadline = performance.now() + SETTLED_WITHIN_MS;
+  for (;;) {
+    const now = await readConsumer(account, key);
+    if (now.figures.paused === (answer['paused'] === true) || performance.now() > deadline) return now;
+    await delay(LOOK_EVERY_MS);
+  }
+}
+
+export type ResetTo = { at: 'first' } | { at: 'sequence'; sequence: number } | { at: 'time'; time: string };
+
+/** Resets the position of the consumer. Returns the new sequence. */
+export async function resetConsumer(account: AccountSession, key: ConsumerKey, to: ResetTo): Promise<number> {
+  const sequence = await sequenceOf(account, key.stream, to);
+  const answer = await ask(account, 'RESET', key, { seq: sequence }, `the reset of ${key.name}`, 5_000);
+  return typeof answer['reset_seq'] === 'number' ? answer['reset_seq'] : sequence;
+}
+
+/** The first sequence that a reset delivers. */
+export async function sequenceOf(account: AccountSession, stream: string, to: ResetTo): Promise<number> {
+  if (to.at === 'sequence') return to.sequence;
+  const { state } = await readStream(account, stream);
+  if (to.at === 'first') return Math.max(1, state.first_seq);
+  const context = { request: `the message of ${to.time}`, stream };
+  try {
+    const answer = await account.request(`$JS.API.STREAM.MSG.GET.${stream}`, { start_time: to.time }, context);
+    const message = answer['message'] as { seq?: number } | undefined;
+    return message?.seq ?? state.last_seq + 1;
+  } catch (error) {
+    // There is no message since then.
+    if (isJetlabError(error, 'server-refused') && error.details.serverCode === 10037) return state.last_seq + 1;
+    throw error;
+  }
+}
+
+export async function unpinConsumer(account: AccountSession, key: ConsumerKey, group: string): Promise<void> {
+  await ask(account, 'UNPIN', key, { group }, `the unpinning of ${group}`, 5_000);
+}
+
+async function ask(
+  account: AccountSession,
+  what: string,
+  { stream, name }: ConsumerKey,
+  body: object,
+  request: string,
+  timeoutMs: number,
+): Promise<Record<string, unknown>> {
+  requireAssetName('stream', stream);
+  requireAssetName('consumer', name);
+  const context = { request, stream, consumer: name, timeoutMs };
+  return account.request(`$JS.API.CONSUMER.${what}.${stream}.${name}`, body, context);
+}

@@ -1,0 +1,145 @@
+import { once } from 'node:events';
+import { createWriteStream } from 'node:fs';
+import { writeFile } from 'node:fs/promises';
+import { join } from 'node:path';
+import { createInbox, type Msg, type NatsConnection } from '@nats-io/transport-node';
+import { JetlabError } from '#domain/errors.ts';
+import type { AccountSession } from '../../../ground/session/account-session.ts';
+import { BACKUP_FILE, DATA_FILE, type BackupFile } from './backup-folder.ts';
+import type { NewBackup } from './new-backup-folder.ts';
+
+/** Size of a message of the snapshot, and how much the server may send before our acks. */
+const CHUNK_BYTES = 128 * 1024;
+const START_PATIENCE_MS = 10_000;
+/** If the server sends nothing for this time, the snapshot fails. */
+const SILENCE_MS = 10_000;
+
+export interface SnapshotProgress {
+  bytes: number;
+  /** Size of the stream before compression. */
+  total: number;
+}
+
+export interface TakeOptions {
+  into: NewBackup;
+  consumers: boolean;
+  signal?: AbortSignal;
+  onProgress?: (progress: SnapshotProgress) => void;
+}
+
+/**
+ * Takes the server's own snapshot of a stream, with the files of `nats stream backup`: backup.json (configuration and
+ * state) and stream.tar.s2 (the unchanged data). After an error or a cancellation, deletes the incomplete files.
+ *
+ *     STREAM.SNAPSHOT -> { config, state }, then chunks on an inbox, each acked when it is on its way to the disk, then an
+ *     empty message
+ *
+ * @throws JetlabError `backup-impossible` (memory), `transfer-stopped`, or what a request may throw
+ */
+export async function takeSnapshot(
+  account: AccountSession,
+  stream: string,
+  options: TakeOptions,
+): Promise<{ file: BackupFile; bytes: number }> {
+  const { into, consumers, signal, onProgress } = options;
+  const connection = account.pick(`the backup of ${stream}`);
+  const inbox = createInbox();
+  const chunks = new Chunks(connection, inbox);
+  try {
+    const context = { request: `the backup of ${stream}`, stream, timeoutMs: START_PATIENCE_MS };
+    const body = { deliver_subject: inbox, no_consumers: !consumers, chunk_size: CHUNK_BYTES };
+    const answer = await account.request(`$JS.API.STREAM.SNAPSHOT.${stream}`, body, context);
+    const file = { config: answer['config'], state: answer['state'] } as BackupFile;
+    const total = file.state.bytes;
+    const bytes = await chunks.writeTo(join(into.folder, DATA_FILE), {
+      total,
+      what: `The backup of ${stream}`,
+      signal,
+      onProgress,
+    });
+    await writeFile(join(into.folder, BACKUP_FILE), `${JSON.stringify(file, null, 2)}\n`);
+    return { file, bytes };
+  } catch (error) {
+    await into.discard();
+    throw error;
+  } finally {
+    chunks.close();
+  }
+}
+
+/** The messages of a snapshot. Gets the next one only after the disk has written the last one. */
+class Chunks {
+  readonly #queue: Msg[] = [];
+  readonly #close: () => void;
+  #wake: () => void = () => {};
+
+  constructor(connection: NatsConnection, inbox: string) {
+    const subscription = connection.subscribe(inbox, {
+      callback: (error, message) => {
+        if (error === null) this.#queue.push(message);
+        this.#wake();
+      },
+    });
+    this.#close = () => subscription.unsubscribe();
+  }
+
+  close(): void {
+    this.#close();
+  }
+
+  async writeTo(
+    path: string,
+    o: {
+      total: number;
+      what: string;
+      signal: AbortSignal | undefined;
+      onProgress: TakeOptions['onProgress'];
+    },
+  ): Promise<number> {
+    const out = createWriteStream(path, { mode: 0o600 });
+    const failed = once(out, 'error').then(([error]) => Promise.reject(error as Error));
+    failed.catch(() => undefined);
+    let bytes = 0;
+    try {
+      for (;;) {
+        const message = await Promise.race([this.#next(o), failed]);
+        if (message.data.length === 0) {
+          const status = message.headers?.code ?? 0;
+          if (status >= 400) throw stopped(o.what, message.headers?.description ?? `status ${status}`);
+          break;
+        }
+        bytes += message.data.length;
+        if (!out.write(message.data)) await Promise.race([once(out, 'drain'), failed]);
+        message.respond();
+        o.onProgress?.({ bytes, total: o.total });
+      }
+      out.end();
+      await Promise.race([once(out, 'finish'), failed]);
+      return bytes;
+    } finally {
+      out.destroy();
+    }
+  }
+
+  async #next({ what, signal }: { what: string; signal: AbortSignal | undefined }): Promise<Msg> {
+    const deadline = performance.now() + SILENCE_MS;
+    for (;;) {
+      if (signal?.aborted) throw stopped(what, 'it was cancelled');
+      const message = this.#queue.shift();
+      if (message !== undefined) return message;
+      const wait = deadline - performance.now();
+      if (wait <= 0) throw stopped(what, 'the server stopped sending data');
+      await new Promise<void>((resolve) => {
+        const timer = setTimeout(resolve, Math.min(wait, 200));
+        this.#wake = () => {
+          clearTimeout(timer);
+          resolve();
+        };
+      });
+    }
+  }
+}
+
+function stopped(what: string, reason: string): JetlabError {
+  return new JetlabError('transfer-stopped', { what, reason });
+}
