@@ -1,14 +1,13 @@
 import type { ClientActor } from '#domain/lab/node.ts';
 import type { ClientFrame, HostFrame } from '../contract/wire.ts';
 import { readRunFile, SOCKET_PATH, type RunFile } from '../core/ground/workspace/run-file.ts';
-import { ControlLine } from './control-line.ts';
 import { LoopbackSocket } from './loopback-socket.ts';
 
 /** On a busy machine a host needs seconds to answer. An unused port refuses at once. */
 const GREETING_MS = 10_000;
 
 /** Tries once to reach the host of a run file. `null` if there is none, or if another program answers. */
-export async function openLine(runFile: string, as: ClientActor): Promise<ControlLine | null> {
+export async function openLine(runFile: string, as: ClientActor): Promise<LoopbackSocket | null> {
   const run = readRunFile(runFile);
   if (run === null) return null;
   const { nonce, proof } = run.proof ?? (await ownProof(run));
@@ -23,7 +22,7 @@ export async function openLine(runFile: string, as: ClientActor): Promise<Contro
     socket.onText = (text) => settle(isWelcome(text, proof));
     socket.onClose = () => settle(false);
   });
-  if (isHost) return new ControlLine(socket);
+  if (isHost) return socket;
   socket.close();
   return null;
 }
@@ -36,10 +35,15 @@ async function ownProof({ token }: RunFile): Promise<{ nonce: string; proof: str
 }
 
 function isWelcome(text: string, proof: string): boolean {
+  const frame = parseFrame(text);
+  return frame?.t === 'welcome' && frame.proof === proof;
+}
+
+/** `null` for a text that is no JSON. */
+export function parseFrame(text: string): HostFrame | null {
   try {
-    const frame = JSON.parse(text) as HostFrame;
-    return frame.t === 'welcome' && frame.proof === proof;
+    return JSON.parse(text) as HostFrame | null;
   } catch {
-    return false;
+    return null;
   }
 }
