@@ -1,13 +1,13 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { importDesign } from '#domain/design/import/index.ts';
 import { newKvDraft } from '#domain/kv/kv-config.ts';
+import { uploadText } from '../../src-main/contract/upload.ts';
 import { tempFolder } from '../../src-main/core/testing/temp-folder.ts';
 import { cpuTicks } from './processes.ts';
 import { median, spread } from './statistics.ts';
 import { WebLab } from './web-lab.ts';
 
 const BUCKET = 'bench';
-const PART = 400_000;
 /** Of the whole text, in turn: the usual size, ten times and a hundred times as much. */
 const PARTS = [100, 10, 1] as const;
 
@@ -53,9 +53,7 @@ export async function imports(o: ImportOptions): Promise<object> {
 }
 
 async function planMs(lab: WebLab, format: 'yaml' | 'ndjson', text: string, waits: number[]): Promise<number> {
-  const { upload } = await lab.control.call('kv.uploadBegin', null);
-  for (let at = 0; at < text.length; at += PART)
-    await lab.control.call('kv.uploadPart', { upload, text: text.slice(at, at + PART) });
+  const upload = await uploadText(lab.control, text);
   const startedAt = performance.now();
   let isOver = false;
   const planned = lab.control

@@ -9,7 +9,8 @@ import { subjectOfKey } from '#domain/message/schema-words.ts';
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { parseDuration } from '#domain/text/duration.ts';
 import type { ItemOf } from '../../contract/index.ts';
-import { jobOver, PART_CHARACTERS, uploadText } from '../../core/servers/bucket/kv/send-keys.ts';
+import { putValue, uploadText } from '../../contract/upload.ts';
+import { jobOver } from '../../core/servers/bucket/kv/job-over.ts';
 import { integer, parsedBy } from '../arguments.ts';
 import type { Cli } from '../cli.ts';
 import { EXIT } from '../exit-codes.ts';
@@ -98,7 +99,11 @@ export function kvCommand(kv: Command, cli: () => Cli): void {
         const bytes = value === undefined ? readFileSync(0) : Buffer.from(value);
         const ttl = options.ttl === undefined ? {} : { ttl: options.ttl };
         const ended = options.ttl === undefined && !options.create ? await ttlOf(lab, bucket, key) : '';
-        const stored = await putBytes(lab, { bucket, key, expect: expectOf(options), ...ttl }, bytes);
+        const stored = await putValue(
+          lab.host,
+          { bucket, key, expect: expectOf(options), ...ttl },
+          bytes.toString('base64'),
+        );
         cli().out.answer({ key, ...stored }, () => `Stored ${key} as revision ${formatCount(stored.revision)}.`);
         await remarkMisfit(cli(), lab, { subject: subjectOfKey(bucket, key), bytes });
         if (ended !== '')
@@ -295,16 +300,6 @@ async function exportKeys(
   if (options.output !== undefined) writeTextFile(options.output, parts.join(''));
   for (const { key, reason } of last.leftOut) cli.out.remark(`Left out ${key}: ${reason}.`);
   if (options.output !== undefined) cli.out.remark(`Wrote ${formatCountOf(last.keys, 'record')} to ${options.output}.`);
-}
-
-async function putBytes(
-  lab: Lab,
-  input: { bucket: string; key: string; expect: KvExpect; ttl?: string },
-  bytes: Buffer,
-) {
-  const value = bytes.toString('base64');
-  if (value.length <= PART_CHARACTERS) return lab.host.call('kv.put', { ...input, value });
-  return lab.host.call('kv.put', { ...input, upload: await uploadText(lab.host, value) });
 }
 
 /** The TTL of the present value; empty if there is none, or if nobody can tell. */

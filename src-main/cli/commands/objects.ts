@@ -1,17 +1,16 @@
-import { open, type FileHandle } from 'node:fs/promises';
+import { open } from 'node:fs/promises';
 import { basename, dirname, resolve } from 'node:path';
 import type { Command } from 'commander';
 import { isJetlabError, JetlabError, type ErrorData } from '#domain/errors.ts';
 import { newObjectBucketDraft } from '#domain/object/object-bucket.ts';
 import type { ObjectEntry, Transfer } from '#domain/object/object.ts';
+import { PIECE_BYTES } from '../../contract/upload.ts';
 import { integer } from '../arguments.ts';
 import type { Cli } from '../cli.ts';
 import { endurance, followUntil } from '../follow-until.ts';
 import { valueOf, waitFor, withLab, type Lab } from '../lab.ts';
 import { bucketLines, objectLines, transferLine } from '../words/object-words.ts';
 
-/** Size of one piece of an upload. In base64 it is still smaller than the limit of a frame. */
-const PIECE_BYTES = 384 * 1024;
 const TRANSFER_MS = 24 * 3_600_000;
 
 interface PutOptions {
@@ -147,20 +146,12 @@ async function put(lab: Lab, bucket: string, path: string, options: PutOptions):
       headers: {},
       metadata: {},
     });
-    for await (const piece of pieces(file)) {
+    for await (const piece of file.createReadStream({ highWaterMark: PIECE_BYTES }) as AsyncIterable<Buffer>) {
       await lab.host.call('object.putPiece', { transfer, base64: piece.toString('base64') });
     }
     return await lab.host.call('object.putEnd', { transfer });
   } finally {
     await file.close();
-  }
-}
-
-async function* pieces(file: FileHandle): AsyncGenerator<Buffer> {
-  for (;;) {
-    const { bytesRead, buffer } = await file.read(Buffer.allocUnsafe(PIECE_BYTES), 0, PIECE_BYTES, null);
-    if (bytesRead === 0) return;
-    yield buffer.subarray(0, bytesRead);
   }
 }
 

@@ -1,5 +1,6 @@
 import { create } from 'zustand';
 import { isJetlabError, toErrorData, type ErrorData } from '#domain/errors.ts';
+import { piecesOf } from '../../../src-main/contract/upload.ts';
 import type { HostClient } from '../../host/index.ts';
 import { base64Of } from '../../ui/base64.ts';
 
@@ -23,8 +24,6 @@ export interface UploadOptions {
   description: string;
 }
 
-/** One frame to the host; the file is read no further ahead than this. */
-const PIECE_BYTES = 384 * 1024;
 const AT_ONCE = 2;
 
 interface QueueState {
@@ -82,8 +81,7 @@ async function upload(host: HostClient, queued: QueuedFile): Promise<void> {
   const { bucket, name, file, replaces, options } = queued;
   const { transfer } = await host.call('object.putBegin', { ...options, bucket, name, replaces, size: file.size });
   change(queued.id, { transfer });
-  for (let at = 0; at < file.size; at += PIECE_BYTES) {
-    const bytes = new Uint8Array(await file.slice(at, at + PIECE_BYTES).arrayBuffer());
+  for await (const { bytes } of piecesOf(file)) {
     await host.call('object.putPiece', { transfer, base64: base64Of(bytes) });
   }
   await host.call('object.putEnd', { transfer });

@@ -1,4 +1,5 @@
 import type { Recording } from '#domain/replay/recording.ts';
+import { piecesOf } from '../../../src-main/contract/upload.ts';
 import type { HostClient } from '../../host/index.ts';
 import { closeReplay, openReplay } from '../../state/replay.ts';
 import { base64Of } from '../../ui/base64.ts';
@@ -6,8 +7,6 @@ import { timeEnd, useTimeView } from '../timeline/index.ts';
 
 /** Maximum number of events per answer. */
 const MOST_EVENTS = 5_000;
-/** Size of one piece in bytes. Base64 adds a third, and one request can have a million bytes. */
-const PIECE = 600_000;
 
 /** Shows a recording from its beginning, or from a moment of it: the whole of it on the plot. */
 export async function showRecording(host: HostClient, recording: Recording, at = recording.from): Promise<void> {
@@ -24,8 +23,7 @@ export async function showRecording(host: HostClient, recording: Recording, at =
 /** Sends a file of this computer in pieces and puts it among the recordings. */
 export async function openFile(host: HostClient, file: File): Promise<Recording> {
   const upload = `u-${crypto.randomUUID().slice(0, 12)}`;
-  for (let offset = 0; offset === 0 || offset < file.size; offset += PIECE) {
-    const bytes = new Uint8Array(await file.slice(offset, offset + PIECE).arrayBuffer());
+  for await (const { offset, bytes } of piecesOf(file)) {
     await host.call('recording.upload', { upload, offset, base64: base64Of(bytes) });
   }
   return host.call('recording.open', { upload, name: file.name });

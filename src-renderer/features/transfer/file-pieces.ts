@@ -1,9 +1,7 @@
+import { PIECE_BYTES, piecesOf } from '../../../src-main/contract/upload.ts';
 import type { HostClient } from '../../host/index.ts';
 import { base64Of, bytesOf } from '../../ui/base64.ts';
 import { saveBlob } from '../../ui/save-blob.ts';
-
-/** Bytes per request. Base64 adds a third, and one request can have a million bytes. */
-const PIECE = 600_000;
 
 interface SavePicker {
   showSaveFilePicker?: (options: { suggestedName: string }) => Promise<{
@@ -21,9 +19,8 @@ export async function uploadFile(
   file: File,
   o: { name: string; signal: AbortSignal; onProgress: (share: number) => void },
 ): Promise<void> {
-  for (let offset = 0; offset === 0 || offset < file.size; offset += PIECE) {
+  for await (const { offset, bytes } of piecesOf(file)) {
     o.signal.throwIfAborted();
-    const bytes = new Uint8Array(await file.slice(offset, offset + PIECE).arrayBuffer());
     await host.call('transfer.upload', { file: o.name, offset, base64: base64Of(bytes) });
     o.onProgress(Math.min(1, (offset + bytes.length) / Math.max(1, file.size)));
   }
@@ -70,7 +67,7 @@ async function readPieces(
 ): Promise<void> {
   for (let offset = 0; ;) {
     o.signal.throwIfAborted();
-    const { base64, size } = await host.call('transfer.read', { file, offset, length: PIECE });
+    const { base64, size } = await host.call('transfer.read', { file, offset, length: PIECE_BYTES });
     const piece = new Uint8Array(bytesOf(base64));
     await take(piece);
     offset += piece.length;

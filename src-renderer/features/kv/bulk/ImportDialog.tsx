@@ -2,6 +2,7 @@ import { useEffect, useRef, useState, type ChangeEvent } from 'react';
 import { toErrorData } from '#domain/errors.ts';
 import { importFormatOf, requireImportSize } from '#domain/kv/import-format.ts';
 import type { KvExisting, KvImportFormat, KvImportPlan } from '#domain/kv/kv-bulk.ts';
+import { uploadText } from '../../../../src-main/contract/upload.ts';
 import { useHost, useWork } from '../../../host/index.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Checkbox } from '../../../ui/Checkbox.tsx';
@@ -13,7 +14,6 @@ import { Input } from '../../../ui/Input.tsx';
 import { readSaved } from '../../../ui/read-text.ts';
 import { Segmented } from '../../../ui/Segmented.tsx';
 import { TextArea } from '../../../ui/TextArea.tsx';
-import { uploadText } from '../entry/put-value.ts';
 import styles from './bulk.module.css';
 import { PlanView } from './PlanView.tsx';
 

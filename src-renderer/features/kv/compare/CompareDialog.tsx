@@ -5,6 +5,7 @@ import { importFormatOf } from '#domain/kv/import-format.ts';
 import { KvImportFormat } from '#domain/kv/kv-bulk.ts';
 import type { KvComparison } from '#domain/kv/kv-compare.ts';
 import type { InputOf } from '../../../../src-main/contract/index.ts';
+import { uploadText } from '../../../../src-main/contract/upload.ts';
 import { useHost, useTopic, useWork } from '../../../host/index.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Dialog } from '../../../ui/Dialog.tsx';
@@ -15,7 +16,6 @@ import { Input } from '../../../ui/Input.tsx';
 import { readSaved } from '../../../ui/read-text.ts';
 import { Select } from '../../../ui/Select.tsx';
 import styles from '../bulk/bulk.module.css';
-import { uploadText } from '../entry/put-value.ts';
 import { DifferenceTable } from './DifferenceTable.tsx';
 import { takenOf, type Taken } from './taken.ts';
 

@@ -1,15 +1,16 @@
 import { useState } from 'react';
 import { checkKey, proposeKey } from '#domain/kv/kv-key.ts';
 import { subjectOfKey } from '#domain/message/schema-words.ts';
+import { putValue } from '../../../../src-main/contract/upload.ts';
 import { useHost, useTopic, useWork, type HostClient } from '../../../host/index.ts';
 import { openDialog } from '../../../state/dialogs.ts';
+import { base64Of } from '../../../ui/base64.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Dialog } from '../../../ui/Dialog.tsx';
 import { ErrorNote } from '../../../ui/ErrorNote.tsx';
 import { Field } from '../../../ui/Field.tsx';
 import { Input } from '../../../ui/Input.tsx';
 import { draftBytes, draftProblem, emptyDraft, PayloadEditor } from '../../payload/index.ts';
-import { putValue } from './put-value.ts';
 
 interface NewKey {
   bucket: string;
@@ -43,7 +44,7 @@ function NewKeyDialog({ bucket, prefix, onMade, onClose }: NewKey & { onClose: (
       await putValue(
         host,
         { bucket, key, expect: { at: 'absent' }, writeId: `jetlab-${crypto.randomUUID()}`, ...life },
-        bytes,
+        base64Of(bytes),
       );
       onClose();
       onMade(key);

@@ -2,12 +2,12 @@ import { useEffect, useEffectEvent, useState } from 'react';
 import { isJetlabError, toErrorData, type ErrorData } from '#domain/errors.ts';
 import type { KvEntry } from '#domain/kv/kv-entry.ts';
 import { ttlText } from '#domain/kv/kv-ttl.ts';
+import { putValue } from '../../../../src-main/contract/upload.ts';
 import { useHost } from '../../../host/index.ts';
 import { announce } from '../../../ui/announcer.ts';
 import { base64Of, bytesOf } from '../../../ui/base64.ts';
 import { draftBytes, draftOfBytes, type PayloadDraft } from '../../payload/index.ts';
 import { afterRead, afterStored, isEdited, useEdits, type Base } from './edits.ts';
-import { putValue } from './put-value.ts';
 
 export type Reading = { at: 'loading' } | { at: 'ready'; base: Base } | { at: 'failed'; error: ErrorData };
 
@@ -96,7 +96,7 @@ export function useEntry(o: { bucket: string; key: string; from: 'any' | 'leader
           : ({ at: 'revision', revision: over } as const);
     const ttl = sent.ttl === '' ? {} : { ttl: sent.ttl };
     try {
-      const done = await putValue(host, { bucket, key, expect, writeId, headers, ...ttl }, bytes);
+      const done = await putValue(host, { bucket, key, expect, writeId, headers, ...ttl }, base64Of(bytes));
       await stored(sent, done.revision, 'stored as revision');
     } catch (thrown) {
       const error = toErrorData(thrown, 'kv.put');

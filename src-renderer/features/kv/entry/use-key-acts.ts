@@ -1,11 +1,10 @@
 import { useState } from 'react';
 import { ttlText } from '#domain/kv/kv-ttl.ts';
+import { putValue } from '../../../../src-main/contract/upload.ts';
 import { toastRefusal } from '../../../actions/toast-refusal.ts';
 import { useHost } from '../../../host/index.ts';
-import { bytesOf } from '../../../ui/base64.ts';
 import { count, counted } from '../../../ui/figures.ts';
 import { toast } from '../../../ui/toasts.ts';
-import { putValue } from './put-value.ts';
 import type { EntryState } from './use-entry.ts';
 import type { History } from './use-history.ts';
 
@@ -56,7 +55,7 @@ export function useKeyActs(o: { bucket: string; key: string; entry: EntryState; 
         }
         const ttl = ttlText(old.ttl);
         const input = { bucket, key, expect, headers: old.headers, ...(ttl === '' ? {} : { ttl }) };
-        const stored = await putValue(host, input, bytesOf(old.value));
+        const stored = await putValue(host, input, old.value);
         toast({
           tone: 'plain',
           icon: 'restart',

@@ -65,7 +65,7 @@ export class KvCompareService {
       const pair = { here: here.get(key), there: there.get(key) };
       if (pair.here === undefined) counts.onlyThere += 1;
       else if (pair.there === undefined) counts.onlyHere += 1;
-      else if (isSameValue(pair.here, pair.there)) {
+      else if (isSameContent(pair.here, pair.there)) {
         counts.same += 1;
         continue;
       } else counts.differs += 1;
@@ -148,7 +148,7 @@ export class KvCompareService {
   }
 }
 
-function isSameValue(a: StoredValue, b: StoredValue): boolean {
+function isSameContent(a: StoredValue, b: StoredValue): boolean {
   if (Buffer.compare(a.value, b.value) === 0) return true;
   const [here, there] = [a, b].map(documentOf);
   // The same document, written in another way.
