@@ -98,7 +98,7 @@ test('each difference says whether the server refuses it and what data it delete
       field: 'storage',
       plan: 'memory',
       live: 'file',
-      refused: 'you cannot change storage after creation',
+      refused: 'you cannot change the storage of a stream',
       loses: null,
     },
     {
@@ -106,10 +106,26 @@ test('each difference says whether the server refuses it and what data it delete
       plan: 5e9,
       live: 0,
       refused: null,
-      loses: 'the stream deletes messages beyond the new max_age at once',
+      loses: 'the stream deletes messages older than 5 s',
     },
   ]);
   expect(b?.fields[0]?.refused).toMatch(/cannot change a stream to a work queue/);
+});
+
+test('refuses what the editors of streams and consumers refuse', () => {
+  const plan = design({
+    streams: [{ name: 'A', subjects: ['a.>', 'x.>'], num_replicas: 3, placement: { tags: ['ssd'] }, sealed: true }],
+    consumers: [{ stream: 'A', durable_name: 'c', filter_subject: 'a.*', deliver_subject: 'push' }],
+  });
+
+  const steps = planApply(plan, live, new Set());
+
+  expect(steps.flatMap((step) => step.refused)).toEqual([
+    'you cannot change replicas and placement together. Change the replicas first',
+    'a design cannot seal a stream',
+    'you cannot change a push consumer to a pull consumer, or the other way round',
+  ]);
+  expect(steps.flatMap((step) => step.loses)).toEqual([]);
 });
 
 test('removes subjects before another stream takes them, and deletes assets last', () => {

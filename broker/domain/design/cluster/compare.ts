@@ -1,7 +1,7 @@
-import { isSameValue } from '#domain/config/config-diff.ts';
-import { consumerFields, diffConsumerConfig } from '#domain/consumer/config/index.ts';
+import { isSameValue, type FieldChange } from '#domain/config/config-diff.ts';
+import { diffConsumerConfig } from '#domain/consumer/config/index.ts';
 import { isBucketStream } from '#domain/stream/bucket-stream.ts';
-import { diffStreamConfig, streamFields } from '#domain/stream/config/index.ts';
+import { diffStreamConfig, lossOf } from '#domain/stream/config/index.ts';
 import {
   consumerFilters,
   consumerName,
@@ -138,73 +138,43 @@ function compareNamed<T>(
   ];
 }
 
-function difference(field: string, plan: unknown, live: unknown, refused: string | null = null): FieldDifference {
-  return { field, plan: plan ?? null, live: live ?? null, refused, loses: null };
+function difference(field: string, plan: unknown, live: unknown): FieldDifference {
+  return { field, plan: plan ?? null, live: live ?? null, refused: null, loses: null };
 }
-
-const STREAM_RULES = new Map<string, (typeof streamFields)[number]['editable']>(
-  streamFields.map((field) => [field.name, field.editable]),
-);
-const CONSUMER_RULES = new Map<string, (typeof consumerFields)[number]['editable']>(
-  consumerFields.map((field) => [field.name, field.editable]),
-);
-const ONLY_ON = new Set(['sealed', 'deny_delete', 'deny_purge', 'allow_msg_ttl', 'allow_msg_schedules']);
-const LIMITS = ['max_age', 'max_msgs', 'max_bytes', 'max_msgs_per_subject'] as const;
 
 function streamDifferences(plan: PlannedStream, live: PlannedStream, messages: number | null): FieldDifference[] {
-  const planned: Record<string, unknown> = { ...withoutServerFields(plan), subjects: streamSubjects(plan) };
+  const planned = { ...withoutServerFields(plan), subjects: [...streamSubjects(plan)] };
+  return inPlan(diffStreamConfig(live, { ...live, ...planned }), planned, live).map(([change, found]) => {
+    const loss = messages === 0 ? null : lossOf(change);
+    const refused = found.refused ?? (change.field === 'sealed' ? 'a design cannot seal a stream' : null);
+    return { ...found, refused, loses: loss && clause(loss) };
+  });
+}
+
+/** The changes of an update that the plan names, in its order and with the values as they are written. */
+function inPlan(
+  changes: readonly FieldChange<string>[],
+  planned: Record<string, unknown>,
+  live: object,
+): [FieldChange<string>, FieldDifference][] {
   const there = withoutServerFields(live) as Record<string, unknown>;
-  const changed = new Set<string>(diffStreamConfig(live, { ...live, ...planned }).map(({ field }) => field));
-  return Object.keys(planned)
-    .filter((field) => isServerField(field) && field !== 'name' && changed.has(field))
-    .map((field) => ({
-      ...difference(field, planned[field], there[field], streamRefusal(field, planned[field], there[field])),
-      loses: messages === 0 ? null : streamLoss(field, planned[field], there[field]),
-    }));
+  return Object.keys(planned).flatMap((field) => {
+    const change = changes.find((one) => one.field === field);
+    if (change === undefined || !isServerField(field) || field === 'name' || field === 'durable_name') return [];
+    // Without a code, the server ignores the field and accepts the others.
+    const refused = change.refused !== undefined && change.code !== undefined ? clause(change.refused) : null;
+    return [[change, { ...difference(field, planned[field], there[field]), refused }]];
+  });
 }
 
-function streamRefusal(field: string, plan: unknown, live: unknown): string | null {
-  if (STREAM_RULES.get(field) === 'no') return `you cannot change ${field} after creation`;
-  if (ONLY_ON.has(field) && live === true && plan === false) return `you cannot turn ${field} off again`;
-  if (field === 'sealed') return 'a design cannot seal a stream';
-  if (field === 'mirror' && plan != null) return 'you cannot add or change a mirror (10055)';
-  if (field === 'retention' && (plan === 'workqueue' || live === 'workqueue')) {
-    return 'you cannot change a stream to a work queue, or a work queue to something else';
-  }
-  return null;
-}
-
-function streamLoss(field: string, plan: unknown, live: unknown): string | null {
-  const name = LIMITS.find((limit) => limit === field);
-  if (name !== undefined) {
-    const most = (value: unknown): number => (typeof value === 'number' && value > 0 ? value : Infinity);
-    return most(plan) < most(live) ? `the stream deletes messages beyond the new ${name} at once` : null;
-  }
-  if (field === 'retention' && plan === 'interest') return 'the stream deletes messages that no consumer needs';
-  if (field === 'num_replicas' && Number(plan) < Number(live))
-    return 'the servers delete the copies that are no longer needed';
-  return null;
+/** A sentence as a part of a line: "refused: you cannot …". */
+function clause(sentence: string): string {
+  return sentence.charAt(0).toLowerCase() + sentence.slice(1).replace(/\.$/, '');
 }
 
 function consumerDifferences(plan: PlannedConsumer, live: PlannedConsumer): FieldDifference[] {
-  const {
-    stream: _s,
-    filter_subject: _f,
-    filter_subjects: _fs,
-    ...planned
-  } = withoutServerFields(plan) as Record<string, unknown>;
-  const there = withoutServerFields(live) as Record<string, unknown>;
-  const changed = new Set<string>(diffConsumerConfig(live, { ...live, ...planned }).map(({ field }) => field));
-  const fields = Object.keys(planned)
-    .filter((field) => isServerField(field) && field !== 'name' && field !== 'durable_name' && changed.has(field))
-    .map((field) =>
-      difference(
-        field,
-        planned[field],
-        there[field],
-        CONSUMER_RULES.get(field) === 'no' ? `you cannot change ${field} after creation (10012)` : null,
-      ),
-    );
+  const { stream: _s, filter_subject: _f, filter_subjects: _fs, ...planned } = withoutServerFields(plan);
+  const fields = inPlan(diffConsumerConfig(live, { ...live, ...planned }), planned, live).map(([, found]) => found);
   const filters = [consumerFilters(plan), consumerFilters(live)] as const;
   // Without a filter, a consumer gets everything too.
   const sorted = (all: readonly string[]) => all.filter((filter) => filter !== '>').toSorted();

@@ -40,6 +40,12 @@ export function diffStreamConfig(before: StreamConfig, after: StreamConfig, hold
   });
 }
 
+/** The stored data that a change deletes; `null` if it deletes nothing, or only copies messages. */
+export function lossOf({ field, from, to, moves }: StreamChange): string | null {
+  const onlyCopies = field === 'placement' || (field === 'num_replicas' && Number(to) > Number(from));
+  return onlyCopies || field === 'sealed' ? null : (moves ?? null);
+}
+
 type Verdict = Pick<StreamChange, 'refused' | 'code' | 'moves' | 'note'>;
 interface Both {
   from: CompleteStreamConfig;
