@@ -45,7 +45,7 @@ export function hostEntries(entryUrl: string): HostEntries {
   const file = fileURLToPath(entryUrl);
   const folder = dirname(file);
   const isSource = file.endsWith('.ts');
-  const root = join(folder, '../..', '../..');
+  const root = join(folder, '..', '..');
   const catalogue = join(root, 'resources', 'experiments');
   const course = join(root, 'resources', 'lessons');
   const lectures = join(root, 'resources', 'lectures');
@@ -82,6 +82,6 @@ export function hostEntries(entryUrl: string): HostEntries {
           labStates,
         },
     rendererDir: existsSync(join(renderer, 'index.html')) ? renderer : null,
-    bundledDir: root.endsWith('app.asar') ? join(root, '../..', 'nats-server') : undefined,
+    bundledDir: root.endsWith('app.asar') ? join(root, '..', 'nats-server') : undefined,
   };
 }

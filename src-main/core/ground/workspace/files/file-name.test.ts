@@ -6,7 +6,7 @@ import { numbered, safeFileName, safePath, safeSegment } from './file-name.ts';
 test.each([
   ['report.pdf', 'report.pdf'],
   ['../../etc/passwd', 'passwd'],
-  ['../..', '_'],
+  ['..', '_'],
   ['.bashrc', '_bashrc'],
   ['a\\b', 'a_b'],
   ['CON', '_CON'],
@@ -31,7 +31,7 @@ test('creates no path outside the export folder, whatever the name', () => {
       expect(parts.length).toBeGreaterThan(0);
       for (const part of parts) {
         expect(part).not.toBe('');
-        expect(['.', '../..']).not.toContain(part);
+        expect(['.', '..']).not.toContain(part);
         expect(part).not.toMatch(/[/\\]/);
         expect(part.includes(sep)).toBe(false);
       }

@@ -96,7 +96,7 @@ export class UndoStore {
         `The stream has ${formatBytes(bytes)}. Jetlab keeps snapshots of at most ${formatBytes(this.#limits.largest)}.`,
       );
     }
-    const disk = await statfs(join(this.#dir, '../..')).catch(() => null);
+    const disk = await statfs(join(this.#dir, '..')).catch(() => null);
     if (disk !== null && disk.bavail * disk.bsize < bytes + SPARE_BYTES) {
       return no(`The disk of the workspace does not have ${formatBytes(bytes)} free for a snapshot.`);
     }
