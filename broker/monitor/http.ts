@@ -39,7 +39,8 @@ const LARGEST_BODY = 64 * 1024 * 1024;
 export class MonitorHttp implements MonitorSource {
   readonly #node: string;
   readonly #port: number;
-  readonly #agent = new Agent({ keepAlive: true, maxSockets: 4, maxFreeSockets: 2, scheduling: 'lifo' });
+  /** One look at a node is four requests at once. */
+  readonly #agent = new Agent({ keepAlive: true, maxSockets: 4, scheduling: 'lifo' });
 
   constructor(node: string, port: number) {
     this.#node = node;

@@ -258,6 +258,7 @@ export class LabService {
     this.board.intent = 'running';
     this.board.failure = null;
     this.board.publish();
+    this.#run?.lookNow();
     this.#quickStart?.ready();
     const took = Date.now() - (this.board.startedAt ?? Date.now());
     const { allNodes } = this.board;

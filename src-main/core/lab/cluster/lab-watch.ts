@@ -205,7 +205,8 @@ export class LabWatch {
     const { kind, group } = advisory;
     if (group !== null && kind === 'max-deliveries') this.givenUp.set(group, (this.givenUp.get(group) ?? 0) + 1);
     if (group !== null && kind === 'consumer-deleted') this.givenUp.delete(group);
-    this.#run?.lookNow();
+    // At a start every group elects. One look at its end tells them all.
+    if (this.#board.intent !== 'starting') this.#run?.lookNow();
   }
 
   /**
