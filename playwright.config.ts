@@ -13,6 +13,8 @@ const browser = findChromium();
 // Each test starts Jetlab.
 process.env['NODE_COMPILE_CACHE'] ??= join(import.meta.dirname, 'node_modules/.cache/compiled');
 const hasElectron = findElectron(import.meta.dirname) !== null;
+/** What every user does on the first day. */
+const DAILY = '**/{first-run,kill-the-leader,keyboard,wizards,publish,messages,kv}.spec.ts';
 const DESKTOP = '**/desktop.spec.ts';
 /** Reads every screen in both themes, and opens every dialog by keys alone. */
 const ACCESSIBILITY = '**/{accessibility,dialogs}.spec.ts';
@@ -49,7 +51,8 @@ export default defineConfig({
     ...(browser !== null && { launchOptions: { executablePath: browser.executablePath, args: browser.args } }),
   },
   projects: [
-    { name: 'web', testIgnore: [DESKTOP, ACCESSIBILITY, SITUATIONS, LECTURES] },
+    { name: 'web', testMatch: DAILY },
+    { name: 'tasks', testIgnore: [DAILY, DESKTOP, ACCESSIBILITY, SITUATIONS, LECTURES] },
     { name: 'desktop', ...(hasElectron ? { testIgnore: [ACCESSIBILITY, LECTURES] } : { testMatch: DESKTOP }) },
     { name: 'accessibility', testMatch: ACCESSIBILITY },
     { name: 'situations', testMatch: SITUATIONS },

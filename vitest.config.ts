@@ -22,18 +22,26 @@ function onServers(name: string, include: string[], exclude: string[]) {
 }
 
 /**
- * What few people have every day: lessons and experiments, logins and encryption, several regions, old servers and
+ * What few people have every day: the apps, generated programs, logins and encryption, several regions, old servers and
  * workspaces, a new machine.
  */
 const RARE = [
   'broker/cluster/sites.server.test.ts',
+  'broker/domain/code/programs.server.test.ts',
+  'broker/experiment/**/*.server.test.ts',
   'broker/fault/site-faults.server.test.ts',
   'broker/provision/*.server.test.ts',
-  'src-main/core/{apps/experiment,apps/teaching,lab/cluster/access,lab/fault/recovery,servers/connection}/**/*.server.test.ts',
+  'src-main/core/{apps,lab/cluster/access,lab/fault/recovery,servers/connection}/**/*.server.test.ts',
   'src-main/core/lab/cluster/server-versions.server.test.ts',
   // Other servers count as lost only after minutes.
   'src-main/core/servers/health/remote-alerts.server.test.ts',
   'src-main/core/version-1.server.test.ts',
+];
+
+/** What Jetlab says of situations made at random, against what the servers then do. */
+const PREDICTIONS = [
+  '{broker,src-main}/**/*.predictions.test.ts',
+  'broker/domain/{consumer,stream,subject}/**/*.server.test.ts',
 ];
 
 /**
@@ -59,12 +67,11 @@ export default defineConfig({
           testTimeout: 240_000,
         },
       },
-      onServers('server', ['{broker,src-main,scripts}/**/*.server.test.ts'], ['src-main/cli/**', ...RARE]),
+      onServers('server', ['{broker,src-main,scripts}/**/*.server.test.ts'], ['src-main/cli/**', ...RARE, ...PREDICTIONS]),
       onServers('rare', RARE, []),
       // Each of its tests starts the command line many times. That takes a third of the work of all server tests.
       onServers('cli', ['src-main/cli/**/*.server.test.ts'], []),
-      // What Jetlab says of situations made at random, against what the servers then do.
-      onServers('predictions', ['{broker,src-main}/**/*.predictions.test.ts'], []),
+      onServers('predictions', PREDICTIONS, []),
       {
         test: {
           name: 'long',

@@ -17,13 +17,15 @@ interface Check {
 const root = join(import.meta.dirname, '..');
 const tsconfigs = globSync('{broker,src-main,src-renderer,e2e,scripts}/**/tsconfig.json', { cwd: root }).toSorted();
 
+/** The longest comes first. */
 const checks: Check[] = [
+  { name: 'lint and import walls', program: ['oxlint'], args: ['--deny-warnings'] },
   ...tsconfigs.map((file) => ({
     name: `types ${file.replace(/[\\/]tsconfig\.json$/, '')}`,
     program: ['typescript', 'tsc'] as [string, string],
-    args: ['-p', file],
+    // Each further checker infers the types of the contract again.
+    args: ['-p', file, '--checkers', '1'],
   })),
-  { name: 'lint and import walls', program: ['oxlint'], args: ['--deny-warnings'] },
   { name: 'dead code', program: ['knip'], args: ['--no-progress'] },
   { name: 'formatting', program: ['prettier'], args: ['--check', '--cache', '--log-level', 'warn', '.'] },
 ];

@@ -27,7 +27,8 @@ export class ChromiumMissing extends Error {
 type Env = Record<string, string | undefined>;
 
 /**
- * JETLAB_CHROMIUM, Playwright's own browser, then the places where a system keeps one; null when there is none.
+ * JETLAB_CHROMIUM, a headless shell, Playwright's own browser, then the places where a system keeps one; null when there
+ * is none.
  * @throws ChromiumMissing when JETLAB_CHROMIUM names a file that is not there
  */
 export function findChromium(env: Env = process.env): Chromium | null {
@@ -77,12 +78,15 @@ export function chromiumArgs(uid: number | null = process.getuid?.() ?? null): s
 }
 
 function candidates(env: Env): string[] {
-  const names = ['chromium', 'chromium-browser', 'google-chrome-stable', 'google-chrome'];
-  const onPath = (env['PATH'] ?? '')
-    .split(delimiter)
-    .filter(isAbsolute)
-    .flatMap((folder) => names.map((name) => join(folder, name)));
-  return [chromium.executablePath(), ...systemPlaces(env), ...onPath];
+  const folders = (env['PATH'] ?? '').split(delimiter).filter(isAbsolute);
+  const onPath = (...names: string[]): string[] => folders.flatMap((folder) => names.map((name) => join(folder, name)));
+  return [
+    // The whole browser also draws a window with its bars for each test.
+    ...onPath('chromium-headless-shell'),
+    chromium.executablePath(),
+    ...systemPlaces(env),
+    ...onPath('chromium', 'chromium-browser', 'google-chrome-stable', 'google-chrome'),
+  ];
 }
 
 function systemPlaces(env: Env): string[] {

@@ -153,9 +153,10 @@ async function passes(copy: string): Promise<boolean> {
     ...args,
   ];
   const checks: [what: string, args: string[]][] = [
-    ['types of the host', tool('typescript', '-p', 'src-main/tsconfig.json')],
-    ['types of the window', tool('typescript', '-p', 'src-renderer/tsconfig.json')],
-    ['lint and import walls', tool('oxlint', '--deny-warnings')],
+    ['types of the host', tool('typescript', '-p', 'src-main/tsconfig.json', '--checkers', '1')],
+    ['types of the window', tool('typescript', '-p', 'src-renderer/tsconfig.json', '--checkers', '1')],
+    // No other file has changed.
+    ['lint of the lists', tool('oxlint', '--deny-warnings', ...LISTS)],
     // The packages of the apps are still in package.json.
     ['dead code', tool('knip', '--no-progress', '--exclude', 'dependencies')],
     ['unit tests', tool('vitest', 'run', '--project', 'unit', '--reporter', 'dot')],

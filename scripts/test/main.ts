@@ -71,13 +71,15 @@ async function runSuites(): Promise<Suite[]> {
 
 function runnerOf(suite: Suite): string[] {
   if (isInBrowser(suite)) {
-    const project = suite === 'e2e' ? 'web' : suite;
-    return [packageBin(root, '@playwright/test', 'playwright'), 'test', `--project=${project}`, ...rest];
+    // Who names specs wants them wherever they belong.
+    const projects = suite !== 'e2e' ? [suite] : rest.length > 0 ? ['web', 'tasks'] : ['web'];
+    const playwright = packageBin(root, '@playwright/test', 'playwright');
+    return [playwright, 'test', ...projects.map((project) => `--project=${project}`), ...rest];
   }
   const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${reportFile(suite)}`];
-  const project = suite === 'package' ? ['long', '--fileParallelism', ...PACKAGED] : [suite];
+  const project = suite === 'package' ? ['long', '--fileParallelism', ...(rest.length > 0 ? [] : PACKAGED)] : [suite];
   // Who names files wants them wherever they belong.
-  if (suite === 'server' && rest.length > 0) project.push('--project', 'cli', '--project', 'rare');
+  if (suite === 'server' && rest.length > 0) project.push('--project=cli', '--project=rare', '--project=predictions');
   return [packageBin(root, 'vitest'), 'run', '--project', ...project, ...reporters, ...rest];
 }
 

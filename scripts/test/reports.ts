@@ -11,6 +11,7 @@ export const SUITES = [
   'unit',
   'server',
   'e2e',
+  'tasks',
   'cli',
   'rare',
   'predictions',
@@ -22,10 +23,10 @@ export const SUITES = [
 ] as const;
 export type Suite = (typeof SUITES)[number];
 
-/** What `npm test` runs. The others take minutes and have commands of their own; `.ci/run` runs them all. */
+/** What `npm test` runs. The others take minutes and have commands of their own; `.ci/run` runs a part of each. */
 export const DAILY: readonly Suite[] = ['unit', 'server', 'e2e'];
 
-const IN_BROWSER: readonly Suite[] = ['e2e', 'desktop', 'accessibility', 'situations', 'lectures'];
+const IN_BROWSER: readonly Suite[] = ['e2e', 'tasks', 'desktop', 'accessibility', 'situations', 'lectures'];
 
 /** Whether Playwright runs it. */
 export function isInBrowser(suite: Suite): boolean {
