@@ -62,6 +62,14 @@ async function withConnection<T>(cli: Cli, name: string, run: (lab: Lab) => Prom
   return await run({ host: opened.host, refused: opened.refused, lost: new Promise<never>(() => undefined) });
 }
 
+/**
+ * Lets the lab's lists of streams, consumers, buckets and groups have what happened a moment ago. A connection to other
+ * servers is new in each command, and so are its lists.
+ */
+export async function lookAgain(lab: Lab, cli: Cli): Promise<void> {
+  if (cli.context === null) await lab.host.call('lab.lookAgain', null);
+}
+
 /** The present value of a topic. */
 export function valueOf<K extends TopicName>(lab: Lab, name: K, params: ParamsOf<K>): Promise<ValueOf<K>> {
   return waitFor(lab, name, params, () => true, { what: `The answer to ${name}`, withinMs: VALUE_MS });

@@ -35,6 +35,8 @@ export const lab = {
     input: z.object({ target: z.enum(['compose', 'systemd', 'helm']) }),
     output: z.object({ files: z.array(z.object({ path: z.string(), text: z.string() })) }),
   }),
+  /** Answers when the lists know of everything up to now. While no window looks, they are some seconds old. */
+  'lab.lookAgain': command({ input: z.null(), output: nothing }),
   'lab.dismissNotice': command({ input: z.object({ id: z.string() }), output: nothing }),
   /** Ends the host itself: servers, links, socket. `jetlab down` calls it. */
   'lab.shutdown': command({ input: z.null(), output: nothing }),

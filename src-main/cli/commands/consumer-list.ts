@@ -6,7 +6,7 @@ import { formatUptime } from '#domain/text/elapsed.ts';
 import type { Cli } from '../cli.ts';
 import type { Style } from '../format/style.ts';
 import { table } from '../format/table.ts';
-import { valueOf, waitFor, withLab, type Lab } from '../lab.ts';
+import { lookAgain, valueOf, waitFor, withLab, type Lab } from '../lab.ts';
 
 /** More streams than are asked at once. */
 const MANY = 40;
@@ -16,6 +16,7 @@ const PER_STREAM_MS = 700;
 export function consumersCommand(command: Command, cli: () => Cli): void {
   command.action((stream: string | undefined) =>
     withLab(cli(), async (lab) => {
+      await lookAgain(lab, cli());
       const consumers =
         stream === undefined && cli().context !== null
           ? await allElsewhere(lab, cli())

@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 import type { Cli } from '../cli.ts';
-import { valueOf, withLab } from '../lab.ts';
+import { lookAgain, valueOf, withLab } from '../lab.ts';
 import { groupLines } from '../words/group-words.ts';
 
 export function groupsCommand(command: Command, cli: () => Cli): void {
@@ -8,6 +8,7 @@ export function groupsCommand(command: Command, cli: () => Cli): void {
     withLab(cli(), async (lab) => {
       const { context, out } = cli();
       if (context === null) {
+        await lookAgain(lab, cli());
         const groups = await valueOf(lab, 'raft.groups', null);
         return out.answer(groups, (style) => groupLines(groups, style));
       }

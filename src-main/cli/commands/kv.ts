@@ -15,7 +15,7 @@ import { integer, parsedBy } from '../arguments.ts';
 import type { Cli } from '../cli.ts';
 import { EXIT } from '../exit-codes.ts';
 import { endurance, followUntil } from '../follow-until.ts';
-import { valueOf, withLab, type Lab } from '../lab.ts';
+import { lookAgain, valueOf, withLab, type Lab } from '../lab.ts';
 import { remarkMisfit } from '../remark-misfit.ts';
 import { readSavedFile, writeTextFile } from '../text-file.ts';
 import { bucketLines, historyLines, jobLines, keyLine, nameLines, planLines, type KeyLine } from '../words/kv-words.ts';
@@ -204,6 +204,7 @@ interface ImportOptions {
 }
 
 async function listBuckets(lab: Lab, cli: Cli): Promise<void> {
+  await lookAgain(lab, cli);
   const buckets = await valueOf(lab, 'kv.buckets', null);
   cli.out.answer(buckets, (style) => bucketLines(buckets, style));
 }

@@ -8,7 +8,7 @@ import { PIECE_BYTES } from '../../contract/upload.ts';
 import { integer } from '../arguments.ts';
 import type { Cli } from '../cli.ts';
 import { endurance, followUntil } from '../follow-until.ts';
-import { valueOf, waitFor, withLab, type Lab } from '../lab.ts';
+import { lookAgain, valueOf, waitFor, withLab, type Lab } from '../lab.ts';
 import { bucketLines, objectLines, transferLine } from '../words/object-words.ts';
 
 const TRANSFER_MS = 24 * 3_600_000;
@@ -39,6 +39,7 @@ export function objectCommand(objects: Command, cli: () => Cli): void {
     .action((bucket: string | undefined) =>
       withLab(cli(), async (lab) => {
         if (bucket === undefined) {
+          await lookAgain(lab, cli());
           const buckets = await valueOf(lab, 'object.buckets', null);
           return cli().out.answer(buckets, (style) => bucketLines(buckets, style));
         }

@@ -2,7 +2,7 @@ import type { CallToolResult, McpServer, ServerContext } from '@modelcontextprot
 import { shortened } from '#domain/assistant/answer.ts';
 import { isJetlabError } from '#domain/errors.ts';
 import type { InputOf } from '../../../contract/index.ts';
-import { withLab, type Lab } from '../../lab.ts';
+import { lookAgain, withLab, type Lab } from '../../lab.ts';
 import { consentTo, type Request } from './consent.ts';
 import type { Session } from './session.ts';
 
@@ -40,10 +40,10 @@ export class Call implements AsyncDisposable {
     return (this.#lab ??= this.#open());
   }
 
-  /** The same, with lists that have what happened a moment ago. A connection to other servers is new in each call anyway. */
+  /** The same, with lists that have what happened a moment ago. */
   async freshLab(): Promise<Lab> {
     const lab = await this.lab();
-    if (this.session.cli.context === null) await lab.host.call('assistant.lookAgain', null);
+    await lookAgain(lab, this.session.cli);
     return lab;
   }
 

@@ -2,8 +2,6 @@ import { z } from 'zod';
 import { command } from '../../contract.ts';
 
 export const assistant = {
-  /** Answers when lists and searches know of everything up to now. While no window looks, they are some seconds old. */
-  'assistant.lookAgain': command({ input: z.null(), output: z.null() }),
   /** Adds to the timeline an act that has no event of its own, such as a publish. */
   'assistant.note': command({
     input: z.object({

@@ -1,16 +1,11 @@
 import { assistant as part } from '../../../contract/apps/assistant/index.ts';
 import { serve } from '../../ground/serve/serve.ts';
-import { newAnswers } from '../../servers/site/new-answers.ts';
 import type { App } from '../app.ts';
 
 /** An assistant works through `jetlab mcp`, which is a client like any other. */
-export const assistant: App = ({ board, lab, recorder }) => {
+export const assistant: App = ({ board, recorder }) => {
   board.add(
     serve(part, {
-      'assistant.lookAgain': async () => {
-        if (lab.runOrNull !== null) await newAnswers(lab);
-        return null;
-      },
       'assistant.note': ({ kind, title, text }, { actor }) => {
         recorder.add({ lane: 'actions', kind: `assistant.${kind}`, title, text, actor });
         return null;

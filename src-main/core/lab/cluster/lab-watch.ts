@@ -1,3 +1,4 @@
+import { setTimeout as delay } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
 import type { Actor, NodeName, NodeState } from '#domain/lab/node.ts';
 import type { RaftGroup, RaftLog } from '#domain/lab/raft.ts';
@@ -17,6 +18,7 @@ import { messageCountOf, vitalsOf, type MessageCount } from './vitals.ts';
  * rarely.
  */
 const LOOK_MS = { starting: 250, watched: 1_000, unwatched: 5_000 };
+const ANSWER_MS = 1_500;
 const SECOND_MS = 1_000;
 /** The answers of all nodes arrive within a few milliseconds, so this handles them together. */
 const GATHER_MS = 15;
@@ -81,6 +83,15 @@ export class LabWatch {
   /** A window began or stopped watching. */
   watchersChanged(): void {
     if (this.#isWatched) this.#run?.lookNow();
+  }
+
+  /** Resolves when the lists have what the nodes know now. A node that is too slow keeps its last answer. */
+  async lookAgain(): Promise<void> {
+    const run = this.#run;
+    if (run === null) return;
+    const looks = [...run.pollers.values()].map((poller) => poller.lookAgain());
+    await Promise.race([Promise.all(looks), delay(ANSWER_MS, null, { ref: false })]);
+    if (this.#run === run) this.#derive();
   }
 
   /** The monitor ports report all consumers anyway. */

@@ -50,6 +50,8 @@ export class NodePoller {
   readonly #monitor: NodeMonitor;
   #isClosed = false;
   #assetsDueAt = 0;
+  /** When the newest request began that has been answered. */
+  #toldOf = 0;
   #wake: () => void = () => {};
 
   constructor(options: NodePollerOptions) {
@@ -62,6 +64,11 @@ export class NodePoller {
   lookNow(): void {
     this.#assetsDueAt = 0;
     this.#wake();
+  }
+
+  /** Asks for the assets at once, beside the regular requests, and resolves when it has passed the answer on. */
+  async lookAgain(): Promise<void> {
+    if (this.#o.isAnswering()) await this.#lookAtAssets(performance.now());
   }
 
   get monitor(): NodeMonitor {
@@ -136,6 +143,9 @@ export class NodePoller {
       const every = pollAfterMs(monitor.spentMs - spentBefore, this.#o.assetsEveryMs());
       this.#assetsDueAt = startedAt + every;
     }
+    // A later request can be answered first.
+    if (startedAt < this.#toldOf) return;
+    this.#toldOf = startedAt;
     this.#o.onAssets(assets);
   }
 

@@ -113,6 +113,7 @@ export function serveLab({
         const shape = { sites, account, access, version: program?.version ?? 'latest' };
         return { files: productionFiles({ ...shape, additions: (node) => additionsFor(additions, node) }, target) };
       },
+      'lab.lookAgain': () => lab.watch.lookAgain(),
       'lab.dismissNotice': ({ id }) => {
         lab.board.notices.dismiss(id);
         lab.board.publish();

@@ -1,6 +1,7 @@
 import type { NodeName } from '#domain/lab/node.ts';
 import type { RaftGroup } from '#domain/lab/raft.ts';
 import type { ConsumerPosition, StreamFacts } from '#domain/message/message.ts';
+import type { StreamDetail } from '#domain/stream/stream.ts';
 import type { ConsumerDetail } from '../../../../broker/monitor/index.ts';
 import { bestOf, holdings, type Holding, type NodeAnswer } from '../site/node-answers.ts';
 
@@ -38,6 +39,23 @@ export function streamFacts(
     isLive: told.isLive,
     positions: positions.slice(0, MOST_POSITIONS),
     morePositions: Math.max(0, positions.length - MOST_POSITIONS),
+  };
+}
+
+/** The facts with what the leader has just said. `known` is `null` for a stream that is newer than the last answers. */
+export function withDetail(known: StreamFacts | null, { config, created, state }: StreamDetail): StreamFacts {
+  return {
+    ...(known ?? { leader: null, replicas: [], positions: [], morePositions: 0 }),
+    stream: config.name,
+    created,
+    first_seq: state.first_seq,
+    last_seq: state.last_seq,
+    messages: state.messages,
+    deleted: state.deleted,
+    subjects: state.subjects,
+    allowDirect: config.allow_direct === true,
+    keeps: keptBy(config),
+    isLive: true,
   };
 }
 

@@ -7,9 +7,10 @@ import { act, unheard, type ActionListener } from '../../ground/serve/act.ts';
 import { Cell } from '../../ground/serve/cell.ts';
 import { serve, type Served, type ValueSource } from '../../ground/serve/serve.ts';
 import type { Site } from '../site/site.ts';
+import { readStream } from '../stream/read-stream.ts';
 import { columnReader } from './columns.ts';
 import { readBatch, type StoredMessage } from './direct-get.ts';
-import { replicaSequences, streamFacts } from './facts.ts';
+import { replicaSequences, streamFacts, withDetail } from './facts.ts';
 import { readFromLeader } from './leader-get.ts';
 import { messageRow } from './message-row.ts';
 import { PageCache } from './page-cache.ts';
@@ -46,7 +47,9 @@ export class MessageService {
     this.served = serve(messagePart, {
       'message.facts': ({ stream }) => this.#factsSource(stream),
       'message.page': (request) => this.#page(request),
-      'message.locate': async ({ stream, time, filter }) => ({ seq: await this.#locate(stream, time, filter) }),
+      'message.locate': async ({ stream, time, filter }) => ({
+        seq: await this.#locate(stream, await this.#presentFacts(stream), time, filter),
+      }),
       'message.get': async ({ stream, seq }) => {
         const { message, readFrom } = await this.#one(stream, seq);
         const { subject, time, headers, headerBytes, data } = message;
@@ -65,10 +68,10 @@ export class MessageService {
         this.#site.runOrNull?.lookNow();
       },
       'message.startSearch': async ({ stream, query }) => {
-        const facts = this.#facts(stream);
+        const facts = await this.#presentFacts(stream);
         if (facts === null) throw new JetlabError('no-leader', { asset: stream });
         const since = query.time?.from ?? null;
-        const from = since === null ? facts.first_seq : await this.#locate(stream, since, query.filter);
+        const from = since === null ? facts.first_seq : await this.#locate(stream, facts, since, query.filter);
         const access = this.#access(facts);
         return { id: this.#searches.start({ facts, query, from: from ?? facts.last_seq + 1, access }) };
       },
@@ -114,6 +117,26 @@ export class MessageService {
 
   #facts(stream: string): StreamFacts | null {
     return streamFacts(stream, this.#site.board.groups.value, this.#site.watch.answers);
+  }
+
+  /**
+   * Asks the leader, because `#facts` are seconds old, and on other clusters up to minutes. Without a leader, a replica
+   * can still be read, and the last known facts are all that there is. So they are for a login that may only list streams.
+   *
+   * @throws JetlabError `stream-not-found`
+   */
+  async #presentFacts(stream: string): Promise<StreamFacts | null> {
+    const known = this.#facts(stream);
+    if (known?.isLive === false) return known;
+    try {
+      return withDetail(known, await readStream(this.#site.run.account, stream));
+    } catch (error) {
+      // With a leader, old facts would let a search say "none found" of messages that it never read.
+      const last = this.#facts(stream);
+      if (last === null || isJetlabError(error, 'stream-not-found')) throw error;
+      if (last.isLive && !isJetlabError(error, 'not-permitted')) throw error;
+      return last;
+    }
   }
 
   async #page(request: InputOf<'message.page'>): Promise<MessagePage> {
@@ -180,8 +203,12 @@ export class MessageService {
     });
   }
 
-  async #locate(stream: string, time: number, filter: string | null): Promise<number | null> {
-    const facts = this.#facts(stream);
+  async #locate(
+    stream: string,
+    facts: StreamFacts | null,
+    time: number,
+    filter: string | null,
+  ): Promise<number | null> {
     const from = { start_time: new Date(time).toISOString(), ...(filter === null ? {} : { next_by_subj: filter }) };
     if (facts !== null && !facts.allowDirect) {
       return (await readFromLeader(this.#site.run.account, stream, from))?.seq ?? null;
@@ -194,7 +221,8 @@ export class MessageService {
   async #count(stream: string, filter: string): Promise<number | null> {
     const facts = this.#facts(stream);
     if (facts === null || !facts.allowDirect) return null;
-    const from = { seq: Math.max(1, facts.first_seq), next_by_subj: filter };
+    // Not the first sequence that Jetlab remembers: the stream may have been created again since.
+    const from = { seq: 1, next_by_subj: filter };
     const limits = { count: 1, first: firstNodes(facts) };
     const { messages, pending } = await readBatch(this.#site.run.account, stream, from, limits);
     return pending === null ? null : messages.length + pending;

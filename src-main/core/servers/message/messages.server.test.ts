@@ -197,8 +197,6 @@ async function ended(id: string): Promise<SearchState> {
 
 test('a search looks at every message once and counts exactly', async () => {
   await stream('SOUGHT', 12_000);
-  await facts('SOUGHT');
-  await until('the end is known', async () => (await facts('SOUGHT')).last_seq === 12_000);
   for (const seq of [7, 4_000, 4_001, 9_999]) await manager.streams.deleteMessage('SOUGHT', seq);
 
   const text = await search('SOUGHT', { text: { value: '"n":77', isCaseSensitive: true } });
@@ -230,6 +228,25 @@ test('continues a stopped search where it stopped', async () => {
   // 99, 199 .. 11,999, except 9,999, which was deleted.
   expect(state.value).toMatchObject({ scanned: 11_996, found: 119 });
   expect(new Set(state.value?.rows.map((row) => row.seq)).size).toBe(119);
+});
+
+test.each([true, false])('a search has the messages of a moment ago (allow_direct %s)', async (allow_direct) => {
+  const name = `NEWEST_${allow_direct}`;
+  const add = (first_seq: number) => manager.streams.add({ name, subjects: [name], allow_direct, first_seq });
+  const afterPublish = async () => {
+    await jetstream(connection).publish(name, 'needle');
+    return seqs((await search(name, { text: { value: 'needle', isCaseSensitive: true } })).rows);
+  };
+
+  await add(100);
+  expect(await afterPublish()).toEqual([100]);
+  await facts(name);
+  expect(await afterPublish()).toEqual([100, 101]);
+
+  await manager.streams.delete(name);
+  await add(1);
+  expect(await afterPublish()).toEqual([1]);
+  expect(await lab.call('message.count', { stream: name, filter: name })).not.toEqual({ count: 0 });
 });
 
 test('refuses an invalid search and names the wrong condition', async () => {

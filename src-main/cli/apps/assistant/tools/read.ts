@@ -107,10 +107,6 @@ async function search(
 ) {
   const none = { regex: null, jsonPath: null, header: null, size: null, time: null };
   const query = { ...none, filter: subject ?? null, text: { value, isCaseSensitive: false } };
-  // The host searches up to the last message that it knows of. Otherwise "none found" could be untrue.
-  const { last_seq: last } = (await lab.host.call('stream.get', { name: stream })).state;
-  const patience = { what: `The newest messages of ${stream}`, withinMs: 15_000 };
-  await waitFor(lab, 'message.facts', { stream }, (facts) => facts !== null && facts.last_seq >= last, patience);
   const { id } = await lab.host.call('message.startSearch', { stream, query });
   try {
     const state = await waitFor(
