@@ -90,6 +90,23 @@ test('a user creates, fixes, applies, loads, changes and exports a design by key
   await page.getByRole('dialog', { name: 'Export' }).getByRole('button', { name: 'Save apply.sh' }).focus();
   await keyboard.press('Enter');
   expect((await saved).suggestedFilename()).toBe('apply.sh');
+  await keyboard.press('Escape');
+
+  await test.step('a new role opens in its name, and renaming or Esc leaves the focus in the form', async () => {
+    await keyboard.press('Alt+1');
+    await page.getByRole('button', { name: 'Plan', exact: true }).press('Enter');
+    await page.getByRole('menuitem', { name: 'Role', exact: true }).press('Enter');
+    await expect(page.getByRole('textbox', { name: 'Name', exact: true })).toBeFocused();
+    await keyboard.type('till');
+    await keyboard.press('Tab');
+    const role = page.getByRole('complementary', { name: 'Role till' });
+    await expect(role.getByRole('textbox', { name: 'Description' })).toBeFocused();
+    const allowed = role.getByRole('textbox', { name: 'Allow' }).first();
+    await allowed.fill('wrong');
+    await keyboard.press('Escape');
+    await expect(allowed).toHaveValue('');
+    await expect(allowed).toBeFocused();
+  });
 });
 
 test('opens broken, newer and hostile design files and shows their problems', async ({ app }) => {

@@ -11,6 +11,19 @@ test('a user edits logins as a table, asks what they allow, and connects with a 
   await app.open('Connections');
   await page.getByRole('link', { name: 'Logins' }).click();
 
+  await test.step('by keys: a new row has the focus, and a removed one takes its permissions with it', async () => {
+    for (const [at, name] of ['amy', 'bob'].entries()) {
+      await page.getByRole('button', { name: 'Add a user' }).press('Enter');
+      await expect(page.getByRole('textbox', { name: 'Name', exact: true }).nth(at)).toBeFocused();
+      await page.keyboard.type(name);
+      await page.getByRole('textbox', { name: `${name}: publish, allow` }).fill(`${name}.>`);
+    }
+    await page.getByRole('button', { name: 'Remove amy' }).press('Enter');
+    await expect(page.getByRole('textbox', { name: 'bob: publish, allow' })).toHaveValue('bob.>');
+    await page.keyboard.press('Enter');
+    await expect(page.getByRole('textbox', { name: 'Name of a new account' })).toBeFocused();
+  });
+
   await test.step('a user with permissions, whom the running servers take over', async () => {
     await page.getByRole('button', { name: 'Add a user' }).click();
     await page.getByRole('textbox', { name: 'Name', exact: true }).fill('web-shop');

@@ -69,9 +69,12 @@ test('a user sends a saved request to a mock, and edits it here and in another e
   });
 
   await test.step('a new request becomes a file when it is saved', async () => {
-    await page.getByRole('button', { name: 'New request' }).click();
-    await page.getByRole('textbox', { name: 'Name of the file' }).fill('orders/create');
-    await page.keyboard.press('Enter');
+    await page.getByRole('button', { name: 'New request' }).press('Enter');
+    await expect(page.getByRole('textbox', { name: 'Name of the file' })).toBeFocused();
+    await page.keyboard.type('orders/create');
+    await page.keyboard.press('Tab');
+    const created = page.getByRole('region', { name: 'orders/create.yaml' });
+    await expect(created.getByRole('button', { name: 'Discard' })).toBeFocused();
     await page.getByRole('button', { name: 'Save' }).click();
     await expect(page.getByRole('treeitem', { name: 'create' })).toBeVisible();
     await expect

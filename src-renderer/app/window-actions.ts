@@ -109,6 +109,7 @@ export const goToPlaces = (
     ['/monitor/logs', 'monitor', 'Logs of the nodes'],
     ['/monitor/connections', 'monitor', 'Connections of clients'],
     ['/monitor/configuration', 'monitor', 'Configuration of the nodes'],
+    ['/connections/logins', 'lock', 'Logins, users and permissions of the lab'],
     ...APPS.flatMap(({ places = [] }) => places),
   ] as const
 ).map(([path, icon, title]) =>

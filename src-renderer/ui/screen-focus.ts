@@ -43,3 +43,40 @@ export function useFocusBack(panel: RefObject<HTMLElement | null>): void {
     };
   }, [panel]);
 }
+
+const TAB_STOPS = 'a[href], button, input, select, textarea, summary, [tabindex]';
+
+/** The controls inside `part` that Tab reaches, in their order. */
+export function tabStopsOf(part: HTMLElement): HTMLElement[] {
+  return [...part.querySelectorAll<HTMLElement>(TAB_STOPS)].filter(
+    (one) => one.tabIndex >= 0 && !one.matches(':disabled') && one.checkVisibility(),
+  );
+}
+
+const FIELDS = 'input:not([type="checkbox"], [type="search"], [hidden]), textarea';
+/** Time for a menu to close, and for a form to load. */
+const FRAMES = 120;
+
+/**
+ * Does what adds a row or opens a form, and gives the focus to the first field that was not there before. Typing then
+ * replaces what the field proposes.
+ */
+export function focusNewField(add: () => void): void {
+  const fields = () => [...document.querySelectorAll<HTMLInputElement | HTMLTextAreaElement>(`main :is(${FIELDS})`)];
+  const before = new Set(fields());
+  const from = document.activeElement;
+  add();
+  let left = FRAMES;
+  const look = (): void => {
+    const { activeElement: active } = document;
+    // The user was faster.
+    if (active !== from && active?.closest(`${FIELDS}, [data-typing]`)) return;
+    // An open menu would take the focus back.
+    const field = document.querySelector('[role="menu"]') ? undefined : fields().find((one) => !before.has(one));
+    field?.focus();
+    field?.select();
+    left -= 1;
+    if (field === undefined && left > 0) requestAnimationFrame(look);
+  };
+  requestAnimationFrame(look);
+}

@@ -13,6 +13,7 @@ import { HoldButton } from '../../ui/HoldButton.tsx';
 import { Input } from '../../ui/Input.tsx';
 import { Note } from '../../ui/Note.tsx';
 import { Select } from '../../ui/Select.tsx';
+import { toast } from '../../ui/toasts.ts';
 import { YamlEditor } from '../shared/YamlEditor.tsx';
 import { useDrafts } from './drafts.ts';
 import { useEnvironment } from './Environment.tsx';
@@ -170,11 +171,16 @@ function Conflict({ path, request, onClose }: { path: string; request: RequestTe
 /** The name that a new file gets. */
 function NewName({ path, taken }: { path: string; taken: readonly string[] }) {
   const [name, setName] = useState(path);
+  const typed = name.trim();
+  const wanted = typed === '' ? path : /\.ya?ml$/i.test(typed) ? typed : `${typed}.yaml`;
   const rename = () => {
-    const wanted = /\.ya?ml$/i.test(name) ? name : `${name}.yaml`;
     const { drafts, change, drop } = useDrafts.getState();
     const draft = drafts[path];
-    if (wanted === path || draft === undefined || taken.includes(wanted) || wanted in drafts) return setName(path);
+    if (wanted === path || draft === undefined) return setName(path);
+    if (taken.includes(wanted) || wanted in drafts) {
+      toast({ tone: 'late', title: `There is a request ${wanted} already`, text: 'Choose another name.' });
+      return setName(path);
+    }
     change(wanted, draft);
     drop(path);
     navigate(pathOfRequest(wanted));
@@ -186,7 +192,13 @@ function NewName({ path, taken }: { path: string; taken: readonly string[] }) {
       value={name}
       onChange={setName}
       onBlur={rename}
-      onKeyDown={(event) => event.key === 'Enter' && rename()}
+      onKeyDown={(event) => {
+        if (wanted === path || (event.key !== 'Enter' && !matches(event.nativeEvent, 'Mod+S'))) return;
+        // Save and Send would still use the old name.
+        event.preventDefault();
+        event.stopPropagation();
+        rename();
+      }}
       className="grow"
     />
   );

@@ -1,4 +1,4 @@
-import { useMemo, useState, type ReactNode } from 'react';
+import { useMemo, useRef, useState, type ReactNode } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import type { ProjectView } from '#domain/project/project.ts';
 import { ActionButton, menuEntry, useActionTools } from '../../actions/index.ts';
@@ -12,7 +12,9 @@ import { FilterInput } from '../../ui/FilterInput.tsx';
 import { IconButton } from '../../ui/IconButton.tsx';
 import { Menu } from '../../ui/Menu.tsx';
 import { Note } from '../../ui/Note.tsx';
+import { focusNewField } from '../../ui/screen-focus.ts';
 import { ScreenBar } from '../../ui/ScreenBar.tsx';
+import { useFocusStays } from '../../ui/use-focus-stays.ts';
 import { useDrafts } from './drafts.ts';
 import { newRequest } from './new-request.ts';
 import shared from './project.module.css';
@@ -25,6 +27,8 @@ import { RequestTree } from './RequestTree.tsx';
 
 /** The files with requests, one of them open. */
 export function RequestsView({ tabs, open }: { tabs: ReactNode; open: string | null }) {
+  const form = useRef<HTMLDivElement>(null);
+  useFocusStays(form);
   const found = useTopic('request.files', null);
   const project = useTopic('project.value', null);
   const drafted = useDrafts(useShallow((state) => Object.keys(state.drafts)));
@@ -38,9 +42,9 @@ export function RequestsView({ tabs, open }: { tabs: ReactNode; open: string | n
     () => open ?? requestRows(shown, new Set()).find(({ isOpen }) => isOpen === null)?.id ?? null,
     [open, shown],
   );
-  const create = () => navigate(pathOfRequest(newRequest(files)));
+  const create = () => focusNewField(() => navigate(pathOfRequest(newRequest(files))));
   return (
-    <div className="fill-column">
+    <div ref={form} className="fill-column">
       <ScreenBar
         title="Requests"
         actions={

@@ -1,4 +1,4 @@
-import { Fragment, useState } from 'react';
+import { Fragment, useRef, useState } from 'react';
 import type { Access, AccessState } from '#domain/access/access.ts';
 import { useCall, useTopic } from '../../host/index.ts';
 import { announce } from '../../ui/announcer.ts';
@@ -6,6 +6,7 @@ import { Button } from '../../ui/Button.tsx';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { Skeleton } from '../../ui/Skeleton.tsx';
 import { toast } from '../../ui/toasts.ts';
+import { useFocusStays } from '../../ui/use-focus-stays.ts';
 import styles from './access.module.css';
 import { AccountTables } from './AccountTables.tsx';
 import { AskPermission } from './AskPermission.tsx';
@@ -23,6 +24,8 @@ function Editor({ state }: { state: AccessState }) {
   const [draft, setDraft] = useState<Access | null>(null);
   /** Fields keep what is typed. After the draft is gone, they begin again. */
   const [round, setRound] = useState(0);
+  const form = useRef<HTMLDivElement>(null);
+  useFocusStays(form);
   const write = useCall('access.write');
   const shown: Access = draft ?? state;
   const restarts = shown.mode !== state.mode || shown.encryption !== state.encryption;
@@ -45,7 +48,7 @@ function Editor({ state }: { state: AccessState }) {
     announce(`Logins saved. ${how[done.how]}${lost}`);
   };
   return (
-    <div className={styles.page}>
+    <div ref={form} className={styles.page}>
       <Fragment key={round}>
         <LoginChoice access={shown} state={state} onChange={change} />
         <UserTable access={shown} onChange={(accounts) => change({ accounts })} />

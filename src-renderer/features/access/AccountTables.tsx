@@ -3,6 +3,7 @@ import type { Access, AccessAccount, Share } from '#domain/access/access.ts';
 import { Button } from '../../ui/Button.tsx';
 import { IconButton } from '../../ui/IconButton.tsx';
 import { Input } from '../../ui/Input.tsx';
+import { focusNewField } from '../../ui/screen-focus.ts';
 import { Select } from '../../ui/Select.tsx';
 import { TableHead } from '../../ui/TableHead.tsx';
 import styles from './access.module.css';
@@ -91,7 +92,11 @@ function Shares({ access, onChange }: { access: Access; onChange: (shares: Share
         <h2 id="shares">Shared subjects</h2>
         <Button
           icon="plus"
-          onPress={() => onChange([...shares, { kind: 'stream', subject: '', from: first, to: second, as: null }])}
+          onPress={() =>
+            focusNewField(() =>
+              onChange([...shares, { kind: 'stream', subject: '', from: first, to: second, as: null }]),
+            )
+          }
         >
           Share a subject
         </Button>
@@ -181,7 +186,9 @@ function Mappings({ accounts, onChange }: MappingsProps) {
             <Button
               key={name}
               icon="plus"
-              onPress={() => replace(home, mappings.length, [{ subject: '', to: [{ subject: '' }] }])}
+              onPress={() =>
+                focusNewField(() => replace(home, mappings.length, [{ subject: '', to: [{ subject: '' }] }]))
+              }
             >
               {accounts.length === 1 ? 'Add a mapping' : `Add one in ${name}`}
             </Button>

@@ -11,11 +11,17 @@ interface ListInputProps {
 
 /** Subjects with commas between them. */
 export function ListInput({ label, placeholder, values = [], onChange }: ListInputProps) {
-  const [text, setText] = useState(values.join(', '));
+  const [typed, setTyped] = useState('');
+  // After a row above is removed, this field has the list of another user.
+  const text = listOf(typed).join() === values.join() ? typed : values.join(', ');
   const change = (next: string) => {
-    setText(next);
-    const list = next.split(',').flatMap((one) => one.trim() || []);
+    setTyped(next);
+    const list = listOf(next);
     onChange(list.length === 0 ? undefined : list);
   };
   return <Input aria-label={label} placeholder={placeholder} mono size="sm" value={text} onChange={change} />;
+}
+
+function listOf(text: string): string[] {
+  return text.split(',').flatMap((one) => one.trim() || []);
 }

@@ -4,6 +4,7 @@ import { Button } from '../../ui/Button.tsx';
 import { Checkbox } from '../../ui/Checkbox.tsx';
 import { IconButton } from '../../ui/IconButton.tsx';
 import { Input } from '../../ui/Input.tsx';
+import { focusNewField } from '../../ui/screen-focus.ts';
 import { Select } from '../../ui/Select.tsx';
 import { TableHead } from '../../ui/TableHead.tsx';
 import styles from './access.module.css';
@@ -44,7 +45,7 @@ export function UserTable({ access: { accounts, mode }, onChange }: UserTablePro
     <section className={styles.block} aria-labelledby="users">
       <header className={styles.head}>
         <h2 id="users">Users</h2>
-        <Button icon="plus" onPress={add}>
+        <Button icon="plus" onPress={() => focusNewField(add)}>
           Add a user
         </Button>
       </header>

@@ -226,7 +226,7 @@ export const showSnapshots = defineAction({
   id: 'snapshot.all',
   icon: 'restart',
   kind: 'plain',
-  title: () => 'Undo a deletion or purge, see backups',
+  title: () => 'Restore a backup, undo a deletion or purge',
   worksInPast: true,
   run: () => navigate(SNAPSHOTS),
 });
@@ -235,9 +235,8 @@ export const showSnapshots = defineAction({
 export function streamOffers(world: World): Offer[] {
   return [
     ...[newStream, createOrders].flatMap((action) => offer(action, null, world, { words: 'create add' })),
-    ...[showConsumers, showSnapshots].flatMap((action) =>
-      offer(action, null, world, { group: 'places', words: 'restore trash' }),
-    ),
+    ...offer(showConsumers, null, world, { group: 'places' }),
+    ...offer(showSnapshots, null, world, { group: 'places', words: 'stream snapshots backups trash' }),
     ...(world.streams ?? []).flatMap(({ name }) => [
       ...[editStream, backupStream, purgeStream, sealStream].flatMap((action) =>
         offer(action, { stream: name }, world, { words: 'stream change', onlyWhenSought: true }),

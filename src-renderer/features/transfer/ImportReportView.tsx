@@ -32,7 +32,7 @@ export function ImportReportView({ report, stream }: { report: ImportReport; str
           .
         </Note>
       )}
-      {report.messages === 0 && <Note kind="down" title="This file contains no messages" />}
+      {report.messages === 0 && <Note kind="down" title="Jetlab can read no message in this file" />}
     </>
   );
 }

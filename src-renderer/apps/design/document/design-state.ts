@@ -13,14 +13,17 @@ import { doChange, nextTitles, redo, startHistory, undo, type History } from './
 export type Chosen =
   /** A branch or a subject, by the path of its tokens. */
   | { kind: 'branch'; path: string }
-  | { kind: 'stream'; name: string }
-  | { kind: 'consumer'; stream: string; name: string }
-  | { kind: 'placeholder'; name: string }
+  | ({ kind: 'stream' | 'placeholder' | 'role' | 'schema' } & Named)
+  | ({ kind: 'consumer'; stream: string } & Named)
   | { kind: 'mapping'; at: number }
-  | { kind: 'role'; name: string }
-  | { kind: 'schema'; name: string }
   /** What is of no part alone: limits, rules, notes. */
   | { kind: 'whole' };
+
+interface Named {
+  name: string;
+  /** Its name when it was chosen, if it has been renamed since. Its form stays open by this. */
+  chosenAs?: string;
+}
 
 /** A text with its problems. */
 export interface TypedText {
@@ -58,6 +61,8 @@ interface DesignState {
   undo(): void;
   redo(): void;
   choose(chosen: Chosen | null): void;
+  /** Makes a change that gives the chosen item another name. It stays chosen. */
+  renameChosen(change: Change, name: string): void;
   /** Adds a branch to the selection, or removes it. */
   chooseAlso(path: string): void;
   chooseAll(paths: Iterable<string>, chosen: string): void;
@@ -115,6 +120,11 @@ export const useDesign = create<DesignState>()((set, get) => ({
   undo: () => step(get(), set, 'undo'),
   redo: () => step(get(), set, 'redo'),
   choose: (chosen) => set({ chosen, also: NONE }),
+  renameChosen(change, name) {
+    const { chosen } = get();
+    get().change(change);
+    if (chosen && 'name' in chosen) set({ chosen: { ...chosen, name, chosenAs: chosen.chosenAs ?? chosen.name } });
+  },
   chooseAlso: (path) =>
     set(({ also, chosen }) => {
       const next = new Set(also);

@@ -1,10 +1,11 @@
-import { useState } from 'react';
+import { useRef, useState } from 'react';
 import type { Design } from '#domain/design/document.ts';
 import { environmentNames, putEnvironment } from '#domain/design/environment.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { cx } from '../../../ui/cx.ts';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { Input } from '../../../ui/Input.tsx';
+import { useFocusStays } from '../../../ui/use-focus-stays.ts';
 import { useDesign } from '../document/design-state.ts';
 import view from '../view/view.module.css';
 import { Comparison } from './Comparison.tsx';
@@ -14,11 +15,13 @@ import { ValuesTable } from './ValuesTable.tsx';
 /** What differs between the environments of one design, and how they compare with each other and with clusters. */
 export function EnvironmentsView({ id, design }: { id: string; design: Design }) {
   const [typed, setTyped] = useState('');
+  const form = useRef<HTMLDivElement>(null);
+  useFocusStays(form);
   const names = environmentNames(design);
   const name = typed.trim();
   const canAdd = name !== '' && !names.includes(name);
   return (
-    <div className={cx(view.area, styles.view)} role="region" aria-label="Environments">
+    <div ref={form} className={cx(view.area, styles.view)} role="region" aria-label="Environments">
       <header className={view.head}>
         <div>
           <h2>Environments</h2>

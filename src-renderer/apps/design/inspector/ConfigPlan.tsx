@@ -1,7 +1,8 @@
 import { useState } from 'react';
 import { consumerFields } from '#domain/consumer/config/index.ts';
-import { consumerName, type PlannedConsumer } from '#domain/design/document.ts';
+import { consumerName } from '#domain/design/document.ts';
 import { addItem, updateItem } from '#domain/design/edit/items.ts';
+import { renameConsumer, renameStream } from '#domain/design/edit/rename-item.ts';
 import type { Configured } from '#domain/design/environment.ts';
 import { streamFields } from '#domain/stream/config/index.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -9,6 +10,7 @@ import { Chip } from '../../../ui/Chip.tsx';
 import { counted } from '../../../ui/figures.ts';
 import { Icon } from '../../../ui/Icon.tsx';
 import { Inspector, Section } from '../../../ui/Inspector.tsx';
+import { focusNewField } from '../../../ui/screen-focus.ts';
 import { useDesign } from '../document/design-state.ts';
 import type { DesignModel } from '../view/design-model.ts';
 import { showConfig } from './config-text.ts';
@@ -70,7 +72,7 @@ export function StreamPlan({ model, name, onClose }: StreamPlanProps) {
               )}
             </div>
             <div className={styles.actions}>
-              <Button size="sm" icon="plus" onPress={() => addConsumer(name)}>
+              <Button size="sm" icon="plus" onPress={() => focusNewField(() => addConsumer(name))}>
                 Consumer
               </Button>
               <Button size="sm" icon="trash" onPress={() => remove('streams', at)}>
@@ -83,7 +85,7 @@ export function StreamPlan({ model, name, onClose }: StreamPlanProps) {
             first={STREAM_FIRST}
             config={stream}
             onTake={(field, value) => take('streams', at, field, value)}
-            rename={{ label: 'Name', value: name, onTake: (text) => renameStream(at, name, text) }}
+            rename={{ label: 'Name', value: name, onTake: (text) => takeStreamName(name, text) }}
           />
           <Section title="Consumers" end={counted(own.length, 'consumer')}>
             {own.length === 0 && <p className={styles.caption}>The plan has no consumers for this stream.</p>}
@@ -175,7 +177,7 @@ export function ConsumerPlan({ model, stream, name, onClose }: ConsumerPlanProps
             first={CONSUMER_FIRST}
             config={consumer}
             onTake={(field, value) => take('consumers', at, field, value)}
-            rename={{ label: 'Name', value: name, onTake: (text) => renameConsumer(at, stream, text) }}
+            rename={{ label: 'Name', value: name, onTake: (text) => takeConsumerName(stream, name, text) }}
           />
           <NotesOf model={model} on={`consumer:${stream}/${name}`} />
         </>
@@ -240,34 +242,25 @@ function take(list: 'streams' | 'consumers', at: number, field: string, value: u
 
 const NAME = /^[^\s.*>/\\]{1,255}$/;
 
-/** Consumers go with their stream. */
-function renameStream(at: number, from: string, text: string): string | null {
+function takeStreamName(from: string, text: string): string | null {
   const name = text.trim();
-  const { history, change, choose } = useDesign.getState();
+  const { history, renameChosen } = useDesign.getState();
   if (!history || name === from) return null;
   if (!NAME.test(name)) return 'Enter a name without spaces, dots, *, >, / and \\.';
   if (history.design.streams.some((one) => one.name === name)) return `The plan already has a stream ${name}.`;
-  const renamed = updateItem(history.design, 'streams', at, { name });
-  const consumers = history.design.consumers.flatMap((one, i) =>
-    one.stream === from ? updateItem(history.design, 'consumers', i, { stream: name }).steps : [],
-  );
-  change({ title: `Rename stream ${from} to ${name}`, steps: [...renamed.steps, ...consumers] });
-  choose({ kind: 'stream', name });
+  renameChosen(renameStream(history.design, from, name), name);
   return null;
 }
 
-function renameConsumer(at: number, stream: string, text: string): string | null {
+function takeConsumerName(stream: string, from: string, text: string): string | null {
   const name = text.trim();
-  const { history, change, choose } = useDesign.getState();
-  if (!history) return null;
+  const { history, renameChosen } = useDesign.getState();
+  if (!history || name === from) return null;
   if (!NAME.test(name)) return 'Enter a name without spaces, dots, *, >, / and \\.';
-  if (history.design.consumers.some((one, i) => i !== at && one.stream === stream && consumerName(one) === name)) {
+  if (history.design.consumers.some((one) => one.stream === stream && consumerName(one) === name)) {
     return `${stream} already has a consumer ${name}.`;
   }
-  change(
-    updateItem(history.design, 'consumers', at, { durable_name: name, name: undefined } as Partial<PlannedConsumer>),
-  );
-  choose({ kind: 'consumer', stream, name });
+  renameChosen(renameConsumer(history.design, stream, from, name), name);
   return null;
 }
 

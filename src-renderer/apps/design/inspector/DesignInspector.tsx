@@ -22,11 +22,11 @@ export const DesignInspector = memo(function DesignInspector({ model, chosen }: 
     case 'branch':
       return <BranchInspector key={chosen.path} model={model} path={chosen.path} onClose={close} />;
     case 'stream':
-      return <StreamPlan key={chosen.name} model={model} name={chosen.name} onClose={close} />;
+      return <StreamPlan key={chosen.chosenAs ?? chosen.name} model={model} name={chosen.name} onClose={close} />;
     case 'consumer':
       return (
         <ConsumerPlan
-          key={`${chosen.stream} ${chosen.name}`}
+          key={`${chosen.stream} ${chosen.chosenAs ?? chosen.name}`}
           model={model}
           stream={chosen.stream}
           name={chosen.name}
@@ -34,14 +34,14 @@ export const DesignInspector = memo(function DesignInspector({ model, chosen }: 
         />
       );
     case 'placeholder':
-      return <PlaceholderPlan key={chosen.name} model={model} name={chosen.name} onClose={close} />;
+      return <PlaceholderPlan key={chosen.chosenAs ?? chosen.name} model={model} name={chosen.name} onClose={close} />;
     case 'mapping':
       return <MappingPlan key={chosen.at} model={model} at={chosen.at} onClose={close} />;
     case 'schema':
-      return <SchemaPlan key={chosen.name} model={model} name={chosen.name} onClose={close} />;
+      return <SchemaPlan key={chosen.chosenAs ?? chosen.name} model={model} name={chosen.name} onClose={close} />;
     case 'whole':
       return <WholePlan model={model} onClose={close} />;
     case 'role':
-      return <RolePlan key={chosen.name} model={model} name={chosen.name} onClose={close} />;
+      return <RolePlan key={chosen.chosenAs ?? chosen.name} model={model} name={chosen.name} onClose={close} />;
   }
 });

@@ -157,7 +157,7 @@ function define(name: string): void {
 
 /** The subjects that have it follow. */
 function rename(from: string, to: string): string | null {
-  const { history, change, choose } = useDesign.getState();
+  const { history, renameChosen } = useDesign.getState();
   if (!history || from === to) return null;
   if (!/^[^{}.\s*>]+$/.test(to)) return 'Enter a name without braces, dots, spaces, * and >.';
   const { placeholders, subjects } = history.design;
@@ -170,14 +170,16 @@ function rename(from: string, to: string): string | null {
     ),
   );
   const at = placeholders.findIndex((one) => one.name === from);
-  change({
-    title: `Rename {${from}} to {${to}}`,
-    steps: [
-      ...updateItem(history.design, 'placeholders', at, { name: to }).steps,
-      ...replaceItems('subjects', renamed),
-    ],
-  });
-  choose({ kind: 'placeholder', name: to });
+  renameChosen(
+    {
+      title: `Rename {${from}} to {${to}}`,
+      steps: [
+        ...updateItem(history.design, 'placeholders', at, { name: to }).steps,
+        ...replaceItems('subjects', renamed),
+      ],
+    },
+    to,
+  );
   return null;
 }
 

@@ -1,5 +1,6 @@
 import type { PlannedRole } from '#domain/access/roles.ts';
 import { updateItem } from '#domain/design/edit/items.ts';
+import { renameRole } from '#domain/design/edit/rename-item.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Icon } from '../../../ui/Icon.tsx';
 import { Inspector, Section } from '../../../ui/Inspector.tsx';
@@ -44,6 +45,7 @@ export function RolePlan({ model, name, onClose }: RolePlanProps) {
       ) : (
         <>
           <Section>
+            <ValueField label="Name" isMono value={name} onTake={(text) => takeName(name, text.trim())} />
             <ValueField
               label="Description"
               value={role.description ?? ''}
@@ -96,6 +98,15 @@ export function RolePlan({ model, name, onClose }: RolePlanProps) {
       )}
     </Inspector>
   );
+}
+
+function takeName(from: string, to: string): string | null {
+  const { history, renameChosen } = useDesign.getState();
+  if (!history || from === to) return null;
+  if (to === '') return 'Enter a name.';
+  if (history.design.roles.some((one) => one.name === to)) return `The plan already has a role ${to}.`;
+  renameChosen(renameRole(history.design, from, to), to);
+  return null;
 }
 
 function listOf(text: string, between: RegExp): string[] | undefined {

@@ -86,7 +86,7 @@ function take(at: number, text: string): string | null {
 
 /** The subjects that name it follow. */
 function rename(from: string, to: string): string | null {
-  const { history, change, choose } = useDesign.getState();
+  const { history, renameChosen } = useDesign.getState();
   if (!history || from === to) return null;
   if (to === '' || /^[[{"]|^(?:true|false)$/.test(to)) return 'Enter a name that does not look like JSON.';
   const { schemas, subjects } = history.design;
@@ -95,10 +95,12 @@ function rename(from: string, to: string): string | null {
     subjects.flatMap((one, at) => (one.schema === from ? [[at, { ...one, schema: to }] as const] : [])),
   );
   const at = schemas.findIndex((one) => one.name === from);
-  change({
-    title: `Rename schema ${from} to ${to}`,
-    steps: [...updateItem(history.design, 'schemas', at, { name: to }).steps, ...replaceItems('subjects', renamed)],
-  });
-  choose({ kind: 'schema', name: to });
+  renameChosen(
+    {
+      title: `Rename schema ${from} to ${to}`,
+      steps: [...updateItem(history.design, 'schemas', at, { name: to }).steps, ...replaceItems('subjects', renamed)],
+    },
+    to,
+  );
   return null;
 }

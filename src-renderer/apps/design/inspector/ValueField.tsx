@@ -1,4 +1,4 @@
-import { useId, useRef, useState, type ReactNode } from 'react';
+import { useId, useState, type ChangeEvent, type KeyboardEvent, type ReactNode } from 'react';
 import { cx } from '../../../ui/cx.ts';
 import { Icon } from '../../../ui/Icon.tsx';
 import styles from './ValueField.module.css';
@@ -34,15 +34,13 @@ export function ValueField({
 }: ValueFieldProps) {
   const [typed, setTyped] = useState<string | null>(null);
   const [problem, setProblem] = useState<string | null>(null);
-  const dropped = useRef(false);
   const id = useId();
+  const drop = () => {
+    setTyped(null);
+    setProblem(null);
+  };
   const take = () => {
-    if (typed === null) return;
-    if (dropped.current || typed === value) {
-      setTyped(null);
-      setProblem(null);
-      return;
-    }
+    if (typed === null || typed === value) return drop();
     const wrong = onTake(typed);
     setProblem(wrong);
     if (wrong === null) setTyped(null);
@@ -56,8 +54,13 @@ export function ValueField({
     'aria-invalid': problem !== null,
     'aria-describedby': `${id}-told`,
     className: cx(styles.value, isMono && 'mono'),
-    onFocus: () => {
-      dropped.current = false;
+    onChange: ({ target }: ChangeEvent<HTMLInputElement | HTMLTextAreaElement>) => setTyped(target.value),
+    onKeyDown: (event: KeyboardEvent) => {
+      if (event.key === 'Enter' && !isLong) take();
+      else if (event.key === 'Escape' && typed !== null) {
+        event.stopPropagation();
+        drop();
+      }
     },
     onBlur: take,
   };
@@ -68,31 +71,9 @@ export function ValueField({
       </label>
       <div>
         {isLong ? (
-          <textarea
-            {...shared}
-            rows={Math.min(MOST_ROWS, Math.max(3, (typed ?? value).split('\n').length))}
-            onChange={(event) => setTyped(event.target.value)}
-            onKeyDown={(event) => {
-              if (event.key !== 'Escape') return;
-              event.stopPropagation();
-              dropped.current = true;
-              event.currentTarget.blur();
-            }}
-          />
+          <textarea {...shared} rows={Math.min(MOST_ROWS, Math.max(3, (typed ?? value).split('\n').length))} />
         ) : (
-          <input
-            {...shared}
-            list={choices ? `${id}-list` : undefined}
-            onChange={(event) => setTyped(event.target.value)}
-            onKeyDown={(event) => {
-              if (event.key === 'Enter') take();
-              else if (event.key === 'Escape' && typed !== null) {
-                event.stopPropagation();
-                setTyped(null);
-                setProblem(null);
-              }
-            }}
-          />
+          <input {...shared} list={choices ? `${id}-list` : undefined} />
         )}
         {choices && (
           <datalist id={`${id}-list`}>

@@ -1,7 +1,8 @@
-import type { ReactNode } from 'react';
+import { useRef, type ReactNode } from 'react';
 import { navigate } from '../../../state/route.ts';
 import { BarLinks } from '../../../ui/BarLinks.tsx';
 import { ScreenBar } from '../../../ui/ScreenBar.tsx';
+import { useFocusStays } from '../../../ui/use-focus-stays.ts';
 import { Comparison } from '../environments/Comparison.tsx';
 import { HistoryPlace } from './HistoryPlace.tsx';
 import styles from './namespace.module.css';
@@ -11,6 +12,8 @@ import { TrafficPlace } from './TrafficPlace.tsx';
 
 /** What is live: its traffic, renames, what was applied, and other environments. */
 export function NamespacePlace({ place, rest }: { place: Place; rest: readonly string[] }) {
+  const form = useRef<HTMLDivElement>(null);
+  useFocusStays(form);
   const content: Record<Place, () => ReactNode> = {
     traffic: () => <TrafficPlace />,
     rename: () => <RenamePlace key={rest.join(' ')} from={rest[0] ?? ''} to={rest[1] ?? ''} />,
@@ -22,7 +25,9 @@ export function NamespacePlace({ place, rest }: { place: Place; rest: readonly s
       <ScreenBar title="Designer">
         <BarLinks label="Designer" links={placeLinks(place)} onGo={navigate} />
       </ScreenBar>
-      <div className={styles.area}>{content[place]()}</div>
+      <div ref={form} className={styles.area}>
+        {content[place]()}
+      </div>
     </div>
   );
 }

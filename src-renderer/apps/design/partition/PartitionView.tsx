@@ -1,10 +1,11 @@
-import { useMemo, useState } from 'react';
+import { useMemo, useRef, useState } from 'react';
 import type { Design } from '#domain/design/document.ts';
 import { keysOf } from '#domain/design/partition/keyed-subjects.ts';
 import { proposePartitions, type PartitionPlan, type PartitionWish } from '#domain/design/partition/propose.ts';
 import { toErrorData, type ErrorData } from '#domain/errors.ts';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { ErrorNote } from '../../../ui/ErrorNote.tsx';
+import { useFocusStays } from '../../../ui/use-focus-stays.ts';
 import view from '../view/view.module.css';
 import styles from './Partition.module.css';
 import { PlanPanel } from './PlanPanel.tsx';
@@ -14,11 +15,13 @@ import { WorkerPanel } from './WorkerPanel.tsx';
 
 /** Partitions by key: the proposal for the design, its trial in the lab, and the code of a worker. */
 export function PartitionView({ design }: { design: Design }) {
+  const form = useRef<HTMLDivElement>(null);
+  useFocusStays(form);
   const keys = useMemo(() => keysOf(design), [design]);
   const [wish, setWish] = useState<PartitionWish>({});
   const { plan, error } = useMemo(() => propose(design, wish), [design, wish]);
   return (
-    <div className={view.area} role="region" aria-label="Order with many workers">
+    <div ref={form} className={view.area} role="region" aria-label="Order with many workers">
       <header className={view.head}>
         <div>
           <h2>Order with many workers</h2>

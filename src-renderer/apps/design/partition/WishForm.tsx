@@ -95,7 +95,7 @@ function CountField({ label, unit, most, usual, onChange }: CountFieldProps) {
   };
   const isWrong = text.trim() !== '' && read(text) === undefined;
   return (
-    <Field label={label} error={isWrong ? `From 1 to ${count(most)}` : null}>
+    <Field label={label} error={isWrong ? `A whole number from 1 to ${count(most)}` : null}>
       {(ids) => (
         <Input
           {...ids}

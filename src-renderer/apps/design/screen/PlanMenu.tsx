@@ -2,6 +2,7 @@ import { shownKeys } from '../../../actions/index.ts';
 import { useView } from '../../../state/view.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Menu } from '../../../ui/Menu.tsx';
+import { focusNewField } from '../../../ui/screen-focus.ts';
 import { useDesign, type Chosen } from '../document/design-state.ts';
 import { addMapping, addPlaceholder, addRole, addSchema, addStream } from '../document/plan-edits.ts';
 import type { DesignModel } from '../view/design-model.ts';
@@ -15,10 +16,11 @@ export function PlanMenu({ model }: { model: DesignModel }) {
   const to = (id: string, label: string, chosen: Chosen) => ({
     id,
     label,
-    onSelect: () => {
-      useDesign.getState().choose(chosen);
-      useView.getState().showInspector(true);
-    },
+    onSelect: () =>
+      focusNewField(() => {
+        useDesign.getState().choose(chosen);
+        useView.getState().showInspector(true);
+      }),
   });
   return (
     <Menu
@@ -29,11 +31,11 @@ export function PlanMenu({ model }: { model: DesignModel }) {
           heading: 'Add',
           entries: [
             { id: 'subject', label: 'Subjects', keys: shownKeys('Mod+Enter'), onSelect: addBelowChosen },
-            { id: 'stream', label: 'Stream', keys: shownKeys('Alt+S'), onSelect: addStream },
-            { id: 'mapping', label: 'Mapping', onSelect: addMapping },
-            { id: 'role', label: 'Role', onSelect: addRole },
-            { id: 'placeholder', label: 'Placeholder', onSelect: addPlaceholder },
-            { id: 'schema', label: 'Payload schema', onSelect: addSchema },
+            { id: 'stream', label: 'Stream', keys: shownKeys('Alt+S'), onSelect: () => focusNewField(addStream) },
+            { id: 'mapping', label: 'Mapping', onSelect: () => focusNewField(addMapping) },
+            { id: 'role', label: 'Role', onSelect: () => focusNewField(addRole) },
+            { id: 'placeholder', label: 'Placeholder', onSelect: () => focusNewField(addPlaceholder) },
+            { id: 'schema', label: 'Payload schema', onSelect: () => focusNewField(addSchema) },
           ],
         },
         { heading: 'Design', entries: [to('whole', 'Limits, rules and notes', { kind: 'whole' })] },

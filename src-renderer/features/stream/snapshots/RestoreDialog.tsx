@@ -1,5 +1,5 @@
 import { useState } from 'react';
-import { useWork, type HostClient } from '../../../host/index.ts';
+import { useTopic, useWork, type HostClient } from '../../../host/index.ts';
 import { SNAPSHOTS } from '../../../state/paths.ts';
 import { navigate } from '../../../state/route.ts';
 import { Button } from '../../../ui/Button.tsx';
@@ -22,6 +22,8 @@ export function RestoreDialog({ folder: given, stream, host, onClose }: RestoreD
   const [folder, setFolder] = useState(given);
   const [name, setName] = useState('');
   const { isBusy, error, run } = useWork('stream.restore');
+  const wanted = name.trim() || stream;
+  const isTaken = useTopic('stream.list', null)?.some((one) => one.name === wanted) ?? false;
   const restore = () =>
     run(async () => {
       await host.call('stream.restore', { folder, name: name.trim() === '' ? null : name.trim() });
@@ -38,7 +40,7 @@ export function RestoreDialog({ folder: given, stream, host, onClose }: RestoreD
           size="lg"
           variant="primary"
           busy={isBusy}
-          isDisabled={folder.trim() === ''}
+          isDisabled={folder.trim() === '' || isTaken}
           onPress={() => void restore()}
         >
           Restore
@@ -53,6 +55,7 @@ export function RestoreDialog({ folder: given, stream, host, onClose }: RestoreD
       </Field>
       <Field
         label="New name (optional)"
+        error={isTaken ? `There is a stream ${wanted}. Enter another name.` : null}
         help="Leave empty to keep the old name; then no other stream may use its subjects. With a new name, another stream may use them."
       >
         {(ids) => <Input {...ids} mono autoFocus={given !== ''} placeholder={stream} value={name} onChange={setName} />}

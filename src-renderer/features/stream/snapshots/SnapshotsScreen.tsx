@@ -30,8 +30,8 @@ export function SnapshotsScreen() {
           >
             {list.snapshots.length === 0 ? (
               <p className="text-2 fs-12">
-                There is nothing to undo. Before you delete or purge a stream with file storage, Jetlab takes a
-                snapshot. It keeps the snapshot for a week.
+                There is nothing to undo. Before you delete or purge a stream, Jetlab takes a snapshot, and keeps it for
+                a week. For a stream in memory, this needs nats-server 2.15.
               </p>
             ) : (
               <table className={styles.table} aria-label="Snapshots">

@@ -1,0 +1,62 @@
+import { consumerName, type Design, type PlannedStream } from '../document.ts';
+import { replaceItems, type Change, type EditStep } from './change.ts';
+import { updateItem } from './items.ts';
+
+/** Its consumers and notes go with it, and mirrors and sources follow it. */
+export function renameStream(design: Design, from: string, to: string): Change {
+  const streams = changed(design.streams, (one) => {
+    const next = withOrigin(one, from, to);
+    return one.name === from ? { ...next, name: to } : next;
+  });
+  const consumers = changed(design.consumers, (one) => (one.stream === from ? { ...one, stream: to } : one));
+  const [was, is] = [`consumer:${from}/`, `consumer:${to}/`];
+  const notes = movedNotes(design, (on) =>
+    on === `stream:${from}` ? `stream:${to}` : on.startsWith(was) ? is + on.slice(was.length) : on,
+  );
+  return {
+    title: `Rename stream ${from} to ${to}`,
+    steps: [...replaceItems('streams', streams), ...replaceItems('consumers', consumers), ...notes],
+  };
+}
+
+/** It is durable afterwards. Its notes go with it. */
+export function renameConsumer(design: Design, stream: string, from: string, to: string): Change {
+  const at = design.consumers.findIndex((one) => one.stream === stream && consumerName(one) === from);
+  const notes = movedNotes(design, (on) => (on === `consumer:${stream}/${from}` ? `consumer:${stream}/${to}` : on));
+  return {
+    title: `Rename consumer ${from} to ${to}`,
+    steps: [...updateItem(design, 'consumers', at, { durable_name: to, name: undefined }).steps, ...notes],
+  };
+}
+
+/** Its notes go with it. */
+export function renameRole(design: Design, from: string, to: string): Change {
+  const roles = changed(design.roles, (one) => (one.name === from ? { ...one, name: to } : one));
+  const notes = movedNotes(design, (on) => (on === `role:${from}` ? `role:${to}` : on));
+  return { title: `Rename role ${from} to ${to}`, steps: [...replaceItems('roles', roles), ...notes] };
+}
+
+/** The same object if it does not copy from that stream. An `external` origin is another stream of that name. */
+function withOrigin(stream: PlannedStream, from: string, to: string): PlannedStream {
+  const isIt = (origin: unknown): origin is object =>
+    typeof origin === 'object' &&
+    origin !== null &&
+    'name' in origin &&
+    origin.name === from &&
+    !('external' in origin);
+  const renamed = (origin: unknown) => (isIt(origin) ? { ...origin, name: to } : origin);
+  const { mirror, sources } = stream;
+  if (isIt(mirror)) return { ...stream, mirror: renamed(mirror) };
+  return Array.isArray(sources) && sources.some(isIt) ? { ...stream, sources: sources.map(renamed) } : stream;
+}
+
+function movedNotes({ notes }: Design, move: (on: string) => string): EditStep[] {
+  return replaceItems(
+    'notes',
+    changed(notes, (note) => (move(note.on) === note.on ? note : { ...note, on: move(note.on) })),
+  );
+}
+
+function changed<T>(items: readonly T[], change: (item: T) => T): Map<number, T> {
+  return new Map(items.map((item, at) => [at, change(item)] as const).filter(([at, next]) => next !== items[at]));
+}

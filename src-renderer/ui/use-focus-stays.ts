@@ -1,0 +1,46 @@
+import { useEffect, type RefObject } from 'react';
+import { tabStopsOf } from './screen-focus.ts';
+
+/**
+ * For a form whose controls come and go: Remove takes its own row away, Save becomes another button. If the control with
+ * the focus disappears, the one that takes its place gets the focus, or else the next one. Only for those who use keys.
+ */
+export function useFocusStays(form: RefObject<HTMLElement | null>): void {
+  useEffect(() => {
+    const { current } = form;
+    if (current === null) return undefined;
+    let stops: HTMLElement[] = [];
+    let at = -1;
+    const observer = new MutationObserver(() => {
+      if (stops[at]?.isConnected !== false || document.activeElement !== document.body) return;
+      successorOf(stops, at, tabStopsOf(current))?.focus();
+    });
+    // Leaving a field can replace the form before the next control has the focus. So the focus is followed on its way.
+    const follow = ({ type, target, relatedTarget }: FocusEvent): void => {
+      const next = type === 'focusin' ? target : relatedTarget;
+      if (!(next instanceof HTMLElement)) return;
+      const byKeys = target instanceof HTMLElement && (type === 'focusout' || target.matches(':focus-visible'));
+      stops = byKeys && current.contains(next) ? tabStopsOf(current) : [];
+      at = stops.indexOf(next);
+      if (at < 0) observer.disconnect();
+      else observer.observe(current, { childList: true, subtree: true });
+    };
+    const forget = (): void => observer.disconnect();
+    current.addEventListener('focusin', follow);
+    current.addEventListener('focusout', follow);
+    addEventListener('pointerdown', forget);
+    return () => {
+      forget();
+      current.removeEventListener('focusin', follow);
+      current.removeEventListener('focusout', follow);
+      removeEventListener('pointerdown', forget);
+    };
+  }, [form]);
+}
+
+function successorOf(before: readonly HTMLElement[], at: number, now: readonly HTMLElement[]): HTMLElement | undefined {
+  const kept = before.slice(0, at).findLast((one) => now.includes(one));
+  const [was, is] = kept === undefined ? [-1, -1] : [before.indexOf(kept), now.indexOf(kept)];
+  const inItsPlace = now[is + at - was];
+  return inItsPlace !== undefined && !before.includes(inItsPlace) ? inItsPlace : (now[is + 1] ?? kept);
+}
