@@ -1,5 +1,5 @@
 import { useEffect, type RefObject } from 'react';
-import { tabStopsOf } from './screen-focus.ts';
+import { isInLayer, tabStopsOf } from './screen-focus.ts';
 
 /**
  * For a form whose controls come and go: Remove takes its own row away, Save becomes another button. If the control with
@@ -18,7 +18,8 @@ export function useFocusStays(form: RefObject<HTMLElement | null>): void {
     // Leaving a field can replace the form before the next control has the focus. So the focus is followed on its way.
     const follow = ({ type, target, relatedTarget }: FocusEvent): void => {
       const next = type === 'focusin' ? target : relatedTarget;
-      if (!(next instanceof HTMLElement)) return;
+      // A choice in a list or a dialog can remove the control that has opened it.
+      if (!(next instanceof HTMLElement) || isInLayer(next)) return;
       const byKeys = target instanceof HTMLElement && (type === 'focusout' || target.matches(':focus-visible'));
       stops = byKeys && current.contains(next) ? tabStopsOf(current) : [];
       at = stops.indexOf(next);

@@ -63,9 +63,10 @@ export const resizeLab = defineAction<ShapeChoice>({
 });
 
 export function labStateOffers(world: World): Offer[] {
-  const words = 'snapshot restore save lab state ready-made before lecture';
+  const words = 'snapshot save lab state before lecture';
   return [
-    ...[saveLabState, showLabStates].flatMap((action) => offer(action, null, world, { words })),
+    ...offer(saveLabState, null, world, { words }),
+    ...offer(showLabStates, null, world, { words: `${words} restore ready-made` }),
     ...SHAPES.flatMap((choice) => offer(resizeLab, choice, world, { words: 'cluster lab size shape servers' })),
   ];
 }
