@@ -1,4 +1,6 @@
 import { z } from 'zod';
+import { withStreamDefaults } from '#domain/stream/config/defaults.ts';
+import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import { kvBucketOf, kvStreamName, kvSubjectPrefix } from './kv-key.ts';
 
 const Source = z.object({
@@ -44,40 +46,10 @@ export const KvBucketDraft = z.object({
 });
 export type KvBucketDraft = z.infer<typeof KvBucketDraft>;
 
-/** The fields of a stream configuration that buckets use. */
-export interface KvStreamConfig {
-  name: string;
-  description?: string;
-  subjects?: string[];
-  retention: 'limits';
-  discard: 'new';
-  storage: 'file' | 'memory';
-  num_replicas: number;
-  max_msgs_per_subject: number;
-  max_msgs: number;
-  max_age: number;
-  max_bytes: number;
-  max_msg_size: number;
-  max_consumers: number;
-  duplicate_window: number;
-  compression: 'none' | 's2';
-  allow_rollup_hdrs: true;
-  allow_direct: boolean;
-  mirror_direct?: boolean;
-  deny_delete: boolean;
-  allow_msg_ttl?: true;
-  subject_delete_marker_ttl?: number;
-  mirror?: { name: string };
-  sources?: { name: string; subject_transforms?: { src: string; dest: string }[] }[];
-  republish?: { src: string; dest: string; headers_only?: boolean };
-  placement?: { cluster?: string; tags?: string[] };
-  metadata?: Record<string, string>;
-}
-
 const TWO_MINUTES = 120e9;
 
 /** The stream of a bucket (ADR-8; CreateKeyValue of nats.go). */
-export function kvStreamConfig(draft: KvBucketDraft): KvStreamConfig {
+export function kvStreamConfig(draft: KvBucketDraft): StreamConfig & { subjects?: string[] } {
   const { mirror, sources, republish, placement, markerTtl, ttl } = draft;
   return {
     name: kvStreamName(draft.bucket),
@@ -99,7 +71,7 @@ export function kvStreamConfig(draft: KvBucketDraft): KvStreamConfig {
     allow_rollup_hdrs: true,
     allow_direct: draft.allowDirect,
     deny_delete: draft.denyDelete,
-    ...(markerTtl > 0 ? { allow_msg_ttl: true as const, subject_delete_marker_ttl: markerTtl } : {}),
+    ...(markerTtl > 0 ? { allow_msg_ttl: true, subject_delete_marker_ttl: markerTtl } : {}),
     ...(mirror === null
       ? { subjects: [`${kvSubjectPrefix(draft.bucket)}>`] }
       : { mirror: { name: kvStreamName(mirror) }, mirror_direct: draft.allowDirect }),
@@ -133,56 +105,19 @@ function transformTail(keys: string): string {
     .join('.');
 }
 
-/** The configuration in the answer of any server, including older ones. */
-const WireConfig = z.looseObject({
-  name: z.string(),
-  description: z.string().default(''),
-  storage: z.enum(['file', 'memory']).catch('file'),
-  num_replicas: z.number().catch(1),
-  max_msgs_per_subject: z.number().catch(-1),
-  max_age: z.number().catch(0),
-  max_bytes: z.number().catch(-1),
-  max_msg_size: z.number().catch(-1),
-  compression: z.string().catch('none'),
-  allow_direct: z.boolean().catch(false),
-  deny_delete: z.boolean().catch(false),
-  subject_delete_marker_ttl: z.number().catch(0),
-  mirror: z.looseObject({ name: z.string() }).nullish().catch(null),
-  sources: z
-    .array(
-      z.looseObject({
-        name: z.string(),
-        filter_subject: z.string().optional(),
-        subject_transforms: z.array(z.looseObject({ src: z.string().catch('') })).optional(),
-      }),
-    )
-    .nullish()
-    .catch(null),
-  republish: z
-    .looseObject({ src: z.string().catch('>'), dest: z.string(), headers_only: z.boolean().catch(false) })
-    .nullish()
-    .catch(null),
-  placement: z
-    .looseObject({ cluster: z.string().catch(''), tags: z.array(z.string()).nullish().catch(null) })
-    .nullish()
-    .catch(null),
-  metadata: z.record(z.string(), z.string()).nullish().catch(null),
-});
-
 /** The options of a bucket from a stream's configuration; `null` if the stream is not a bucket. */
-export function kvDraftOf(config: unknown): KvBucketDraft | null {
-  const parsed = WireConfig.safeParse(config);
-  const bucket = parsed.success ? kvBucketOf(parsed.data.name) : null;
-  if (!parsed.success || bucket === null) return null;
-  const wire = parsed.data;
+export function kvDraftOf(config: StreamConfig): KvBucketDraft | null {
+  const bucket = kvBucketOf(config.name);
+  if (bucket === null) return null;
+  const wire = withStreamDefaults(config);
   return {
     bucket,
     description: wire.description,
     history: wire.max_msgs_per_subject,
     ttl: wire.max_age,
     markerTtl: wire.subject_delete_marker_ttl,
-    maxValueSize: wire.max_msg_size <= 0 ? -1 : wire.max_msg_size,
-    maxBytes: wire.max_bytes <= 0 ? -1 : wire.max_bytes,
+    maxValueSize: Math.max(wire.max_msg_size, -1),
+    maxBytes: Math.max(wire.max_bytes, -1),
     storage: wire.storage,
     replicas: wire.num_replicas,
     compression: wire.compression === 's2',
@@ -194,9 +129,9 @@ export function kvDraftOf(config: unknown): KvBucketDraft | null {
       return { bucket: from, filter: keys === '>' ? '' : keys };
     }),
     republish: wire.republish
-      ? { src: wire.republish.src, dest: wire.republish.dest, headersOnly: wire.republish.headers_only }
+      ? { src: wire.republish.src ?? '>', dest: wire.republish.dest, headersOnly: wire.republish.headers_only ?? false }
       : null,
-    placement: wire.placement ? { cluster: wire.placement.cluster, tags: wire.placement.tags ?? [] } : null,
+    placement: wire.placement ? { cluster: wire.placement.cluster ?? '', tags: wire.placement.tags ?? [] } : null,
     // Removes the server's own metadata.
     metadata: Object.fromEntries(Object.entries(wire.metadata ?? {}).filter(([name]) => !name.startsWith('_nats.'))),
     allowDirect: wire.allow_direct,
@@ -205,8 +140,7 @@ export function kvDraftOf(config: unknown): KvBucketDraft | null {
 }
 
 /** Whether a source copies messages with the subjects of its origin. They are stored, but are no keys of the bucket. */
-export function hasForeignSubjects(config: unknown): boolean {
-  const { sources } = WireConfig.pick({ sources: true }).safeParse(config).data ?? {};
+export function hasForeignSubjects({ sources }: StreamConfig): boolean {
   return (sources ?? []).some(({ subject_transforms: transforms }) => (transforms ?? []).length === 0);
 }
 

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { checkBucketName, checkKey, checkKeyPattern, kvBucketOf, kvStreamName, proposeKey } from './kv-key.ts';
+import { checkBucketName } from '#domain/bucket/bucket-name.ts';
+import { checkKey, checkKeyPattern, kvBucketOf, kvStreamName, proposeKey } from './kv-key.ts';
 
 test.each(['a', 'vehicle.truck-0417.route', 'a/b=c_d', 'A.9'])('accepts the key %s', (key) => {
   expect(checkKey(key)).toBeNull();
@@ -44,7 +45,7 @@ test('the stream of a bucket has the prefix KV_', () => {
 });
 
 test.each(['', 'a b', 'a.b', 'ä', 'x'.repeat(260)])('a bucket cannot be called %j', (name) => {
-  expect(checkBucketName(name)).not.toBeNull();
+  expect(checkBucketName(name, 'KV_')).not.toBeNull();
 });
 
 test.each([

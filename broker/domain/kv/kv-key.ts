@@ -1,3 +1,4 @@
+import { BUCKET_NAME } from '#domain/bucket/bucket-name.ts';
 import { checkSubject, describeSubjectProblem, halfWildcard } from '#domain/subject/subject.ts';
 import { plainName } from '#domain/text/plain-name.ts';
 
@@ -6,8 +7,6 @@ import { plainName } from '#domain/text/plain-name.ts';
  * one case: it accepts `a..b`, which is not a valid subject, and then reports "jetstream is not enabled".
  */
 const KEY = /^[-/=.\w]+$/;
-const BUCKET = /^[-\w]+$/;
-const STREAM_NAME_BYTES = 255;
 /** The server reads protocol lines of up to 4,096 bytes, with subject, reply subject and two lengths. */
 const LONGEST_SUBJECT = 3_900;
 
@@ -47,20 +46,7 @@ export function checkKeyPattern(pattern: string): string | null {
   return null;
 }
 
-/** Why a bucket cannot have this name; `null` if it can. */
-export function checkBucketName(bucket: string): string | null {
-  if (bucket === '') return 'A bucket needs a name.';
-  if (!BUCKET.test(bucket)) {
-    const proposal = plainName(bucket);
-    const use = proposal === null ? '' : ` Use, for example, ${proposal}.`;
-    return `The name of a bucket can contain only the letters A to Z, digits, - and _ but not ${odd(bucket, BUCKET)}.${use}`;
-  }
-  if (bucket.length > STREAM_NAME_BYTES - KV_STREAM_PREFIX.length)
-    return 'The name of a bucket can have at most 252 characters.';
-  return null;
-}
-
-const KV_STREAM_PREFIX = 'KV_';
+export const KV_STREAM_PREFIX = 'KV_';
 
 export function kvStreamName(bucket: string): string {
   return `${KV_STREAM_PREFIX}${bucket}`;
@@ -69,7 +55,7 @@ export function kvStreamName(bucket: string): string {
 /** The bucket of a stream; `null` if the stream is not a bucket. */
 export function kvBucketOf(stream: string): string | null {
   const bucket = stream.slice(KV_STREAM_PREFIX.length);
-  return stream.startsWith(KV_STREAM_PREFIX) && BUCKET.test(bucket) ? bucket : null;
+  return stream.startsWith(KV_STREAM_PREFIX) && BUCKET_NAME.test(bucket) ? bucket : null;
 }
 
 /** `$KV.fleet.`: the prefix of a key's subject. */

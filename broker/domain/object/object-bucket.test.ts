@@ -1,14 +1,11 @@
 import { expect, test } from 'vitest';
-import {
-  checkObjectBucket,
-  newObjectBucketDraft,
-  objectStreamConfig,
-  type ObjectBucketDraft,
-} from './object-bucket.ts';
+import { checkBucket } from '#domain/bucket/check-bucket.ts';
+import { objectKind } from '#domain/bucket/object-kind.ts';
+import { newObjectBucketDraft, objectStreamConfig, type ObjectBucketDraft } from './object-bucket.ts';
 
 const place = { servers: 3, buckets: ['taken'] };
 const check = (change: Partial<ObjectBucketDraft>) =>
-  checkObjectBucket({ ...newObjectBucketDraft(), bucket: 'assets', ...change }, place);
+  checkBucket(objectKind, { ...newObjectBucketDraft(), bucket: 'assets', ...change }, place);
 
 test('a plain bucket has no problems', () => {
   expect(check({})).toEqual([]);

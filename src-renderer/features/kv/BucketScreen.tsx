@@ -60,7 +60,7 @@ export function BucketScreen({ bucket, selected }: BucketScreenProps) {
     (selected === null ? navigate : redirect)(kvPath(bucket, key));
   };
   const group = groups?.find((one) => one.id === `stream/KV_${bucket}`);
-  const current3 = group?.members.filter(({ role }) => role === 'leader' || role === 'follower').length ?? null;
+  const upToDate = group?.members.filter(({ role }) => role === 'leader' || role === 'follower').length ?? null;
   const isMissing = buckets !== undefined && summary === undefined && store.state.at === 'failed';
   const chosen = () => chosenOf(store, selection.ids, delimiter);
 
@@ -129,7 +129,7 @@ export function BucketScreen({ bucket, selected }: BucketScreenProps) {
             ['History', `${count(summary.config.history)} per key`],
             ['TTL', ttlWords(summary.config.ttl)],
             ['Stored', bytes(summary.bytes)],
-            ['Replicas', replicaWords(summary, current3)],
+            ['Replicas', replicaWords(summary, upToDate)],
             summary.config.mirror !== null && ['Mirror', summary.config.mirror],
             [
               'Stream',

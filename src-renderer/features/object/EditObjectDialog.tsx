@@ -8,8 +8,8 @@ import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { Field } from '../../ui/Field.tsx';
 import { Input } from '../../ui/Input.tsx';
 import { TextArea } from '../../ui/TextArea.tsx';
+import { parsePairs, writePairs } from '../bucket/index.ts';
 import { objectPath } from './object-path.ts';
-import { parsePairs, writePairs } from './pairs.ts';
 
 interface EditObjectDialogProps {
   bucket: string;

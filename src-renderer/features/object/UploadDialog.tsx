@@ -10,8 +10,8 @@ import { Note } from '../../ui/Note.tsx';
 import { SafeText } from '../../ui/SafeText.tsx';
 import { TextArea } from '../../ui/TextArea.tsx';
 import { dateAndClock } from '../../ui/times.ts';
+import { parsePairs } from '../bucket/index.ts';
 import styles from './dialogs.module.css';
-import { parsePairs } from './pairs.ts';
 import { isBeyondAscii, type PlannedUpload } from './upload-plan.ts';
 import type { UploadOptions } from './upload-queue.ts';
 

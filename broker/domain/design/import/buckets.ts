@@ -18,7 +18,7 @@ interface BucketOptions {
 
 /** The stream of a key-value bucket. */
 export function kvStream(bucket: string, options: BucketOptions): PlannedStream {
-  return { ...kvStreamConfig(KvBucketDraft.parse({ bucket, ...options })) };
+  return kvStreamConfig(KvBucketDraft.parse({ bucket, ...options }));
 }
 
 /** The stream of an object store. */

@@ -56,6 +56,12 @@ describe('effects of a change on stored messages', () => {
     expect(diff({ max_msgs: 5_000, max_bytes: 9_000_000 }).every((change) => change.moves === undefined)).toBe(true);
   });
 
+  test.each([{ max_msgs: 400 }, { max_bytes: 1_000_000 }])('with discard new, %o removes no messages', (limit) => {
+    expect(diff(limit, { discard: 'new' })).toEqual([
+      { field: Object.keys(limit)[0], from: -1, to: Object.values(limit)[0], note: expect.stringMatching(/keeps its/) },
+    ]);
+  });
+
   test('notes a promoted mirror, a removed subject and a first_seq without effect', () => {
     expect(diff({ mirror: null }, { subjects: [], mirror: { name: 'X' } }).map((one) => one.note)).toContainEqual(
       expect.stringMatching(/independent stream/),

@@ -65,6 +65,10 @@ const onlyOn =
   (from: unknown, to: unknown): Verdict =>
     from === true && to !== true ? { refused: text, code: 10052 } : {};
 
+const STAYS_OVER: Verdict = {
+  note: 'With discard new, the stream keeps its messages. It refuses new ones while it is over this limit.',
+};
+
 const RULES: Record<string, (from: CompleteStreamConfig, to: CompleteStreamConfig, holds?: Held) => Verdict> = {
   name: never('You cannot rename a stream.', 10056),
   storage: never('You cannot change the storage of a stream.'),
@@ -121,6 +125,7 @@ const RULES: Record<string, (from: CompleteStreamConfig, to: CompleteStreamConfi
     if (!isTighter(from.max_bytes, to.max_bytes)) return {};
     const over = holds === undefined ? null : holds.bytes - to.max_bytes;
     if (over !== null && over <= 0) return {};
+    if (to.discard === 'new') return STAYS_OVER;
     return {
       moves: `The stream deletes its oldest messages until it has ${formatLimitBytes(to.max_bytes)}${over === null ? '' : `, about ${formatLimitBytes(over)} less`}.`,
     };
@@ -129,6 +134,7 @@ const RULES: Record<string, (from: CompleteStreamConfig, to: CompleteStreamConfi
     if (!isTighter(from.max_msgs, to.max_msgs)) return {};
     const over = holds === undefined ? null : holds.messages - to.max_msgs;
     if (over !== null && over <= 0) return {};
+    if (to.discard === 'new') return STAYS_OVER;
     return {
       moves:
         over === null

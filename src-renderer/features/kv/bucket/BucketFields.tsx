@@ -1,159 +1,125 @@
 import type { ReactNode } from 'react';
-import type { KvField, KvProblem } from '#domain/kv/check-kv-bucket.ts';
-import type { KvChange } from '#domain/kv/kv-changes.ts';
+import type { KvBucketDraft } from '#domain/kv/kv-config.ts';
 import { Field, type FieldIds } from '../../../ui/Field.tsx';
 import { Input } from '../../../ui/Input.tsx';
 import { Note } from '../../../ui/Note.tsx';
-import { ReplicaChoice } from '../../../ui/ReplicaChoice.tsx';
 import { Segmented } from '../../../ui/Segmented.tsx';
 import { Switch } from '../../../ui/Switch.tsx';
 import { TextArea } from '../../../ui/TextArea.tsx';
-import type { BucketValues } from './bucket-values.ts';
+import { BucketField } from '../../bucket/index.ts';
 import styles from './BucketForm.module.css';
-import { fieldWords } from './field-words.ts';
+import type { useKvForm } from './use-kv-form.ts';
 
-interface BucketFieldsProps {
-  values: BucketValues;
-  change: (part: Partial<BucketValues>) => void;
-  touch: (field: KvField) => void;
-  problems: readonly KvProblem[];
-  refused: readonly KvChange[];
-  others: readonly string[];
-  servers: number;
-  isNew: boolean;
-}
+type BucketFieldsProps = ReturnType<typeof useKvForm> & { others: readonly string[] };
 
 /** Every option of a bucket, with advice under the choice that caused it. */
-export function BucketFields({ values, change, touch, problems, refused, others, servers, isNew }: BucketFieldsProps) {
-  const row = (field: KvField, help: ReactNode, control: (ids: FieldIds) => ReactNode) => {
-    const error = refused.find((one) => one.field === field)?.refused;
-    const wrong = problems.find((one) => one.field === field && one.severity === 'error')?.text;
-    return (
-      <>
-        <Field label={fieldWords[field]} layout="left" help={help} error={error ?? wrong}>
-          {control}
-        </Field>
-        {problems
-          .filter((one) => one.field === field && one.severity === 'advice')
-          .map((one) => (
-            <Note key={one.text} kind="late" className={styles.advice}>
-              {one.text}
-            </Note>
-          ))}
-      </>
-    );
-  };
-  const text = (field: KvField & keyof BucketValues, placeholder: string, mono = true) =>
-    function control(ids: FieldIds) {
-      return (
-        <Input
-          {...ids}
-          mono={mono}
-          placeholder={placeholder}
-          value={String(values[field])}
-          onChange={(next) => change({ [field]: next })}
-          onBlur={() => touch(field)}
-        />
-      );
-    };
+export function BucketFields({
+  form,
+  origin,
+  setOrigin,
+  republishes,
+  setRepublishes,
+  canMirror,
+  others,
+}: BucketFieldsProps) {
+  const { draft, typed, isNew } = form;
+  const { placement, republish } = draft;
+  const row = (name: keyof KvBucketDraft, help: string, hint = '', control?: (ids: FieldIds) => ReactNode) => (
+    <>
+      <BucketField form={form} name={name} layout="left" help={help} hint={hint} control={control} />
+      {form.adviceOf(name).map((text) => (
+        <Note key={text} kind="late" className={styles.advice}>
+          {text}
+        </Note>
+      ))}
+    </>
+  );
+  const part = (label: string, help: string, hint: string, text: ReturnType<typeof typed>, error?: string) => (
+    <Field label={label} layout="left" help={help} error={error}>
+      {(ids) => <Input {...ids} {...text} mono placeholder={hint} />}
+    </Field>
+  );
   return (
     <>
       <h2 className={styles.heading}>Name</h2>
-      {isNew && row('bucket', 'Letters A to Z, digits, - and _.', text('bucket', 'fleet-state'))}
-      {row('description', '', text('description', 'Description', false))}
+      {isNew && row('bucket', 'Letters A to Z, digits, - and _.', 'fleet-state')}
+      {row('description', '', 'Description')}
 
       <h2 className={styles.heading}>Limits</h2>
       {row(
         'history',
         'How many revisions the bucket keeps per key, 1 to 64. With 1, you cannot restore a deleted value.',
-        text('history', '1'),
+        '1',
       )}
       {row(
         'ttl',
         'The server removes older values. For example 30s or 24h. Leave empty to keep all values.',
-        text('ttl', 'no limit'),
+        'no limit',
       )}
       {row(
         'markerTtl',
         'Allows a TTL for single keys. When a key expires, the server stores a marker for this time, so that watchers notice. For example 5m. Leave empty to turn this off.',
-        text('markerTtl', 'off'),
+        'off',
       )}
-      {row('maxValueSize', 'The server refuses larger values. For example 64 KiB.', text('maxValueSize', 'no limit'))}
+      {row('maxValueSize', 'The server refuses larger values. For example 64 KiB.', 'no limit')}
       {row(
         'maxBytes',
         'Size limit per replica. When the bucket is full, the server refuses writes. For example 1 GiB.',
-        text('maxBytes', 'no limit'),
+        'no limit',
       )}
 
       <h2 className={styles.heading}>Storage</h2>
-      {row(
-        'storage',
-        values.storage === 'file'
-          ? 'The data survives a restart of the servers.'
-          : 'The data is lost when the servers stop.',
-        () => (
-          <Segmented
-            label="Storage"
-            options={storages}
-            isDisabled={!isNew}
-            value={values.storage}
-            onChange={(storage) => change({ storage })}
-          />
-        ),
-      )}
-      {row('replicas', 'How many servers store each value.', () => (
-        <ReplicaChoice value={values.replicas} servers={servers} onChange={(replicas) => change({ replicas })} />
-      ))}
-      {row('compression', '', () => (
-        <Switch isOn={values.compression} onChange={(compression) => change({ compression })}>
-          Compress with S2
-        </Switch>
-      ))}
+      {row('storage', storageHelp[draft.storage])}
+      {row('replicas', 'How many servers store each value.')}
+      {row('compression', '', 'Compress with S2')}
       {row(
         'placement',
         'Only servers with all these tags store the bucket. Separate tags with spaces, for example node:n1.',
-        (ids) => (
-          <Input {...ids} mono placeholder="any server" value={values.tags} onChange={(tags) => change({ tags })} />
+        'any server',
+      )}
+      {part(
+        'Cluster',
+        'Only needed if several clusters are connected. Jetlab’s own lab is one cluster.',
+        'any',
+        typed(
+          'placement',
+          placement?.cluster ?? '',
+          (text) => ({ cluster: text.trim(), tags: placement?.tags ?? [] }),
+          'cluster',
         ),
       )}
-      <Field
-        label="Cluster"
-        layout="left"
-        help="Only needed if several clusters are connected. Jetlab’s own lab is one cluster."
-      >
-        {(ids) => (
-          <Input {...ids} mono placeholder="any" value={values.cluster} onChange={(cluster) => change({ cluster })} />
-        )}
-      </Field>
 
       <h2 className={styles.heading}>Origin of keys</h2>
-      <Field label="Origin" layout="left" help={originHelp[values.origin]}>
+      <Field label="Origin" layout="left" help={originHelp[origin]}>
         {() => (
           <Segmented
             label="Origin"
-            options={origins.map((one) => ({
-              ...one,
-              isDisabled: !isNew && one.id === 'mirror' && values.origin !== 'mirror',
-            }))}
-            value={values.origin}
-            onChange={(origin) => change({ origin })}
+            options={origins.map((one) => ({ ...one, isDisabled: one.id === 'mirror' && !canMirror }))}
+            value={origin}
+            onChange={setOrigin}
           />
         )}
       </Field>
-      {values.origin === 'mirror' &&
+      {origin === 'mirror' &&
         row(
           'mirror',
           others.length > 0 ? `Buckets: ${others.join(', ')}.` : 'There is no other bucket. Create one first.',
-          text('mirror', 'fleet-state'),
+          '',
+          (ids) => (
+            <Input
+              {...ids}
+              {...typed('mirror', draft.mirror ?? '', (text) => text.trim())}
+              mono
+              placeholder="fleet-state"
+            />
+          ),
         )}
-      {values.origin === 'sources' &&
-        row('sources', 'One bucket per line. Add a filter to copy only some keys: fleet vehicle.>', (ids) => (
+      {origin === 'sources' &&
+        row('sources', 'One bucket per line. Add a filter to copy only some keys: fleet vehicle.>', '', (ids) => (
           <TextArea
             {...ids}
+            {...typed('sources', writeSources(draft.sources), readSources)}
             placeholder="fleet vehicle.>"
-            value={values.sources}
-            onChange={(sources) => change({ sources })}
-            onBlur={() => touch('sources')}
           />
         ))}
 
@@ -161,77 +127,72 @@ export function BucketFields({ values, change, touch, problems, refused, others,
       {row(
         'allowDirect',
         'Any replica can answer reads. This is faster, but values may be slightly out of date. If off, only the leader answers.',
-        () => (
-          <Switch isOn={values.allowDirect} onChange={(allowDirect) => change({ allowDirect })}>
-            Allow reads from replicas
-          </Switch>
-        ),
+        'Allow reads from replicas',
       )}
-      {row('denyDelete', 'Nobody can delete single revisions from the history. You cannot turn this off later.', () => (
-        <Switch isOn={values.denyDelete} onChange={(denyDelete) => change({ denyDelete })}>
-          Protect single revisions from deletion
-        </Switch>
-      ))}
       {row(
-        'republish',
-        'The server also publishes each change to another subject, for subscribers without KV support.',
-        () => (
-          <Switch isOn={values.republishes} onChange={(republishes) => change({ republishes })}>
+        'denyDelete',
+        'Nobody can delete single revisions from the history. You cannot turn this off later.',
+        'Protect single revisions from deletion',
+      )}
+      <Field
+        label="Republish"
+        layout="left"
+        help="The server also publishes each change to another subject, for subscribers without KV support."
+      >
+        {() => (
+          <Switch isOn={republishes} onChange={setRepublishes}>
             Republish changes
           </Switch>
-        ),
-      )}
-      {values.republishes && (
+        )}
+      </Field>
+      {republish && (
         <>
-          <Field label="From" layout="left" help="Subjects of the bucket. Leave empty for all.">
-            {(ids) => (
-              <Input
-                {...ids}
-                mono
-                placeholder={`$KV.${values.bucket || 'bucket'}.>`}
-                value={values.republishFrom}
-                onChange={(republishFrom) => change({ republishFrom })}
-              />
-            )}
-          </Field>
-          <Field label="To" layout="left" help="The target subject, for example fleet.changed.>">
-            {(ids) => (
-              <Input
-                {...ids}
-                mono
-                placeholder="changed.>"
-                value={values.republishTo}
-                onChange={(republishTo) => change({ republishTo })}
-                onBlur={() => touch('republish')}
-              />
-            )}
-          </Field>
+          {part(
+            'From',
+            'Subjects of the bucket. Leave empty for all.',
+            `$KV.${draft.bucket || 'bucket'}.>`,
+            typed('republish', republish.src, (text) => ({ ...republish, src: text.trim() }), 'from'),
+          )}
+          {part(
+            'To',
+            'The target subject, for example fleet.changed.>',
+            'changed.>',
+            typed('republish', republish.dest, (text) => ({ ...republish, dest: text.trim() }), 'to'),
+            form.errorOf('republish'),
+          )}
           <Field label="Payload" layout="left">
             {() => (
-              <Switch isOn={values.headersOnly} onChange={(headersOnly) => change({ headersOnly })}>
+              <Switch
+                isOn={republish.headersOnly}
+                onChange={(headersOnly) => form.set('republish', { ...republish, headersOnly })}
+              >
                 Headers only
               </Switch>
             )}
           </Field>
         </>
       )}
-      {row('metadata', 'One name=value per line.', (ids) => (
-        <TextArea
-          {...ids}
-          placeholder="team=blue"
-          value={values.metadata}
-          onChange={(metadata) => change({ metadata })}
-          onBlur={() => touch('metadata')}
-        />
-      ))}
+      {row('metadata', 'One name = value per line.', 'team = blue')}
     </>
   );
 }
 
-const storages = [
-  { id: 'file', label: 'File' },
-  { id: 'memory', label: 'Memory' },
-] as const;
+function writeSources(sources: KvBucketDraft['sources']): string {
+  return sources.map(({ bucket, filter }) => `${bucket} ${filter}`.trim()).join('\n');
+}
+
+/** One bucket on each line, with a filter behind it if wanted: `fleet vehicle.>`. */
+function readSources(text: string): KvBucketDraft['sources'] {
+  return text.split('\n').flatMap((line) => {
+    const [bucket = '', filter = ''] = line.trim().split(/\s+/);
+    return bucket === '' ? [] : [{ bucket, filter }];
+  });
+}
+
+const storageHelp = {
+  file: 'The data survives a restart of the servers.',
+  memory: 'The data is lost when the servers stop.',
+};
 
 const origins = [
   { id: 'own', label: 'Writes' },

@@ -1,7 +1,5 @@
-import { useRef, useState, type ReactNode } from 'react';
-import { checkKvBucket, type KvField } from '#domain/kv/check-kv-bucket.ts';
-import { kvChanges } from '#domain/kv/kv-changes.ts';
-import { newKvDraft } from '#domain/kv/kv-config.ts';
+import { useRef, type ReactNode } from 'react';
+import type { KvBucketDraft } from '#domain/kv/kv-config.ts';
 import { useCall, useTopic } from '../../../host/index.ts';
 import { PathLink } from '../../../state/PathLink.tsx';
 import { kvPath } from '../../../state/paths.ts';
@@ -15,10 +13,10 @@ import { Icon } from '../../../ui/Icon.tsx';
 import { ScreenBar } from '../../../ui/ScreenBar.tsx';
 import { toast } from '../../../ui/toasts.ts';
 import { useFirstFocus } from '../../../ui/use-first-focus.ts';
-import { draftOf, valuesOf, type BucketValues } from './bucket-values.ts';
 import { BucketFields } from './BucketFields.tsx';
 import styles from './BucketForm.module.css';
 import { BucketSummaryPanel } from './BucketSummaryPanel.tsx';
+import { useKvForm } from './use-kv-form.ts';
 
 interface BucketFormProps {
   /** The bucket that is edited; `null` for a new one. */
@@ -54,39 +52,26 @@ export function BucketForm({ bucket }: BucketFormProps) {
 }
 
 interface FormProps {
-  now: ReturnType<typeof newKvDraft> | null;
+  now: KvBucketDraft | null;
   servers: number;
   others: readonly string[];
 }
 
 function Form({ now, servers, others }: FormProps) {
-  const [values, setValues] = useState<BucketValues>(() =>
-    valuesOf(now ?? newKvDraft({ replicas: Math.min(3, servers) })),
-  );
-  const [touched, setTouched] = useState<ReadonlySet<KvField>>(new Set());
-  const create = useCall('kv.createBucket');
-  const update = useCall('kv.updateBucket');
-  const { draft, unreadable } = draftOf(values);
-  const place = { servers, buckets: others };
-  const fields = new Set(unreadable.map(({ field }) => field));
-  const problems = [...unreadable, ...checkKvBucket(draft, place).filter(({ field }) => !fields.has(field))];
-  const changes = now === null ? [] : kvChanges(now, draft);
-  const refused = changes.filter((change) => change.refused !== undefined);
-  const blocking = problems.filter(({ severity }) => severity === 'error').length + refused.length;
-  const [isTried, setTried] = useState(false);
+  const { call, isBusy, error } = useCall(now === null ? 'kv.createBucket' : 'kv.updateBucket');
+  // The list has the new bucket a moment before the host answers.
+  const state = useKvForm(now, { servers, buckets: isBusy && now === null ? [] : others });
+  const { draft, changes, toCorrect, id, isReady } = state.form;
   const form = useRef<HTMLFormElement>(null);
   useFirstFocus(form, true);
 
   const submit = async () => {
-    setTried(true);
-    if (blocking > 0) return;
-    const done = now === null ? await create.call(draft) : await update.call(draft);
+    const done = isReady() && (await call(draft));
     if (!done) return;
     const text = now === null ? 'You can now create keys.' : `${counted(changes.length, 'option')} changed.`;
     toast({ tone: 'plain', icon: 'kv', title: `${done.bucket} ${now === null ? 'created' : 'changed'}`, text });
     navigate(kvPath(done.bucket));
   };
-  const error = create.error ?? update.error;
   return (
     <Frame
       title={now === null ? 'New bucket' : `Edit ${now.bucket}`}
@@ -102,33 +87,22 @@ function Form({ now, servers, others }: FormProps) {
           void submit();
         }}
       >
-        <div className={styles.fields}>
+        <div id={id} className={styles.fields}>
           {error && <ErrorNote error={error} />}
-          <BucketFields
-            values={values}
-            change={(part) => setValues((old) => ({ ...old, ...part }))}
-            touch={(field) => setTouched((old) => new Set([...old, field]))}
-            problems={problems.filter(
-              ({ severity, field }) => severity === 'advice' || isTried || now !== null || touched.has(field),
-            )}
-            refused={refused}
-            others={others}
-            servers={servers}
-            isNew={now === null}
-          />
+          <BucketFields {...state} others={others} />
         </div>
         <footer className={styles.foot}>
           <Button size="lg" onPress={() => navigate(now === null ? '/kv' : kvPath(now.bucket))}>
             Cancel
           </Button>
           <span className="text-3 fs-11 end" role="status">
-            {isTried && blocking > 0 ? `${counted(blocking, 'field')} to correct` : ''}
+            {toCorrect > 0 ? `${counted(toCorrect, 'field')} to correct` : ''}
           </span>
           <Button
             size="lg"
             variant="primary"
             type="submit"
-            busy={create.isBusy || update.isBusy}
+            busy={isBusy}
             isDisabled={now !== null && changes.length === 0}
           >
             {now === null ? 'Create bucket' : 'Apply changes'}

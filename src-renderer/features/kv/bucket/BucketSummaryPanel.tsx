@@ -1,15 +1,15 @@
-import { type KvChange } from '#domain/kv/kv-changes.ts';
+import type { BucketChange } from '#domain/bucket/bucket-changes.ts';
+import { kvKind } from '#domain/bucket/kv-kind.ts';
 import { kvStreamConfig, type KvBucketDraft } from '#domain/kv/kv-config.ts';
 import { Code } from '../../../ui/Code.tsx';
 import { cx } from '../../../ui/cx.ts';
 import { counted } from '../../../ui/figures.ts';
 import { Inspector, Section } from '../../../ui/Inspector.tsx';
 import styles from './BucketForm.module.css';
-import { fieldWords } from './field-words.ts';
 
 interface BucketSummaryPanelProps {
   draft: KvBucketDraft;
-  changes: readonly KvChange[];
+  changes: readonly BucketChange<KvBucketDraft>[];
   isNew: boolean;
 }
 
@@ -22,7 +22,7 @@ export function BucketSummaryPanel({ draft, changes, isNew }: BucketSummaryPanel
           <ul className={styles.changes}>
             {changes.map((change) => (
               <li key={change.field} className={cx(change.refused !== undefined && styles.bad)}>
-                <strong>{fieldWords[change.field]}</strong>{' '}
+                <strong>{kvKind.options[change.field].label}</strong>{' '}
                 <span className="mono">
                   {change.from} → {change.to}
                 </span>

@@ -1,6 +1,7 @@
+import { bucketChanges, updatedStream } from '#domain/bucket/bucket-changes.ts';
+import { checkBucket } from '#domain/bucket/check-bucket.ts';
+import { kvKind } from '#domain/bucket/kv-kind.ts';
 import { isJetlabError, JetlabError } from '#domain/errors.ts';
-import { checkKvBucket } from '#domain/kv/check-kv-bucket.ts';
-import { kvChanges } from '#domain/kv/kv-changes.ts';
 import { kvStreamConfig, type KvBucketDraft } from '#domain/kv/kv-config.ts';
 import { kvStreamName } from '#domain/kv/kv-key.ts';
 import type { NodeName } from '#domain/lab/node.ts';
@@ -43,7 +44,9 @@ export async function createBucket(
 async function refuseExisting(account: AccountSession, draft: KvBucketDraft): Promise<void> {
   try {
     const { draft: there } = await readConfig(account, draft.bucket);
-    const differences = kvChanges(there, draft).map(({ field, from, to }) => `${field} is ${from}, not ${to}`);
+    const differences = bucketChanges(kvKind, there, draft).map(
+      ({ field, from, to }) => `${field} is ${from}, not ${to}`,
+    );
     throw new JetlabError('bucket-exists', { bucket: draft.bucket, differences });
   } catch (error) {
     if (!isJetlabError(error, 'bucket-not-found')) throw error;
@@ -51,58 +54,28 @@ async function refuseExisting(account: AccountSession, draft: KvBucketDraft): Pr
 }
 
 /**
- * Changes a bucket as the draft says. A stream update needs the whole configuration, so this sends the other fields
- * back unchanged.
+ * Changes a bucket as the draft says.
  *
  * @throws JetlabError `bucket-not-found`, `edit-refused`, `invalid-config`
  */
 export async function updateBucket(account: AccountSession, draft: KvBucketDraft, servers: number): Promise<void> {
   const { raw, draft: now } = await readConfig(account, draft.bucket);
-  const changes = kvChanges(now, draft);
+  const changes = bucketChanges(kvKind, now, draft);
   if (changes.length === 0) return;
   const reasons = changes.flatMap(({ refused }) => (refused === undefined ? [] : [refused]));
   if (reasons.length > 0) throw new JetlabError('edit-refused', { bucket: draft.bucket, reasons });
   refuseErrors(draft, servers);
-  const changed = new Set<string>(changes.map(({ field }) => field));
-  const wire = kvStreamConfig(draft) as unknown as Record<string, unknown>;
   const stream = kvStreamName(draft.bucket);
-  const next: Record<string, unknown> = { ...raw };
-  for (const [field, names] of Object.entries(WIRE_FIELDS)) {
-    if (!changed.has(field)) continue;
-    for (const name of names) {
-      if (wire[name] === undefined) delete next[name];
-      else next[name] = wire[name];
-    }
-  }
-  await account.request(`$JS.API.STREAM.UPDATE.${stream}`, next, {
+  await account.request(`$JS.API.STREAM.UPDATE.${stream}`, updatedStream(kvKind, raw, now, draft), {
     request: `the change of ${draft.bucket}`,
     stream,
     timeoutMs: PATIENCE_MS,
   });
 }
 
-/** The stream fields for each option of a bucket. */
-const WIRE_FIELDS: Partial<Record<keyof KvBucketDraft, readonly string[]>> = {
-  description: ['description'],
-  history: ['max_msgs_per_subject'],
-  ttl: ['max_age', 'duplicate_window'],
-  markerTtl: ['allow_msg_ttl', 'subject_delete_marker_ttl'],
-  maxValueSize: ['max_msg_size'],
-  maxBytes: ['max_bytes'],
-  replicas: ['num_replicas'],
-  compression: ['compression'],
-  mirror: ['mirror', 'mirror_direct', 'subjects', 'duplicate_window'],
-  sources: ['sources', 'duplicate_window'],
-  republish: ['republish'],
-  placement: ['placement'],
-  metadata: ['metadata'],
-  allowDirect: ['allow_direct'],
-  denyDelete: ['deny_delete'],
-};
-
 /** Problems that the server or other clients would have with the draft, before sending it. */
 function refuseErrors(draft: KvBucketDraft, servers: number): void {
-  const [first] = checkKvBucket(draft, { servers, buckets: [] }).filter(({ severity }) => severity === 'error');
+  const [first] = checkBucket(kvKind, draft, { servers, buckets: [] }).filter(({ severity }) => severity === 'error');
   if (first === undefined) return;
   throw new JetlabError('invalid-config', { field: first.field, reason: first.text.replace(/\.$/, '') });
 }

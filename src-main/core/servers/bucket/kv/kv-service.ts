@@ -6,6 +6,7 @@ import { kvStreamName } from '#domain/kv/kv-key.ts';
 import type { NodeName } from '#domain/lab/node.ts';
 import { streamGroupId } from '#domain/lab/raft-view.ts';
 import type { RaftGroup } from '#domain/lab/raft.ts';
+import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import type { OutputOf } from '../../../../contract/index.ts';
 import { kvBucket } from '../../../../contract/kv-bucket.ts';
 import type { kvBulk } from '../../../../contract/kv-bulk.ts';
@@ -199,12 +200,13 @@ function kvBuckets(
   known: readonly KvBucketSummary[],
 ): KvBucketSummary[] {
   return listBuckets({ prefix: 'KV_', groups, answers, known }, ({ name, config: wire, state, created }, place) => {
-    const config = kvDraftOf({ name, ...wire });
+    const stream = { name, ...wire } as StreamConfig;
+    const config = kvDraftOf(stream);
     return (
       config && {
         config,
         ...place,
-        subjects: hasForeignSubjects(wire) ? null : state.num_subjects,
+        subjects: hasForeignSubjects(stream) ? null : state.num_subjects,
         messages: state.messages,
         bytes: state.bytes,
         lastRevision: state.last_seq,

@@ -1,6 +1,7 @@
 import { isJetlabError, JetlabError } from '#domain/errors.ts';
 import { kvDraftOf, type KvBucketDraft } from '#domain/kv/kv-config.ts';
 import { checkKey, kvStreamName, kvSubjectPrefix } from '#domain/kv/kv-key.ts';
+import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import { checkSubject, describeSubjectProblem } from '#domain/subject/subject.ts';
 import type { AccountSession } from '../../../ground/session/account-session.ts';
 
@@ -34,16 +35,17 @@ export function placeOf(config: KvBucketDraft): BucketPlace {
 export async function readConfig(
   account: AccountSession,
   bucket: string,
-): Promise<{ raw: Record<string, unknown>; draft: KvBucketDraft }> {
+): Promise<{ raw: StreamConfig; draft: KvBucketDraft }> {
   const stream = kvStreamName(bucket);
   const context = { request: `the configuration of ${bucket}`, stream };
   const info = await account.request(`$JS.API.STREAM.INFO.${stream}`, {}, context).catch((error: unknown) => {
     if (isJetlabError(error, 'stream-not-found')) throw new JetlabError('bucket-not-found', { bucket });
     throw error;
   });
-  const draft = kvDraftOf(info['config']);
+  const raw = info['config'] as StreamConfig;
+  const draft = kvDraftOf(raw);
   if (draft === null) throw new JetlabError('bucket-not-found', { bucket });
-  return { raw: info['config'] as Record<string, unknown>, draft };
+  return { raw, draft };
 }
 
 /** The subject for writing a key. @throws JetlabError `key-illegal`, `read-only-bucket` */

@@ -1,12 +1,10 @@
+import { bucketChanges, streamFieldOf, updatedStream } from '#domain/bucket/bucket-changes.ts';
+import { objectKind } from '#domain/bucket/object-kind.ts';
 import { JetlabError } from '#domain/errors.ts';
 import type { RaftGroup } from '#domain/lab/raft.ts';
-import {
-  EDITABLE_BUCKET_FIELDS,
-  objectDraftOf,
-  objectStreamConfig,
-  type ObjectBucketDraft,
-} from '#domain/object/object-bucket.ts';
+import { objectDraftOf, objectStreamConfig, type ObjectBucketDraft } from '#domain/object/object-bucket.ts';
 import type { ObjectBucketSummary } from '#domain/object/object.ts';
+import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import type { AccountSession } from '../../../ground/session/account-session.ts';
 import type { NodeAnswer } from '../../site/node-answers.ts';
 import { listBuckets } from '../bucket-figures.ts';
@@ -17,7 +15,7 @@ const INFO_MS = 4_000;
 const CHANGE_MS = 12_000;
 
 interface WireInfo {
-  config: Record<string, unknown>;
+  config: StreamConfig;
   cluster?: { leader?: string; replicas?: { name: string }[] };
 }
 
@@ -28,7 +26,7 @@ export function objectBuckets(
   known: readonly ObjectBucketSummary[],
 ): ObjectBucketSummary[] {
   return listBuckets({ prefix: 'OBJ_', groups, answers, known }, ({ name, config: wire, state, created }, place) => {
-    const config = objectDraftOf({ ...wire, name });
+    const config = objectDraftOf({ ...wire, name } as StreamConfig);
     return (
       config && {
         config,
@@ -68,18 +66,11 @@ export async function updateBucket(account: AccountSession, draft: ObjectBucketD
   const context = { request: `the update of ${bucket}`, stream, timeoutMs: CHANGE_MS };
   const { config } = (await account.request(`$JS.API.STREAM.INFO.${stream}`, {}, context)) as unknown as WireInfo;
   const now = objectDraftOf(config) ?? draft;
-  const changed = (Object.keys(now) as (keyof ObjectBucketDraft)[]).filter(
-    (field) => JSON.stringify(now[field]) !== JSON.stringify(draft[field]),
-  );
-  const fixed = changed.filter((field) => !EDITABLE_BUCKET_FIELDS.includes(field));
+  const fixed = bucketChanges(objectKind, now, draft)
+    .map(({ field }) => field)
+    .filter((field) => streamFieldOf(objectKind, field).editable === 'no');
   if (fixed.length > 0) throw new JetlabError('field-not-editable', { bucket, fields: fixed });
-  const wanted = objectStreamConfig(draft);
-  const next = { ...config, metadata: { ...serverMetadata(config), ...draft.metadata } } as Record<string, unknown>;
-  for (const field of ['description', 'num_replicas', 'max_age', 'max_bytes', 'compression', 'placement'] as const) {
-    if (wanted[field] === undefined) delete next[field];
-    else next[field] = wanted[field];
-  }
-  await account.request(`$JS.API.STREAM.UPDATE.${stream}`, next, context);
+  await account.request(`$JS.API.STREAM.UPDATE.${stream}`, updatedStream(objectKind, config, now, draft), context);
 }
 
 /** Seals the bucket. You cannot undo this. @throws JetlabError `stream-not-found` … */
@@ -98,17 +89,11 @@ export async function placeOf(
   const stream = streamOf(bucket);
   const context = { request: `the nodes of ${bucket}`, stream, timeoutMs: INFO_MS };
   const info = (await account.request(`$JS.API.STREAM.INFO.${stream}`, {}, context)) as unknown as WireInfo;
-  const limit = Number(info.config['max_msg_size'] ?? -1);
+  const limit = info.config.max_msg_size ?? -1;
   return { leader: info.cluster?.leader ?? null, nodes: nodesOf(info), maxChunk: limit > 0 ? limit : Infinity };
 }
 
 function nodesOf(info: WireInfo): string[] {
   const leader = info.cluster?.leader;
   return [...(leader ? [leader] : []), ...(info.cluster?.replicas ?? []).map((one) => one.name)];
-}
-
-/** Metadata of the server. It refuses an update without it. */
-function serverMetadata(config: Record<string, unknown>): Record<string, string> {
-  const all = (config['metadata'] ?? {}) as Record<string, string>;
-  return Object.fromEntries(Object.entries(all).filter(([key]) => key.startsWith('_nats.')));
 }

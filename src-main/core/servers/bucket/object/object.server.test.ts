@@ -2,6 +2,7 @@ import { createHash, randomBytes } from 'node:crypto';
 import { Objm } from '@nats-io/obj';
 import { expect, test } from 'vitest';
 import { newObjectBucketDraft, objectDraftOf, type ObjectBucketDraft } from '#domain/object/object-bucket.ts';
+import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import { forAllTests } from '../../../../../broker/testing/for-all-tests.ts';
 import { startTestCluster, until } from '../../../../../broker/testing/index.ts';
 import { openAccount } from '../../../testing/open-account.ts';
@@ -203,7 +204,7 @@ test('continues an upload after the stream leader was killed, with every chunk s
 
 async function draftOf(name: string): Promise<ObjectBucketDraft> {
   const { config } = await account.request(`$JS.API.STREAM.INFO.OBJ_${name}`, {}, { request: 'the test' });
-  const draft = objectDraftOf(config as Record<string, unknown>);
+  const draft = objectDraftOf(config as StreamConfig);
   if (draft === null) throw new Error(`${name} is no bucket`);
   return draft;
 }

@@ -1,0 +1,62 @@
+import type { StreamConfig, StreamFieldName } from '#domain/stream/config/schema.ts';
+
+/*
+ * A bucket is a view of a stream: each of its options stands for fields of the stream's configuration. What the server
+ * refuses, what can change and what a change deletes are rules of the stream. A kind adds only what its clients need.
+ *
+ *     draft ──streamOf──► stream configuration ──► checkStreamConfig, diffStreamConfig ──► by field, back to the option
+ */
+export interface BucketKind<Draft extends BucketDraft> {
+  /** Of the name of its stream. */
+  prefix: string;
+  /** The first values in the form. */
+  fresh: Draft;
+  /** In the order of the form. */
+  options: Record<OptionName<Draft>, BucketOption<Draft>>;
+  streamOf: (draft: Draft) => StreamConfig;
+  /** What other clients would refuse, and effects that only this kind has. */
+  check: (draft: Draft, place: BucketPlace) => Iterable<BucketProblem<Draft>>;
+}
+
+export interface BucketDraft {
+  bucket: string;
+}
+export type OptionName<Draft> = keyof Draft & string;
+
+export interface BucketOption<Draft> {
+  label: string;
+  /** The field of the stream that has its value, then those that change with it. */
+  fields: readonly [StreamFieldName, ...StreamFieldName[]];
+  /** The value for the screen, if its unit does not say enough. */
+  words?: (draft: Draft) => string;
+  /** Replaces the stream's sentence if the change to `next` deletes data. */
+  loses?: (next: Draft) => string;
+  /** What every change does that the server accepts. */
+  effect?: string;
+}
+
+export interface BucketPlace {
+  /** Including those that are down. */
+  servers: number;
+  /** Names of the existing buckets of this kind, without the edited one. */
+  buckets: readonly string[];
+}
+
+/** `error`: the server or its clients would refuse it. `advice`: the text explains an effect. */
+export interface BucketProblem<Draft> {
+  field: OptionName<Draft>;
+  severity: 'error' | 'advice';
+  text: string;
+}
+
+export function error<const Field extends string>(field: Field, text: string) {
+  return { field, severity: 'error' as const, text };
+}
+
+export function advice<const Field extends string>(field: Field, text: string) {
+  return { field, severity: 'advice' as const, text };
+}
+
+export function optionNames<Draft extends BucketDraft>(kind: BucketKind<Draft>): OptionName<Draft>[] {
+  return Object.keys(kind.options) as OptionName<Draft>[];
+}

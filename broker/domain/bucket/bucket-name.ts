@@ -1,0 +1,18 @@
+import { plainName } from '#domain/text/plain-name.ts';
+
+/** Names that all clients accept (ADR-8, ADR-20). */
+export const BUCKET_NAME = /^[-\w]+$/;
+const STREAM_NAME_BYTES = 255;
+
+/** Why a bucket cannot have this name; `null` if it can. @param prefix of the name of its stream */
+export function checkBucketName(bucket: string, prefix: string): string | null {
+  if (bucket === '') return 'A bucket needs a name.';
+  const letter = [...bucket].find((one) => !BUCKET_NAME.test(one));
+  if (letter !== undefined) {
+    const proposal = plainName(bucket);
+    const use = proposal === null ? '' : ` Use, for example, ${proposal}.`;
+    return `The name of a bucket can contain only the letters A to Z, digits, - and _ but not ${letter === ' ' ? 'a space' : `“${letter}”`}.${use}`;
+  }
+  const most = STREAM_NAME_BYTES - prefix.length;
+  return bucket.length > most ? `The name of a bucket can have at most ${most} characters.` : null;
+}

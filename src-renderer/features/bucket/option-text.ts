@@ -1,0 +1,28 @@
+import type { FieldUnit } from '#domain/config/config-field.ts';
+import { JetlabError } from '#domain/errors.ts';
+import { parseBytes, writeBytes } from '#domain/text/bytes.ts';
+import { nanosFromWire, parseDuration, writeDuration } from '#domain/text/duration.ts';
+import { parsePairs, writePairs } from './pairs.ts';
+
+/** The value of an option as the user would type it. No limit is an empty text. */
+export function writeOption(unit: FieldUnit, value: unknown): string {
+  if (unit === 'metadata') return writePairs(value as Record<string, string>);
+  if (unit === 'nanos') return Number(value) > 0 ? writeDuration(nanosFromWire(Number(value))) : '';
+  if (unit === 'bytes') return Number(value) > 0 ? writeBytes(Number(value)) : '';
+  return String(value);
+}
+
+/** @param none the value of an empty text @throws JetlabError `invalid-config` */
+export function readOption(unit: FieldUnit, text: string, none: unknown): unknown {
+  if (unit === 'text') return text;
+  if (text.trim() === '') return none;
+  if (unit === 'nanos') return parseDuration(text);
+  if (unit === 'bytes') return parseBytes(text);
+  if (unit === 'count') return /^\s*\d+\s*$/.test(text) ? Number(text) : refuse(`"${text}" is not a whole number`);
+  const { values, problem } = parsePairs(text);
+  return problem === null ? values : refuse(problem);
+}
+
+function refuse(reason: string): never {
+  throw new JetlabError('invalid-config', { field: null, reason });
+}

@@ -1,0 +1,97 @@
+import { useId, useState } from 'react';
+import { bucketChanges } from '#domain/bucket/bucket-changes.ts';
+import {
+  error,
+  type BucketDraft,
+  type BucketKind,
+  type BucketPlace,
+  type OptionName,
+} from '#domain/bucket/bucket-kind.ts';
+import { checkBucket } from '#domain/bucket/check-bucket.ts';
+import { isJetlabError } from '#domain/errors.ts';
+
+export type BucketFormState<Draft extends BucketDraft> = ReturnType<typeof useBucketForm<Draft>>;
+
+interface BucketFormOptions<Draft> {
+  /** The edited bucket; `null` for a new one. */
+  now: Draft | null;
+  /** The values of a new bucket, if not those of its kind. */
+  first: Partial<Draft>;
+  place: BucketPlace;
+  /** Leaves out what the form hides. It comes back when the form shows it again. */
+  shape?: (draft: Draft) => Draft;
+}
+
+/**
+ * The options of a bucket while the user edits them. It holds only the edits, so an option that the user does not touch
+ * keeps its exact value, also if somebody else changes it meanwhile.
+ */
+export function useBucketForm<Draft extends BucketDraft>(
+  kind: BucketKind<Draft>,
+  { now, first, place, shape = (draft) => draft }: BucketFormOptions<Draft>,
+) {
+  const [edits, setEdits] = useState<Partial<Draft>>({});
+  const [texts, setTexts] = useState<Readonly<Record<string, string>>>({});
+  const [unreadable, setUnreadable] = useState<Readonly<Record<string, string | null>>>({});
+  const [typingIn, setTypingIn] = useState<string | null>(null);
+  const [isTried, setTried] = useState(false);
+  const id = useId();
+
+  const draft = shape({ ...(now ?? { ...kind.fresh, ...first }), ...edits });
+  const changes = now === null ? [] : bucketChanges(kind, now, draft);
+  const problems = [
+    ...Object.entries(unreadable).flatMap(([name, text]) => (text === null ? [] : [error(name, text)])),
+    ...changes.flatMap(({ field, refused }) => (refused === undefined ? [] : [error(field, refused)])),
+    // The rules saw the value from before the unreadable text.
+    ...checkBucket(kind, draft, place).filter(({ field }) => (unreadable[field] ?? null) === null),
+  ];
+  const errors = problems.filter(({ severity }) => severity === 'error');
+  const wrong = new Set(errors.map(({ field }) => field)).size;
+  const set = (name: OptionName<Draft>, value: unknown) => setEdits((old) => ({ ...old, [name]: value }));
+
+  return {
+    ...{ kind, draft, changes, set, servers: place.servers, isNew: now === null },
+    /** For the element around all fields. */
+    id,
+    /** How many options the user must correct, once they have tried to save. */
+    toCorrect: isTried ? wrong : 0,
+    /** Not for a text that is still being typed or was never begun, until the user tries to save. */
+    errorOf(name: OptionName<Draft>): string | undefined {
+      const isDue = isTried || (typingIn !== name && (now !== null || name in edits || name in unreadable));
+      return isDue ? errors.find(({ field }) => field === name)?.text : undefined;
+    },
+    adviceOf: (name: OptionName<Draft>) =>
+      problems.filter(({ field, severity }) => field === name && severity === 'advice').map(({ text }) => text),
+    /**
+     * The props of a text field. It shows `written` until the user types.
+     *
+     * @param read gives the option's value, or throws `invalid-config`
+     * @param part tells several fields of one option apart
+     */
+    typed: (name: OptionName<Draft>, written: string, read: (text: string) => unknown, part = '') => ({
+      value: texts[name + part] ?? written,
+      onBlur: () => setTypingIn(null),
+      onChange(text: string): void {
+        setTexts((old) => ({ ...old, [name + part]: text }));
+        setTypingIn(name);
+        let reason: string | null = null;
+        try {
+          set(name, read(text));
+        } catch (thrown) {
+          if (!isJetlabError(thrown, 'invalid-config')) throw thrown;
+          reason = thrown.details.reason.replace(/\.?$/, '.');
+        }
+        setUnreadable((old) => ({ ...old, [name]: reason }));
+      },
+    }),
+    /** Whether the draft can be sent. If not, all errors show and the first gets the focus. */
+    isReady(): boolean {
+      setTried(true);
+      if (wrong > 0)
+        requestAnimationFrame(() =>
+          document.getElementById(id)?.querySelector<HTMLElement>('[aria-invalid="true"]')?.focus(),
+        );
+      return wrong === 0;
+    },
+  };
+}

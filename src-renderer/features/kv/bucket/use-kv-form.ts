@@ -1,0 +1,26 @@
+import { useState } from 'react';
+import type { BucketPlace } from '#domain/bucket/bucket-kind.ts';
+import { kvKind } from '#domain/bucket/kv-kind.ts';
+import type { KvBucketDraft } from '#domain/kv/kv-config.ts';
+import { useBucketForm } from '../../bucket/index.ts';
+
+/** The options of a KV bucket, and the two choices that show or hide some of them. */
+export function useKvForm(now: KvBucketDraft | null, place: BucketPlace) {
+  const [origin, setOrigin] = useState(originOf(now));
+  const [republishes, setRepublishes] = useState(now?.republish != null);
+  const form = useBucketForm(kvKind, {
+    ...{ now, place, first: { replicas: Math.min(3, place.servers) } },
+    shape: ({ mirror, sources, republish, placement, ...rest }) => ({
+      ...rest,
+      mirror: origin === 'mirror' ? (mirror ?? '') : null,
+      sources: origin === 'sources' ? sources : [],
+      republish: republishes ? (republish ?? { src: '', dest: '', headersOnly: false }) : null,
+      placement: placement?.cluster || placement?.tags.length ? placement : null,
+    }),
+  });
+  return { form, origin, setOrigin, republishes, setRepublishes, canMirror: now?.mirror !== null };
+}
+
+function originOf(now: KvBucketDraft | null): 'own' | 'mirror' | 'sources' {
+  return now?.mirror != null ? 'mirror' : now?.sources.length ? 'sources' : 'own';
+}
