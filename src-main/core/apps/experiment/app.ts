@@ -8,6 +8,7 @@ export const experiment: App = ({
   workspace,
   log,
   board,
+  ends,
   lab,
   faults,
   versions,
@@ -21,7 +22,7 @@ export const experiment: App = ({
     ...{ lab, faults, versions, log, version, store: workspace.lab, entry: entries.experimentClients },
     dirs: { catalogue: entries.catalogue, workspace: files.experiments, runs: files.experimentRuns },
   });
-  board.add(service.served);
+  board.add(ends.use(service).served);
   board
     .source('experiment.status', null)
     .tap?.((now) => summary.change({ experiment: now.at === 'run' && now.run.at !== 'ended' ? now.run.name : null }));

@@ -1,51 +1,18 @@
-import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { JetlabError } from '#domain/errors.ts';
 import type { ExperimentFile } from '#domain/experiment/experiment-file.ts';
 import type { ExperimentEntry, LabNeed } from '#domain/experiment/experiment.ts';
-import { fileText } from '#domain/text/file-text.ts';
-import { yamlText } from '../../ground/workspace/files/yaml/yaml-text.ts';
+import { YamlShelf, type ShelfEntry } from '../shared/yaml-shelf.ts';
 import { parseExperiment } from './file/parse-experiment.ts';
 
-type Place = ExperimentEntry['from'];
-
-/** Experiments as files: those that come with Jetlab, and those of the workspace. */
-export class ExperimentFiles {
-  readonly #dirs: Record<Place, string>;
-
-  constructor(dirs: Record<Place, string>) {
-    this.#dirs = dirs;
+/** Experiments as files: those of the catalogue, and those of the workspace. */
+export class ExperimentFiles extends YamlShelf<ExperimentFile, 'catalogue'> {
+  constructor(dirs: Record<ExperimentEntry['from'], string>) {
+    const unknown = (name: string) => new JetlabError('experiment-unknown', { what: `experiment ${name}` });
+    super({ shipped: 'catalogue', dirs, parse: parseExperiment, unknown });
   }
 
-  /** The experiments of Jetlab first, then those of the workspace, each sorted by file name. */
-  list(): ExperimentEntry[] {
-    return (['catalogue', 'workspace'] as const).flatMap((from) =>
-      namesIn(this.#dirs[from]).map((file) => entryOf(file, from, readFileSync(join(this.#dirs[from], file)))),
-    );
-  }
-
-  /** @throws JetlabError `experiment-unknown`, `file-not-text` */
-  read(file: string, from: Place): string {
-    return fileText(file, this.#bytes(file, from), TextDecoder);
-  }
-
-  save(file: string, text: string): void {
-    mkdirSync(this.#dirs.workspace, { recursive: true });
-    writeFileSync(join(this.#dirs.workspace, file), text);
-  }
-
-  /** @throws JetlabError `experiment-unknown` */
-  remove(file: string): void {
-    this.#bytes(file, 'workspace');
-    rmSync(join(this.#dirs.workspace, file));
-  }
-
-  #bytes(file: string, from: Place): Buffer {
-    try {
-      return readFileSync(join(this.#dirs[from], file));
-    } catch (cause) {
-      throw new JetlabError('experiment-unknown', { what: `experiment ${file}` }, { cause });
-    }
+  entries(): ExperimentEntry[] {
+    return this.list().map(entryOf);
   }
 }
 
@@ -70,9 +37,7 @@ export function needsOf({ lab, steps }: ExperimentFile): LabNeed[] {
   ];
 }
 
-function entryOf(name: string, from: Place, bytes: Buffer): ExperimentEntry {
-  const { text, problems: unread } = yamlText(name, bytes);
-  const { file, problems } = unread.length > 0 ? { file: null, problems: unread } : parseExperiment(text);
+function entryOf({ name, from, file, problems }: ShelfEntry<ExperimentFile, 'catalogue'>): ExperimentEntry {
   return {
     file: name,
     from,
@@ -93,15 +58,4 @@ function topicOf(file: ExperimentFile | null): ExperimentEntry['topic'] {
   if (kinds.some((kind) => kind.startsWith('storage.'))) return 'storage';
   if (kinds.some((kind) => kind.startsWith('link.') || kind.startsWith('split'))) return 'network';
   return kinds.every((kind) => kind.startsWith('program.')) ? 'clients' : 'nodes';
-}
-
-/** Only names that the contract allows. Ignores all other files. */
-function namesIn(dir: string): string[] {
-  try {
-    return readdirSync(dir)
-      .filter((name) => /^[a-z0-9][a-z0-9-]{0,60}\.yaml$/.test(name))
-      .sort();
-  } catch {
-    return [];
-  }
 }

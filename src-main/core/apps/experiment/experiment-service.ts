@@ -66,10 +66,8 @@ export class ExperimentService {
     this.#archive = new RunArchive(dirs.runs);
     this.#made = new MadeStream(options);
     this.#runs = new Cell(this.#archive.summaries);
-    this.#entries = new Cell<ExperimentEntry[]>([], {
-      // Other programs can edit the files, so each new view reads them again. A start of the app does not read them.
-      onWatched: (isWatched) => isWatched && this.#entries.set(this.#files.list()),
-    });
+    const tellFiles = (): void => this.#entries.set(this.#files.entries());
+    this.#entries = new Cell<ExperimentEntry[]>([], { onWatched: this.#files.follow(tellFiles) });
     options.lab.beforeStop(() => this.#abandon());
     this.served = serve(experiment, {
       'experiment.status': () => this.#status,
@@ -78,12 +76,12 @@ export class ExperimentService {
       'experiment.read': ({ file, from }) => ({ text: this.#files.read(file, from) }),
       'experiment.save': ({ file, text }) => {
         this.#files.save(file, text);
-        this.#entries.set(this.#files.list());
+        tellFiles();
         return parseExperiment(text, this.#nodes).problems;
       },
       'experiment.remove': ({ file }) => {
         this.#files.remove(file);
-        this.#entries.set(this.#files.list());
+        tellFiles();
       },
       'experiment.check': ({ text }) => parseExperiment(text, this.#nodes).problems,
       'experiment.edit': ({ text, path, value }) => ({ text: editExperiment(text, path, value) }),
@@ -127,6 +125,10 @@ export class ExperimentService {
   /** The JSON report of a run. @throws JetlabError `experiment-unknown` */
   report(runId: string): string {
     return this.#archive.readReport(runId, 'json');
+  }
+
+  [Symbol.dispose](): void {
+    this.#files[Symbol.dispose]();
   }
 
   async #abandon(): Promise<void> {

@@ -1,138 +1,117 @@
 import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { JetlabError } from '#domain/errors.ts';
+import { fileText } from '#domain/text/file-text.ts';
 import type { ReadYaml, YamlProblem } from '../../ground/workspace/files/yaml/read-yaml-file.ts';
 import { yamlText } from '../../ground/workspace/files/yaml/yaml-text.ts';
 import { watchFolder } from './watch-folder.ts';
 
-export interface ShelfEntry<T> {
+export interface ShelfEntry<T, Shipped> {
   /** `kill-versus-stop.yaml`. */
   name: string;
-  from: 'course' | 'workspace';
-  text: string;
+  from: Shipped | 'workspace';
   /** `null` if there are problems. */
   file: T | null;
   problems: YamlProblem[];
 }
 
-const NAME = /^[a-z0-9][a-z0-9-]{0,60}\.yaml$/;
-/** Jetlab does not read a larger file and reports one problem. */
-const MOST_BYTES = 800_000;
-
-export interface ShelfParts<T> {
-  dirs: Record<ShelfEntry<T>['from'], string>;
+interface ShelfParts<T, Shipped extends string> {
+  /** What the app calls the files that come with Jetlab. */
+  shipped: Shipped;
+  dirs: Record<Shipped | 'workspace', string>;
   parse(text: string): ReadYaml<T>;
-  /** The order within a folder. */
-  compare(a: T, b: T): number;
-  refusals: {
-    unknown(id: string): JetlabError;
-    exists(id: string): JetlabError;
-    invalid(name: string, problems: YamlProblem[]): JetlabError;
-  };
+  unknown(name: string): JetlabError;
 }
 
-/** Lessons or lectures as files: those that come with Jetlab, and those of the workspace. */
-export class YamlShelf<T extends { id: string }> {
-  readonly #parts: ShelfParts<T>;
-  /** Parsed files by path, with the time and size of the file. */
-  readonly #read = new Map<string, { state: string; entry: ShelfEntry<T> }>();
+/** The names that the contract allows. The shelf ignores all other files. */
+const NAME = /^[a-z0-9][a-z0-9-]{0,60}\.yaml$/;
+/** The list does not read a larger file and reports one problem. */
+const MOST_BYTES = 800_000;
 
-  constructor(parts: ShelfParts<T>) {
+/** Experiments, lessons or lectures as files: those that come with Jetlab, and those of the workspace. */
+export class YamlShelf<T, Shipped extends string> {
+  readonly #parts: ShelfParts<T, Shipped>;
+  /** Parsed files by path, with the time and size of the file. */
+  readonly #known = new Map<string, { state: string; read: ReadYaml<T> }>();
+  #stopWatching: (() => void) | null = null;
+
+  constructor(parts: ShelfParts<T, Shipped>) {
     this.#parts = parts;
   }
 
-  /** Those of Jetlab, then those of the workspace. If an id occurs twice, the later file has a problem. */
-  list(): ShelfEntry<T>[] {
-    const entries = (['course', 'workspace'] as const)
-      .flatMap((from) => this.#in(from))
-      .toSorted((a, b) => this.#inOrder(a, b));
-    const taken = new Map<string, string>();
-    return entries.map((entry) => {
-      const id = entry.file?.id;
-      if (id === undefined) return entry;
-      const first = taken.get(id);
-      if (first === undefined) {
-        taken.set(id, entry.name);
-        return entry;
-      }
-      const text = `${first} already has the id ${id}`;
-      return { ...entry, file: null, problems: [{ line: 1, column: 1, field: 'id', text }] };
-    });
+  /** Those of Jetlab, then those of the workspace, each sorted by file name. */
+  list(): ShelfEntry<T, Shipped>[] {
+    const { shipped, dirs } = this.#parts;
+    return [shipped, 'workspace' as const].flatMap((from) =>
+      namesIn(dirs[from]).flatMap((name) => {
+        const read = this.#parsed(name, join(dirs[from], name));
+        return read === null ? [] : { name, from, file: read.file, problems: read.problems };
+      }),
+    );
   }
 
-  /** @throws JetlabError `unknown`, `invalid` */
-  find(id: string): { file: T; entry: ShelfEntry<T> } {
-    const { refusals } = this.#parts;
-    const entries = this.list();
-    for (const entry of entries) if (entry.file?.id === id) return { file: entry.file, entry };
-    const broken = entries.find((entry) => entry.name === `${id}.yaml`);
-    if (broken) throw refusals.invalid(broken.name, broken.problems);
-    throw refusals.unknown(id);
+  /** @throws JetlabError `unknown`, `file-not-text` */
+  read(name: string, from: Shipped | 'workspace'): string {
+    return fileText(name, readFileSync(this.#pathOf(name, from)), TextDecoder);
   }
 
-  /** Saves a valid text. @throws JetlabError `exists` */
-  keep(file: T, text: string, replace: boolean): string {
-    const name = `${file.id}.yaml`;
-    const taken = this.list().find((entry) => entry.file?.id === file.id || entry.name === name);
-    if (taken?.from === 'course' || (taken && !replace)) throw this.#parts.refusals.exists(file.id);
-    mkdirSync(this.#parts.dirs.workspace, { recursive: true });
-    writeFileSync(join(this.#parts.dirs.workspace, taken?.name ?? name), text);
-    return taken?.name ?? name;
+  /** Writes a file of the workspace, whatever the text is. */
+  save(name: string, text: string): void {
+    const { workspace } = this.#parts.dirs;
+    mkdirSync(workspace, { recursive: true });
+    writeFileSync(join(workspace, name), text);
+    // Two texts in a row can have the same size and time.
+    this.#known.delete(join(workspace, name));
   }
 
-  /** @throws JetlabError `unknown` */
+  /** Deletes a file of the workspace. @throws JetlabError `unknown` */
   remove(name: string): void {
-    if (!this.#in('workspace').some((entry) => entry.name === name)) throw this.#parts.refusals.unknown(name);
-    rmSync(join(this.#parts.dirs.workspace, name));
+    rmSync(this.#pathOf(name, 'workspace'));
   }
 
-  /** Calls back when a file of the workspace is created, deleted or changed, until you call the returned function. */
-  onChange(changed: () => void): () => void {
-    return watchFolder(this.#parts.dirs.workspace, changed);
+  /**
+   * For `onWatched` of a list. Other programs can edit the files, so this calls `tell` when the first watcher comes, and
+   * after each change in the workspace until the last one has gone.
+   */
+  follow(tell: () => void): (isWatched: boolean) => void {
+    return (isWatched) => {
+      this.#stopWatching?.();
+      this.#stopWatching = isWatched ? watchFolder(this.#parts.dirs.workspace, tell) : null;
+      if (isWatched) tell();
+    };
   }
 
-  #in(from: ShelfEntry<T>['from']): ShelfEntry<T>[] {
-    return namesIn(this.#parts.dirs[from]).flatMap((name) => this.#entry(name, from) ?? []);
+  [Symbol.dispose](): void {
+    this.#stopWatching?.();
   }
 
-  #entry(name: string, from: ShelfEntry<T>['from']): ShelfEntry<T> | null {
-    const path = join(this.#parts.dirs[from], name);
+  #pathOf(name: string, from: Shipped | 'workspace'): string {
+    const dir = this.#parts.dirs[from];
+    if (!namesIn(dir).includes(name)) throw this.#parts.unknown(name);
+    return join(dir, name);
+  }
+
+  #parsed(name: string, path: string): ReadYaml<T> | null {
     try {
       const { size, mtimeMs } = statSync(path);
       const state = `${size} ${mtimeMs}`;
-      const known = this.#read.get(path);
-      if (known?.state === state) return known.entry;
-      const entry = this.#parsed(name, from, size > MOST_BYTES ? null : readFileSync(path));
-      this.#read.set(path, { state, entry });
-      return entry;
+      const known = this.#known.get(path);
+      if (known?.state === state) return known.read;
+      const { text, problems } = yamlText(name, size > MOST_BYTES ? Buffer.alloc(MOST_BYTES, ' ') : readFileSync(path));
+      const read = problems.length > 0 ? { file: null, problems } : this.#parts.parse(text);
+      this.#known.set(path, { state, read });
+      return read;
     } catch {
       // The file was deleted after the folder was read.
       return null;
     }
   }
-
-  /** @param bytes `null` if the file is too large */
-  #parsed(name: string, from: ShelfEntry<T>['from'], bytes: Buffer | null): ShelfEntry<T> {
-    const { parse } = this.#parts;
-    if (bytes === null) return { name, from, text: '', ...parse(' '.repeat(MOST_BYTES)) };
-    const { text, problems } = yamlText(name, bytes);
-    return { name, from, text, ...(problems.length > 0 ? { file: null, problems } : parse(text)) };
-  }
-
-  #inOrder(a: ShelfEntry<T>, b: ShelfEntry<T>): number {
-    if (a.file === null || b.file === null) return Number(a.file === null) - Number(b.file === null);
-    return (
-      Number(a.from === 'workspace') - Number(b.from === 'workspace') ||
-      this.#parts.compare(a.file, b.file) ||
-      a.file.id.localeCompare(b.file.id)
-    );
-  }
 }
 
 function namesIn(dir: string): string[] {
   try {
-    return readdirSync(dir)
-      .filter((name) => NAME.test(name))
+    return readdirSync(dir, { withFileTypes: true })
+      .flatMap((entry) => (NAME.test(entry.name) && !entry.isDirectory() ? entry.name : []))
       .sort();
   } catch {
     return [];

@@ -9,11 +9,11 @@ import { Cell } from '../../../ground/serve/cell.ts';
 import type { AnsweredCall } from '../../../ground/serve/create-host.ts';
 import { serve, type Served } from '../../../ground/serve/serve.ts';
 import type { SiteStore } from '../../../ground/workspace/lab-store.ts';
-import type { ShelfEntry } from '../../shared/yaml-shelf.ts';
+import type { CourseEntry, CourseShelf } from '../course-shelf.ts';
 import type { FactSources } from '../lesson/facts/lab-facts.ts';
 import { putBackLeftover } from '../lesson/open/put-back-leftover.ts';
 import { requireFree, valueNow } from '../lesson/require-free.ts';
-import { LectureFiles, parseLecture } from './lecture-files.ts';
+import { lectureFiles, parseLecture } from './lecture-files.ts';
 import { OpenLecture } from './open-lecture.ts';
 import { SceneTimes } from './scene-times.ts';
 import { tryScenes } from './try-scenes.ts';
@@ -28,26 +28,19 @@ interface LectureServiceOptions extends Omit<FactSources, 'host'> {
 export class LectureService {
   readonly served: Served<typeof lecturePart>;
   readonly #o: LectureServiceOptions;
-  readonly #files: LectureFiles;
+  readonly #files: CourseShelf<LectureFile>;
   readonly #times: SceneTimes;
   readonly #list: Cell<LectureSummary[]>;
   readonly #run = new Cell<LectureRun | null>(null);
   #open: OpenLecture | null = null;
   #isOpening = false;
-  #stopWatching: (() => void) | null = null;
   #stopLeftover: () => void = () => undefined;
 
   constructor(options: LectureServiceOptions) {
     this.#o = options;
-    this.#files = new LectureFiles(options.dirs);
+    this.#files = lectureFiles(options.dirs);
     this.#times = new SceneTimes(options.store);
-    this.#list = new Cell<LectureSummary[]>([], {
-      onWatched: (isWatched) => {
-        this.#stopWatching?.();
-        this.#stopWatching = isWatched ? this.#files.onChange(() => this.#tell()) : null;
-        if (isWatched) this.#tell();
-      },
-    });
+    this.#list = new Cell<LectureSummary[]>([], { onWatched: this.#files.follow(() => this.#tell()) });
     this.served = this.#serve();
   }
 
@@ -73,7 +66,7 @@ export class LectureService {
   }
 
   [Symbol.dispose](): void {
-    this.#stopWatching?.();
+    this.#files[Symbol.dispose]();
     this.#stopLeftover();
   }
 
@@ -95,15 +88,13 @@ export class LectureService {
       'lecture.read': ({ file }) => {
         const entry = this.#files.list().find(({ name }) => name === file);
         if (entry === undefined) throw new JetlabError('lecture-unknown', { id: file });
-        return { file, text: entry.text };
+        return { file, text: this.#files.read(file, entry.from) };
       },
       'lecture.check': ({ text }) => parseLecture(text).problems,
       'lecture.save': ({ text, replace }) => {
-        const { file, problems } = parseLecture(text);
-        if (file === null) return { at: 'refused', problems };
-        const kept = { at: 'kept' as const, id: file.id, file: this.#files.keep(file, text, replace) };
+        const answer = this.#files.keep(text, replace);
         this.#tell();
-        return kept;
+        return answer;
       },
       'lecture.remove': ({ file }) => {
         this.#files.remove(file);
@@ -170,7 +161,7 @@ export class LectureService {
   }
 
   #summaryOf(
-    { name, from, file, problems }: ShelfEntry<LectureFile>,
+    { name, from, file, problems }: CourseEntry<LectureFile>,
     isShipped: (state: string) => boolean,
   ): LectureSummary {
     const own = { file: name, from, problems };

@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { PlaygroundState } from '#domain/consumer/playground.ts';
 import { JetlabError } from '#domain/errors.ts';
 import type { Actor } from '#domain/lab/node.ts';
+import type { LessonFile } from '#domain/lesson/lesson-file.ts';
 import { type LessonProfile, type LessonRun, type LessonSummary } from '#domain/lesson/lesson.ts';
 import type { LiveSourceState } from '#domain/message/live.ts';
 import { lesson } from '../../../../contract/apps/teaching/lesson.ts';
@@ -10,9 +11,10 @@ import { Cell } from '../../../ground/serve/cell.ts';
 import type { AnsweredCall } from '../../../ground/serve/create-host.ts';
 import { serve, type Served } from '../../../ground/serve/serve.ts';
 import type { LearnerStore } from '../../../ground/workspace/learner-store.ts';
+import type { CourseShelf } from '../course-shelf.ts';
 import { parseLesson } from './file/parse-lesson.ts';
 import { Learners } from './learners.ts';
-import { LessonFiles } from './lesson-files.ts';
+import { lessonFiles } from './lesson-files.ts';
 import { OpenLesson } from './open/open-lesson.ts';
 import { putBackLeftover, putBackNow } from './open/put-back-leftover.ts';
 import { requireFree, valueNow } from './require-free.ts';
@@ -34,7 +36,7 @@ export interface LessonServiceOptions {
 export class LessonService {
   readonly served: Served<typeof lesson>;
   readonly #o: LessonServiceOptions;
-  readonly #files: LessonFiles;
+  readonly #files: CourseShelf<LessonFile>;
   readonly #learners: Learners;
   readonly #list: Cell<LessonSummary[]>;
   readonly #profiles: Cell<{ current: string; profiles: LessonProfile[] }>;
@@ -42,14 +44,13 @@ export class LessonService {
   #open: OpenLesson | null = null;
   #isOpening = false;
   #isClosed = false;
-  #stopWatching: (() => void) | null = null;
   #stopLeftover: () => void = () => undefined;
 
   constructor(options: LessonServiceOptions) {
     this.#o = options;
-    this.#files = new LessonFiles(options.dirs);
+    this.#files = lessonFiles(options.dirs);
     this.#learners = new Learners(options.store);
-    this.#list = new Cell<LessonSummary[]>([], { onWatched: (isWatched) => this.#listWatched(isWatched) });
+    this.#list = new Cell<LessonSummary[]>([], { onWatched: this.#files.follow(() => this.#tell()) });
     this.#profiles = new Cell({ current: this.#learners.current.id, profiles: this.#learners.all });
     this.served = this.#serve();
   }
@@ -82,7 +83,7 @@ export class LessonService {
 
   [Symbol.dispose](): void {
     this.#isClosed = true;
-    this.#stopWatching?.();
+    this.#files[Symbol.dispose]();
     this.#stopLeftover();
   }
 
@@ -103,10 +104,10 @@ export class LessonService {
       'lesson.renameProfile': ({ id, name }) => this.#changed(() => this.#learners.rename(id, name)),
       'lesson.removeProfile': ({ id, confirm }) => this.#changed(() => this.#learners.remove(id, confirm)),
       'lesson.check': ({ text }) => parseLesson(text).problems,
-      'lesson.import': ({ text, replace }) => this.#import(text, replace),
+      'lesson.import': ({ text, replace }) => this.#changed(() => this.#files.keep(text, replace)),
       'lesson.export': ({ id }) => {
-        const { entry } = this.#files.find(id);
-        return { file: entry.name, text: entry.text };
+        const { name, from } = this.#files.find(id);
+        return { file: name, text: this.#files.read(name, from) };
       },
       'lesson.remove': ({ file }) => this.#changed(() => this.#files.remove(file)),
       'lesson.progress': () => {
@@ -187,12 +188,6 @@ export class LessonService {
     return { host: this.#o.hostFor(actor), listening: this.#o.listening, byHand: this.#o.byHand };
   }
 
-  #import(text: string, replace: boolean) {
-    const { file, problems } = parseLesson(text);
-    if (file === null) return { at: 'refused' as const, problems };
-    return this.#changed(() => ({ at: 'kept' as const, id: file.id, file: this.#files.keep(file, text, replace) }));
-  }
-
   /** Does the work, then updates the list and the learners. */
   #changed<T>(change: () => T): T extends void ? null : T {
     const answer = change();
@@ -203,12 +198,6 @@ export class LessonService {
   #tell(): void {
     this.#list.set(summariesOf(this.#files.list(), this.#learners.records(this.#learners.current.id)));
     this.#profiles.set({ current: this.#learners.current.id, profiles: this.#learners.all });
-  }
-
-  #listWatched(isWatched: boolean): void {
-    this.#stopWatching?.();
-    this.#stopWatching = isWatched ? this.#files.onChange(() => this.#tell()) : null;
-    if (isWatched) this.#tell();
   }
 }
 

@@ -5,7 +5,7 @@ import type { LessonRun } from '#domain/lesson/lesson.ts';
 import { forAllTests } from '../../../../../broker/testing/for-all-tests.ts';
 import { until } from '../../../../../broker/testing/index.ts';
 import { TEST_ENTRIES, TestCore, testWorkspace } from '../../../testing/test-core.ts';
-import { LessonFiles } from './lesson-files.ts';
+import { lessonFiles } from './lesson-files.ts';
 import { provesItself } from './testing/proves-itself.ts';
 
 /** Five lessons, one of each kind: core, stream, deduplication, consumer, failover. `npm run test:lessons` runs all. */
@@ -14,7 +14,7 @@ const WITHIN = { withinMs: 60_000 };
 
 const lab = forAllTests(() => TestCore.ready());
 
-const course = new LessonFiles({ course: TEST_ENTRIES.course, workspace: join(TEST_ENTRIES.course, 'none') });
+const course = lessonFiles({ course: TEST_ENTRIES.course, workspace: join(TEST_ENTRIES.course, 'none') });
 
 /** Waits until the open lesson matches. */
 async function runWhen(core: TestCore, what: string, is: (run: LessonRun) => boolean): Promise<LessonRun> {
@@ -95,7 +95,7 @@ test('refuses a second open lesson, an unknown one, and one whose subjects are i
 });
 
 describe('an imported lesson file', () => {
-  const text = course.find('wildcards').entry.text;
+  const text = course.read(course.find('wildcards').name, 'course');
   const lineOf = (whole: string, part: string): number => whole.slice(0, whole.indexOf(part)).split('\n').length;
 
   test('is saved and listed, and refused with the line of its errors', async () => {

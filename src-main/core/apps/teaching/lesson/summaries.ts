@@ -1,13 +1,13 @@
 import type { LessonFile } from '#domain/lesson/lesson-file.ts';
 import type { LessonProgress, LessonSummary } from '#domain/lesson/lesson.ts';
 import type { LearnerRecord } from '../../../ground/workspace/learner-store.ts';
-import type { LessonEntry } from './lesson-files.ts';
+import type { CourseEntry } from '../course-shelf.ts';
 import { enterable } from './steps.ts';
 import { plainBlocks } from './text-blocks.ts';
 
 /** The list of lessons with the progress of one learner. */
 export function summariesOf(
-  entries: readonly LessonEntry[],
+  entries: readonly CourseEntry<LessonFile>[],
   records: ReadonlyMap<string, LearnerRecord>,
 ): LessonSummary[] {
   const titles = new Map(entries.flatMap(({ file }) => (file === null ? [] : [[file.id, file.title] as const])));
