@@ -6,8 +6,8 @@ import { openDialog } from '../../state/dialogs.ts';
 import { navigate } from '../../state/route.ts';
 import type { World } from '../../state/world.ts';
 import { ConfirmDialog } from '../../ui/ConfirmDialog.tsx';
-import { draftOf } from './drafts.ts';
-import { pathOfRun } from './lab-path.ts';
+import { useDrafts } from '../shared/drafts.ts';
+import { pathOfFile, pathOfRun, type OneFile } from './lab-path.ts';
 
 /** The file to run, with its unsaved changes. */
 export type OnExperiment = Pick<ExperimentEntry, 'file' | 'from' | 'name' | 'destructive'> & {
@@ -18,6 +18,10 @@ export type OnExperiment = Pick<ExperimentEntry, 'file' | 'from' | 'name' | 'des
 export function onEntry(entry: ExperimentEntry): OnExperiment {
   const { file, from, name, destructive } = entry;
   return { file, from, name, destructive, problems: draftOf(entry) === null ? entry.problems.length : 0 };
+}
+
+function draftOf(file: OneFile): string | null {
+  return useDrafts.getState().drafts[pathOfFile(file)] ?? null;
 }
 
 function runUnderWay(world: World): ExperimentRun | null {

@@ -1,13 +1,19 @@
 import type { ExperimentEntry, LabNeed, RunSummary } from '#domain/experiment/experiment.ts';
+import { ActionButton } from '../../../actions/index.ts';
+import { useHost } from '../../../host/index.ts';
 import { Chip } from '../../../ui/Chip.tsx';
 import { ErrorNote } from '../../../ui/ErrorNote.tsx';
+import { FileButtons } from '../../shared/FileButtons.tsx';
+import { useFileText, type FileText } from '../../shared/use-file-text.ts';
 import { YamlEditor } from '../../shared/YamlEditor.tsx';
+import { onEntry, startExperiment } from '../experiment-actions.tsx';
+import { LIST_PATH, pathOfFile } from '../lab-path.ts';
 import { EarlierRuns } from '../run/EarlierRuns.tsx';
 import { verdictWord } from '../run/run-words.ts';
 import { Waiting } from '../Waiting.tsx';
+import { freeFileName } from './entry-list.ts';
 import styles from './FileDetail.module.css';
 import { paragraphsOf } from './paragraphs.ts';
-import { useFileText } from './use-file-text.ts';
 
 interface FileDetailProps {
   entry: ExperimentEntry;
@@ -23,10 +29,10 @@ const NEEDS: Record<LabNeed, string> = {
 
 /** One experiment: hypothesis, explanation, file and runs. */
 export function FileDetail({ entry, runs }: FileDetailProps) {
-  const { text, isChanged, problems, error, change } = useFileText(entry);
+  const { text, isChanged, problems, error, change } = useExperimentText(entry);
   const expected = entry.expected ? verdictWord(entry.expected) : null;
   return (
-    <section className={styles.detail} aria-label={entry.name}>
+    <section className="fill-column" aria-label={entry.name}>
       <div className={styles.words} tabIndex={0} role="group" aria-label="Hypothesis and explanation">
         <h2>{entry.name}</h2>
         <p className="chips">
@@ -69,4 +75,37 @@ export function FileDetail({ entry, runs }: FileDetailProps) {
       <EarlierRuns name={entry.name} runs={runs} most={2} />
     </section>
   );
+}
+
+/** Remove, save, run: for the file that is open. */
+export function FileActions({ entry, entries }: { entry: ExperimentEntry; entries: readonly ExperimentEntry[] }) {
+  const host = useHost();
+  const shown = useExperimentText(entry);
+  const save = async (text: string) => {
+    const file = entry.from === 'workspace' ? entry.file : freeFileName(entry.file, entries);
+    await host.call('experiment.save', { file, text });
+    return { file, path: pathOfFile({ from: 'workspace', file }) };
+  };
+  const remove = () => host.call('experiment.remove', { file: entry.file });
+  return (
+    <>
+      <FileButtons entry={entry} text={shown} canSave save={save} remove={remove} list={LIST_PATH} />
+      <ActionButton
+        action={startExperiment}
+        context={{ ...onEntry(entry), problems: shown.problems.length }}
+        words="label"
+        variant="primary"
+      />
+    </>
+  );
+}
+
+function useExperimentText(entry: ExperimentEntry): FileText {
+  const host = useHost();
+  return useFileText({
+    path: pathOfFile(entry),
+    entry,
+    read: () => host.call('experiment.read', { file: entry.file, from: entry.from }),
+    check: (text) => host.call('experiment.check', { text }),
+  });
 }

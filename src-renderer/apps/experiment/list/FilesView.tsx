@@ -4,14 +4,15 @@ import { useTopic } from '../../../host/index.ts';
 import { navigate } from '../../../state/route.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { EmptyState } from '../../../ui/EmptyState.tsx';
+import { Icon } from '../../../ui/Icon.tsx';
 import { Input } from '../../../ui/Input.tsx';
 import { ScreenBar } from '../../../ui/ScreenBar.tsx';
-import { pathOfRun, type OneFile } from '../lab-path.ts';
+import { Shelf } from '../../shared/Shelf.tsx';
+import { pathOfFile, pathOfRun, type OneFile } from '../lab-path.ts';
+import { VerdictText } from '../run/EarlierRuns.tsx';
 import { Waiting } from '../Waiting.tsx';
-import { groupEntries } from './entry-list.ts';
-import { FileActions } from './FileActions.tsx';
-import { FileDetail } from './FileDetail.tsx';
-import { FileList } from './FileList.tsx';
+import { groupEntries, lastRunOf } from './entry-list.ts';
+import { FileActions, FileDetail } from './FileDetail.tsx';
 import styles from './FilesView.module.css';
 import { NewExperimentButton } from './NewExperimentButton.tsx';
 
@@ -32,35 +33,53 @@ export function FilesView({ open, tabs }: { open: OneFile | null; tabs: ReactNod
       {!entries ? (
         <Waiting what="the list of experiments" />
       ) : (
-        <div className={styles.columns}>
-          <div className={styles.left}>
-            <div className={styles.filter}>
-              <Input
-                type="search"
-                aria-label="Filter experiments by name or explanation"
-                placeholder="Name or explanation"
-                icon="filter"
-                value={filter}
-                onChange={setFilter}
-              />
-              <NewExperimentButton entries={entries} />
-            </div>
-            {groups.length === 0 && filter !== '' ? (
-              <p className={styles.nothing}>
-                No experiment contains “{filter}”.{' '}
-                <Button size="sm" onPress={() => setFilter('')}>
-                  Show all
-                </Button>
-              </p>
-            ) : (
-              <FileList groups={groups} runs={runs} open={shown} />
-            )}
-          </div>
+        <Shelf
+          label="Experiments"
+          groups={groups.map((group) => ({ title: group.title, rows: group.entries.map((one) => rowOf(one, runs)) }))}
+          open={shown ? pathOfFile(shown) : null}
+          head={
+            <>
+              <div className={styles.filter}>
+                <Input
+                  type="search"
+                  aria-label="Filter experiments by name or explanation"
+                  placeholder="Name or explanation"
+                  icon="filter"
+                  value={filter}
+                  onChange={setFilter}
+                />
+                <NewExperimentButton entries={entries} />
+              </div>
+              {groups.length === 0 && filter !== '' && (
+                <p className={styles.nothing}>
+                  No experiment contains “{filter}”.{' '}
+                  <Button size="sm" onPress={() => setFilter('')}>
+                    Show all
+                  </Button>
+                </p>
+              )}
+            </>
+          }
+        >
           <Right entry={shown} entries={entries} runs={runs} />
-        </div>
+        </Shelf>
       )}
     </div>
   );
+}
+
+function rowOf(entry: ExperimentEntry, runs: readonly RunSummary[]) {
+  const last = lastRunOf(entry, runs);
+  const state =
+    entry.problems.length > 0 ? (
+      <span className={styles.wrong}>
+        <Icon name="error" size={12} />
+        problems
+      </span>
+    ) : (
+      last && <VerdictText run={last} />
+    );
+  return { path: pathOfFile(entry), title: entry.name, state, below: entry.hypothesis || entry.file };
 }
 
 interface RightProps {

@@ -1,31 +1,28 @@
-import { useEffect, useState } from 'react';
+import { useState } from 'react';
 import type { LectureSummary, LectureTrial } from '#domain/lecture/lecture.ts';
-import type { FileProblem } from '#domain/yaml/file-problem.ts';
 import { ActionButton } from '../../../../actions/index.ts';
 import { callOrTell } from '../../../../actions/toast-refusal.ts';
 import { useCall, useHost } from '../../../../host/index.ts';
 import { usePresenter } from '../../../../state/presenter.ts';
-import { navigate } from '../../../../state/route.ts';
 import { useWorld } from '../../../../state/world.ts';
-import { announce } from '../../../../ui/announcer.ts';
 import { Button } from '../../../../ui/Button.tsx';
 import { ErrorNote } from '../../../../ui/ErrorNote.tsx';
 import { counted } from '../../../../ui/figures.ts';
-import { HoldButton } from '../../../../ui/HoldButton.tsx';
 import { Note } from '../../../../ui/Note.tsx';
 import { SafeText } from '../../../../ui/SafeText.tsx';
 import { saveText } from '../../../../ui/save-text.ts';
+import { FileButtons } from '../../../shared/FileButtons.tsx';
+import { useFileText } from '../../../shared/use-file-text.ts';
 import { YamlEditor } from '../../../shared/YamlEditor.tsx';
 import { onLecture, startLecture, whyNot } from '../lecture-actions.ts';
 import { LECTURES, pathOfLecture } from '../lecture-path.ts';
 import { minutesWords } from '../lecture-words.ts';
-import { copyOf, useLectureDrafts } from './lecture-text.ts';
+import { copyOf, idIn } from './lecture-text.ts';
 import styles from './LecturesScreen.module.css';
 import { SceneTable } from './SceneTable.tsx';
 
 /** How often the trial plays each scene: two times show how much they differ. */
 const ROUNDS = 2;
-const CHECK_AFTER_MS = 250;
 
 interface LectureDetailProps {
   lecture: LectureSummary;
@@ -53,7 +50,7 @@ export function LectureDetail({ lecture, taken }: LectureDetailProps) {
     saveText(file, text);
   };
   return (
-    <section className={styles.detail} aria-label={title}>
+    <section className="fill-column" aria-label={title}>
       <header className={styles.head}>
         <h2>
           <SafeText text={title} />
@@ -110,69 +107,41 @@ export function LectureDetail({ lecture, taken }: LectureDetailProps) {
   );
 }
 
-/** The editor. A lecture that comes with Jetlab can only be saved as a copy. */
-function LectureText({ lecture: { file, from, problems: known }, taken }: LectureDetailProps) {
+function LectureText({ lecture, taken }: LectureDetailProps) {
   const host = useHost();
-  const save = useCall('lecture.save');
-  const remove = useCall('lecture.remove');
-  const draft = useLectureDrafts((state) => state.drafts[file]);
-  const { change } = useLectureDrafts.getState();
-  const [saved, setSaved] = useState<string | null>(null);
-  const [problems, setProblems] = useState<readonly FileProblem[]>(known);
-  useEffect(() => {
-    void callOrTell(
-      'lecture.read',
-      host.call('lecture.read', { file }).then(({ text }) => setSaved(text)),
-    );
-  }, [host, file]);
-  const text = draft ?? saved;
-  useEffect(() => {
-    if (text === null) return undefined;
-    const timer = setTimeout(() => {
-      host.call('lecture.check', { text }).then(setProblems, () => undefined);
-    }, CHECK_AFTER_MS);
-    return () => clearTimeout(timer);
-  }, [host, text]);
-  if (text === null) return null;
-
+  const { id, file, from } = lecture;
+  const shown = useFileText({
+    path: pathOfLecture(id),
+    entry: lecture,
+    read: () => host.call('lecture.read', { file }),
+    check: (text) => host.call('lecture.check', { text }),
+  });
+  const { text, problems, error, change } = shown;
   const isOwn = from === 'workspace';
-  const keep = async () => {
-    const answer = await save.call({ text: isOwn ? text : copyOf(text, taken), replace: isOwn });
-    if (answer?.at !== 'kept') return;
-    change(file, null);
-    setSaved(text);
-    announce(`Saved ${answer.file}`);
-    navigate(pathOfLecture(answer.id));
+  const save = async (now: string) => {
+    // With another id, the text must not take the place of the lecture that has this id.
+    const replace = isOwn && (idIn(now) ?? id) === id;
+    const answer = await host.call('lecture.save', { text: isOwn ? now : copyOf(now, taken), replace });
+    return answer.at === 'kept' ? { file: answer.file, path: pathOfLecture(answer.id) } : null;
   };
-  const drop = async () => {
-    if ((await remove.call({ file })) === undefined) return;
-    change(file, null);
-    navigate(LECTURES);
-  };
-  const error = save.error ?? remove.error;
+  const remove = () => host.call('lecture.remove', { file });
   return (
     <>
       <div className={styles.tools}>
         <span className="text-2 fs-12">
           {isOwn ? 'Your own file.' : 'It comes with Jetlab. You can save your changes as a copy.'}
         </span>
-        {isOwn && <HoldButton label="Remove" hint={`remove ${file}`} onHeld={drop} />}
-        {draft !== undefined && <Button onPress={() => change(file, null)}>Discard changes</Button>}
-        <Button
-          busy={save.isBusy}
-          isDisabled={problems.length > 0 || (isOwn && draft === undefined)}
-          onPress={() => void keep()}
-        >
-          {isOwn ? 'Save' : 'Save a copy'}
-        </Button>
+        <FileButtons
+          entry={lecture}
+          text={shown}
+          canSave={problems.length === 0}
+          save={save}
+          remove={remove}
+          list={LECTURES}
+        />
       </div>
       {error && <ErrorNote error={error} />}
-      <YamlEditor
-        label={`Text of ${file}`}
-        text={text}
-        onChange={(next) => change(file, next === saved ? null : next)}
-        problems={problems}
-      />
+      {text !== null && <YamlEditor label={`Text of ${file}`} text={text} onChange={change} problems={problems} />}
     </>
   );
 }

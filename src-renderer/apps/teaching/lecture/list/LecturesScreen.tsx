@@ -1,16 +1,16 @@
-import { useRef, type ReactNode } from 'react';
-import { toastRefusal } from '../../../../actions/toast-refusal.ts';
+import type { ReactNode } from 'react';
+import type { LectureSummary } from '#domain/lecture/lecture.ts';
+import { callOrTell } from '../../../../actions/toast-refusal.ts';
 import { useHost, useTopic } from '../../../../host/index.ts';
 import { navigate } from '../../../../state/route.ts';
 import { Button } from '../../../../ui/Button.tsx';
-import { cx } from '../../../../ui/cx.ts';
 import { EmptyState } from '../../../../ui/EmptyState.tsx';
 import { counted } from '../../../../ui/figures.ts';
 import { ListSkeleton } from '../../../../ui/ListSkeleton.tsx';
-import { readText } from '../../../../ui/read-text.ts';
-import { SafeText } from '../../../../ui/SafeText.tsx';
 import { ScreenBar } from '../../../../ui/ScreenBar.tsx';
-import { toast } from '../../../../ui/toasts.ts';
+import { Shelf } from '../../../shared/Shelf.tsx';
+import { ImportButton, ImportReport } from '../../import/Import.tsx';
+import { useImport } from '../../import/use-import.ts';
 import { pathOfLecture } from '../lecture-path.ts';
 import { minutesWords } from '../lecture-words.ts';
 import { copyOf, NEW_LECTURE } from './lecture-text.ts';
@@ -33,29 +33,20 @@ export function LecturesScreen({ tabs, selected }: LecturesScreenProps) {
   const host = useHost();
   const lectures = useTopic('lecture.list', null);
   const shown = selected === null ? lectures?.[0] : lectures?.find(({ id }) => id === selected);
-  const add = async (name: string, text: string) => {
-    try {
-      const answer = await host.call('lecture.save', { text, replace: false });
-      if (answer.at === 'kept') return navigate(pathOfLecture(answer.id));
-      const [first] = answer.problems;
-      toast({
-        tone: 'down',
-        title: `${name} was not imported: ${counted(answer.problems.length, 'problem')}`,
-        text: first ? `Line ${first.line}, column ${first.column}: ${first.text}` : '',
-      });
-    } catch (thrown) {
-      toastRefusal(thrown, 'lecture.save');
-    }
-  };
+  const imports = useImport('lecture', pathOfLecture);
   const taken = new Set(lectures?.map(({ id }) => id));
+  const create = async () => {
+    const answer = await host.call('lecture.save', { text: copyOf(NEW_LECTURE, taken), replace: false });
+    if (answer.at === 'kept') navigate(pathOfLecture(answer.id));
+  };
   return (
     <div className={styles.screen}>
       <ScreenBar
         title="Lab"
         actions={
           <>
-            <ImportButton onFile={async (file) => add(file.name, await readText(file))} />
-            <Button icon="plus" onPress={() => void add('The new lecture', copyOf(NEW_LECTURE, taken))}>
+            <ImportButton imports={imports} />
+            <Button icon="plus" onPress={() => void callOrTell('lecture.save', create())}>
               New lecture
             </Button>
           </>
@@ -63,35 +54,18 @@ export function LecturesScreen({ tabs, selected }: LecturesScreenProps) {
       >
         {tabs}
       </ScreenBar>
+      <ImportReport imports={imports} />
       {!lectures ? (
         <ListSkeleton rows={AWAITED} columns="246px minmax(0, 1fr)" room={8}>
           Jetlab is reading the lecture files.
         </ListSkeleton>
       ) : (
-        <div className={styles.columns}>
-          <nav className={styles.list} aria-label="Lectures">
-            {lectures.map(({ id, title, minutes, scenes, problems }) => (
-              <a
-                key={id}
-                href={pathOfLecture(id)}
-                className={cx(styles.entry, id === shown?.id && styles.open)}
-                aria-current={id === shown?.id ? 'true' : undefined}
-                onClick={(event) => {
-                  event.preventDefault();
-                  navigate(pathOfLecture(id));
-                }}
-              >
-                <span className="fw-medium">
-                  <SafeText text={title} />
-                </span>
-                <span className={cx('fs-12', problems.length > 0 ? 'text-down' : 'text-2')}>
-                  {problems.length > 0
-                    ? counted(problems.length, 'problem')
-                    : `${minutesWords(minutes)}, ${counted(scenes.length, 'scene')}`}
-                </span>
-              </a>
-            ))}
-          </nav>
+        <Shelf
+          label="Lectures"
+          groups={[{ title: null, rows: lectures.map(rowOf) }]}
+          open={shown ? pathOfLecture(shown.id) : null}
+          isNarrow
+        >
           {shown ? (
             <LectureDetail key={shown.file} lecture={shown} taken={taken} />
           ) : (
@@ -101,32 +75,18 @@ export function LecturesScreen({ tabs, selected }: LecturesScreenProps) {
               </EmptyState>
             </div>
           )}
-        </div>
+        </Shelf>
       )}
     </div>
   );
 }
 
-function ImportButton({ onFile }: { onFile: (file: File) => Promise<void> }) {
-  const input = useRef<HTMLInputElement>(null);
-  return (
-    <>
-      <input
-        ref={input}
-        type="file"
-        accept=".yaml,.yml"
-        aria-label="Lecture file"
-        hidden
-        onChange={(event) => {
-          const [file] = event.target.files ?? [];
-          // Lets the user choose the same file again after a change.
-          event.target.value = '';
-          if (file) onFile(file).catch((thrown: unknown) => toastRefusal(thrown, 'lecture.save'));
-        }}
-      />
-      <Button icon="upload" onPress={() => input.current?.click()}>
-        Import
-      </Button>
-    </>
-  );
+function rowOf({ id, title, minutes, scenes, problems }: LectureSummary) {
+  const below =
+    problems.length > 0 ? (
+      <span className="text-down">{counted(problems.length, 'problem')}</span>
+    ) : (
+      `${minutesWords(minutes)}, ${counted(scenes.length, 'scene')}`
+    );
+  return { path: pathOfLecture(id), title, below };
 }

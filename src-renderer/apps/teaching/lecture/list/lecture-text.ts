@@ -1,5 +1,3 @@
-import { create } from 'zustand';
-
 /** A lecture that can be presented as it is. */
 export const NEW_LECTURE = `# A lecture is a list of scenes. Each begins with the lab that it names, however you reach it.
 jetlab: lecture
@@ -37,9 +35,14 @@ scenes:
     notes: For you alone.
 `;
 
+/** The id that a text names, if it stands on a line of its own. */
+export function idIn(text: string): string | undefined {
+  return /^id: *['"]?([\w-]+)/m.exec(text)?.[1];
+}
+
 /** The text with an id that is free, and a title that says so. */
 export function copyOf(text: string, taken: ReadonlySet<string>): string {
-  const [, id = 'my-lecture'] = /^id: *(\S+)/m.exec(text) ?? [];
+  const id = idIn(text) ?? 'my-lecture';
   if (!taken.has(id)) return text;
   let at = 2;
   while (taken.has(`${id}-${at}`)) at += 1;
@@ -50,15 +53,3 @@ function titleWith(line: string, at: number): string {
   const quote = /(['"])\s*$/.exec(line)?.[1] ?? '';
   return `${line.trimEnd().slice(0, quote === '' ? undefined : -1)} (${at})${quote}`;
 }
-
-interface Drafts {
-  /** Texts that were changed and not saved, by their file. */
-  drafts: Readonly<Record<string, string>>;
-  change(file: string, text: string | null): void;
-}
-
-export const useLectureDrafts = create<Drafts>()((set) => ({
-  drafts: {},
-  change: (file, text) =>
-    set(({ drafts: { [file]: _, ...others } }) => ({ drafts: text === null ? others : { ...others, [file]: text } })),
-}));

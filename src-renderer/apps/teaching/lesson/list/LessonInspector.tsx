@@ -9,6 +9,7 @@ import { EmptyState } from '../../../../ui/EmptyState.tsx';
 import { Icon } from '../../../../ui/Icon.tsx';
 import { Inspector, Section } from '../../../../ui/Inspector.tsx';
 import { SafeText } from '../../../../ui/SafeText.tsx';
+import { FileProblems } from '../../import/FileProblems.tsx';
 import { onLesson, startLesson } from '../lesson-actions.ts';
 import { pathOfLesson } from '../lesson-path.ts';
 import { useLessonView } from '../lesson-view.ts';
@@ -17,7 +18,6 @@ import { BlockText } from '../panel/BlockText.tsx';
 import { LessonFileMenu } from './LessonFileMenu.tsx';
 import styles from './LessonInspector.module.css';
 import { LessonPicture } from './LessonPicture.tsx';
-import { LessonProblems } from './LessonProblems.tsx';
 
 interface LessonInspectorProps {
   /** `null` if the lesson in the address does not exist. */
@@ -53,7 +53,7 @@ export function LessonInspector({ lesson, onClose }: LessonInspectorProps) {
     >
       {lesson.problems.length > 0 ? (
         <Section title="Correct this file to run the lesson">
-          <LessonProblems file={lesson.file} problems={lesson.problems} />
+          <FileProblems file={lesson.file} problems={lesson.problems} />
         </Section>
       ) : (
         <>

@@ -1,4 +1,4 @@
-import { useRef, type KeyboardEvent } from 'react';
+import type { KeyboardEvent } from 'react';
 import type { LessonSummary } from '#domain/lesson/lesson.ts';
 import { runAction, useToolsNow } from '../../../../actions/index.ts';
 import { useTopic } from '../../../../host/index.ts';
@@ -6,6 +6,7 @@ import { cx } from '../../../../ui/cx.ts';
 import { counted } from '../../../../ui/figures.ts';
 import { Icon } from '../../../../ui/Icon.tsx';
 import { SafeText } from '../../../../ui/SafeText.tsx';
+import { focusByArrow } from '../../../shared/focus-by-arrow.ts';
 import { onLesson, startLesson } from '../lesson-actions.ts';
 import { goesOnAt, type LessonGroup } from './lesson-groups.ts';
 import styles from './LessonList.module.css';
@@ -24,7 +25,6 @@ interface LessonListProps {
  * it).
  */
 export function LessonList({ groups, shown, onSelect, onOpen }: LessonListProps) {
-  const list = useRef<HTMLDivElement>(null);
   const tools = useToolsNow();
   const run = useTopic('lesson.run', null);
   const rows = groups.flatMap(({ lessons }) => lessons);
@@ -34,25 +34,12 @@ export function LessonList({ groups, shown, onSelect, onOpen }: LessonListProps)
     void runAction(startLesson, onLesson(lesson), tools()).catch(() => {});
 
   const onKeyDown = (event: KeyboardEvent) => {
-    const options = [...(list.current?.querySelectorAll<HTMLElement>('[role="option"]') ?? [])];
-    const here = options.findIndex((option) => option === document.activeElement);
-    const row = rows[here];
-    if (event.key === 'Enter' && row) {
-      event.preventDefault();
-      begin(row);
-      return;
-    }
-    const to = { ArrowDown: here + 1, ArrowUp: here - 1, Home: 0, End: options.length - 1 }[event.key];
-    if (to === undefined || event.altKey || event.ctrlKey || event.metaKey) return;
-    event.preventDefault();
-    const at = Math.max(0, Math.min(options.length - 1, to));
-    const next = rows[at];
-    options[at]?.focus();
+    const next = rows[focusByArrow(event, '[role="option"]') ?? -1];
     if (next) onSelect(next.id);
   };
 
   return (
-    <div ref={list} className={styles.list} role="listbox" aria-label="Lessons" tabIndex={-1} onKeyDown={onKeyDown}>
+    <div className={styles.list} role="listbox" aria-label="Lessons" tabIndex={-1} onKeyDown={onKeyDown}>
       {groups.map((group) => (
         <div key={group.key} role="group" aria-labelledby={`chapter ${group.key}`.replaceAll(' ', '-')}>
           <div className={styles.chapter} role="presentation">
@@ -70,6 +57,11 @@ export function LessonList({ groups, shown, onSelect, onOpen }: LessonListProps)
               tabIndex={lesson.id === tabStop ? 0 : -1}
               className={cx(styles.row, lesson.id === shown?.id && styles.selected)}
               onClick={() => onOpen(lesson.id)}
+              onKeyDown={(event) => {
+                if (event.key !== 'Enter') return;
+                event.preventDefault();
+                begin(lesson);
+              }}
               onDoubleClick={() => begin(lesson)}
             >
               <span className={cx(styles.title, 'ellipsis')}>

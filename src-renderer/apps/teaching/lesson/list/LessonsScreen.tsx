@@ -1,4 +1,4 @@
-import { useRef, useState, type DragEvent, type ReactNode } from 'react';
+import { useState, type DragEvent, type ReactNode } from 'react';
 import { useTopic } from '../../../../host/index.ts';
 import { navigate, redirect } from '../../../../state/route.ts';
 import { useView } from '../../../../state/view.ts';
@@ -7,14 +7,14 @@ import { cx } from '../../../../ui/cx.ts';
 import { EmptyState } from '../../../../ui/EmptyState.tsx';
 import { ListSkeleton } from '../../../../ui/ListSkeleton.tsx';
 import { ScreenBar } from '../../../../ui/ScreenBar.tsx';
+import { ImportButton, ImportReport } from '../../import/Import.tsx';
+import { useImport } from '../../import/use-import.ts';
 import { LESSONS, pathOfLesson } from '../lesson-path.ts';
-import { ImportReport } from './ImportReport.tsx';
 import { groupLessons, suggested } from './lesson-groups.ts';
 import { LessonInspector } from './LessonInspector.tsx';
 import { LessonList } from './LessonList.tsx';
 import { LessonsBar } from './LessonsBar.tsx';
 import styles from './LessonsScreen.module.css';
-import { useLessonImport } from './use-lesson-import.ts';
 
 const AWAITED = [148, 112, 164, 128, 140].map((title) => [title, title + 120, 48]);
 
@@ -30,7 +30,7 @@ export function LessonsScreen({ tabs, selected }: LessonsScreenProps) {
   const isInspectorOpen = useView((view) => view.isInspectorOpen);
   const [filter, setFilter] = useState('');
   const [isOver, setOver] = useState(false);
-  const imports = useLessonImport((id) => navigate(pathOfLesson(id)));
+  const imports = useImport('lesson', pathOfLesson);
   const groups = lessons ? groupLessons(lessons, filter) : [];
   const shown =
     lessons?.find(({ id }) => id === selected) ?? (selected === null && lessons ? suggested(lessons) : null);
@@ -61,7 +61,7 @@ export function LessonsScreen({ tabs, selected }: LessonsScreenProps) {
               lessons={lessons}
               filter={filter}
               onFilter={setFilter}
-              importButton={<ImportButton onFile={(file) => void imports.take(file)} isBusy={imports.isBusy} />}
+              importButton={<ImportButton imports={imports} />}
             />
           }
         >
@@ -115,34 +115,4 @@ export function LessonsScreen({ tabs, selected }: LessonsScreenProps) {
 function closeInspector(selected: string | null): void {
   if (selected === null) useView.getState().showInspector(false);
   else navigate(LESSONS);
-}
-
-interface ImportButtonProps {
-  onFile: (file: File) => void;
-  isBusy: boolean;
-}
-
-/** Chooses the file of a lesson. The same can be dropped anywhere on the list. */
-function ImportButton({ onFile, isBusy }: ImportButtonProps) {
-  const input = useRef<HTMLInputElement>(null);
-  return (
-    <>
-      <input
-        ref={input}
-        type="file"
-        accept=".yaml,.yml"
-        aria-label="Lesson file"
-        hidden
-        onChange={(event) => {
-          const [file] = event.target.files ?? [];
-          // Lets the user choose the same file again after a change.
-          event.target.value = '';
-          if (file) onFile(file);
-        }}
-      />
-      <Button icon="upload" busy={isBusy} onPress={() => input.current?.click()}>
-        Import
-      </Button>
-    </>
-  );
 }

@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'react';
+import { useEffect, useState } from 'react';
 import { toErrorData, type ErrorData } from '#domain/errors.ts';
 import { callOrTell } from '../../../../actions/toast-refusal.ts';
 import { useHost } from '../../../../host/index.ts';
@@ -7,6 +7,7 @@ import { Button } from '../../../../ui/Button.tsx';
 import { Dialog } from '../../../../ui/Dialog.tsx';
 import { ErrorNote } from '../../../../ui/ErrorNote.tsx';
 import { counted } from '../../../../ui/figures.ts';
+import { FileButton } from '../../../../ui/FileButton.tsx';
 import { readText } from '../../../../ui/read-text.ts';
 import { SafeText } from '../../../../ui/SafeText.tsx';
 import { saveText } from '../../../../ui/save-text.ts';
@@ -23,7 +24,6 @@ export function SheetDialog({ onClose }: { onClose: () => void }) {
   const [text, setText] = useState<string | null>(null);
   const [error, setError] = useState<ErrorData | null>(null);
   const [files, setFiles] = useState<{ name: string; text: string }[]>([]);
-  const input = useRef<HTMLInputElement>(null);
   useEffect(() => {
     host.call('lesson.sheet', { format: 'csv', files }).then(
       (sheet) => {
@@ -71,22 +71,14 @@ export function SheetDialog({ onClose }: { onClose: () => void }) {
         The page opens in any browser, without a network.
       </p>
       <div className="chips">
-        <input
-          ref={input}
-          type="file"
+        <FileButton
+          label="Progress files"
           accept=".json"
           multiple
-          hidden
-          aria-label="Progress files"
-          onChange={(event) => {
-            const chosen = [...(event.target.files ?? [])];
-            event.target.value = '';
-            void callOrTell('lesson.sheet', collect(chosen));
-          }}
-        />
-        <Button icon="upload" onPress={() => input.current?.click()}>
+          onChoose={(...chosen) => void callOrTell('lesson.sheet', collect(chosen))}
+        >
           Add progress files…
-        </Button>
+        </FileButton>
         {files.length > 0 && <Button onPress={() => setFiles([])}>Show this workspace</Button>}
       </div>
       {error && <ErrorNote error={error} />}

@@ -1,12 +1,23 @@
-import { Button } from '../../../../ui/Button.tsx';
-import { counted } from '../../../../ui/figures.ts';
-import { Note } from '../../../../ui/Note.tsx';
-import { LessonProblems } from './LessonProblems.tsx';
-import styles from './LessonsScreen.module.css';
-import type { LessonImport } from './use-lesson-import.ts';
+import { Button } from '../../../ui/Button.tsx';
+import { counted } from '../../../ui/figures.ts';
+import { FileButton } from '../../../ui/FileButton.tsx';
+import { Note } from '../../../ui/Note.tsx';
+import { FileProblems } from './FileProblems.tsx';
+import styles from './Import.module.css';
+import type { Import } from './use-import.ts';
+
+/** Chooses the file of a lesson or lecture. */
+export function ImportButton({ imports: { kind, isBusy, take } }: { imports: Import }) {
+  const label = kind === 'lesson' ? 'Lesson file' : 'Lecture file';
+  return (
+    <FileButton label={label} accept=".yaml,.yml" busy={isBusy} onChoose={(file) => void take(file)}>
+      Import
+    </FileButton>
+  );
+}
 
 /** Why a file was not imported. */
-export function ImportReport({ imports }: { imports: LessonImport }) {
+export function ImportReport({ imports }: { imports: Import }) {
   const { outcome } = imports;
   if (outcome.at === 'none') return null;
   const away = (
@@ -23,7 +34,7 @@ export function ImportReport({ imports }: { imports: LessonImport }) {
           title={`${outcome.file} was not imported: ${counted(outcome.problems.length, 'problem')}`}
           actions={away}
         >
-          <LessonProblems file={outcome.file} problems={outcome.problems} />
+          <FileProblems file={outcome.file} problems={outcome.problems} />
         </Note>
       ) : (
         <Note
@@ -34,7 +45,7 @@ export function ImportReport({ imports }: { imports: LessonImport }) {
             <>
               {outcome.at === 'exists' && (
                 <Button size="sm" busy={imports.isBusy} onPress={() => void imports.replace()}>
-                  Replace the lesson
+                  Replace the {imports.kind}
                 </Button>
               )}
               {away}

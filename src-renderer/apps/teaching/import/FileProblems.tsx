@@ -1,14 +1,14 @@
 import type { FileProblem } from '#domain/yaml/file-problem.ts';
-import { SafeText } from '../../../../ui/SafeText.tsx';
-import styles from './LessonProblems.module.css';
+import { SafeText } from '../../../ui/SafeText.tsx';
+import styles from './Import.module.css';
 
-interface LessonProblemsProps {
+interface FileProblemsProps {
   file: string;
   problems: readonly FileProblem[];
 }
 
-/** What is wrong with the file of a lesson, each with its line and the reason. */
-export function LessonProblems({ file, problems }: LessonProblemsProps) {
+/** What is wrong with a file: each problem with its line and the reason. */
+export function FileProblems({ file, problems }: FileProblemsProps) {
   return (
     <ul className={styles.problems} aria-label={`Problems of ${file}`}>
       {problems.map((problem, index) => (

@@ -1,0 +1,73 @@
+import { useEffect, useEffectEvent, useState } from 'react';
+import { toErrorData, type ErrorData } from '#domain/errors.ts';
+import type { FileProblem } from '#domain/yaml/file-problem.ts';
+import { useDrafts } from './drafts.ts';
+
+const CHECK_AFTER_MS = 250;
+
+interface FileSource {
+  /** Where the window shows the file. */
+  path: string;
+  /** The file in the list of the host. It is a new object after each change, so the file is read again. */
+  entry: { problems: readonly FileProblem[] };
+  read(): Promise<{ text: string }>;
+  check(text: string): Promise<readonly FileProblem[]>;
+}
+
+export interface FileText {
+  path: string;
+  /** The text on screen: the draft, else the file. `null` until the file was read. */
+  text: string | null;
+  isChanged: boolean;
+  problems: readonly FileProblem[];
+  error: ErrorData | null;
+  /** `null` discards the changes. */
+  change(text: string | null): void;
+}
+
+/** The text of a file with unsaved changes, and its problems as the host reports them. */
+export function useFileText(source: FileSource): FileText {
+  const { path, entry } = source;
+  const draft = useDrafts((state) => state.drafts[path]);
+  const [found, setFound] = useState<Pick<FileText, 'path' | 'text' | 'error'> | null>(null);
+  const [checked, setChecked] = useState<Pick<FileText, 'path' | 'problems'> | null>(null);
+  const read = useEffectEvent(() => source.read());
+  const check = useEffectEvent((text: string) => source.check(text));
+
+  useEffect(() => {
+    let isOpen = true;
+    read().then(
+      ({ text }) => {
+        if (!isOpen) return;
+        setFound({ path, text, error: null });
+        const { drafts, change } = useDrafts.getState();
+        if (drafts[path] === text) change(path, null);
+      },
+      (thrown: unknown) => isOpen && setFound({ path, text: null, error: toErrorData(thrown, 'read') }),
+    );
+    return () => {
+      isOpen = false;
+    };
+  }, [path, entry]);
+
+  useEffect(() => {
+    if (draft === undefined) return undefined;
+    const timer = setTimeout(() => {
+      check(draft)
+        .then((problems) => setChecked({ path, problems }))
+        // The host cannot be reached. The banner says so, and so do running and saving.
+        .catch(() => {});
+    }, CHECK_AFTER_MS);
+    return () => clearTimeout(timer);
+  }, [path, draft]);
+
+  const { text: saved, error } = found?.path === path ? found : { text: null, error: null };
+  return {
+    path,
+    text: draft ?? saved,
+    isChanged: draft !== undefined,
+    problems: draft !== undefined && checked?.path === path ? checked.problems : entry.problems,
+    error,
+    change: (text) => useDrafts.getState().change(path, text === saved ? null : text),
+  };
+}
