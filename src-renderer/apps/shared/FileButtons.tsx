@@ -37,7 +37,7 @@ export function FileButtons({ entry, text: { path, text, isChanged, change }, ca
   const discard = () => {
     change(null);
     // This button goes with the changes.
-    document.querySelector<HTMLElement>('main [role="textbox"]')?.focus();
+    document.querySelector<HTMLElement>('main [data-typing]')?.focus();
   };
   return (
     <>

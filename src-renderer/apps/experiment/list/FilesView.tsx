@@ -7,6 +7,7 @@ import { EmptyState } from '../../../ui/EmptyState.tsx';
 import { Icon } from '../../../ui/Icon.tsx';
 import { Input } from '../../../ui/Input.tsx';
 import { ScreenBar } from '../../../ui/ScreenBar.tsx';
+import { NoMatch } from '../../shared/NoMatch.tsx';
 import { Shelf } from '../../shared/Shelf.tsx';
 import { pathOfFile, pathOfRun, type OneFile } from '../lab-path.ts';
 import { VerdictText } from '../run/EarlierRuns.tsx';
@@ -51,12 +52,7 @@ export function FilesView({ open, tabs }: { open: OneFile | null; tabs: ReactNod
                 <NewExperimentButton entries={entries} />
               </div>
               {groups.length === 0 && filter !== '' && (
-                <p className={styles.nothing}>
-                  No experiment contains “{filter}”.{' '}
-                  <Button size="sm" onPress={() => setFilter('')}>
-                    Show all
-                  </Button>
-                </p>
+                <NoMatch kind="experiment" filter={filter} onClear={() => setFilter('')} />
               )}
             </>
           }

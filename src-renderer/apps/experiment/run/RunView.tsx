@@ -1,8 +1,10 @@
+import { useRef } from 'react';
 import type { ExperimentRun, RunSummary } from '#domain/experiment/experiment.ts';
 import { ActionButton } from '../../../actions/index.ts';
 import { useTopic } from '../../../host/index.ts';
 import { Chip } from '../../../ui/Chip.tsx';
 import { Note } from '../../../ui/Note.tsx';
+import { useFocusBack } from '../../../ui/screen-focus.ts';
 import { ScreenBar } from '../../../ui/ScreenBar.tsx';
 import { RunCharts } from '../chart/RunCharts.tsx';
 import { onEntry, startExperiment, stopExperiment } from '../experiment-actions.tsx';
@@ -69,11 +71,17 @@ export function RunView({ run, runs }: RunViewProps) {
 /** During a run: stop. Afterwards: report, and run again. */
 function RunActions({ run }: { run: ExperimentRun }) {
   const entry = useTopic('experiment.files', null)?.find((one) => one.name === run.name);
-  if (run.at !== 'ended') return <ActionButton action={stopExperiment} context={null} words="label" />;
+  if (run.at !== 'ended') return <StopButton />;
   return (
     <>
       {run.report && <ReportButton run={run} />}
       {entry && <ActionButton action={startExperiment} context={onEntry(entry)} words="label" variant="primary" />}
     </>
   );
+}
+
+/** It goes when the run ends, and gives the focus back then. */
+function StopButton() {
+  useFocusBack(useRef(null));
+  return <ActionButton action={stopExperiment} context={null} words="label" />;
 }

@@ -1,7 +1,9 @@
+import { useRef, type ReactNode } from 'react';
 import { Button } from '../../../ui/Button.tsx';
 import { counted } from '../../../ui/figures.ts';
 import { FileButton } from '../../../ui/FileButton.tsx';
 import { Note } from '../../../ui/Note.tsx';
+import { useFocusBack } from '../../../ui/screen-focus.ts';
 import { FileProblems } from './FileProblems.tsx';
 import styles from './Import.module.css';
 import type { Import } from './use-import.ts';
@@ -26,7 +28,7 @@ export function ImportReport({ imports }: { imports: Import }) {
     </Button>
   );
   return (
-    <div className={styles.report}>
+    <Report>
       {outcome.at === 'refused' ? (
         <Note
           kind="down"
@@ -55,6 +57,16 @@ export function ImportReport({ imports }: { imports: Import }) {
           {outcome.error.help}
         </Note>
       )}
+    </Report>
+  );
+}
+
+function Report({ children }: { children: ReactNode }) {
+  const report = useRef<HTMLDivElement>(null);
+  useFocusBack(report);
+  return (
+    <div ref={report} className={styles.report}>
+      {children}
     </div>
   );
 }

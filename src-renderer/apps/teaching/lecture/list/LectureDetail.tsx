@@ -66,17 +66,16 @@ export function LectureDetail({ lecture, taken }: LectureDetailProps) {
           ) : (
             <ActionButton action={startLecture} context={onLecture(lecture)} variant="primary" words="label" />
           )}
-          {isTried ? (
-            <Button icon="stop" onPress={() => void callOrTell('lecture.end', host.call('lecture.end', null))}>
-              Stop the trial
+          {/* One button for both, so that it keeps the focus. */}
+          <span title={isTried || canTry === true ? undefined : canTry}>
+            <Button
+              icon={isTried ? 'stop' : 'check'}
+              isDisabled={!isTried && canTry !== true}
+              onPress={() => void (isTried ? callOrTell('lecture.end', host.call('lecture.end', null)) : tryAll())}
+            >
+              {isTried ? 'Stop the trial' : 'Try it on this machine'}
             </Button>
-          ) : (
-            <span title={canTry === true ? undefined : canTry}>
-              <Button icon="check" isDisabled={canTry !== true} onPress={() => void tryAll()}>
-                Try it on this machine
-              </Button>
-            </span>
-          )}
+          </span>
           <Button icon="edit" aria-pressed={isEditing} onPress={() => setEditing(!isEditing)}>
             {isEditing ? 'Show the scenes' : 'Edit the text'}
           </Button>

@@ -16,13 +16,13 @@ interface LessonListProps {
   shown: LessonSummary | null;
   /** By the arrows. */
   onSelect: (id: string) => void;
-  /** By a press. */
+  /** By a press or Space. */
   onOpen: (id: string) => void;
 }
 
 /**
- * Lessons by chapter. One tab stop; arrows, Home and End move, Enter starts or continues a lesson (ARIA listbox, focus in
- * it).
+ * Lessons by chapter. One tab stop; arrows, Home and End move, Space shows a lesson, Enter starts or continues it (ARIA
+ * listbox, focus in it).
  */
 export function LessonList({ groups, shown, onSelect, onOpen }: LessonListProps) {
   const tools = useToolsNow();
@@ -58,9 +58,10 @@ export function LessonList({ groups, shown, onSelect, onOpen }: LessonListProps)
               className={cx(styles.row, lesson.id === shown?.id && styles.selected)}
               onClick={() => onOpen(lesson.id)}
               onKeyDown={(event) => {
-                if (event.key !== 'Enter') return;
+                if (event.key !== 'Enter' && event.key !== ' ') return;
                 event.preventDefault();
-                begin(lesson);
+                if (event.key === 'Enter') begin(lesson);
+                else onOpen(lesson.id);
               }}
               onDoubleClick={() => begin(lesson)}
             >

@@ -2,11 +2,11 @@ import { useState, type DragEvent, type ReactNode } from 'react';
 import { useTopic } from '../../../../host/index.ts';
 import { navigate, redirect } from '../../../../state/route.ts';
 import { useView } from '../../../../state/view.ts';
-import { Button } from '../../../../ui/Button.tsx';
 import { cx } from '../../../../ui/cx.ts';
 import { EmptyState } from '../../../../ui/EmptyState.tsx';
 import { ListSkeleton } from '../../../../ui/ListSkeleton.tsx';
 import { ScreenBar } from '../../../../ui/ScreenBar.tsx';
+import { NoMatch } from '../../../shared/NoMatch.tsx';
 import { ImportButton, ImportReport } from '../../import/Import.tsx';
 import { useImport } from '../../import/use-import.ts';
 import { LESSONS, pathOfLesson } from '../lesson-path.ts';
@@ -82,12 +82,7 @@ export function LessonsScreen({ tabs, selected }: LessonsScreenProps) {
           </div>
         )}
         {groups.length === 0 && filter !== '' && (
-          <p className={styles.nothing}>
-            No lesson contains “{filter}”.{' '}
-            <Button size="sm" onPress={() => setFilter('')}>
-              Show all
-            </Button>
-          </p>
+          <NoMatch kind="lesson" filter={filter} onClear={() => setFilter('')} />
         )}
         {groups.length > 0 && (
           <LessonList
