@@ -39,8 +39,10 @@ const OWN: Record<string, readonly string[]> = {
 };
 
 /** What apps share. It goes with the last app that uses it. */
-const SHARED =
-  '{src-main/core/apps/shared/*.ts,src-renderer/apps/shared/*.{ts,tsx},broker/domain/yaml/file-problem.ts}';
+const SHARED = [
+  'src-*/**/apps/shared/*.{ts,tsx,css}',
+  'broker/domain/{yaml/file-problem,text/junit,program/try-settings,program/situations}.ts',
+];
 
 /** Every list in which an app has a line. */
 const LISTS = [
@@ -111,7 +113,7 @@ function removeUnshared(copy: string, all: (pattern: string) => string[]): void 
       pathsIn(file, readFileSync(join(copy, file), 'utf8')),
     ),
   );
-  const unused = all(SHARED).filter((file) => !used.has(file));
+  const unused = SHARED.flatMap(all).filter((file) => !used.has(file));
   for (const file of unused) unlinkSync(join(copy, file));
   if (unused.length > 0) removeUnshared(copy, all);
 }

@@ -72,6 +72,7 @@ export const TripState = z.object({
 });
 export type TripState = z.infer<typeof TripState>;
 
+/** @public for apps, which can be missing */
 export function isTrip<Recipe extends { kind: string }>(recipe: Recipe): recipe is Extract<Recipe, { kind: TripKind }> {
   return recipe.kind.startsWith('program.');
 }

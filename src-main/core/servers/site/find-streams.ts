@@ -1,6 +1,6 @@
 import { isJetlabError, JetlabError, toErrorData, type ErrorData } from '#domain/errors.ts';
 import type { AccountSession } from '../../ground/session/account-session.ts';
-import { allowedStreams } from './allowed-streams.ts';
+import { userInfo } from '../../ground/session/user-info.ts';
 
 /** The servers wait 4 s for a stream whose node is down. */
 const PATIENCE_MS = 10_000;
@@ -80,4 +80,13 @@ export async function findStreams(
 
 function listIn(value: unknown): unknown[] {
   return Array.isArray(value) ? value : [];
+}
+
+/** `$JS.API.STREAM.INFO.ORDERS`, or all requests about ORDERS. */
+const ABOUT_STREAM = /^\$JS\.API\.(?:STREAM\.(?:INFO|\*)|DIRECT\.GET)\.([^.*>]+)(?:\.>)?$/;
+
+/** The streams that a login names in its permissions. Servers before 2.10 do not tell. */
+async function allowedStreams(account: AccountSession): Promise<string[]> {
+  const allowed = (await userInfo(account.pick('the permissions')))?.permissions?.publish?.allow ?? [];
+  return [...new Set(allowed.flatMap((subject) => ABOUT_STREAM.exec(subject)?.[1] ?? []))];
 }

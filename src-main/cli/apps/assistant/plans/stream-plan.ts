@@ -4,6 +4,7 @@ import {
   checkStreamConfig,
   diffStreamConfig,
   estimateStream,
+  lossOf,
   streamFields,
   type StreamChange,
   type StreamConfig,
@@ -56,9 +57,9 @@ export async function streamPlan(wanted: { name: string }, call: Call, traffic?:
   };
 }
 
-function harmOf({ field, from, to, moves, refused }: StreamChange): string[] {
-  if (refused !== undefined) return [];
-  if (FOR_EVER.includes(field)) return [`Nobody can turn ${field} off again.`];
-  const onlyCopies = field === 'placement' || (field === 'num_replicas' && Number(to) > Number(from));
-  return moves === undefined || onlyCopies ? [] : [moves];
+function harmOf(change: StreamChange): string[] {
+  if (change.refused !== undefined) return [];
+  if (FOR_EVER.includes(change.field)) return [`Nobody can turn ${change.field} off again.`];
+  const loss = lossOf(change);
+  return loss === null ? [] : [loss];
 }
