@@ -1,6 +1,5 @@
 import { useEffect, useState } from 'react';
 import { Skeleton } from '../../ui/Skeleton.tsx';
-import styles from './ExperimentsScreen.module.css';
 
 const SHOWN_AFTER_MS = 200;
 const AWAITED_AFTER_MS = 5_000;
@@ -17,7 +16,7 @@ export function Waiting({ what }: { what: string }) {
     };
   }, []);
   return (
-    <div className={styles.waiting} aria-busy="true">
+    <div className="stack gap-16 padded text-2" aria-busy="true">
       {stage !== 'soon' && [220, 300, 180, 260].map((width) => <Skeleton key={width} width={width} />)}
       {stage === 'long' && <p role="status">Waiting for {what}.</p>}
     </div>

@@ -25,7 +25,7 @@ export function MocksView({ tabs }: { tabs: ReactNode }) {
   return (
     <div className="fill-column">
       <ScreenBar title="Requests">{tabs}</ScreenBar>
-      <div className={styles.scroll}>
+      <div className="scrolls padded">
         {found && entries.length === 0 && (
           <EmptyState icon="users" title="No mocks yet">
             A mock answers in place of a service that is not there. It is a YAML file in <code>{found.folder}</code>{' '}

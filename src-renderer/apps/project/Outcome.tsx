@@ -73,7 +73,7 @@ function Step({ step, before }: { step: StepOutcome; before: StepOutcome | undef
   const who = whoAnswered(result);
   const differs = text !== null && earlier !== null && text !== earlier;
   return (
-    <li className={styles.step}>
+    <li className="stack gap-6 shrinks">
       <h3 className="fw-semi ellipsis">
         <SafeText text={name} />
         {name !== subject && <span className="mono text-3 fs-12"> {subject}</span>}

@@ -48,7 +48,7 @@ export function RequestDetail({ path, found }: { path: string; found: ValueOf<'r
   };
   if (!isFile && text === null)
     return (
-      <div className={styles.gone}>
+      <div className="padded">
         <EmptyState icon="file" title={`There is no ${path}`}>
           It was removed or renamed, or this branch does not have it. It is here again as soon as the file is.
         </EmptyState>
@@ -60,7 +60,7 @@ export function RequestDetail({ path, found }: { path: string; found: ValueOf<'r
     <section className={styles.detail} aria-label={path} onKeyDown={onKeyDown}>
       <header className={styles.bar}>
         {isFile ? (
-          <span className={styles.file} title={file}>
+          <span className="row grow" title={file}>
             <CopyValue value={file} label="path of the file">
               {file
                 .split(separator)

@@ -74,7 +74,7 @@ export function RequestsView({ tabs, open }: { tabs: ReactNode; open: string | n
                 className="grow"
               />
             </div>
-            {found && shown.length === 0 && <p className={styles.empty}>No request contains “{filter}”.</p>}
+            {found && shown.length === 0 && <p className="padded">No request contains “{filter}”.</p>}
             {shown.length > 0 && <RequestTree paths={shown} opened={opened} />}
           </div>
           {opened !== null && found && <RequestDetail key={opened} path={opened} found={found} />}
@@ -137,7 +137,7 @@ function ArrivalNote({ arrival }: { arrival: NonNullable<ProjectView['arrival']>
 function NoRequests({ folder, onCreate }: { folder: string; onCreate: () => void }) {
   const templates = useAnswer('request.templates', null).answer?.count ?? 0;
   return (
-    <div className={styles.empty}>
+    <div className="padded">
       <EmptyState
         icon="send"
         title="No requests yet"

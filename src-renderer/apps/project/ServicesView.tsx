@@ -17,7 +17,6 @@ import { ScreenBar } from '../../ui/ScreenBar.tsx';
 import { clock } from '../../ui/times.ts';
 import { CallDialog } from './CallDialog.tsx';
 import shared from './project.module.css';
-import styles from './RequestsView.module.css';
 import { TimesChart } from './TimesChart.tsx';
 
 const text = (of: (row: ServiceView) => string) => (a: ServiceView, b: ServiceView) => of(a).localeCompare(of(b));
@@ -87,7 +86,7 @@ export function ServicesView({ tabs }: { tabs: ReactNode }) {
         </div>
       )}
       {found && found.lookedAt !== null && found.services.length === 0 ? (
-        <div className={styles.empty}>
+        <div className="padded">
           <EmptyState icon="plug" title="No service answers">
             Jetlab finds services that use the service API of the NATS clients. They appear here as soon as they run.
           </EmptyState>

@@ -43,7 +43,7 @@ export function ElectionCallout({ cluster, place }: ElectionCalloutProps) {
         )}
       </h2>
       {isStrip ? (
-        <p className={styles.line}>{stripOf(callout, cluster.now)}</p>
+        <p className="ellipsis text-2 fs-11">{stripOf(callout, cluster.now)}</p>
       ) : (
         <div className={styles.facts}>
           <Facts

@@ -34,7 +34,7 @@ export function ConsumerFaults({ consumer }: { consumer: ConsumerSummary }) {
     <div className={styles.faults}>
       <Panel title="Faulty clients">
         {consumer.ack_policy === 'none' ? (
-          <p className={styles.sentence}>{consumer.name} uses no acks, so these faults cannot affect it.</p>
+          <p className="prose text-2 fs-12">{consumer.name} uses no acks, so these faults cannot affect it.</p>
         ) : (
           <Wrongs key={`${consumer.stream} ${consumer.name}`} stream={consumer.stream} consumer={consumer.name} />
         )}
@@ -42,12 +42,12 @@ export function ConsumerFaults({ consumer }: { consumer: ConsumerSummary }) {
           <BoundField isDisabled={!isLive} />
         </div>
       </Panel>
-      <div className={styles.column}>
+      <div className="stack gap-16">
         <Panel title="Set now">
           {set.length > 0 ? (
             <InjectionList label={`Faults on ${consumer.name}`} injections={set} />
           ) : (
-            <p className={styles.sentence}>No fault is set on the clients of {consumer.name}.</p>
+            <p className="prose text-2 fs-12">No fault is set on the clients of {consumer.name}.</p>
           )}
         </Panel>
         {ended.length > 0 && (

@@ -53,7 +53,7 @@ function InjectionRow({ injection, now }: { injection: Injection; now: number })
     <li className={cx(styles.row, !isSet && styles.ended)}>
       <p className={styles.head}>
         <Icon name="bolt" size={14} className={styles.bolt} />
-        <span className={styles.title}>{injection.title}</span>
+        <span className="grow breaks fw-semi">{injection.title}</span>
         {isSet && <ActionButton action={clearFault} context={injection} words="label" size="sm" withIcon={false} />}
       </p>
       <ProofLines proof={proof} />

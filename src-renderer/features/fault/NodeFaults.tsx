@@ -30,7 +30,7 @@ export function NodeFaults({ node, faults, isLive, isDown, isolation }: NodeFaul
         {own.length > 0 ? (
           <InjectionList label={`Faults on ${node}`} injections={own.toReversed()} />
         ) : (
-          <p className={styles.sentence}>No fault is set on {node}.</p>
+          <p className="prose text-2 fs-12">No fault is set on {node}.</p>
         )}
         <div className={styles.boundBelow}>
           <BoundField isDisabled={!isLive} />

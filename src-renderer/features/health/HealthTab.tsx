@@ -26,7 +26,7 @@ const MOST_ALONE = 3;
 export function HealthTab() {
   const report = useTopic('health.report', null);
   return (
-    <div className={styles.scroll}>
+    <div className="scrolls">
       <div className={styles.column}>{report ? <Report report={report} /> : report === null && <NoReport />}</div>
     </div>
   );

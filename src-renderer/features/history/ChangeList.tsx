@@ -45,7 +45,7 @@ export function ChangeList({ span, thing, onPoint }: ChangeListProps) {
       </header>
       {error && <ErrorNote error={error} />}
       {answer && changes.length === 0 && (
-        <p className={styles.none}>
+        <p className="band text-3 fs-12">
           {answer.looked.length === 0 ? 'Jetlab has no data of this time.' : 'Nothing that Jetlab watches has changed.'}
         </p>
       )}
@@ -72,7 +72,7 @@ export function ChangeList({ span, thing, onPoint }: ChangeListProps) {
         ))}
       </ol>
       {answer && answer.total > answer.changes.length && (
-        <p className={styles.none}>
+        <p className="band text-3 fs-12">
           The newest of {counted(answer.total, 'change')}. Choose a shorter range to see others.
         </p>
       )}

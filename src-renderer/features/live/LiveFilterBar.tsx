@@ -54,7 +54,7 @@ export function LiveFilterBar({ status, onFilter, isFollowing, onFollow }: LiveF
         onChange={(next) => change({ subject, text: next })}
         className={styles.filterText}
       />
-      <span className={styles.end}>
+      <span className="line end text-3 fs-12">
         <span role="status">
           {isFiltered
             ? `${count(end - first)} of ${counted(status.kept, 'message')} kept${isComplete ? '' : ', searching'}`

@@ -97,7 +97,7 @@ export function LiveList({ status, isFollowing, onFollow }: LiveListProps) {
       </div>
       <div className="virtual-rows" role="rowgroup">
         {end === first && (
-          <p className={styles.nothing}>
+          <p className="padded text-3 fs-12">
             {status.kept === 0 ? 'No messages received yet.' : 'No message matches the filter.'}
           </p>
         )}
@@ -136,7 +136,7 @@ export function LiveList({ status, isFollowing, onFollow }: LiveListProps) {
 function Cells({ row }: { row: LiveRow }) {
   return (
     <>
-      <span role="gridcell" className={styles.time}>
+      <span role="gridcell" className="text-2">
         {clockMs(row.at)}
       </span>
       <span role="gridcell" className={styles.number}>

@@ -59,10 +59,10 @@ function Source({ state, onRemove }: { state: LiveSourceState; onRemove: () => v
   return (
     <li className={cx(styles.source, problem !== null && styles.problem)} title={problem ?? undefined}>
       <span className={cx(styles.subject, 'mono')}>{title}</span>
-      {source.kind !== 'core' && <span className={styles.rate}>{sourceKindWord(source)}</span>}
+      {source.kind !== 'core' && <span className="nowrap text-3 tabular">{sourceKindWord(source)}</span>}
       {members.length > 1 && <Shares members={members} received={received} />}
       {problem === null ? (
-        <span className={styles.rate}>{count(Math.round(perSecond))}/s</span>
+        <span className="nowrap text-3 tabular">{count(Math.round(perSecond))}/s</span>
       ) : (
         <span className="text-down fs-12">{problem.split('. ')[0]}</span>
       )}

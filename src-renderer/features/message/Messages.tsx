@@ -106,7 +106,7 @@ export function Messages({ facts, wanted }: MessagesProps) {
             />
             <ListNotes facts={facts} list={list} filter={filter} matching={matching} />
             {isEmpty ? (
-              <div className={styles.blank}>
+              <div className="padded">
                 <EmptyState
                   icon="streams"
                   title={`${stream} has no messages`}
@@ -138,7 +138,7 @@ export function Messages({ facts, wanted }: MessagesProps) {
       </section>
       <section ref={panel} tabIndex={-1} className={styles.right} aria-label="Selected message">
         {selected === null ? (
-          <div className={styles.blank}>
+          <div className="padded">
             <EmptyState icon="streams" title="No message selected">
               Select one in the list. Keys: arrows move, Enter opens, G goes to a sequence, / filters, F follows new
               messages, S searches.

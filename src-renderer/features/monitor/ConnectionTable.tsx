@@ -9,7 +9,6 @@ import { useSize } from '../../ui/use-size.ts';
 import { diagnose } from '../doctor/index.ts';
 import { HealthMark } from '../health/index.ts';
 import { clientWords, connectionKey, rttWords, sortConnections, uptimeWords, type Column } from './connections-view.ts';
-import styles from './ConnectionTable.module.css';
 
 interface ConnectionTableProps {
   connections: readonly ClientConnection[];
@@ -28,7 +27,7 @@ const columns: readonly TableColumn<ClientConnection>[] = [
   column('node', 'Node', '64px', (c) => <Plate name={c.node} size="sm" />),
   number('cid', 'CID', '64px', (c) => String(c.cid)),
   column('name', 'Name', 'minmax(120px, 2fr)', (c) => (
-    <span className={styles.name}>
+    <span className="line gap-6 shrinks">
       <span className="ellipsis">{c.name ?? UNKNOWN}</span>
       <HealthMark about={{ kind: 'connection', node: c.node, cid: c.cid }} />
       {c.own && (
@@ -85,7 +84,7 @@ export function ConnectionTable({ connections, selected, onSelect, empty }: Conn
             words="label"
           />
         )}
-        empty={<p className={styles.empty}>{empty}</p>}
+        empty={<p className="padded text-3 fs-12">{empty}</p>}
       />
     </div>
   );

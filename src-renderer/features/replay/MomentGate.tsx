@@ -42,7 +42,7 @@ function NotRecorded({ title }: { title: string }) {
   return (
     <div className="fill-column">
       <ScreenBar title={title} />
-      <div className={styles.room}>
+      <div className="padded">
         <EmptyState
           icon="clock"
           title="Not recorded at this moment"

@@ -1,7 +1,6 @@
 import { useState } from 'react';
 import { Button } from '../../ui/Button.tsx';
 import { Input } from '../../ui/Input.tsx';
-import styles from './RecordingsDialog.module.css';
 
 interface NameEditProps {
   label: string;
@@ -20,7 +19,7 @@ export function NameEdit({ label, name, onSave, onClose }: NameEditProps) {
   };
   return (
     <form
-      className={styles.edit}
+      className="row gap-6"
       onSubmit={(event) => {
         event.preventDefault();
         void save();

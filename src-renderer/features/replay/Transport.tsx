@@ -58,7 +58,7 @@ export function Transport() {
         {opened ? `${opened.name}. ` : ''}
         {shown === 'not-recorded' && 'Not recorded. The cluster is shown from timeline events only.'}
       </span>
-      <span className={styles.end}>
+      <span className="row gap-6 rigid end">
         <ActionButton action={markMoment} context={null} words="label" />
         <ActionButton action={showRecordings} context={null} />
         <Button icon="close" onPress={follow}>

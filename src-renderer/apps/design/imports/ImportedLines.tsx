@@ -43,7 +43,7 @@ const columns: Column<Row>[] = [
     title: 'In the design',
     width: 'minmax(0, 2fr)',
     cell: (row) => {
-      if (row.is === 'left out') return <span className={styles.left}>left out</span>;
+      if (row.is === 'left out') return <span className="text-2">left out</span>;
       if (row.is === 'subject')
         return (
           <span title={row.became}>

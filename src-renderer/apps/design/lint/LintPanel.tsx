@@ -52,7 +52,7 @@ export const LintPanel = memo(function LintPanel() {
         )}
         {counts && counts.note > 0 && <Chip kind="plain">{counted(counts.note, 'note')}</Chip>}
         {counts && counts.error + counts.warning + counts.note === 0 && textProblems === 0 && (
-          <span className={styles.clean}>
+          <span className="inline gap-6 text-ok fs-12">
             <Icon name="check" size={14} />
             No problems found
           </span>

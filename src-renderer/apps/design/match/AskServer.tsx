@@ -57,7 +57,7 @@ function Answered({ answer, planned }: { answer: Answer; planned: readonly strin
             : `, and ${counted(subscriptions.length, 'subscription')} would receive it.`}
       </p>
       {missing.length + more.length > 0 && (
-        <p className={cx(styles.caption, styles.told)}>
+        <p className={cx(styles.caption, 'inline gap-4')}>
           <Icon name="warn" size={12} className="text-down" />
           {[
             missing.length === 0 ? '' : `Only in the plan: ${missing.join(', ')}.`,

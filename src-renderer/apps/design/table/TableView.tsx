@@ -206,7 +206,7 @@ export function TableView({ model }: { model: DesignModel }) {
         </div>
         <div className={styles.body} ref={body} role="rowgroup">
           {places.length === 0 && (
-            <p className={styles.nothing}>
+            <p className="padded text-2">
               {subjects.length === 0
                 ? 'This design has no subjects yet. Add one, or paste rows from a spreadsheet.'
                 : 'No subject matches the filter.'}

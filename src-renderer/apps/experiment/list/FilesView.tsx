@@ -68,7 +68,7 @@ function rowOf(entry: ExperimentEntry, runs: readonly RunSummary[]) {
   const last = lastRunOf(entry, runs);
   const state =
     entry.problems.length > 0 ? (
-      <span className={styles.wrong}>
+      <span className="inline gap-4 text-down">
         <Icon name="error" size={12} />
         problems
       </span>
@@ -87,7 +87,7 @@ interface RightProps {
 function Right({ entry, entries, runs }: RightProps) {
   if (entry) return <FileDetail key={`${entry.from} ${entry.file}`} entry={entry} runs={runs} />;
   return (
-    <div className={styles.empty}>
+    <div className="padded">
       {entries.length === 0 ? (
         <EmptyState
           icon="lab"

@@ -54,7 +54,7 @@ export function RunsView({ tabs }: { tabs: ReactNode }) {
       <ScreenBar title="Lab">{tabs}</ScreenBar>
       {!runs && <Waiting what="the list of runs" />}
       {runs?.length === 0 && (
-        <div className={styles.empty}>
+        <div className="padded">
           <EmptyState
             icon="lab"
             title="No runs yet"

@@ -63,7 +63,7 @@ function Side({ state, runs, scales, label, onPick }: SideProps) {
   if (state.at === 'waiting') return <Waiting what="the run" />;
   if (state.at === 'refused')
     return (
-      <div className={styles.refused}>
+      <div className="padded">
         <ErrorNote error={state.error} />
       </div>
     );

@@ -9,7 +9,7 @@ export function Figures({ figures }: { figures: ExperimentRun['figures'] }) {
   const others = otherOutcomes(figures);
   return (
     <div className={styles.block}>
-      <dl className={styles.figures} aria-label="Figures of the run">
+      <dl className="row wrap" aria-label="Figures of the run">
         {figuresOf(figures).map(({ value, label, tone, icon }) => (
           <div key={label} className={styles.figure}>
             <dd className={cx(styles.value, tone === 'down' && 'text-down')}>{value}</dd>

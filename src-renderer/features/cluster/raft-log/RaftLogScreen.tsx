@@ -72,7 +72,7 @@ function Logs({ log, cluster }: { log: RaftLog; cluster: Cluster }) {
               isBad={!log.quorum.held}
             />
           </dl>
-          <div className={styles.choices}>
+          <div className="row wrap gap-8">
             <Segmented label="Part of the log" options={WINDOWS} value={window} onChange={setWindow} />
             <Segmented
               label="Show as"

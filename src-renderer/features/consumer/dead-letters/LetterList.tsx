@@ -79,7 +79,7 @@ export function LetterList({ letters, selected, onSelect, onMore }: LetterListPr
           </div>
         ))}
         {onMore && (
-          <div className={styles.more}>
+          <div className="band">
             <Button onPress={onMore}>Show older dead letters</Button>
           </div>
         )}

@@ -13,11 +13,11 @@ interface PositionLineProps {
 export function PositionLine({ first, last, marks }: PositionLineProps) {
   const rows = positionsOf(first, last, marks);
   return (
-    <div className={styles.line}>
+    <div className="stack gap-6">
       {rows.map((row) => (
-        <div key={row.name} className={styles.row}>
+        <div key={row.name} className="line gap-10">
           {(rows.length > 1 || row.link !== undefined) && (
-            <span className={cx(styles.name, 'mono', 'ellipsis')}>{row.link ?? row.name}</span>
+            <span className={cx(styles.name, 'mono ellipsis')}>{row.link ?? row.name}</span>
           )}
           <span className={styles.track} role="img" aria-label={row.text} title={row.text}>
             <i className={styles.acked} style={{ width: `${row.floor * 100}%` }} />

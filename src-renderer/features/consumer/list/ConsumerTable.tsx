@@ -82,7 +82,7 @@ export function ConsumerTable({ label, consumers, withStream, actions }: Consume
           sort={sort}
           onSort={setSort}
           empty={
-            <p className={styles.nothing}>
+            <p className="line padded text-2">
               {wanted ? `No consumer name or subject contains “${filter}”.` : 'No consumer has problems.'}{' '}
               <Button
                 size="sm"

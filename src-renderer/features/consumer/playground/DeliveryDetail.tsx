@@ -62,7 +62,7 @@ export function DeliveryDetail({ delivery, isNoAck, maxDeliver, onAnswer }: Deli
           ]}
         />
         {left !== null && all !== null && state.at === 'open' && (
-          <div className={styles.deadline}>
+          <div className="grid gap-4 text-2 fs-12">
             <Meter
               label="Time left to ack"
               share={left / all}
@@ -104,7 +104,7 @@ export function DeliveryDetail({ delivery, isNoAck, maxDeliver, onAnswer }: Deli
         <Button isDisabled={!canAnswer} onPress={() => void answer({ how: 'nak', delayMs: 0 }, 'Nak sent')}>
           Nak
         </Button>
-        <span className={styles.pair}>
+        <span className="inline gap-4">
           <Button
             isDisabled={!canAnswer || !Number.isFinite(delayMs) || delayMs <= 0}
             onPress={() => void answer({ how: 'nak', delayMs }, 'Nak with delay sent')}
@@ -121,7 +121,7 @@ export function DeliveryDetail({ delivery, isNoAck, maxDeliver, onAnswer }: Deli
             onChange={setDelay}
           />
         </span>
-        <span className={styles.pair}>
+        <span className="inline gap-4">
           <Button
             icon="stop"
             isDisabled={!canAnswer}

@@ -50,7 +50,7 @@ export function DeliveryList({ deliveries, selected, onSelect }: DeliveryListPro
             <span className={styles.subject} title={one.subject}>
               {one.subject}
             </span>
-            <span className={styles.attempt}>{one.attempt > 1 ? `attempt ${one.attempt}` : ''}</span>
+            <span className="nowrap text-late">{one.attempt > 1 ? `attempt ${one.attempt}` : ''}</span>
             <Chip kind={chip.kind} icon={chip.icon}>
               {chip.text}
             </Chip>

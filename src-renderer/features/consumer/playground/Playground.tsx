@@ -27,7 +27,7 @@ export function Playground({ stream, consumer }: PlaygroundProps) {
   const [selected, setSelected] = useState<number | null>(null);
   if (error) {
     return (
-      <div className={styles.note}>
+      <div className="rigid band">
         <ErrorNote error={error} actions={<Button onPress={reopen}>Try again</Button>} />
       </div>
     );
@@ -39,7 +39,7 @@ export function Playground({ stream, consumer }: PlaygroundProps) {
     <div className="fill-column">
       <PlaygroundFigures state={state} />
       {state.problem !== null && (
-        <div className={styles.note}>
+        <div className="rigid band">
           <Note kind="late" title={state.problem} role="status" />
         </div>
       )}
@@ -56,7 +56,7 @@ export function Playground({ stream, consumer }: PlaygroundProps) {
         )}
       </div>
       {state.deliveries.length === 0 ? (
-        <div className={styles.note}>
+        <div className="rigid band">
           <EmptyState icon="users" title="You have received no messages yet">
             {state.kind === 'pull'
               ? 'Pull some messages. If you do not ack them, the server delivers them again after the ack wait, to you or to another client.'

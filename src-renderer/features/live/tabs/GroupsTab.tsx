@@ -45,7 +45,7 @@ function Group({ group: { group, subject, members } }: { group: QueueGroup }) {
   const nodes = new Set(members.map((one) => one.node)).size;
   return (
     <Section title={<span className="mono">{group}</span>} end={<span className="mono">{subject}</span>}>
-      <ul className={styles.members} aria-label={`Members of ${group} on ${subject}`}>
+      <ul className="grid gap-6" aria-label={`Members of ${group} on ${subject}`}>
         {members.map((member) => {
           const share = all === 0 ? 0 : member.messages / all;
           return (

@@ -34,7 +34,7 @@ export function RequestsTab({ status, onWatchReplies }: RequestsTabProps) {
         <ul className={styles.exchanges} aria-label="Requests, newest first">
           {exchanges?.map((one) => (
             <li key={one.n} className={styles.exchange}>
-              <div className={styles.line}>
+              <div className="row gap-8">
                 <span className="text-3">{clockMs(one.at)}</span>
                 <span className="grow ellipsis" title={one.subject}>
                   {one.subject}

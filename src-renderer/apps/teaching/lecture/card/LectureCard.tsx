@@ -37,7 +37,7 @@ export function LectureCard({ hasFigures }: { hasFigures: boolean }) {
       {!isAsked && answer === null && <BlockText blocks={scene.text} className={styles.text} />}
       {/* The answer needs the room of the question. */}
       {isAsked && answer === null && (
-        <p className={styles.question}>
+        <p className="fw-semi">
           <SafeText text={question.question} />
         </p>
       )}

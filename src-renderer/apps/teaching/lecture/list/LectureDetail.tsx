@@ -96,7 +96,7 @@ export function LectureDetail({ lecture, taken }: LectureDetailProps) {
       ) : (
         <>
           <SceneTable lecture={lecture} run={open ?? null} trial={found} />
-          <p className={styles.sum}>
+          <p className="band text-3 fs-12">
             {minutesWords(minutes)} in {counted(scenes.length, 'scene')}. The times of this machine come from trials and
             lectures.
           </p>

@@ -69,7 +69,7 @@ export function LecturesScreen({ tabs, selected }: LecturesScreenProps) {
           {shown ? (
             <LectureDetail key={shown.file} lecture={shown} taken={taken} />
           ) : (
-            <div className={styles.empty}>
+            <div className="padded">
               <EmptyState icon="projector" title="There is no such lecture">
                 It was removed, or its id has changed. Choose another one from the list.
               </EmptyState>

@@ -92,7 +92,7 @@ export function LecturePanel({ run }: { run: LectureRun }) {
       <div className={styles.part}>
         <ClassControls />
       </div>
-      <div className={cx(styles.part, styles.notes)}>
+      <div className={cx(styles.part, 'prose fs-15')}>
         {scene.notes.length > 0 ? (
           <BlockText blocks={scene.notes} />
         ) : (
@@ -109,8 +109,8 @@ function Clock({ run: { startedAt, scenes, index } }: { run: LectureRun }) {
   const planned = (until: number) => scenes.slice(0, until).reduce((sum, { minutes }) => sum + minutes, 0);
   return (
     <p className="text-2 fs-12">
-      <b className={styles.clock}>{lasting(Math.max(0, now - startedAt))}</b> of {minutesWords(planned(scenes.length))}.
-      This scene ends at {minutesWords(planned(index + 1))}.
+      <b className="tabular">{lasting(Math.max(0, now - startedAt))}</b> of {minutesWords(planned(scenes.length))}. This
+      scene ends at {minutesWords(planned(index + 1))}.
     </p>
   );
 }

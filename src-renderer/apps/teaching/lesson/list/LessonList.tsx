@@ -75,7 +75,7 @@ export function LessonList({ groups, shown, onSelect, onOpen }: LessonListProps)
               <span className={styles.small}>
                 {lesson.problems.length === 0 && (
                   <>
-                    <Icon name={lesson.nodes === 1 ? 'follower' : 'cluster'} size={14} className={styles.icon} />
+                    <Icon name={lesson.nodes === 1 ? 'follower' : 'cluster'} size={14} className="text-3" />
                     {counted(lesson.nodes, 'node')}
                   </>
                 )}

@@ -74,7 +74,7 @@ export function LessonsScreen({ tabs, selected }: LessonsScreenProps) {
           </ListSkeleton>
         )}
         {lessons?.length === 0 && (
-          <div className={styles.empty}>
+          <div className="padded">
             <EmptyState icon="book" title="There are no lessons">
               A lesson is a file that says what to predict, do and measure on the real cluster. Drop a lesson file here,
               or import it.

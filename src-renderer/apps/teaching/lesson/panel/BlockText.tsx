@@ -81,7 +81,7 @@ function Line({ parts }: { parts: readonly LessonInline[] }) {
         );
       case 'value':
         return (
-          <b key={index} className={styles.value} title={part.known ? 'measured here' : 'not measured yet'}>
+          <b key={index} className="nowrap tabular" title={part.known ? 'measured here' : 'not measured yet'}>
             <SafeText text={part.text} />
           </b>
         );

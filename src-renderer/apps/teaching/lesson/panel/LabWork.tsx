@@ -51,7 +51,7 @@ function EndButtons({ run }: { run: LessonRun }) {
   const next = lessonAfter(run.id, lessons);
   if (run.at === 'failed' || next === undefined) {
     return (
-      <p className={styles.buttons}>
+      <p className="row wrap gap-8">
         <Button variant="primary" busy={isBusy} onPress={() => void close()}>
           {run.at === 'failed' ? 'Restore the lab again' : 'Close the lesson'}
         </Button>
@@ -59,7 +59,7 @@ function EndButtons({ run }: { run: LessonRun }) {
     );
   }
   return (
-    <p className={styles.buttons}>
+    <p className="row wrap gap-8">
       <Button variant="primary" busy={isBusy} onPress={() => void close().then(() => navigate(pathOfLesson(next.id)))}>
         Next: {next.title}
       </Button>

@@ -26,7 +26,7 @@ export function PredictionForm({ step, prediction }: PredictionFormProps) {
   };
   return (
     <div className={styles.form} role="group" aria-label="Prediction">
-      <p className={styles.question}>
+      <p className="prose fw-medium">
         <SafeText text={question} />
       </p>
       {asks.kind === 'choice' ? (
@@ -43,7 +43,7 @@ export function PredictionForm({ step, prediction }: PredictionFormProps) {
       )}
       {call.error && <ErrorNote error={call.error} />}
       {(answer !== null || !isOpen) && (
-        <p className={styles.kept}>
+        <p className="line gap-6 text-2 fs-12">
           <Icon name={isOpen ? 'check' : 'lock'} size={14} />
           {keptWords(prediction)}
         </p>

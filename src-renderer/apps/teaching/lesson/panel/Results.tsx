@@ -8,7 +8,7 @@ import styles from './Results.module.css';
 export function Results({ rows }: { rows: readonly LessonResultRow[] }) {
   if (rows.length === 0) return null;
   return (
-    <dl className={styles.rows} aria-label="Measurements and predictions">
+    <dl className="grid gap-10" aria-label="Measurements and predictions">
       {rows.map((row, index) => (
         <div key={index} className={styles.row}>
           <dt>
@@ -24,7 +24,7 @@ export function Results({ rows }: { rows: readonly LessonResultRow[] }) {
             <>
               <dd className={styles.predicted}>
                 <span className="text-3 fs-11">You predicted</span>
-                <span className={styles.said}>
+                <span className="breaks">
                   <SafeText text={row.prediction.text} />
                 </span>
                 <Verdict isRight={row.prediction.isRight} />
@@ -45,7 +45,7 @@ export function Results({ rows }: { rows: readonly LessonResultRow[] }) {
 function Verdict({ isRight }: { isRight: boolean | null }) {
   if (isRight === null) return null;
   return (
-    <span className={styles.verdict}>
+    <span className="inline gap-4 text-2 fs-12">
       <Icon name={isRight ? 'check' : 'split'} size={12} />
       {isRight ? 'as measured' : 'not what was measured'}
     </span>

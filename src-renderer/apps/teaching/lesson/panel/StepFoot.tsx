@@ -10,7 +10,7 @@ export function StepFoot({ run }: { run: LessonRun }) {
   return (
     <footer className={styles.foot}>
       {!step.next.can && step.next.reason !== null && <p className="text-2 fs-12">{step.next.reason}</p>}
-      <div className={styles.buttons}>
+      <div className="line gap-6">
         <ActionButton action={backStep} context={null} words="label" withIcon={false} />
         <ActionButton action={repeatStep} context={null} variant="quiet" words="label" />
         <span className="grow" />
