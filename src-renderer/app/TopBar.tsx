@@ -1,4 +1,6 @@
-import { isApple, runAction, shownKeys, useToolsNow } from '../actions/index.ts';
+import { desktopMenu, openLogs } from '../actions/desktop/index.ts';
+import { isApple, menuEntry, runAction, shownKeys, useActionTools, useToolsNow } from '../actions/index.ts';
+import { showDiagnostics } from '../features/settings/index.ts';
 import { pointMark } from '../state/points.ts';
 import { currentSite } from '../state/route.ts';
 import { useView } from '../state/view.ts';
@@ -7,7 +9,7 @@ import { cx } from '../ui/cx.ts';
 import { Icon } from '../ui/Icon.tsx';
 import { IconButton } from '../ui/IconButton.tsx';
 import { Keys } from '../ui/Kbd.tsx';
-import { AppMenu } from './AppMenu.tsx';
+import { Menu } from '../ui/Menu.tsx';
 import { ConnectionSwitcher } from './ConnectionSwitcher.tsx';
 import { HealthPill } from './HealthPill.tsx';
 import styles from './TopBar.module.css';
@@ -57,5 +59,23 @@ export function TopBar() {
         <AppMenu />
       </div>
     </header>
+  );
+}
+
+/** The menu of the desktop app where the system shows none: the window has no title bar on Windows and Linux. */
+function AppMenu() {
+  const tools = useActionTools();
+  const { desktop } = tools.world;
+  if (!desktop || desktop.hasMenu) return null;
+  const groups = desktopMenu.map((actions) => ({
+    entries: (actions.includes(openLogs) ? [...actions, showDiagnostics] : actions).map((action) => ({
+      ...menuEntry(action, null, tools),
+      ...(action.detail && { detail: action.detail(null, tools.world) }),
+    })),
+  }));
+  return (
+    <Menu label="Jetlab" groups={groups} placement="bottom end">
+      <IconButton icon="more" iconSize={16} label="Menu" />
+    </Menu>
   );
 }

@@ -2,6 +2,7 @@ import { useState } from 'react';
 import { whoAnswered } from '#domain/mock/who-answered.ts';
 import type { RequestOutcome, StepOutcome } from '#domain/request/outcome.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
+import { formatJson } from '#domain/text/json-text.ts';
 import { Button } from '../../ui/Button.tsx';
 import { Chip } from '../../ui/Chip.tsx';
 import { Code } from '../../ui/Code.tsx';
@@ -12,7 +13,6 @@ import { SafeText } from '../../ui/SafeText.tsx';
 import { Select } from '../../ui/Select.tsx';
 import { clock } from '../../ui/times.ts';
 import styles from './Outcome.module.css';
-import { prettyAnswer } from './pretty-answer.ts';
 
 /** What a request came to: its checks, the answers, and what is different from the run before. */
 export function Outcome({ outcomes }: { outcomes: readonly RequestOutcome[] }) {
@@ -116,4 +116,10 @@ function Step({ step, before }: { step: StepOutcome; before: StepOutcome | undef
       )}
     </li>
   );
+}
+
+/** An answer to read: JSON with a line for each field, anything else as it is. */
+function prettyAnswer(text: string): string {
+  const read = formatJson(text);
+  return read.isJson ? read.text : text;
 }

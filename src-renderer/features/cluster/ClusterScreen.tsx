@@ -7,11 +7,13 @@ import { partsOf, usePath } from '../../state/route.ts';
 import { useShown } from '../../state/shown.ts';
 import { EmptyState } from '../../ui/EmptyState.tsx';
 import { ScreenBar } from '../../ui/ScreenBar.tsx';
+import { ElectionReplay } from '../election/index.ts';
 import { BootScreen } from './boot/BootScreen.tsx';
 import { FailedScreen } from './boot/FailedScreen.tsx';
-import { ElectionPlace } from './ElectionPlace.tsx';
+import { ClusterBar } from './ClusterBar.tsx';
 import { useLabFrame } from './lab-frame.ts';
 import { StageScreen } from './StageScreen.tsx';
+import { useCluster } from './use-cluster.ts';
 
 const RaftLogScreen = lazy(async () => ({ default: (await import('./raft-log/RaftLogScreen.tsx')).RaftLogScreen }));
 
@@ -90,6 +92,17 @@ function OffScreen({ lab }: { lab: LabSnapshot }) {
             : 'The cluster is ephemeral: it starts without data.'}
         </EmptyState>
       </div>
+    </div>
+  );
+}
+
+/** The replay of the last election of the chosen group. */
+function ElectionPlace({ lab }: { lab: LabSnapshot }) {
+  const cluster = useCluster(lab);
+  return (
+    <div className="fill-column">
+      <ClusterBar cluster={cluster} />
+      <ElectionReplay group={cluster.group} isLive={cluster.isLive} />
     </div>
   );
 }

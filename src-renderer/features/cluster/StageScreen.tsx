@@ -1,17 +1,22 @@
 import { Suspense } from 'react';
 import type { LabSnapshot } from '#domain/lab/lab.ts';
+import { useTopic } from '../../host/index.ts';
 import { useView } from '../../state/view.ts';
+import { Icon } from '../../ui/Icon.tsx';
+import { SafeText } from '../../ui/SafeText.tsx';
 import { FailoverGuide } from '../failover/index.ts';
 import { useRttRecorder } from '../fault/index.ts';
 import { ProgramLanes } from '../program/index.ts';
 import { ClusterBar } from './ClusterBar.tsx';
 import { ClusterNotices } from './ClusterNotices.tsx';
 import { ClusterInspector } from './inspector/ClusterInspector.tsx';
-import { RoomPrograms } from './RoomPrograms.tsx';
+import room from './Room.module.css';
 import { Stage } from './Stage.tsx';
 import styles from './StageScreen.module.css';
 import { useCluster } from './use-cluster.ts';
 import { useIsRoom } from './use-room.ts';
+
+const MOST_PROGRAMS = 4;
 
 interface StageScreenProps {
   lab: LabSnapshot;
@@ -37,5 +42,21 @@ export function StageScreen({ lab, isToldByEvents = false }: StageScreenProps) {
       </div>
       {isInspectorOpen && <ClusterInspector cluster={cluster} />}
     </div>
+  );
+}
+
+/** For a class, in place of the table of programs: the names of those that are connected. Captions tell what trips them. */
+function RoomPrograms() {
+  const programs = (useTopic('program.list', null) ?? []).filter(({ nodes }) => nodes.length > 0);
+  if (programs.length === 0) return null;
+  return (
+    <ul className={room.programs} aria-label="Programs">
+      {programs.slice(-MOST_PROGRAMS).map(({ name }) => (
+        <li key={name} className="line">
+          <Icon name="plug" size={20} />
+          <SafeText text={name} />
+        </li>
+      ))}
+    </ul>
   );
 }

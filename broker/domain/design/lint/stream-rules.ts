@@ -1,10 +1,12 @@
+import type { StreamProblem } from '#domain/stream/config/checks/place.ts';
+import { checkNoSubjects, checkSubjects } from '#domain/stream/config/checks/subjects.ts';
+import { withStreamDefaults } from '#domain/stream/config/defaults.ts';
 import { subjectIntersection } from '#domain/subject/subject-intersection.ts';
 import { streamSubjects, type Design, type PlannedStream } from '../document.ts';
 import { updateItem } from '../edit/items.ts';
 import { PatternIndex } from '../match/pattern-index.ts';
 import { sourceFrom } from './fixes.ts';
 import { NAME_REFUSED, partialWildcards } from './names.ts';
-import { checkStreamSubjects } from './stream-subjects.ts';
 import type { Fix, RuleResult, ViolationTarget } from './violation.ts';
 
 /** Checks each stream alone, and compares it with the others. */
@@ -87,4 +89,16 @@ function limitsRetention(stream: string): Fix {
         { retention: 'limits' },
       ),
   };
+}
+
+/** The subjects of a stream. */
+interface StreamSubjects {
+  name: string;
+  subjects: readonly string[];
+}
+
+/** Problems of a stream's subjects: their form, reserved ones, and overlaps with each other and with other streams. */
+function checkStreamSubjects(stream: StreamSubjects, existing: readonly StreamSubjects[]): StreamProblem[] {
+  const config = { name: stream.name, subjects: [...stream.subjects] };
+  return [...checkNoSubjects(config), ...checkSubjects(config, withStreamDefaults(config), { servers: 1, existing })];
 }

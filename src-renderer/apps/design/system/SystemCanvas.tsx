@@ -12,10 +12,9 @@ import {
 import { placeAfter } from '#domain/design/system/arrange.ts';
 import { draw, emphasisOn, type Emphasis } from '#domain/design/system/draw.ts';
 import { THEMED } from '#domain/design/system/palette.ts';
-import { itemsOf, type Card, type Item, type Picture } from '#domain/design/system/picture.ts';
+import { itemsOf, type Box, type Card, type Item, type Picture } from '#domain/design/system/picture.ts';
 import { shape, type Shape } from '#domain/design/system/shape.ts';
 import type { Route } from '#domain/design/system/system.ts';
-import { nearest } from './nearest.ts';
 import styles from './SystemView.module.css';
 
 interface SystemCanvasProps {
@@ -171,4 +170,16 @@ export function elementOf({ tag, attributes, children }: Shape, at: number): Rea
   const props: Record<string, unknown> = { key: attributes['data-key'] ?? at };
   for (const name in attributes) props[reactName(name)] = attributes[name];
   return createElement(tag, props, typeof children === 'string' ? children : children.map(elementOf));
+}
+
+/** The closest box in this direction, or `from` if there is none. */
+function nearest<T extends Box>(boxes: readonly T[], from: T, right: number, down: number): T {
+  let best = from;
+  let least = Infinity;
+  for (const box of boxes) {
+    const along = right * (box.x - from.x) + down * (box.y - from.y);
+    const aside = down === 0 ? Math.abs(box.y - from.y) : Math.abs(box.x - from.x);
+    if (along > 2 && along + aside * 2 < least) [best, least] = [box, along + aside * 2];
+  }
+  return best;
 }

@@ -5,12 +5,13 @@ import { moveCard } from '#domain/design/system/arrange.ts';
 import { layOutByDomain } from '#domain/design/system/by-domain.ts';
 import { layOutByService } from '#domain/design/system/by-service.ts';
 import { wholeSvg } from '#domain/design/system/draw.ts';
+import type { Heard } from '#domain/design/system/heard.ts';
 import { impactOf } from '#domain/design/system/impact.ts';
 import { paletteOf } from '#domain/design/system/palette.ts';
 import { itemsOf, within, type Card, type Item, type Places } from '#domain/design/system/picture.ts';
 import { shapeText } from '#domain/design/system/shape.ts';
 import { kindAndName, partOf, systemOf } from '#domain/design/system/system.ts';
-import { useTopic } from '../../../host/index.ts';
+import { useAnswer, useTopic } from '../../../host/index.ts';
 import { useSize } from '../../../ui/use-size.ts';
 import { useDesign } from '../document/design-state.ts';
 import { ImpactPanel, type Stopped } from './ImpactPanel.tsx';
@@ -18,7 +19,6 @@ import { SystemBar, type Framing } from './SystemBar.tsx';
 import { SystemCanvas } from './SystemCanvas.tsx';
 import { SystemFoot } from './SystemFoot.tsx';
 import styles from './SystemView.module.css';
-import { useHeard } from './use-heard.ts';
 
 interface SystemViewProps {
   id: string;
@@ -141,4 +141,23 @@ function SystemMap({ id, design, traffic }: SystemViewProps) {
       <SystemFoot {...{ design, picture, chosen, rates }} system={whole} onOpen={open} onStop={setStopped} />
     </div>
   );
+}
+
+/**
+ * What the cluster adds to the map while Live is on: the rates of now, and the subjects and clients that Jetlab has
+ * heard under Traffic.
+ */
+function useHeard(traffic: DesignTraffic | undefined): Heard | undefined {
+  const isOn = traffic?.at === 'on';
+  const watch = useTopic(isOn ? 'traffic.watch' : null, null);
+  const hasHeard = isOn && watch !== undefined && watch.at !== 'idle';
+  // Asks again each time that twice as many messages were heard.
+  const again = hasHeard ? `${watch.startedAt} ${watch.at} ${Math.floor(Math.log2(watch.messages + 1))}` : null;
+  const { answer } = useAnswer('traffic.report', hasHeard ? {} : undefined, { again });
+  const rows = hasHeard ? answer?.rows : undefined;
+  return useMemo(() => {
+    if (traffic?.at !== 'on') return undefined;
+    const heard = (rows ?? []).filter((row) => row.messages > 0);
+    return { subjects: heard, rates: traffic.rates, unplanned: traffic.unplanned };
+  }, [traffic, rows]);
 }

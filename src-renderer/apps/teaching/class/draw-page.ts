@@ -1,6 +1,6 @@
 import type { Guess } from '#domain/lecture/class-room.ts';
+import type { LessonBlock, LessonInline } from '#domain/lesson/lesson.ts';
 import type { ClassPage } from '../../../../src-main/contract/apps/teaching/class-page.ts';
-import { textOf } from './class-text.ts';
 import { element } from './element.ts';
 
 type Question = NonNullable<ClassPage['question']>;
@@ -114,4 +114,25 @@ function told(answer: NonNullable<ClassPage['answer']>, question: ClassPage['que
     ...(answer.rows.length > 0 ? [facts(answer.rows)] : []),
     ...textOf(answer.text),
   );
+}
+
+/** A text of the lecture: paragraphs, lists and tables. */
+function textOf(blocks: readonly LessonBlock[]): HTMLElement[] {
+  return blocks.map((block) => {
+    if (block.kind === 'paragraph') return element('p', {}, ...inline(block.parts));
+    if (block.kind === 'list') {
+      return element(block.ordered ? 'ol' : 'ul', {}, ...block.items.map((item) => element('li', {}, ...inline(item))));
+    }
+    const rows = block.rows.map((row, at) =>
+      element('tr', {}, ...row.map((cell) => element(at === 0 ? 'th' : 'td', {}, ...inline(cell)))),
+    );
+    return element('table', {}, ...rows);
+  });
+}
+
+function inline(parts: readonly LessonInline[]): (Node | string)[] {
+  return parts.map((part) => {
+    if (part.kind === 'text') return part.text;
+    return element(part.kind === 'code' ? 'code' : 'b', {}, part.text);
+  });
 }
