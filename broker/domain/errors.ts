@@ -694,7 +694,7 @@ const catalogue = {
   /** `why`: `null` if the bucket has no message about the key. */
   'key-not-found': (d: { bucket: string; key: string; why: string | null }) => ({
     message: `${d.bucket} has no value for ${d.key}: ${d.why ?? 'it was never put, or its time has ended, or somebody purged it'}.`,
-    help: '`jetlab kv history` shows its earlier values. `jetlab kv ls --deleted` also lists deleted keys.',
+    help: d.why === null ? `\`jetlab kv ls ${d.bucket} --deleted\` lists the keys, also deleted ones.` : `\`jetlab kv history ${d.bucket} ${d.key}\` shows its earlier values.`,
   }),
   'key-illegal': (d: { key: string; reason: string }) => ({
     message: `“${d.key}” is not a valid key. ${d.reason}`,
@@ -760,7 +760,7 @@ const catalogue = {
   }),
   'message-not-found': (d: { stream: string; seq: number }) => ({
     message: `${d.stream} has no message ${d.seq}.`,
-    help: 'Somebody deleted it, a limit removed it, or the stream has not reached this number yet.',
+    help: 'Somebody deleted it, a limit or an ack removed it, or the stream has not reached this number yet.',
   }),
 
   // Object store ---------------------------------------------------------------------------------

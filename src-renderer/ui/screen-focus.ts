@@ -38,7 +38,9 @@ export function useFocusBack(panel: RefObject<HTMLElement | null>): void {
       if (document.activeElement !== document.body && current?.contains(document.activeElement) !== true) return;
       requestAnimationFrame(() => {
         if (document.activeElement !== document.body) return;
-        (last?.isConnected === true ? last : document.querySelector<HTMLElement>('main h1'))?.focus();
+        last?.focus();
+        // It is gone, or disabled by now.
+        if (document.activeElement === document.body) document.querySelector<HTMLElement>('main h1')?.focus();
       });
     };
   }, [panel]);

@@ -205,7 +205,7 @@ export const connectionErrors = {
   }),
   'jetstream-not-for-account': (_: Record<never, never>) => ({
     message: 'Your account may not use JetStream on this server.',
-    help: 'Ask the owner of the servers to allow it, or use another account.',
+    help: 'Ask the owner of the servers to allow it, or use another account. The system account never has JetStream: its login shows the servers and their Raft groups.',
   }),
   'inbox-denied': (d: { subject: string }) => ({
     message: `Your login may not subscribe to ${d.subject}, so it gets no answers.`,

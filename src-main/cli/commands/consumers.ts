@@ -4,13 +4,13 @@ import { consumerFields, filtersOf, readConsumerConfig, type ConsumerConfig } fr
 import type { ConsumerDetail } from '#domain/consumer/consumer.ts';
 import { describeLosses, reasonOfLoss } from '#domain/consumer/retained.ts';
 import { isJetlabError, JetlabError } from '#domain/errors.ts';
-import { UNKNOWN } from '#domain/text/bytes.ts';
 import type { InputOf } from '../../contract/index.ts';
 import { comingTime, integer } from '../arguments.ts';
 import type { Cli } from '../cli.ts';
 import { readConfigFile } from '../config-file.ts';
 import { ARGUMENT_HELP, assignedFields, fieldValues, withFieldOptions } from '../config-options.ts';
 import { withLab, type Lab } from '../lab.ts';
+import { ledBy } from '../words/led-by.ts';
 import { languageOption } from './stream-files.ts';
 
 const FIELDS = consumerFields.filter(({ name }) => name !== 'name' && name !== 'durable_name');
@@ -33,7 +33,7 @@ export function consumerCommand(consumer: Command, cli: () => Cli): void {
         const isNew = Date.parse(detail.created) >= askedAt;
         cli().out.answer(detail, () =>
           isNew
-            ? `Created ${detail.name} of ${stream}, led by ${detail.cluster.leader ?? UNKNOWN}.`
+            ? `Created ${detail.name} of ${stream}${ledBy(detail.cluster.leader)}.`
             : `${detail.name} of ${stream} already exists with this configuration.`,
         );
         await warnOfNoMatch(lab, cli(), detail);

@@ -19,6 +19,7 @@ import { lookAgain, valueOf, withLab, type Lab } from '../lab.ts';
 import { remarkMisfit } from '../remark-misfit.ts';
 import { readSavedFile, writeTextFile } from '../text-file.ts';
 import { bucketLines, historyLines, jobLines, keyLine, nameLines, planLines, type KeyLine } from '../words/kv-words.ts';
+import { ledBy } from '../words/led-by.ts';
 import { addKvDiffCommand } from './kv-diff.ts';
 
 const EXISTING: KvExisting[] = ['overwrite', 'keep', 'fail'];
@@ -67,7 +68,7 @@ export function kvCommand(kv: Command, cli: () => Cli): void {
         withLab(cli(), async (lab) => {
           const { newKvDraft } = await import('#domain/kv/kv-config.ts');
           const created = await lab.host.call('kv.createBucket', newKvDraft({ bucket, ...o }));
-          cli().out.answer(created, () => `Created ${created.bucket}, led by ${created.leader ?? 'nobody yet'}.`);
+          cli().out.answer(created, () => `Created ${created.bucket}${ledBy(created.leader)}.`);
         }),
     );
 

@@ -1,12 +1,13 @@
 import type { Command } from 'commander';
 import { shownCommand } from '#domain/code/shown-command.ts';
 import { streamFields, type StreamConfig } from '#domain/stream/config/index.ts';
-import { formatBytes, UNKNOWN } from '#domain/text/bytes.ts';
+import { formatBytes } from '#domain/text/bytes.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import type { Cli } from '../cli.ts';
 import { ARGUMENT_HELP, fieldValues, withFieldOptions } from '../config-options.ts';
 import { remarkHalfWildcards } from '../half-wildcards.ts';
 import { withLab } from '../lab.ts';
+import { ledBy } from '../words/led-by.ts';
 import { addStreamFileCommands } from './stream-files.ts';
 
 /** Only an existing stream can be sealed. */
@@ -29,7 +30,7 @@ export function streamCommand(stream: Command, cli: () => Cli): void {
         const placement = cluster === undefined && tags === undefined ? {} : { placement: { cluster, tags } };
         const config: StreamConfig = { ...fieldValues(command, FIELDS, PRESET), ...placement, name: name.trim() };
         const created = await lab.host.call('stream.create', config);
-        cli().out.answer(created, () => `Created ${created.name}, led by ${created.leader ?? UNKNOWN}.`);
+        cli().out.answer(created, () => `Created ${created.name}${ledBy(created.leader)}.`);
         remarkHalfWildcards(cli(), config.subjects ?? []);
       }),
     );

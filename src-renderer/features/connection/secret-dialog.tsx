@@ -35,6 +35,8 @@ function SecretDialog({ connection, secret, onClose }: { connection: Named; secr
   const [typed, setTyped] = useState('');
   const { call, isBusy, error } = useCall('connection.giveSecret');
   const connect = async () => {
+    // A login that fails is an error in the log of somebody's server.
+    if (typed === '' || isBusy) return;
     if ((await call({ id, secret: typed })) !== undefined) onClose();
   };
   return (
@@ -43,7 +45,7 @@ function SecretDialog({ connection, secret, onClose }: { connection: Named; secr
       title={`Connect to ${label}`}
       icon="lock"
       footer={
-        <Button size="lg" variant="primary" busy={isBusy} onPress={() => void connect()}>
+        <Button size="lg" variant="primary" busy={isBusy} isDisabled={typed === ''} onPress={() => void connect()}>
           Connect
         </Button>
       }

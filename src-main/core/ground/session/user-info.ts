@@ -1,4 +1,4 @@
-import type { NatsConnection } from '@nats-io/transport-node';
+import { PermissionViolationError, type NatsConnection } from '@nats-io/transport-node';
 import { z } from 'zod';
 import type { Permissions } from '#domain/subject/permission.ts';
 
@@ -10,20 +10,40 @@ export type UserInfo = z.infer<typeof Answer>['data'];
 
 const ANSWER_MS = 2_000;
 
+/** Questions that are on their way or were denied. Each denial is an error in the log of the server. */
+const asked = new WeakMap<NatsConnection, Promise<UserInfo | null>>();
+
 /**
  * The user, account and permissions of a connection; `null` if its server does not tell (before 2.10). Servers behind a
  * leaf connection hear the question too, and answer with their own account, so the first answer can be wrong.
  */
-export async function userInfo(connection: NatsConnection, withinMs = ANSWER_MS): Promise<UserInfo | null> {
+export function userInfo(connection: NatsConnection, withinMs = ANSWER_MS): Promise<UserInfo | null> {
+  const answer =
+    asked.get(connection) ??
+    ask(connection, withinMs).then(
+      (user) => {
+        asked.delete(connection);
+        return user;
+      },
+      (error: unknown) => {
+        if (!isDenial(error)) asked.delete(connection);
+        return null;
+      },
+    );
+  asked.set(connection, answer);
+  return answer;
+}
+
+function isDenial(error: unknown): boolean {
+  return error instanceof Error && (error instanceof PermissionViolationError || isDenial(error.cause));
+}
+
+async function ask(connection: NatsConnection, withinMs: number): Promise<UserInfo | null> {
   const own = connection.info?.server_id;
-  try {
-    const options = { strategy: 'timer', maxWait: withinMs } as const;
-    for await (const message of await connection.requestMany('$SYS.REQ.USER.INFO', '', options)) {
-      const answer = Answer.safeParse(message.data.length === 0 ? null : message.json()).data;
-      if (answer?.server.id === own) return answer?.data ?? null;
-    }
-  } catch {
-    // Nobody answers, or the login may not ask.
+  const options = { strategy: 'timer', maxWait: withinMs } as const;
+  for await (const message of await connection.requestMany('$SYS.REQ.USER.INFO', '', options)) {
+    const answer = Answer.safeParse(message.data.length === 0 ? null : message.json()).data;
+    if (answer?.server.id === own) return answer?.data ?? null;
   }
   return null;
 }

@@ -89,6 +89,22 @@ test('a user who may read one stream sees that one, and the subject that is deni
   expect(denied()).toEqual([...new Set(denied())]);
 });
 
+test('a login that may not ask who it is, asks that once', async () => {
+  await using server = await ConfiguredServer.start(
+    'authorization { users: [{ user: "bob", password: "bob", permissions: { publish: ["$JS.API.>"] } }] }',
+  );
+  await using lab = await openWith({ shop: { url: `127.0.0.1:${server.clientPort}`, user: 'bob', password: 'bob' } });
+  const shop = lab.core.hostFor('app', 'context/shop');
+  await valueOf(shop, 'stream.list', null, () => true);
+
+  await Promise.all([shop.call('site.account', null), shop.call('site.account', null)]);
+  expect(await shop.call('site.account', null)).toMatchObject({ user: null });
+
+  const denials = () => server.log().match(/Violation.*USER\.INFO/g) ?? [];
+  await until('the log has the denial', () => denials().length > 0);
+  expect(denials()).toHaveLength(1);
+});
+
 test('changes that are allowed for a while end by themselves, also in an open window', async () => {
   await using server = await ConfiguredServer.start('');
   await using lab = await openWith({ shop: { url: `127.0.0.1:${server.clientPort}` } });

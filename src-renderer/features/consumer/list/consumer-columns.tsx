@@ -65,7 +65,7 @@ export function consumerColumns(o: {
     {
       id: 'floor',
       title: 'Above ack floor',
-      width: '92px',
+      width: '108px',
       isNumber: true,
       compare: byNumber((row) => row.floorLag),
       cell: (row) => (row.ack_policy === 'none' ? '–' : count(row.floorLag)),
