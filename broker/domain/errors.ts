@@ -694,7 +694,10 @@ const catalogue = {
   /** `why`: `null` if the bucket has no message about the key. */
   'key-not-found': (d: { bucket: string; key: string; why: string | null }) => ({
     message: `${d.bucket} has no value for ${d.key}: ${d.why ?? 'it was never put, or its time has ended, or somebody purged it'}.`,
-    help: d.why === null ? `\`jetlab kv ls ${d.bucket} --deleted\` lists the keys, also deleted ones.` : `\`jetlab kv history ${d.bucket} ${d.key}\` shows its earlier values.`,
+    help:
+      d.why === null
+        ? `\`jetlab kv ls ${d.bucket} --deleted\` lists the keys, also deleted ones.`
+        : `\`jetlab kv history ${d.bucket} ${d.key}\` shows its earlier values.`,
   }),
   'key-illegal': (d: { key: string; reason: string }) => ({
     message: `“${d.key}” is not a valid key. ${d.reason}`,

@@ -8,6 +8,7 @@ import { Cell } from '../../ground/serve/cell.ts';
 import { serve, type Served, type ValueSource } from '../../ground/serve/serve.ts';
 import type { Site } from '../site/site.ts';
 import { readStream } from '../stream/read-stream.ts';
+import { whyDown } from '../stream/require-up.ts';
 import { columnReader } from './columns.ts';
 import { readBatch, type StoredMessage } from './direct-get.ts';
 import { replicaSequences, streamFacts, withDetail } from './facts.ts';
@@ -120,14 +121,15 @@ export class MessageService {
   }
 
   /**
-   * Asks the leader, because `#facts` are seconds old, and on other clusters up to minutes. Without a leader, a replica
-   * can still be read, and the last known facts are all that there is. So they are for a login that may only list streams.
+   * Asks the leader, because `#facts` are seconds old, and on other clusters up to minutes. The last known facts
+   * must do where there is no leader, since a replica can still be read, and for a login that may only list streams.
    *
    * @throws JetlabError `stream-not-found`
    */
   async #presentFacts(stream: string): Promise<StreamFacts | null> {
     const known = this.#facts(stream);
-    if (known?.isLive === false) return known;
+    // Not for every stream without a known leader: it may have elected one since.
+    if (whyDown(this.#site.board.groups.value, stream) !== null) return known;
     try {
       return withDetail(known, await readStream(this.#site.run.account, stream));
     } catch (error) {

@@ -97,7 +97,7 @@ test('shows a message with its headers, replicas and decoded payload', async () 
   own.append('Tag', 'b');
   await jetstream(connection).publish('DETAIL.x', '{"a":1}', { headers: own });
   const known = lab.topic('message.facts', { stream: 'DETAIL' });
-  await until('every replica shows it', () => known.value?.last_seq === 1);
+  await until('the leader shows it', () => known.value?.last_seq === 1 && known.value.isLive);
 
   const detail = await lab.call('message.get', { stream: 'DETAIL', seq: 1 });
   const decoded = await lab.call('payload.decode', {
