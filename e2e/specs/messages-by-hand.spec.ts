@@ -147,5 +147,21 @@ test('exports the messages of a stream to a file and imports them again', async 
   await begin.click();
   await expect(importing.getByText('3 acked')).toBeVisible();
   expect((await manager.streams.info('JOBS')).state.messages).toBe(6);
+  await page.keyboard.press('Escape');
+  await expect(importing).toBeHidden();
+
+  await test.step('the restore of a backup asks for another name while the stream exists', async () => {
+    await app.command('back up JOBS');
+    const backup = page.getByRole('dialog', { name: 'Back up JOBS' });
+    await backup.getByRole('textbox', { name: 'Folder' }).press('Enter');
+    await expect(backup).toBeHidden();
+    await app.command('restore a backup');
+    await page.getByRole('button', { name: 'Restore', exact: true }).press('Enter');
+    await expect(page.getByText('There is a stream JOBS. Enter another name.')).toBeVisible();
+    await expect(page.getByRole('textbox', { name: 'New name (optional)' })).toBeFocused();
+    await page.keyboard.type('EARLIER');
+    await page.keyboard.press('Enter');
+    await expect(page.getByRole('listitem').filter({ hasText: 'Restore of EARLIER' })).toContainText('6 messages');
+  });
   await client.close();
 });
