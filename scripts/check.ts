@@ -4,7 +4,7 @@ import { packageBin } from './console/package-bin.ts';
 import { runQuietly } from './console/run.ts';
 
 /*
- * All checks that do not run the app: types of every room, lint with the import walls, dead code, formatting. Runs and
+ * All checks that do not run the app: types of every folder, lint with the import walls, dead code, formatting. Runs and
  * reports all of them, even if the first one finds errors.
  */
 

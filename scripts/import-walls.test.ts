@@ -7,8 +7,8 @@ import { runQuietly } from './console/run.ts';
 
 const root = join(import.meta.dirname, '..');
 
-/** A file of each room, with an allowed and a refused import. */
-const rooms: Record<string, { allowed: string[]; refused: string[] }> = {
+/** A file of each folder, with an allowed and a refused import. */
+const folders: Record<string, { allowed: string[]; refused: string[] }> = {
   'broker/domain/x.ts': {
     allowed: ["import './errors.ts'", "import 'zod'", "import '#domain/lab/node.ts'"],
     refused: ["import 'node:fs'", "import 'react'", "import '../config/index.ts'"],
@@ -129,11 +129,11 @@ const rooms: Record<string, { allowed: string[]; refused: string[] }> = {
   },
 };
 
-test('each room can import only what .oxlintrc.json allows', async () => {
+test('each folder can import only what .oxlintrc.json allows', async () => {
   const dir = await mkdtemp(join(tmpdir(), 'jetlab walls '));
   await cp(join(root, '.oxlintrc.json'), join(dir, '.oxlintrc.json'));
   const expected: string[] = [];
-  for (const [file, { allowed, refused }] of Object.entries(rooms)) {
+  for (const [file, { allowed, refused }] of Object.entries(folders)) {
     await mkdir(dirname(join(dir, file)), { recursive: true });
     await writeFile(join(dir, file), [...allowed, ...refused].join(';\n'));
     for (const statement of refused) expected.push(`${file}: ${specifierOf(statement)}`);

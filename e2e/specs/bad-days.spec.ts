@@ -85,3 +85,15 @@ test('an open tab comes back after the app was killed, with a complete timeline'
 
   await expect(app.timeline.region.getByRole('option', { name: /n2 killed/ })).toHaveCount(1);
 });
+
+test('a window from before an update says so, and a reload shows the screen', async ({ lab, page }, info) => {
+  test.skip(info.project.name === 'desktop', 'the desktop window ends with its host');
+  // An update gives the files of the screens new names.
+  await page.route('**/assets/SettingsScreen-*.js', (route) => route.fulfill({ status: 404 }));
+  await page.goto(lab.url.replace('/#', '/settings#'));
+  await expect(page.getByRole('alert').filter({ hasText: 'Jetlab was updated or stopped' })).toBeVisible();
+
+  await page.unrouteAll();
+  await page.getByRole('button', { name: 'Reload the window' }).click();
+  await expect(page.getByRole('main', { name: 'Settings' })).toContainText('nats-server');
+});

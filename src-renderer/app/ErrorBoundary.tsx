@@ -17,6 +17,9 @@ interface ErrorBoundaryState {
   resetKey: string | undefined;
 }
 
+/** How Chromium, Firefox, Safari and Vite say that a file of the build is not there. */
+const NOT_LOADED = /dynamically imported module|Importing a module script failed|Unable to preload CSS/;
+
 /** Catches an error in one screen, so that the rest of the window keeps working. */
 export class ErrorBoundary extends Component<ErrorBoundaryProps, ErrorBoundaryState> {
   override state: ErrorBoundaryState = { error: null, resetKey: undefined };
@@ -36,6 +39,7 @@ export class ErrorBoundary extends Component<ErrorBoundaryProps, ErrorBoundarySt
   override render(): ReactNode {
     const { error } = this.state;
     if (!error) return this.props.children;
+    if (NOT_LOADED.test(error.message)) return <NotLoaded what={this.props.what} />;
     return (
       <div className={styles.place}>
         <Note
@@ -58,4 +62,24 @@ export class ErrorBoundary extends Component<ErrorBoundaryProps, ErrorBoundarySt
       </div>
     );
   }
+}
+
+/** Browsers remember a module that failed, so only a reload helps. */
+function NotLoaded({ what }: { what: string }) {
+  return (
+    <div className={styles.place}>
+      <Note
+        kind="down"
+        role="alert"
+        title={`${what} could not be loaded`}
+        actions={
+          <Button size="sm" onPress={() => location.reload()}>
+            Reload the window
+          </Button>
+        }
+      >
+        Jetlab was updated or stopped after this window opened.
+      </Note>
+    </div>
+  );
 }

@@ -1,4 +1,4 @@
-/** The door of the room: the host for React. */
+/** The host for React. */
 export { notifySoon } from './batch.ts';
 export { bridgeTransport } from './bridge-transport.ts';
 export { createHostClient, type HostClient } from './client.ts';

@@ -1,2 +1,2 @@
-/** The door of the feature: who may connect to the lab, and what they may do. */
+/** Who may connect to the lab, and what they may do. */
 export { AccessTab } from './AccessTab.tsx';

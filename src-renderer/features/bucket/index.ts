@@ -1,4 +1,4 @@
-/** The door of the feature: what the forms of KV buckets and object buckets share. */
+/** What the forms of KV buckets and object buckets share. */
 export { BucketField } from './BucketField.tsx';
 export { parsePairs, writePairs } from './pairs.ts';
 export { useBucketForm } from './use-bucket-form.ts';

@@ -1,4 +1,4 @@
-/** The door of the feature: the Cluster screen. */
+/** The Cluster screen. */
 import { lazy } from 'react';
 
 export { clusterOffers, showRaftLogs } from './cluster-offers.ts';

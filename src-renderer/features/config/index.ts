@@ -1,4 +1,4 @@
-/** The door of the feature: forms over a whole configuration, for streams and consumers alike. */
+/** Forms over a whole configuration, for streams and consumers alike. */
 export { changedNames, type Config, isChanged, unknownNames } from './config-draft.ts';
 export { createDraft, type DraftState } from './draft-store.ts';
 export { FieldGroup } from './fields/FieldGroup.tsx';

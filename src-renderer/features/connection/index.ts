@@ -1,6 +1,6 @@
 import { lazyScreen } from '../../ui/lazy-screen.ts';
 
-/** The door of the feature: how applications reach the lab, and other clusters. Loaded when it is first shown. */
+/** How applications reach the lab, and other clusters. Loaded when it is first shown. */
 export const ConnectionsScreen = lazyScreen(async () => (await import('./ConnectionsScreen.tsx')).ConnectionsScreen);
 export { SiteDot } from './SiteDot.tsx';
 export { UnlockedChip } from './UnlockedChip.tsx';

@@ -1,3 +1,3 @@
-/** The door of the feature: why something is stuck. */
+/** Why something is stuck. */
 export { diagnose, doctorOffers } from './diagnose.tsx';
 export { WayOut } from './VerdictDialog.tsx';

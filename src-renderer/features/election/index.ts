@@ -1,4 +1,4 @@
-/** The door of the feature: elections as Jetlab hears them. */
+/** Elections as Jetlab hears them. */
 import { lazy } from 'react';
 
 export { ElectionLayer } from './ElectionLayer.tsx';

@@ -1,6 +1,6 @@
 import { lazy } from 'react';
 
-/** The door of the feature: the way from an empty lab to a first failover. */
+/** The way from an empty lab to a first failover. */
 export { failoverOffers, showFailover } from './show-failover.ts';
 
 /** Loaded when it is first shown. */

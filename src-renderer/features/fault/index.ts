@@ -1,4 +1,4 @@
-/** The door of the feature: faults of links, nodes and disks. */
+/** Faults of links, nodes and disks. */
 export { clearAllFaults, clearFault } from './clear-actions.ts';
 export { ConsumerFaults } from './ConsumerFaults.tsx';
 export { crossedLinks, type Cut, cutOf } from './cut-line.ts';

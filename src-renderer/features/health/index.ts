@@ -1,6 +1,6 @@
 import { lazy } from 'react';
 
-/** The door of the feature: what is wrong with the cluster, marked where its things are listed. */
+/** What is wrong with the cluster, marked where its things are listed. */
 export { AlertSettings } from './AlertSettings.tsx';
 export { BrowserAlerts } from './BrowserAlerts.tsx';
 export { HealthBadge } from './HealthBadge.tsx';

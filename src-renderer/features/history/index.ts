@@ -1,2 +1,2 @@
-/** The door of the feature: figures over time, and what changed. */
+/** Figures over time, and what changed. */
 export { HistoryTab } from './HistoryTab.tsx';

@@ -1,7 +1,7 @@
 import { lazy } from 'react';
 import { lazyScreen } from '../../ui/lazy-screen.ts';
 
-/** The door of the feature: key-value buckets. */
+/** Key-value buckets. */
 export { kvOffers } from './kv-actions.tsx';
 
 /** Loaded when it is first shown. */

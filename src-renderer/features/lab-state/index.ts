@@ -1,2 +1,2 @@
-/** The door of the feature: states of the whole lab by name. */
+/** States of the whole lab by name. */
 export { labStateOffers, resizeLab, saveLabState, shapeNow, SHAPES, showLabStates } from './lab-state-actions.tsx';

@@ -1,6 +1,6 @@
 import { lazyScreen } from '../../ui/lazy-screen.ts';
 
-/** The door of the feature: live tails over any subjects. */
+/** Live tails over any subjects. */
 export { liveOffers, tailSource } from './live-actions.tsx';
 
 /** Loaded when it is first shown. */

@@ -1,3 +1,3 @@
-/** The door of the feature: load on a stream. */
+/** Load on a stream. */
 export { LoadButton } from './LoadButton.tsx';
 export { loadOffers, pauseLoad, resumeLoad, startLoad, stopLoad } from './load-actions.tsx';

@@ -1,6 +1,6 @@
 import { lazyScreen } from '../../ui/lazy-screen.ts';
 
-/** The door of the feature: logs, connections and configuration of all nodes. */
+/** Logs, connections and configuration of all nodes. */
 export { rttWords } from './connections-view.ts';
 export { ConfigView } from './ConfigView.tsx';
 export { LogView } from './LogView.tsx';

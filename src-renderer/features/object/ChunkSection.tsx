@@ -56,7 +56,7 @@ export function ChunkSection({ bucket, entry }: { bucket: string; entry: ObjectE
           ],
           ['Subject', <CopyValue key="subject" value={found.subject} label="subject of the chunks" />],
           first && last ? ['Sequences', `${count(first.seq)} to ${count(last.seq)}`] : null,
-          first ? ['Chunk size', limitBytes(first.size)] : null,
+          first ? ['First chunk', limitBytes(first.size)] : null,
         ]}
       />
     </Section>

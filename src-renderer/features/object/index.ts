@@ -1,6 +1,6 @@
 import { lazyScreen } from '../../ui/lazy-screen.ts';
 
-/** The door of the feature: object stores. */
+/** Object stores. */
 export { objectOffers } from './object-actions.tsx';
 
 /** Loaded when it is first shown. */

@@ -1,6 +1,6 @@
 import { lazy } from 'react';
 
-/** The door of the feature: a ring around the element that Jetlab points at. */
+/** A ring around the element that Jetlab points at. */
 export { usePointed } from './pointed.ts';
 /** @public for apps, which can be missing */
 export { uncover } from './uncover.ts';

@@ -1,3 +1,3 @@
-/** The door of the feature: the user's own programs, and faults for their messages. */
+/** The user's own programs, and faults for their messages. */
 export { ProgramLanes } from './ProgramLanes.tsx';
 export { programOffers } from './trip-actions.tsx';

@@ -1,4 +1,4 @@
-/** The door of the feature: the drawer that publishes, from any screen, and parts of it. */
+/** The drawer that publishes, from any screen, and parts of it. */
 export { draftOfMessage } from './draft-of-message.ts';
 export { InlinePayload } from './InlinePayload.tsx';
 export { MessageForm } from './MessageForm.tsx';

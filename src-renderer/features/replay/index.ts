@@ -1,4 +1,4 @@
-/** The door of the feature: past moments on all screens, playing them, recordings. */
+/** Past moments on all screens, playing them, recordings. */
 export { MomentGate } from './MomentGate.tsx';
 export { MomentHost } from './MomentHost.tsx';
 export { markMoment, playOrPause, replayOffers, showRecordings } from './replay-actions.tsx';

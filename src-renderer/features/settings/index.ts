@@ -2,7 +2,7 @@ import { lazyScreen } from '../../ui/lazy-screen.ts';
 
 export { showDiagnostics } from './show-diagnostics.tsx';
 
-/** The door of the feature: settings of the app and the lab. Loaded when it is first shown. */
+/** Settings of the app and the lab. Loaded when it is first shown. */
 export const SettingsScreen = lazyScreen(async () => (await import('./SettingsScreen.tsx')).SettingsScreen);
 /** @public for apps, which can be missing */
 export { SettingsSection } from './SettingsSection.tsx';

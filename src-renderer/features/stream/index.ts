@@ -1,6 +1,6 @@
 import { lazyScreen } from '../../ui/lazy-screen.ts';
 
-/** The door of the feature: streams of the cluster, and what deleting one of a bucket loses. */
+/** Streams of the cluster, and what deleting one of a bucket loses. */
 export { LossesView } from './dialogs/LossesView.tsx';
 export { useLosses } from './dialogs/use-losses.ts';
 export { undoToast } from './snapshots/undo-toast.ts';

@@ -1,4 +1,4 @@
-/** The door of the feature: which version of nats-server each node of the lab runs. */
+/** Which version of nats-server each node of the lab runs. */
 export { BatchWarning } from './BatchWarning.tsx';
 export { changeVersion, versionOffers } from './version-actions.tsx';
 export { VersionField } from './VersionField.tsx';

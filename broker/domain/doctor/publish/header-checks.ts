@@ -3,7 +3,7 @@ import type { Taken } from './case.ts';
 import { refuse, type PublishOutcome, type Refused } from './outcome.ts';
 import { expectedSequence, isReadableSchedule, isTimeZone, ttlSeconds } from './server-headers.ts';
 
-/** A message at the door of its stream. */
+/** A message before its stream stores it. */
 export interface Arrival {
   headers: Readonly<Record<string, string>>;
   /** Minor version of the server; `null` if it is not known. */

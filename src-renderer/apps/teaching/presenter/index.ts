@@ -1,4 +1,4 @@
-/** The door of the feature: projector captions, clicker, spotlight, the presenter's panel and the audience's window. */
+/** Projector captions, clicker, spotlight, the presenter's panel and the audience's window. */
 export { Audience } from './Audience.tsx';
 export { presenterOffers, togglePresenter, toggleSpotlight } from './presenter-actions.ts';
 export { PresenterDock } from './PresenterDock.tsx';
