@@ -4,6 +4,7 @@ import { cx } from '../../ui/cx.ts';
 import { SafeText } from '../../ui/SafeText.tsx';
 import { useDrafts } from './drafts.ts';
 import { focusByArrow } from './focus-by-arrow.ts';
+import { keepInView } from './keep-in-view.ts';
 import styles from './Shelf.module.css';
 
 interface ShelfRow {
@@ -51,6 +52,7 @@ export function Shelf({ label, head, groups, open, isNarrow = false, children }:
                 {group.rows.map(({ path, title, state, below }) => (
                   <li key={path}>
                     <a
+                      ref={path === open ? keepInView : null}
                       href={path}
                       className={cx(styles.entry, path === open && styles.open)}
                       aria-current={path === open ? 'true' : undefined}

@@ -7,6 +7,7 @@ import { counted } from '../../../../ui/figures.ts';
 import { Icon } from '../../../../ui/Icon.tsx';
 import { SafeText } from '../../../../ui/SafeText.tsx';
 import { focusByArrow } from '../../../shared/focus-by-arrow.ts';
+import { keepInView } from '../../../shared/keep-in-view.ts';
 import { onLesson, startLesson } from '../lesson-actions.ts';
 import { goesOnAt, type LessonGroup } from './lesson-groups.ts';
 import styles from './LessonList.module.css';
@@ -52,6 +53,7 @@ export function LessonList({ groups, shown, onSelect, onOpen }: LessonListProps)
           {group.lessons.map((lesson) => (
             <div
               key={lesson.id}
+              ref={lesson.id === shown?.id ? keepInView : null}
               role="option"
               aria-selected={lesson.id === shown?.id}
               tabIndex={lesson.id === tabStop ? 0 : -1}
