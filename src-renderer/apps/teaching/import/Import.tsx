@@ -1,9 +1,9 @@
 import { useRef, type ReactNode } from 'react';
 import { Button } from '../../../ui/Button.tsx';
 import { counted } from '../../../ui/figures.ts';
-import { FileButton } from '../../../ui/FileButton.tsx';
 import { Note } from '../../../ui/Note.tsx';
 import { useFocusBack } from '../../../ui/screen-focus.ts';
+import { FileButton } from './FileButton.tsx';
 import { FileProblems } from './FileProblems.tsx';
 import styles from './Import.module.css';
 import type { Import } from './use-import.ts';

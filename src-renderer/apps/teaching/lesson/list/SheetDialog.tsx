@@ -7,12 +7,12 @@ import { Button } from '../../../../ui/Button.tsx';
 import { Dialog } from '../../../../ui/Dialog.tsx';
 import { ErrorNote } from '../../../../ui/ErrorNote.tsx';
 import { counted } from '../../../../ui/figures.ts';
-import { FileButton } from '../../../../ui/FileButton.tsx';
 import { readText } from '../../../../ui/read-text.ts';
 import { SafeText } from '../../../../ui/SafeText.tsx';
 import { saveText } from '../../../../ui/save-text.ts';
 import { Skeleton } from '../../../../ui/Skeleton.tsx';
 import { TableHead } from '../../../../ui/TableHead.tsx';
+import { FileButton } from '../../import/FileButton.tsx';
 import { readCsv } from './read-csv.ts';
 import styles from './SheetDialog.module.css';
 

@@ -62,8 +62,10 @@ function NumberForm({ question, asks, answer, isOpen, isBusy, onKeep }: NumberFo
   const [typed, setTyped] = useState(answer === null ? '' : String(answer));
   const range = useId();
   const value = readNumber(asks, typed);
-  const submit = (event: FormEvent) => {
+  const submit = (event: FormEvent<HTMLFormElement>) => {
     event.preventDefault();
+    // The button goes when the prediction is saved.
+    event.currentTarget.querySelector('input')?.focus();
     if (value !== null && isOpen) onKeep(value);
   };
   return (

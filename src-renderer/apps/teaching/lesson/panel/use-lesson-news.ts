@@ -20,11 +20,15 @@ export function useLessonNews(run: LessonRun, panel: RefObject<HTMLElement | nul
     // After a reload the step is the same as before, so the focus stays where it is.
     if (isFirst && active !== document.body) return;
     if (active !== document.body && !panel.current?.contains(active)) return;
-    const frame = requestAnimationFrame(() =>
-      panel.current?.querySelector<HTMLElement>('[data-step-title]')?.focus({ preventScroll: true }),
-    );
+    const frame = requestAnimationFrame(() => focusTitle(panel));
     return () => cancelAnimationFrame(frame);
   }, [place, panel]);
+
+  // The offer to do the step goes when the learner takes it, and the focus with it.
+  const forMe = run.step.forMe?.state;
+  useEffect(() => {
+    if ((forMe === 'running' || forMe === 'done') && document.activeElement === document.body) focusTitle(panel);
+  }, [forMe, panel]);
 
   const isSeen = run.step.doneBy !== null;
   const wasSeen = useRef(isSeen);
@@ -33,6 +37,10 @@ export function useLessonNews(run: LessonRun, panel: RefObject<HTMLElement | nul
       announce(`${run.step.doneBy === 'you' ? 'Done' : 'Done for you'}: ${run.step.title}. The next step is open.`);
     wasSeen.current = isSeen;
   }, [isSeen, run]);
+}
+
+function focusTitle(panel: RefObject<HTMLElement | null>): void {
+  panel.current?.querySelector<HTMLElement>('[data-step-title]')?.focus({ preventScroll: true });
 }
 
 function placeWords(run: LessonRun): string {

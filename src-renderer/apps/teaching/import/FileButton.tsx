@@ -1,17 +1,17 @@
 import { useRef } from 'react';
-import { Button, type ButtonProps } from './Button.tsx';
+import { Button, type ButtonProps } from '../../../ui/Button.tsx';
 
-interface FileButtonProps extends Omit<ButtonProps, 'onPress'> {
+interface FileButtonProps extends Omit<ButtonProps, 'onPress' | 'icon'> {
   /** Names the chooser: "Lesson file". */
   label: string;
   /** Endings of file names: `.yaml,.yml`. */
-  accept?: string;
+  accept: string;
   multiple?: boolean;
   onChoose: (...files: [File, ...File[]]) => void;
 }
 
 /** A button that lets the user choose files of this computer. */
-export function FileButton({ label, accept, multiple, onChoose, icon = 'upload', ...button }: FileButtonProps) {
+export function FileButton({ label, accept, multiple, onChoose, ...button }: FileButtonProps) {
   const input = useRef<HTMLInputElement>(null);
   return (
     <>
@@ -29,7 +29,7 @@ export function FileButton({ label, accept, multiple, onChoose, icon = 'upload',
           if (first) onChoose(first, ...others);
         }}
       />
-      <Button {...button} icon={icon} onPress={() => input.current?.click()} />
+      <Button {...button} icon="upload" onPress={() => input.current?.click()} />
     </>
   );
 }
