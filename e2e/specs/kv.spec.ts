@@ -107,7 +107,9 @@ test('a user browses a bucket, merges edits, restores revisions, and watches and
       await kv.dialog
         .getByRole('textbox', { name: 'Text' })
         .fill('{"key":"new.one","value":"1"}\n{"key":"new..two","value":"2"}\nnot json\n');
-      await kv.dialog.getByRole('button', { name: 'Dry run' }).click();
+      await app.page.keyboard.press('Escape');
+      await kv.menu('Import keys');
+      await kv.dialog.getByRole('textbox', { name: 'Add prefix' }).press('Enter');
       await expect(kv.dialog.getByRole('region', { name: 'Dry run' })).toContainText('2 refused');
       await kv.dialog.getByRole('button', { name: 'Import 1 key' }).click();
       const job = app.page.getByRole('group', { name: /^Import of 3 keys/ });
@@ -180,4 +182,35 @@ test('shows a race of two writers, and the stream behind a bucket', async ({ app
   await expect(kv.dialog.getByRole('list', { name: 'Messages by sequence' })).toContainText(
     '$KV.fleet-state.policy.rest-hours',
   );
+});
+
+test('a user creates a bucket and a key by keyboard alone, and Esc loses no draft', async ({ app }) => {
+  await app.ready();
+  const { page, kv } = app;
+  const press = async (...keys: string[]) => {
+    for (const key of keys) await page.keyboard.press(key);
+  };
+
+  await app.command('new key-value bucket');
+  await expect(page.getByRole('textbox', { name: 'Name' })).toBeFocused();
+  await press(...'fleet', 'Tab', 'Tab', 'Tab', ...'soon', 'Tab', 'Tab', 'Tab', 'Tab', 'Tab');
+  await expect(page.getByRole('radio', { name: '3' })).toBeFocused();
+  await press('Tab', 'Tab', 'Enter');
+  await expect(page.getByRole('textbox', { name: 'Time to live', exact: true })).toBeFocused();
+  await press('ControlOrMeta+a', ...'1h', 'Enter');
+  await expect(page.getByRole('heading', { name: 'This bucket has no keys' })).toBeVisible();
+
+  const newKey = page.getByRole('button', { name: 'Key', exact: true });
+  await newKey.press('Enter');
+  const value = kv.dialog.getByRole('textbox', { name: 'Value of the new key' });
+  await expect(value).toBeVisible();
+  await press(...'speed', 'Tab', 'Tab', ...'85', 'Escape');
+  await expect(newKey).toBeFocused();
+  await press('Enter');
+  await expect(value).toHaveText('85');
+  await press('Enter');
+  await kv.showsKey('speed');
+
+  await newKey.press('Enter');
+  await expect(value).not.toContainText('85');
 });

@@ -1,4 +1,4 @@
-import type { ReactNode } from 'react';
+import type { FocusEvent, ReactNode } from 'react';
 import { ToggleButton } from 'react-aria-components/ToggleButton';
 import { ToggleButtonGroup } from 'react-aria-components/ToggleButtonGroup';
 import { cx } from './cx.ts';
@@ -16,7 +16,7 @@ interface SegmentedProps<T extends string> {
   className?: string | undefined;
 }
 
-/** A choice between a few options that are all visible. One tab stop; arrows change the choice. */
+/** A choice between a few options that are all visible. One tab stop, at the chosen option; arrows move, Space chooses. */
 export function Segmented<T extends string>({
   label,
   options,
@@ -45,6 +45,7 @@ export function Segmented<T extends string>({
           id={option.id}
           isDisabled={option.isDisabled ?? false}
           className={cx(styles.option)}
+          onFocus={enterAtChosen}
         >
           {option.icon && <Icon name={option.icon} size={12} />}
           {option.label}
@@ -52,4 +53,12 @@ export function Segmented<T extends string>({
       ))}
     </ToggleButtonGroup>
   );
+}
+
+/** Tab would stop at the first option, and Enter there would choose it. */
+function enterAtChosen({ target, relatedTarget }: FocusEvent): void {
+  const group = target.parentElement;
+  if (group === null || relatedTarget === null || group.contains(relatedTarget) || !target.matches(':focus-visible'))
+    return;
+  group.querySelector<HTMLElement>('[aria-checked="true"]')?.focus();
 }

@@ -14,6 +14,8 @@ const FIELDS = [
 const LAST = 'footer button:last-of-type:not(:disabled, [aria-disabled="true"])';
 const ANY = 'button:not(:disabled)';
 const MAIN = `${LAST}:not([data-leave])`;
+/** What must be done before the last button works, such as a dry run. */
+const STEP = 'footer button[data-step]';
 
 /**
  * What a hand expects of a dialog: its first field has the focus, or its last button if there is none, and Enter in a
@@ -54,7 +56,7 @@ export function useDialogKeys(dialog: RefObject<HTMLElement | null>, submits: bo
     if (!event.ctrlKey && !event.metaKey && !isField) return;
     event.preventDefault();
     event.stopPropagation();
-    currentTarget.querySelector<HTMLElement>(MAIN)?.click();
+    (currentTarget.querySelector<HTMLElement>(MAIN) ?? currentTarget.querySelector<HTMLElement>(STEP))?.click();
   };
   return {
     onKeyDown(event: KeyboardEvent<HTMLElement>): void {

@@ -13,6 +13,7 @@ import { BarDivider, ScreenBar } from '../../ui/ScreenBar.tsx';
 import { Select } from '../../ui/Select.tsx';
 import { StatStrip } from '../../ui/StatStrip.tsx';
 import { Switch } from '../../ui/Switch.tsx';
+import { useFocusStays } from '../../ui/use-focus-stays.ts';
 import { BucketMenu } from './bucket/BucketMenu.tsx';
 import styles from './BucketScreen.module.css';
 import { JobList } from './bulk/JobList.tsx';
@@ -54,6 +55,8 @@ export function BucketScreen({ bucket, selected }: BucketScreenProps) {
   useEffect(() => store.setDelimiter(delimiter), [store, delimiter]);
   useEffect(() => store.showGone(showsGone), [store, showsGone]);
   useReveal(store, selected);
+  const screen = useRef<HTMLDivElement>(null);
+  useFocusStays(screen);
 
   const open = (key: string) => {
     setCurrent(`k:${key}`);
@@ -65,7 +68,7 @@ export function BucketScreen({ bucket, selected }: BucketScreenProps) {
   const chosen = () => chosenOf(store, selection.ids, delimiter);
 
   return (
-    <div className={styles.screen}>
+    <div ref={screen} className={styles.screen}>
       <ScreenBar
         title="KV"
         actions={

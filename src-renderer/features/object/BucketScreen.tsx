@@ -22,6 +22,7 @@ import { ReplicaPlates } from '../../ui/ReplicaPlates.tsx';
 import { BarDivider, ScreenBar } from '../../ui/ScreenBar.tsx';
 import { Select } from '../../ui/Select.tsx';
 import { StatStrip } from '../../ui/StatStrip.tsx';
+import { useFocusStays } from '../../ui/use-focus-stays.ts';
 import { bucketMenu } from './bucket-menu.tsx';
 import { filesOfDrop, filesOfInput, type PickedFile } from './dropped-files.ts';
 import { objectColumns } from './object-columns.tsx';
@@ -53,6 +54,9 @@ export function BucketScreen({ bucket, selected }: BucketScreenProps) {
   const [filter, setFilter] = useState('');
   const [sort, setSort] = useState<Sort>({ column: 'name', isDescending: false });
   const [isOver, setOver] = useState(false);
+  // Not around the table, which removes its rows while it scrolls.
+  const head = useRef<HTMLDivElement>(null);
+  useFocusStays(head);
   const picker = useRef<HTMLInputElement>(null);
   const [folderPicker, setFolderPicker] = useState<HTMLInputElement | null>(null);
   // React has no property for it.
@@ -103,6 +107,7 @@ export function BucketScreen({ bucket, selected }: BucketScreenProps) {
         onDragLeave={() => setOver(false)}
         onDrop={onDrop}
       >
+        <div ref={head} style={{ display: 'contents' }}>
         <ScreenBar
           title="Objects"
           actions={
@@ -113,7 +118,7 @@ export function BucketScreen({ bucket, selected }: BucketScreenProps) {
                 value={filter}
                 onChange={setFilter}
               />
-              <Button variant="primary" icon="upload" isDisabled={isSealed} onPress={() => picker.current?.click()}>
+              <Button variant="primary" icon="upload" data-upload isDisabled={isSealed} onPress={() => picker.current?.click()}>
                 Upload
               </Button>
               <Menu
@@ -174,6 +179,7 @@ export function BucketScreen({ bucket, selected }: BucketScreenProps) {
           </div>
         )}
         <Transfers bucket={bucket} onShow={(_, name) => show(name)} />
+</div>
         {folder !== '' && (
           <nav className={styles.trail} aria-label="Folder">
             <button type="button" onClick={() => setFolder('')}>
@@ -196,7 +202,10 @@ export function BucketScreen({ bucket, selected }: BucketScreenProps) {
                 icon="objects"
                 title={`${bucket} is empty`}
                 actions={
-                  <Button variant="primary" isDisabled={isSealed} onPress={() => picker.current?.click()}>
+                  <Button variant="primary" isDisabled={isSealed} onPress={() => {
+ // This button goes with the first object, so the focus returns to the one in the bar.
+ head.current?.querySelector<HTMLElement>('[data-upload]')?.focus();
+ picker.current?.click(); }}>
                     Upload files
                   </Button>
                 }

@@ -57,6 +57,7 @@ export function CopyDialog({ from, chosen, onClose }: CopyDialogProps) {
         <>
           <Button
             size="lg"
+            data-step
             isDisabled={to === null}
             busy={isBusy && plan === null}
             onPress={() => void run(async () => setPlan(await host.call('kv.planCopy', input)))}

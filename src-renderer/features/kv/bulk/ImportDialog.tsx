@@ -14,6 +14,7 @@ import { Input } from '../../../ui/Input.tsx';
 import { readSaved } from '../../../ui/read-text.ts';
 import { Segmented } from '../../../ui/Segmented.tsx';
 import { TextArea } from '../../../ui/TextArea.tsx';
+import { useKept } from '../use-kept.ts';
 import styles from './bulk.module.css';
 import { PlanView } from './PlanView.tsx';
 
@@ -26,7 +27,7 @@ interface ImportDialogProps {
 export function ImportDialog({ bucket, onClose }: ImportDialogProps) {
   const host = useHost();
   const input = useRef<HTMLInputElement>(null);
-  const [text, setText] = useState('');
+  const [text, setText, forget] = useKept('import', bucket, () => '');
   const [file, setFile] = useState<{ name: string; size: number; remark: string | null } | null>(null);
   const [chosenFormat, setFormat] = useState<KvImportFormat | null>(null);
   const [existing, setExisting] = useState<KvExisting>('overwrite');
@@ -67,6 +68,8 @@ export function ImportDialog({ bucket, onClose }: ImportDialogProps) {
       return;
     }
     changed(setText)(read.text);
+    // The file is still on the disk, and can be large.
+    forget();
     setFile({ name: chosen.name, size: chosen.size, remark: read.remark });
     setFormat(null);
   };
@@ -85,6 +88,7 @@ export function ImportDialog({ bucket, onClose }: ImportDialogProps) {
   const start = () =>
     run(async () => {
       await host.call('kv.import', { upload: plan?.upload ?? '' });
+      forget();
       onClose();
     });
   const writes = plan ? plan.counts.create + plan.counts.overwrite : 0;
@@ -98,6 +102,7 @@ export function ImportDialog({ bucket, onClose }: ImportDialogProps) {
         <>
           <Button
             size="lg"
+            data-step
             busy={isBusy && plan === null}
             isDisabled={text.trim() === '' || format === null}
             onPress={() => void tryIt()}

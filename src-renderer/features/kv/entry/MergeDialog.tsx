@@ -1,9 +1,10 @@
-import { useState, type ReactNode } from 'react';
+import type { ReactNode } from 'react';
 import { Button } from '../../../ui/Button.tsx';
 import { CodeEditor } from '../../../ui/code-editor/CodeEditor.tsx';
 import { Dialog } from '../../../ui/Dialog.tsx';
 import { counted } from '../../../ui/figures.ts';
 import { Note } from '../../../ui/Note.tsx';
+import { useKept } from '../use-kept.ts';
 import { MARKS, mergeValues } from './merge3.ts';
 import styles from './MergeDialog.module.css';
 
@@ -35,7 +36,7 @@ interface MergeDialogProps {
 export function MergeDialog(props: MergeDialogProps) {
   const { title, what, verb, base, mine, theirs, children, onTheirs, onMine, onMerged, onClose } = props;
   const isText = base.text !== null && mine.text !== null && theirs.text !== null;
-  const [merged, setMerged] = useState(() =>
+  const [merged, setMerged] = useKept('merge', JSON.stringify([title, base.text, mine.text, theirs.text]), () =>
     isText ? mergeValues(base.text ?? '', mine.text ?? '', theirs.text ?? '').text : '',
   );
   const left = Object.values(MARKS).reduce(

@@ -11,6 +11,7 @@ import { ErrorNote } from '../../../ui/ErrorNote.tsx';
 import { Field } from '../../../ui/Field.tsx';
 import { Input } from '../../../ui/Input.tsx';
 import { draftBytes, draftProblem, emptyDraft, PayloadEditor } from '../../payload/index.ts';
+import { useKept } from '../use-kept.ts';
 
 interface NewKey {
   bucket: string;
@@ -27,11 +28,16 @@ export function openNewKey(made: NewKey): void {
 function NewKeyDialog({ bucket, prefix, onMade, onClose }: NewKey & { onClose: () => void }) {
   const host: HostClient = useHost();
   const config = useTopic('kv.buckets', null)?.find((one) => one.config.bucket === bucket)?.config;
-  const [typed, setKey] = useState(prefix);
+  const [form, keep, forget] = useKept('new key', bucket, () => ({ typed: prefix, draft: emptyDraft, ttl: '' }));
+  const { typed, draft, ttl } = form;
+  const change = (part: Partial<typeof form>) => {
+    keep({ ...form, ...part });
+    // A name alone is not worth keeping: next time the selected branch proposes one.
+    if ((part.draft ?? draft) === emptyDraft) forget();
+  };
+  const setKey = (next: string) => change({ typed: next });
   const key = typed.trim();
   const [touched, setTouched] = useState(false);
-  const [draft, setDraft] = useState(emptyDraft);
-  const [ttl, setTtl] = useState('');
   const { isBusy, error, run } = useWork('kv.put');
   const reason = checkKey(key);
   const proposal = reason === null || key === prefix ? null : proposeKey(key);
@@ -46,6 +52,7 @@ function NewKeyDialog({ bucket, prefix, onMade, onClose }: NewKey & { onClose: (
         { bucket, key, expect: { at: 'absent' }, writeId: `jetlab-${crypto.randomUUID()}`, ...life },
         base64Of(bytes),
       );
+      forget();
       onClose();
       onMade(key);
     });
@@ -88,14 +95,14 @@ function NewKeyDialog({ bucket, prefix, onMade, onClose }: NewKey & { onClose: (
       <PayloadEditor
         label="Value of the new key"
         value={draft}
-        onChange={setDraft}
+        onChange={(next) => change({ draft: next })}
         lines={8}
         subject={subjectOfKey(bucket, key)}
       />
       {draftProblem(draft) && <p>This is not valid {draft.form}. Jetlab stores the value exactly as written.</p>}
       {config && config.markerTtl > 0 && (
         <Field label="Time to live" help="For example 30s or 24h. Leave empty to use the bucket’s setting.">
-          {(ids) => <Input {...ids} mono value={ttl} onChange={setTtl} />}
+          {(ids) => <Input {...ids} mono value={ttl} onChange={(next) => change({ ttl: next })} />}
         </Field>
       )}
       {error && <ErrorNote error={error} />}
