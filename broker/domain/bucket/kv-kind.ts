@@ -49,7 +49,8 @@ export const kvKind: BucketKind<KvBucketDraft> = {
     mirror: {
       label: 'Mirror',
       fields: ['mirror', 'mirror_direct', 'subjects', 'duplicate_window'],
-      effect: 'The bucket no longer copies its origin. You can then write to it.',
+      effect:
+        'The bucket no longer copies its origin, and you can write to it. The copied keys keep the subjects of the origin, so they no longer appear in this bucket.',
     },
     sources: {
       label: 'Sources',

@@ -108,78 +108,84 @@ export function BucketScreen({ bucket, selected }: BucketScreenProps) {
         onDrop={onDrop}
       >
         <div ref={head} style={{ display: 'contents' }}>
-        <ScreenBar
-          title="Objects"
-          actions={
-            <>
-              <FilterInput
-                label="Filter objects by name"
-                placeholder="Filter by name"
-                value={filter}
-                onChange={setFilter}
-              />
-              <Button variant="primary" icon="upload" data-upload isDisabled={isSealed} onPress={() => picker.current?.click()}>
-                Upload
-              </Button>
-              <Menu
-                label={`More for ${bucket}`}
-                placement="bottom end"
-                groups={bucketMenu({ host, tools, bucket, summary, pickFolder: () => folderPicker?.click() })}
-              >
-                <IconButton icon="more" label={`More for ${bucket}`} variant="outline" />
-              </Menu>
-            </>
-          }
-        >
-          <BarDivider />
-          <Select
-            label="Bucket"
-            mono
-            icon="objects"
-            className={styles.switcher}
-            value={bucket}
-            onChange={(next) => navigate(bucketPath(next))}
-            options={(buckets ?? []).map((one) => ({ id: one.config.bucket, label: one.config.bucket }))}
+          <ScreenBar
+            title="Objects"
+            actions={
+              <>
+                <FilterInput
+                  label="Filter objects by name"
+                  placeholder="Filter by name"
+                  value={filter}
+                  onChange={setFilter}
+                />
+                <Button
+                  variant="primary"
+                  icon="upload"
+                  data-upload
+                  isDisabled={isSealed}
+                  onPress={() => picker.current?.click()}
+                >
+                  Upload
+                </Button>
+                <Menu
+                  label={`More for ${bucket}`}
+                  placement="bottom end"
+                  groups={bucketMenu({ host, tools, bucket, summary, pickFolder: () => folderPicker?.click() })}
+                >
+                  <IconButton icon="more" label={`More for ${bucket}`} variant="outline" />
+                </Menu>
+              </>
+            }
+          >
+            <BarDivider />
+            <Select
+              label="Bucket"
+              mono
+              icon="objects"
+              className={styles.switcher}
+              value={bucket}
+              onChange={(next) => navigate(bucketPath(next))}
+              options={(buckets ?? []).map((one) => ({ id: one.config.bucket, label: one.config.bucket }))}
+            />
+            {summary && <ReplicaPlates nodes={summary.nodes} leader={summary.leader} />}
+          </ScreenBar>
+          <StatStrip
+            label={`Figures of ${bucket}`}
+            items={[
+              ['Objects', pending === null ? count(entries.size) : `${count(entries.size)}, loading`],
+              ['Size', bytes(stored)],
+              !!summary && ['Size with replicas', bytes(summary.bytes * Math.max(1, summary.nodes.length))],
+              !!summary && [
+                'Limit',
+                summary.config.max_bytes > 0
+                  ? `${limitBytes(summary.config.max_bytes)}, ${percent((100 * summary.bytes) / summary.config.max_bytes)} used`
+                  : 'none',
+              ],
+              !!summary && ['Replicas', String(summary.config.num_replicas)],
+              ['Sealed', isSealed ? 'yes' : 'no'],
+              [
+                'Stream',
+                <PathLink key="stream" to={streamPath(`OBJ_${bucket}`)}>
+                  OBJ_{bucket}
+                </PathLink>,
+              ],
+            ]}
           />
-          {summary && <ReplicaPlates nodes={summary.nodes} leader={summary.leader} />}
-        </ScreenBar>
-        <StatStrip
-          label={`Figures of ${bucket}`}
-          items={[
-            ['Objects', pending === null ? count(entries.size) : `${count(entries.size)}, loading`],
-            ['Size', bytes(stored)],
-            !!summary && ['Size with replicas', bytes(summary.bytes * Math.max(1, summary.nodes.length))],
-            !!summary && [
-              'Limit',
-              summary.config.max_bytes > 0
-                ? `${limitBytes(summary.config.max_bytes)}, ${percent((100 * summary.bytes) / summary.config.max_bytes)} used`
-                : 'none',
-            ],
-            !!summary && ['Replicas', String(summary.config.num_replicas)],
-            ['Sealed', isSealed ? 'yes' : 'no'],
-            [
-              'Stream',
-              <PathLink key="stream" to={streamPath(`OBJ_${bucket}`)}>
-                OBJ_{bucket}
-              </PathLink>,
-            ],
-          ]}
-        />
-        {phase === 'no-quorum' && (
-          <div className={styles.notes}>
-            <Note kind="down" title="No quorum: the bucket is read-only">
-              You can still read objects from a running replica, but they may be out of date. You cannot upload, delete
-              or rename objects until most replicas are up again.
-            </Note>
-          </div>
-        )}
-        {error && (phase !== 'no-quorum' || entries.size === 0) && (
-          <div className={styles.notes}>
-            <ErrorNote error={error} />
-          </div>
-        )}
-        <Transfers bucket={bucket} onShow={(_, name) => show(name)} />
-</div>
+          {phase === 'no-quorum' && (
+            <div className={styles.notes}>
+              <Note kind="down" title="No quorum: the bucket is read-only">
+                You can still read objects from a running replica, but they may be out of date. You cannot upload,
+                delete or rename objects until most replicas are up again.
+              </Note>
+            </div>
+          )}
+          {error && (phase !== 'no-quorum' || entries.size === 0) && (
+            <div className={styles.notes}>
+              <ErrorNote error={error} />
+            </div>
+          )}
+          <Transfers bucket={bucket} onShow={(_, name) => show(name)} />
+        </div>
         {folder !== '' && (
           <nav className={styles.trail} aria-label="Folder">
             <button type="button" onClick={() => setFolder('')}>
@@ -202,10 +208,15 @@ export function BucketScreen({ bucket, selected }: BucketScreenProps) {
                 icon="objects"
                 title={`${bucket} is empty`}
                 actions={
-                  <Button variant="primary" isDisabled={isSealed} onPress={() => {
- // This button goes with the first object, so the focus returns to the one in the bar.
- head.current?.querySelector<HTMLElement>('[data-upload]')?.focus();
- picker.current?.click(); }}>
+                  <Button
+                    variant="primary"
+                    isDisabled={isSealed}
+                    onPress={() => {
+                      // This button goes with the first object, so the focus returns to the one in the bar.
+                      head.current?.querySelector<HTMLElement>('[data-upload]')?.focus();
+                      picker.current?.click();
+                    }}
+                  >
                     Upload files
                   </Button>
                 }

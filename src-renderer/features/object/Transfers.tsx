@@ -103,19 +103,21 @@ export function Transfers({ bucket, onShow }: TransfersProps) {
             <SafeText text={nameOf(one)} className={styles.name} />
             <span className={styles.said}>deleted; you can restore it for {lasting(Math.max(0, one.until - now))}</span>
             <span />
-            <Button
-              size="sm"
-              onPress={() => void callOrTell('object.undoRemove', host.call('object.undoRemove', { id: one.id }))}
-            >
-              Restore
-            </Button>
-            <Button
-              size="sm"
-              variant="quiet"
-              onPress={() => void callOrTell('object.purgeRemoved', host.call('object.purgeRemoved', { id: one.id }))}
-            >
-              Delete now
-            </Button>
+            <span className={styles.buttons}>
+              <Button
+                size="sm"
+                onPress={() => void callOrTell('object.undoRemove', host.call('object.undoRemove', { id: one.id }))}
+              >
+                Restore
+              </Button>
+              <Button
+                size="sm"
+                variant="quiet"
+                onPress={() => void callOrTell('object.purgeRemoved', host.call('object.purgeRemoved', { id: one.id }))}
+              >
+                Delete now
+              </Button>
+            </span>
           </li>
         ))}
       </ul>
