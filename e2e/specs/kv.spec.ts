@@ -213,4 +213,7 @@ test('a user creates a bucket and a key by keyboard alone, and Esc loses no draf
 
   await newKey.press('Enter');
   await expect(value).not.toContainText('85');
+  const asText = kv.dialog.getByRole('radio', { name: 'Text' });
+  await asText.click();
+  await expect(asText).toBeFocused();
 });

@@ -58,7 +58,8 @@ export function Segmented<T extends string>({
 /** Tab would stop at the first option, and Enter there would choose it. */
 function enterAtChosen({ target, relatedTarget }: FocusEvent): void {
   const group = target.parentElement;
-  if (group === null || relatedTarget === null || group.contains(relatedTarget) || !target.matches(':focus-visible'))
-    return;
+  // After typing, a press with the mouse also counts as :focus-visible.
+  const isByKeys = relatedTarget !== null && target.matches(':focus-visible:not(:hover)');
+  if (group === null || !isByKeys || group.contains(relatedTarget)) return;
   group.querySelector<HTMLElement>('[aria-checked="true"]')?.focus();
 }
