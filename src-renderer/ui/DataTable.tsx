@@ -139,7 +139,7 @@ export function DataTable<T>({
         ))}
       </div>
       <div
-        className={styles.body}
+        className="scrolls"
         ref={body}
         role="rowgroup"
         onKeyDown={onKeyDown}

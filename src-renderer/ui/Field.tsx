@@ -33,7 +33,7 @@ export function Field({ label, layout = 'above', help, error, changed = false, c
       <span id={ids['aria-labelledby']} className={styles.label}>
         {label}
       </span>
-      <div className={styles.control}>{children(ids)}</div>
+      <div className="row gap-6 shrinks">{children(ids)}</div>
       <span id={`${id}h`} className={styles.help}>
         {help}
       </span>

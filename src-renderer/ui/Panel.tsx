@@ -17,7 +17,7 @@ export function Panel({ title, end, children, className, 'data-point': point }: 
     <section className={cx(styles.panel, className)} data-point={point}>
       <h2 className={styles.title}>
         {title}
-        {end && <span className={styles.end}>{end}</span>}
+        {end && <span className="end text-3 fs-12 fw-regular">{end}</span>}
       </h2>
       {children}
     </section>

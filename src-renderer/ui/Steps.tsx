@@ -34,7 +34,7 @@ export function Steps<T extends string>({ label, steps, current, onGo, note }: S
               onClick={() => onGo(step.id)}
             >
               <StepNumber number={index + 1} state={numberState(step.state, step.id === current)} />
-              <span className={styles.words}>
+              <span className="shrinks">
                 <span className={styles.label}>{step.label}</span>
                 {step.summary && <span className={styles.summary}>{step.summary}</span>}
               </span>

@@ -43,7 +43,7 @@ export function TabBar({ label, tabs, end, className }: TabBarProps) {
           </Tab>
         ))}
       </TabList>
-      {end && <span className={cx(styles.end)}>{end}</span>}
+      {end && <span className="line gap-6 end">{end}</span>}
     </div>
   );
 }

@@ -137,7 +137,7 @@ function Fields(props: FieldsProps) {
     if (type === 'object')
       return (
         <fieldset key={id} className={styles.inner}>
-          <legend className={styles.heading}>{name}</legend>
+          <legend className="fw-semi">{name}</legend>
           <Fields {...props} object={path} />
         </fieldset>
       );

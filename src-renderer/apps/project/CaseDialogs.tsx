@@ -142,7 +142,7 @@ function Contents({ contents }: { contents: CaseContents }) {
   ];
   return (
     <section className={styles.stack} aria-label="What is in the case">
-      <h3 className={styles.heading}>
+      <h3 className="fw-semi">
         The case of <SafeText text={name} />
       </h3>
       <ul className={styles.lines}>

@@ -18,7 +18,7 @@ export function ProjectPanel({ onDone }: { onDone: () => void }) {
   };
   return (
     <section className={styles.stack} aria-label="Projects">
-      <h3 className={styles.heading}>Projects</h3>
+      <h3 className="fw-semi">Projects</h3>
       <ul className={styles.projects}>
         {known.map((one) => (
           <Project key={one.workspace} project={one} onDone={onDone} />

@@ -125,7 +125,7 @@ function Changes({ found: { firstAt, changes } }: { found: FoundServices }) {
   if (firstAt === null) return null;
   return (
     <section className={shared.changes} aria-label="Changes" tabIndex={0}>
-      <h2 className={shared.heading}>Changes since {clock(firstAt)}</h2>
+      <h2 className="fw-semi">Changes since {clock(firstAt)}</h2>
       {changes.length === 0 && <p className="text-3">None that Jetlab has seen.</p>}
       <ol className={shared.lines}>
         {changes.map(({ since, at, service, text: change }) => (

@@ -43,7 +43,7 @@ function Answer({ answer: { rules, server, user, subject } }: { answer: AccessAn
     { act: 'subscribe to', rule: rules.subscribe, by: told?.subscribe ?? null },
   ];
   return (
-    <div role="status" className={styles.answer}>
+    <div role="status" className="stack gap-6">
       {rows.map(({ act, rule, by }) => (
         <span key={act} className="line">
           <Chip kind={rule?.allowed ? 'ok' : 'down'}>{rule?.allowed ? 'yes' : 'no'}</Chip>

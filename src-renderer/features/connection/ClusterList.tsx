@@ -53,7 +53,7 @@ function Row({ connection, isOpen }: { connection: Connection; isOpen: boolean }
     <li className={styles.row}>
       <SiteDot colour={connection.colour} />
       <div className={styles.words}>
-        <span className={styles.name}>
+        <span className="line">
           <b>
             <SafeText text={label} />
           </b>

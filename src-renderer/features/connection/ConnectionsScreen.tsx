@@ -46,7 +46,7 @@ export function ConnectionsScreen() {
           />
         )}
       </ScreenBar>
-      <div className={styles.scroll}>
+      <div className="scrolls">
         {showsLogins ? <AccessTab /> : <ClusterList />}
         {!isLab && <Account />}
         {!isLab || showsLogins ? null : lab ? (

@@ -37,7 +37,7 @@ export function DiagnosisView({ diagnosis: { works, servers } }: { diagnosis: Di
 
 function Server({ server: { url, steps, problem } }: { server: ServerDiagnosis }) {
   return (
-    <section className={styles.server} aria-label={url}>
+    <section className="stack gap-8" aria-label={url}>
       <h3 className="mono fs-12">
         <SafeText text={url} />
       </h3>
@@ -46,7 +46,7 @@ function Server({ server: { url, steps, problem } }: { server: ServerDiagnosis }
           <li key={step} className={styles.step} data-result={result}>
             <Icon name={RESULTS[result].icon} size={14} label={text && RESULTS[result].word} />
             <span>{TITLES[step]}</span>
-            <span className={styles.text}>{text || RESULTS[result].word}</span>
+            <span className="breaks text-2">{text || RESULTS[result].word}</span>
           </li>
         ))}
       </ol>

@@ -55,7 +55,7 @@ export function StateRow({ state, isCurrent, isBusy, onRestore }: StateRowProps)
           <b>{state.name}</b>
         ) : (
           <form
-            className={styles.rename}
+            className="row gap-6"
             onSubmit={(event) => {
               event.preventDefault();
               void save();
@@ -91,7 +91,7 @@ export function StateRow({ state, isCurrent, isBusy, onRestore }: StateRowProps)
         )}
         {rename.error && <ErrorNote error={rename.error} />}
       </div>
-      <span className={styles.doing}>
+      <span className="row gap-6 rigid">
         <Button isDisabled={isBusy} aria-label={`Restore ${state.name}`} onPress={onRestore}>
           Restore…
         </Button>

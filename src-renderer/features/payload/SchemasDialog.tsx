@@ -72,7 +72,7 @@ export function SchemasDialog({ onClose }: { onClose: () => void }) {
                     {counted(file.types.length, 'type')}: {file.types.join(', ')}
                   </div>
                 ) : (
-                  <div className={styles.problem}>
+                  <div className="row gap-4 text-down fs-12">
                     <Icon name="error" size={14} /> {file.problem}
                   </div>
                 )}

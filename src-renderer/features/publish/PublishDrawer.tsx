@@ -73,7 +73,7 @@ export function PublishDrawer() {
         width="lg"
         onClose={close}
         foot={
-          <div className={styles.foot}>
+          <div className="grid gap-10 grow">
             <RepeatFields
               times={times}
               rate={rate}

@@ -24,7 +24,7 @@ export function SettingsScreen() {
   return (
     <div className="fill-column">
       <ScreenBar title="Settings" />
-      <div className={styles.scroll}>
+      <div className="scrolls">
         <div className={styles.column}>
           {update.error && <ErrorNote error={update.error} />}
           {settings ? (

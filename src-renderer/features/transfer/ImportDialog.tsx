@@ -12,7 +12,6 @@ import { uploadFile, uploadName } from './file-pieces.ts';
 import { ImportReportView } from './ImportReportView.tsx';
 import { JobProgress } from './JobProgress.tsx';
 import { countsWords } from './transfer-words.ts';
-import styles from './transfer.module.css';
 
 interface ImportDialogProps {
   stream: string;
@@ -108,7 +107,7 @@ export function ImportDialog({ stream, onClose }: ImportDialogProps) {
         </>
       }
     >
-      <div className={styles.pick}>
+      <div className="line gap-12 fs-12">
         <Button icon="file" busy={sent !== null} onPress={() => input.current?.click()}>
           {sent === null ? 'Choose a file' : `Reading, ${percent(sent * 100)}`}
         </Button>

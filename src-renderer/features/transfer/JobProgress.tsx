@@ -12,7 +12,7 @@ export function JobProgress({ job }: { job: TransferJob }) {
   const words = progressWords(job);
   const isOver = job.at !== 'running';
   return (
-    <div className={styles.job}>
+    <div className="grid gap-8">
       {share !== null && (
         <Meter label="Progress" share={share} text={words} tone={job.at === 'done' ? 'ok' : 'accent'} />
       )}

@@ -152,7 +152,7 @@ function OpeningDesign({ id, opening }: { id: string; opening: Opening }) {
             }
           />
         ) : (
-          <div role="status" aria-label={`Loading ${id}`} className={styles.waiting}>
+          <div role="status" aria-label={`Loading ${id}`} className="grid gap-16">
             {Array.from({ length: 8 }, (_, i) => (
               <Skeleton key={i} width={`${70 - i * 5}%`} />
             ))}

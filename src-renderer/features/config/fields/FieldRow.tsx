@@ -69,7 +69,7 @@ export function FieldRow({
           <span id={ids['aria-labelledby']}>{field.label}</span>
           <code className={styles.wire}>{field.name}</code>
         </span>
-        <div className={styles.control}>
+        <div className="chips shrinks">
           {control ? (
             control(ids)
           ) : field.unit === 'object' ? (

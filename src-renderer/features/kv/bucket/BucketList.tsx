@@ -101,7 +101,7 @@ export function BucketList() {
           sort={sort}
           onSort={setSort}
           rowActions={(row) => <BucketMenu bucket={row.config.bucket} summary={row} selected={null} size="sm" />}
-          empty={<p className={styles.nothing}>No bucket name contains “{filter}”.</p>}
+          empty={<p className="padded text-2">No bucket name contains “{filter}”.</p>}
         />
       )}
     </div>

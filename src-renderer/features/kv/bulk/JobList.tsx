@@ -37,7 +37,7 @@ function JobRow({ job, onHide }: { job: KvJob; onHide: () => void }) {
   return (
     <div className={styles.job} role="group" aria-label={job.title}>
       <Icon name={isOver ? (unsettled > 0 ? 'warn' : 'check') : 'waiting-arc'} size={14} />
-      <span className={styles.title}>{job.title}</span>
+      <span className="rigid fw-medium">{job.title}</span>
       {!isOver && (
         <span className={styles.bar}>
           <Meter

@@ -65,7 +65,7 @@ export function EntryPane(props: EntryPaneProps) {
       {...pointMark('kv.value')}
     >
       <header className={styles.head}>
-        <h2 className={cx('mono', 'ellipsis', styles.key)} title={keyName}>
+        <h2 className={cx('mono ellipsis', styles.key)} title={keyName}>
           {keyName}
         </h2>
         {current && (
@@ -96,7 +96,7 @@ export function EntryPane(props: EntryPaneProps) {
       </header>
       <Troubles entry={entry} keyName={keyName} isGone={isGone} />
       {entry.reading.at === 'loading' && (
-        <div className={styles.loading}>
+        <div className="stack gap-10 padded">
           <Skeleton width="60%" />
           <Skeleton width="40%" />
           <Skeleton width="50%" />

@@ -118,7 +118,7 @@ export function StreamList({ selected }: StreamListProps) {
               </>
             )}
             empty={
-              <p className={styles.nothing}>
+              <p className="line padded text-2">
                 No stream name or subject contains “{filter}”.{' '}
                 <Button size="sm" onPress={() => setFilter('')}>
                   Show all

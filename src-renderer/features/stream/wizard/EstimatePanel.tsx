@@ -27,7 +27,7 @@ export function EstimatePanel({ config, traffic, onTraffic, measured }: Estimate
   const growth = growthOf(config, traffic);
   const perDay = growth.bytesPerSecond * DAY;
   return (
-    <section className={styles.estimate} aria-label="Estimate">
+    <section className="rigid band" aria-label="Estimate">
       <div className={styles.head}>
         <h3>Estimate</h3>
         {measured ? (
