@@ -27,7 +27,7 @@ const SITUATIONS = Number(process.env['JETLAB_SITUATIONS'] ?? 150);
 const FIRST_SEED = Number(process.env['JETLAB_TEST_SEED'] ?? 1);
 const AT_ONCE = 16;
 /** The command line as it is built. */
-const CLI = fileURLToPath(new URL('../../../../out/main/cli.js', import.meta.url));
+const CLI = fileURLToPath(new URL('../../../../../out/main/cli.js', import.meta.url));
 const CHANGES = /^jetlab consumer (edit|reset|resume|unpin)/;
 /** The shortest that the client library allows. */
 const ASK_MS = 1_000;
