@@ -8,6 +8,8 @@ export function describeNext(next: NextDelivery): string {
   switch (next.gets) {
     case 'messages': {
       const { least, most, first } = next;
+      if (next.mayStall)
+        return `${who} gets ${countOf(least, most)}. It may have to ask again: with last_per_subject, the server can stop at deleted messages.`;
       const from = first === null ? '' : `, from sequence ${first} on`;
       return `${who} gets ${countOf(least, most)}${least === 0 ? ', at the pace at which they were published' : from}.`;
     }
@@ -21,7 +23,7 @@ export function describeNext(next: NextDelivery): string {
 }
 
 function countOf(least: number, most: number | null): string {
-  if (most === null) return `at least ${formatCountOf(least, 'message')}`;
+  if (most === null) return least === 0 ? 'messages' : `at least ${formatCountOf(least, 'message')}`;
   if (least === most) return formatCountOf(most, 'message');
   return least === 0 ? `up to ${formatCountOf(most, 'message')}` : `${least} to ${formatCountOf(most, 'message')}`;
 }

@@ -32,8 +32,10 @@ const REASONS = [
 export const NextDelivery = z.discriminatedUnion('gets', [
   z.object({
     gets: z.literal('messages'),
-    /** 0 if they come at the pace of their publisher, and nobody can tell when the next one is due. */
+    /** 0 if they come at the pace of their publisher, and nobody can tell when the next one is due; or with `mayStall`. */
     least: z.number(),
+    /** The server may answer one request with nothing, and the next one with messages. */
+    mayStall: z.literal(true).optional(),
     /** `null` if no server tells. */
     most: z.number().nullable(),
     /** Sequence of the first one; `null` if no server tells. */
@@ -144,6 +146,9 @@ function unpaused(of: AskFacts): NextDelivery {
   const most = unseen === null ? null : Math.max(pending, unseen) + inFlight;
   // With a filter, only the server knows where the consumer stands.
   const isExact = of.isWhole && last !== null && inFlight === 0 && isOpen && !isLast && behind === pending;
+  // Such a consumer lists its first messages when it is made. Where two of them are deleted, the server waits to be asked again.
+  const mayStall = isLast && isOffered !== true && (last === null || of.stored !== last);
+  if (ready > 0 && mayStall) return { gets: 'messages', least: 0, most, first: null, mayStall };
   if (ready > 0 || isOffered === true)
     return { gets: 'messages', least, most, first: isExact ? last - pending + 1 : null };
   if (isLast && delivered.consumer_seq === 0 && of.isMatched !== false)

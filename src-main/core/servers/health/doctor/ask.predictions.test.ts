@@ -228,6 +228,8 @@ async function compare(name: string, of: RandomConsumer, said: NextDelivery[]): 
   // that lives for a second can be gone. The server tells a consumer of nothing new after an update that took its filter away.
   const isLater =
     (of.stream.max_age ?? 0) > 0 ||
+    // Copied messages have a long header, so the next two can push one out.
+    (of.copies !== 'nothing' && (of.stream.max_bytes ?? 0) > 0) ||
     of.consumer.filter_subject === 'X.none' ||
     of.consumer.replay_policy === 'original' ||
     of.steps.some((step) => step.does === 'filter' && step.filters.length === 0);

@@ -448,4 +448,20 @@ export const FOUND: Record<string, RandomConsumer> = {
       filter_subject: 'X.a',
     },
   },
+  'two deleted messages that were the last of their subjects': {
+    copies: 'mirror',
+    before: 9,
+    steps: [
+      { does: 'delete', at: 3 },
+      { does: 'publish', to: 'a', count: 2 },
+      { does: 'publish', to: 'c', count: 2 },
+    ],
+    stream: { retention: 'limits', discard: 'old', storage: 'file', num_replicas: 1, max_msgs_per_subject: 2 },
+    consumer: {
+      deliver_policy: 'last_per_subject',
+      ack_policy: 'none',
+      replay_policy: 'instant',
+      filter_subjects: ['X.a', 'X.c'],
+    },
+  },
 };

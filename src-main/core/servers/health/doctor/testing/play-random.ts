@@ -232,7 +232,7 @@ async function deliver({ connection, name }: Place, of: RandomConsumer, step: St
   }
   await delay(HEAR_MS + 50);
   subscription.unsubscribe();
-  for (const message of got) answer(message, step.client);
+  await Promise.all(got.map((message) => answer(connection, message, step.client)));
   await connection.flush();
 }
 
@@ -244,8 +244,9 @@ const ANSWERS = {
   leave: null,
 };
 
-function answer(message: Msg, how: (Step & { does: 'pull' })['client']): void {
+/** Waits until the server has acted on it. Where acks are refused or not wanted, nobody confirms. */
+async function answer(connection: NatsConnection, message: Msg, how: (Step & { does: 'pull' })['client']) {
   const isSoon = (readDelivery(message.reply ?? '')?.sequence ?? 0) % 2 === 0;
   const text = how === 'delay' ? `-NAK {"delay": ${isSoon ? 1.5e9 : 600e9}}` : ANSWERS[how];
-  if (text !== null) message.respond(text);
+  if (text !== null) await connection.request(message.reply ?? '', text, { timeout: 1_000 }).catch(() => undefined);
 }
