@@ -25,8 +25,8 @@ export const StepStatus = z.object({
 export type StepStatus = z.infer<typeof StepStatus>;
 
 /** An invariant during the run: `open` until there is a result. */
-export const LiveFinding = InvariantResult.extend({ state: z.enum([...InvariantResult.shape.state.options, 'open']) });
-export type LiveFinding = z.infer<typeof LiveFinding>;
+export const LiveResult = InvariantResult.extend({ state: z.enum([...InvariantResult.shape.state.options, 'open']) });
+export type LiveResult = z.infer<typeof LiveResult>;
 
 /** A period on the time axis: a fault, or no leader. `until` is null while it lasts. */
 export const Band = z.object({
@@ -104,7 +104,7 @@ export const ExperimentRun = z.object({
   bands: z.array(Band),
   marks: z.array(Mark),
   /** One for each invariant. Reports and `--json` have them by this name. */
-  findings: z.array(LiveFinding),
+  findings: z.array(LiveResult),
   /** `null` until Jetlab has read and checked everything, and after a cancelled run. */
   verdict: z.object({ word: VerdictWord, because: z.string() }).nullable(),
   cannotSay: z.array(z.string()),

@@ -1,4 +1,4 @@
-import type { LiveFinding } from '#domain/experiment/experiment.ts';
+import type { LiveResult } from '#domain/experiment/experiment.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
 import { INVARIANTS } from '../check/registry.ts';
 import type { AssertionRecord, FaultRecord, Limits } from '../history/history.ts';
@@ -11,13 +11,13 @@ export interface Forming {
   assertions: readonly AssertionRecord[];
 }
 
-type Told = Pick<LiveFinding, 'state' | 'text'>;
+type Told = Pick<LiveResult, 'state' | 'text'>;
 
 /** Most invariants need the whole stream, so Jetlab checks them at the end. */
 const OPEN: Told = { state: 'open', text: '' };
 
 /** Every invariant during the run: a violation shows at once, but an invariant holds only at the end. */
-export function formingResults(forming: Forming): LiveFinding[] {
+export function formingResults(forming: Forming): LiveResult[] {
   return INVARIANTS.map(({ id, title, kind }) => ({ id, title, kind, named: [], count: 0, ...told(id, forming) }));
 }
 

@@ -1,6 +1,6 @@
-import type { ExperimentRun, LiveFinding, RunSummary } from '#domain/experiment/experiment.ts';
+import type { ExperimentRun, LiveResult, RunSummary } from '#domain/experiment/experiment.ts';
 
-const finding = (id: string, title: string, over: Partial<LiveFinding> = {}): LiveFinding => ({
+const result = (id: string, title: string, over: Partial<LiveResult> = {}): LiveResult => ({
   id,
   title,
   kind: 'safety',
@@ -82,11 +82,11 @@ export function sampleRun(over: Partial<ExperimentRun> = {}): ExperimentRun {
     ],
     marks: [{ kind: 'elected', title: 'n3 elected', at: 15_000, group: 'stream/ORDERS', leader: 'n3' }],
     findings: [
-      finding('acked-stored', 'Every acked message is stored', { state: 'open' }),
-      finding('no-duplicates', 'No message is stored twice', { state: 'open' }),
-      finding('publish-gap', 'Publishes stop for less than 20 s', { kind: 'limit', text: '5.0 s' }),
-      finding('awake', 'The machine stayed awake', { kind: 'validity' }),
-      finding('whole-again', 'All replicas are whole in time', { kind: 'limit', state: 'not-asked' }),
+      result('acked-stored', 'Every acked message is stored', { state: 'open' }),
+      result('no-duplicates', 'No message is stored twice', { state: 'open' }),
+      result('publish-gap', 'Publishes stop for less than 20 s', { kind: 'limit', text: '5.0 s' }),
+      result('awake', 'The machine stayed awake', { kind: 'validity' }),
+      result('whole-again', 'All replicas are whole in time', { kind: 'limit', state: 'not-asked' }),
     ],
     verdict: null,
     cannotSay: [],

@@ -26,10 +26,10 @@ export const teaching: App = ({ options, workspace, board, ends, lab, live, play
       dirs: { course: entries.lectures, workspace: workspace.files.lectures },
     }),
   );
-  const room = ends.use(
+  const classes = ends.use(
     new ClassService({ host: () => board.hostFor('app'), serve: classServer(options.rendererDir) }),
   );
-  board.add({ ...new PresenterService().served, ...lessons.served, ...lectures.served, ...room.served });
+  board.add({ ...new PresenterService().served, ...lessons.served, ...lectures.served, ...classes.served });
   board.add(serveSamples(lab, entries.sample));
   board
     .source('lesson.run', null)

@@ -1,15 +1,15 @@
-import type { ExperimentRun, LiveFinding } from '#domain/experiment/experiment.ts';
+import type { ExperimentRun, LiveResult } from '#domain/experiment/experiment.ts';
 import { Chip } from '../../../ui/Chip.tsx';
 import { cx } from '../../../ui/cx.ts';
 import { count } from '../../../ui/figures.ts';
 import { Icon } from '../../../ui/Icon.tsx';
-import { findingLook, sortFindings, textOf, verdictWord } from './run-words.ts';
+import { resultLook, sortResults, textOf, verdictWord } from './run-words.ts';
 import styles from './VerdictPanel.module.css';
 import { WhyGap } from './WhyGap.tsx';
 
 /** The verdict, the state of each invariant, and what the run does not prove. */
 export function VerdictPanel({ run }: { run: ExperimentRun }) {
-  const { asked, notAsked, failed, open } = sortFindings(run.findings);
+  const { asked, notAsked, failed, open } = sortResults(run.findings);
   const word = run.verdict ? verdictWord(run.verdict.word, run.expected) : null;
   return (
     <section className={styles.panel} aria-label="Verdict" data-region="inspector">
@@ -43,16 +43,16 @@ export function VerdictPanel({ run }: { run: ExperimentRun }) {
           <p className={styles.because}>Jetlab checks the open invariants when it has read the stream back.</p>
         )}
         <ul>
-          {asked.map((finding) => (
-            <FindingRow key={finding.id} finding={finding} />
+          {asked.map((result) => (
+            <ResultRow key={result.id} result={result} />
           ))}
         </ul>
         {notAsked.length > 0 && (
           <details className={styles.more}>
             <summary>{notAsked.length} not checked in this run</summary>
             <ul>
-              {notAsked.map((finding) => (
-                <li key={finding.id}>{finding.title}</li>
+              {notAsked.map((result) => (
+                <li key={result.id}>{result.title}</li>
               ))}
             </ul>
           </details>
@@ -76,22 +76,22 @@ export function VerdictPanel({ run }: { run: ExperimentRun }) {
   );
 }
 
-function FindingRow({ finding }: { finding: LiveFinding }) {
-  const { icon, tone, text } = findingLook(finding.state);
+function ResultRow({ result }: { result: LiveResult }) {
+  const { icon, tone, text } = resultLook(result.state);
   return (
-    <li className={styles.finding}>
+    <li className={styles.result}>
       <Icon name={icon} size={14} className={cx(styles.icon, textOf(tone))} />
-      <span className={styles.title}>{finding.title}</span>
+      <span className={styles.title}>{result.title}</span>
       <span className={cx(styles.word, textOf(tone))}>{text}</span>
-      {finding.text && <span className={styles.text}>{finding.text}</span>}
-      {finding.named.length > 0 && (
+      {result.text && <span className={styles.text}>{result.text}</span>}
+      {result.named.length > 0 && (
         <details className={styles.named}>
           <summary>
-            {count(finding.count)} affected
-            {finding.count > finding.named.length && `, the first ${finding.named.length}`}
+            {count(result.count)} affected
+            {result.count > result.named.length && `, the first ${result.named.length}`}
           </summary>
           <ul className="mono">
-            {finding.named.map((name) => (
+            {result.named.map((name) => (
               <li key={name}>{name}</li>
             ))}
           </ul>

@@ -7,7 +7,7 @@ import {
   reportName,
   runDetail,
   runState,
-  sortFindings,
+  sortResults,
   stepLook,
 } from './run-words.ts';
 
@@ -68,7 +68,7 @@ test('lists failed invariants first, and those that were not requested separatel
   const { findings } = sampleRun();
   const failed = findings.map((one) => (one.id === 'publish-gap' ? { ...one, state: 'violated' as const } : one));
 
-  const sorted = sortFindings(failed);
+  const sorted = sortResults(failed);
 
   expect(sorted.asked.map((one) => one.id)).toEqual(['publish-gap', 'acked-stored', 'no-duplicates', 'awake']);
   expect(sorted).toMatchObject({ failed: 1, open: 2, notAsked: [{ id: 'whole-again' }] });

@@ -1,5 +1,5 @@
 import type { VerdictWord } from '#domain/experiment/experiment-verdict.ts';
-import type { ExperimentRun, GapStory, LiveFinding, RunSummary, StepStatus } from '#domain/experiment/experiment.ts';
+import type { ExperimentRun, GapStory, LiveResult, RunSummary, StepStatus } from '#domain/experiment/experiment.ts';
 import { count } from '../../../ui/figures.ts';
 import type { IconName } from '../../../ui/Icon.tsx';
 import { length } from '../../../ui/times.ts';
@@ -113,7 +113,7 @@ export function stepLook(step: StepStatus): {
 }
 
 /** How an invariant looks. */
-export function findingLook(state: LiveFinding['state']): Told {
+export function resultLook(state: LiveResult['state']): Told {
   return {
     holds: { icon: 'check', tone: 'ok', text: 'Pass' } as const,
     violated: { icon: 'close', tone: 'down', text: 'Failed' } as const,
@@ -124,16 +124,16 @@ export function findingLook(state: LiveFinding['state']): Told {
 }
 
 /** Invariants in reading order: failed ones first. Those that the file does not ask for are separate. */
-export function sortFindings(findings: readonly LiveFinding[]): {
-  asked: LiveFinding[];
-  notAsked: LiveFinding[];
+export function sortResults(results: readonly LiveResult[]): {
+  asked: LiveResult[];
+  notAsked: LiveResult[];
   failed: number;
   open: number;
 } {
-  const asked = findings.filter((one) => one.state !== 'not-asked');
+  const asked = results.filter((one) => one.state !== 'not-asked');
   return {
     asked: [...asked.filter((one) => one.state === 'violated'), ...asked.filter((one) => one.state !== 'violated')],
-    notAsked: findings.filter((one) => one.state === 'not-asked'),
+    notAsked: results.filter((one) => one.state === 'not-asked'),
     failed: asked.filter((one) => one.state === 'violated').length,
     open: asked.filter((one) => one.state === 'open').length,
   };

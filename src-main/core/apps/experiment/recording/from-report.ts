@@ -101,7 +101,7 @@ function runAt(run: ExperimentRun, history: ReportHistory, at: number): Experime
       band.from > at ? [] : [{ ...band, until: band.until !== null && band.until > at ? null : band.until }],
     ),
     marks: run.marks.filter((mark) => mark.at <= at),
-    findings: run.findings.map((finding) => ({ ...finding, state: 'open', text: '', named: [], count: 0 })),
+    findings: run.findings.map((result) => ({ ...result, state: 'open', text: '', named: [], count: 0 })),
     verdict: null,
     cannotSay: [],
     why: null,
