@@ -86,6 +86,25 @@ test('an open tab comes back after the app was killed, with a complete timeline'
   await expect(app.timeline.region.getByRole('option', { name: /n2 killed/ })).toHaveCount(1);
 });
 
+test('a hold ends when the pointer leaves, but not when the button moves away', async ({ app }) => {
+  await app.ready();
+  const { mouse } = app.page;
+  const kill = app.cluster.node('n3').getByRole('button', { name: /Kill −9|Keep holding/ });
+  await kill.hover();
+  await Promise.all([mouse.down(), mouse.move(0, 0)]);
+  await expect(app.page.getByRole('tooltip')).toContainText('Hold to kill n3');
+  await mouse.up();
+  await expect(app.cluster.node('n3')).toHaveAccessibleName(/, Up/);
+
+  await kill.hover();
+  await kill.evaluate((button) =>
+    button.addEventListener('pointerdown', () => button.animate({ translate: ['0 -60px', '0 -60px'] }, 5_000)),
+  );
+  await mouse.down();
+  await expect(app.cluster.node('n3')).toHaveAccessibleName(/, Down/);
+  await mouse.up();
+});
+
 test('a window from before an update says so, and a reload shows the screen', async ({ lab, page }, info) => {
   test.skip(info.project.name === 'desktop', 'the desktop window ends with its host');
   // An update gives the files of the screens new names.

@@ -21,7 +21,7 @@ interface Hold {
   handlers: {
     onPointerDown: (event: PointerEvent) => void;
     onPointerUp: (event: PointerEvent) => void;
-    onPointerLeave: () => void;
+    onPointerMove: (event: PointerEvent) => void;
     onPointerCancel: () => void;
     onKeyDown: (event: KeyboardEvent) => void;
     onKeyUp: (event: KeyboardEvent) => void;
@@ -43,6 +43,7 @@ export function useHold(onHeld: () => void | Promise<unknown>, isDisabled: boole
   const now = useRef(state);
   const timer = useRef<ReturnType<typeof setTimeout>>(undefined);
   const pressedAt = useRef(0);
+  const pressedIn = useRef<DOMRect>(null);
   const held = useRef(onHeld);
   const isShownDone = useRef(showsDone);
   useLayoutEffect(() => {
@@ -86,10 +87,18 @@ export function useHold(onHeld: () => void | Promise<unknown>, isDisabled: boole
     state,
     handlers: {
       onPointerDown: (event) => {
-        if (event.button === 0) begin(event);
+        if (event.button !== 0) return;
+        // A note that appears can move the element away from a hand that rests.
+        event.currentTarget.setPointerCapture(event.pointerId);
+        pressedIn.current = event.currentTarget.getBoundingClientRect();
+        begin(event);
       },
       onPointerUp: release,
-      onPointerLeave: leave,
+      onPointerMove: ({ currentTarget, pointerId, clientX: x, clientY: y }) => {
+        if (!currentTarget.hasPointerCapture(pointerId)) return;
+        const places = [pressedIn.current, currentTarget.getBoundingClientRect()];
+        if (!places.some((box) => box && x >= box.left && x <= box.right && y >= box.top && y <= box.bottom)) leave();
+      },
       onPointerCancel: leave,
       onKeyDown: (event) => {
         if (event.key !== 'Enter' && event.key !== ' ') return;

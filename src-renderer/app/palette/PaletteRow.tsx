@@ -35,7 +35,7 @@ export function PaletteRow(props: PaletteRowProps) {
         ? {
             onPointerDown: props.holdHandlers.onPointerDown,
             onPointerUp: props.holdHandlers.onPointerUp,
-            onPointerLeave: props.holdHandlers.onPointerLeave,
+            onPointerMove: props.holdHandlers.onPointerMove,
             onPointerCancel: props.holdHandlers.onPointerCancel,
           }
         : { onClick: props.onRun })}
