@@ -67,7 +67,11 @@ export default defineConfig({
           testTimeout: 240_000,
         },
       },
-      onServers('server', ['{broker,src-main,scripts}/**/*.server.test.ts'], ['src-main/cli/**', ...RARE, ...PREDICTIONS]),
+      onServers(
+        'server',
+        ['{broker,src-main,scripts}/**/*.server.test.ts'],
+        ['src-main/cli/**', ...RARE, ...PREDICTIONS],
+      ),
       onServers('rare', RARE, []),
       // Each of its tests starts the command line many times. That takes a third of the work of all server tests.
       onServers('cli', ['src-main/cli/**/*.server.test.ts'], []),

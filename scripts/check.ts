@@ -27,7 +27,7 @@ const checks: Check[] = [
     args: ['-p', file, '--checkers', '1'],
   })),
   { name: 'dead code', program: ['knip'], args: ['--no-progress'] },
-  { name: 'formatting', program: ['prettier'], args: ['--check', '--cache', '--log-level', 'warn', '.'] },
+  { name: 'formatting', program: ['oxfmt'], args: ['--check'] },
 ];
 
 /** Two at a time: most of the tools use several cores by themselves. */

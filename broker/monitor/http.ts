@@ -2,7 +2,9 @@ import { Agent, request } from 'node:http';
 
 /** Why a node's monitor port gave no usable answer. */
 export type MonitorFailure =
-  { at: 'refused'; reason: string } | { at: 'silent'; afterMs: number } | { at: 'unreadable'; reason: string };
+  | { at: 'refused'; reason: string }
+  | { at: 'silent'; afterMs: number }
+  | { at: 'unreadable'; reason: string };
 
 /** A node did not answer, or the answer is not readable. This is normal while nodes stop and start. */
 export class MonitorError extends Error {

@@ -51,7 +51,8 @@ export class NodeMonitor {
    */
   constructor(
     options: { node: string; timeoutMs?: number; account?: string } & (
-      { monitorPort: number } | { source: MonitorSource }
+      | { monitorPort: number }
+      | { source: MonitorSource }
     ),
   ) {
     this.node = options.node;

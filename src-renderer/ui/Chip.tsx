@@ -4,7 +4,17 @@ import { cx } from './cx.ts';
 import { Icon, type IconName } from './Icon.tsx';
 
 export type ChipKind =
-  'outline' | 'plain' | 'leader' | 'follower' | 'ok' | 'late' | 'down' | 'cut' | 'fault' | 'critical' | 'tolerant';
+  | 'outline'
+  | 'plain'
+  | 'leader'
+  | 'follower'
+  | 'ok'
+  | 'late'
+  | 'down'
+  | 'cut'
+  | 'fault'
+  | 'critical'
+  | 'tolerant';
 
 const iconOfKind: Partial<Record<ChipKind, IconName>> = {
   leader: 'leader',

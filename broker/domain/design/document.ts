@@ -206,7 +206,15 @@ export type ItemOf<L extends DesignList> = Design[L][number];
 
 /** The fields of a design that are not lists. */
 export type DesignField =
-  'version' | 'name' | 'description' | 'lint' | 'limits' | 'accounts' | 'environments' | 'services' | 'map';
+  | 'version'
+  | 'name'
+  | 'description'
+  | 'lint'
+  | 'limits'
+  | 'accounts'
+  | 'environments'
+  | 'services'
+  | 'map';
 
 export function emptyDesign(name: string): Design {
   return {

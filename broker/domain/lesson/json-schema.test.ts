@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { format } from 'prettier';
+import { format } from 'oxfmt';
 import { expect, test } from 'vitest';
 import { lectureJsonSchema } from '#domain/lecture/json-schema.ts';
 import { lessonJsonSchema } from './json-schema.ts';
@@ -11,7 +11,7 @@ test.each([
   ['lessons', 'lesson.schema.json', lessonJsonSchema],
   ['lectures', 'lecture.schema.json', lectureJsonSchema],
 ])('the published JSON Schema is the schema that Jetlab reads %s with', async (_, file, schema) => {
-  const text = await format(JSON.stringify(schema()), { parser: 'json', printWidth: 120 });
+  const { code: text } = await format('schema.json', JSON.stringify(schema()), { printWidth: 120 });
 
   await expect(text).toMatchFileSnapshot(join(PUBLISHED, file));
 });

@@ -8,7 +8,9 @@
  * The array form is for rows of samples, which lose their oldest item and get a new one.
  */
 export type Delta =
-  ['=', unknown] | ['o', { [key: string]: Delta }, string[]] | ['a', number, number, [number, Delta][], unknown[]];
+  | ['=', unknown]
+  | ['o', { [key: string]: Delta }, string[]]
+  | ['a', number, number, [number, Delta][], unknown[]];
 
 /** By how many items an array can have moved for a short difference. */
 const MOST_DROPPED = 6;

@@ -2,7 +2,8 @@ import { PrettyText } from './pretty-text.ts';
 
 /** Formats JSON as text. Numbers keep every digit, repeated keys stay repeated, and no key can change a prototype. */
 export type JsonReading =
-  { isJson: true; text: string; depth: number; isCut: boolean } | { isJson: false; problem: JsonProblem };
+  | { isJson: true; text: string; depth: number; isCut: boolean }
+  | { isJson: false; problem: JsonProblem };
 
 export interface JsonProblem {
   /** Index in the text, in UTF-16 units. */

@@ -89,7 +89,8 @@ async function answer(
 }
 
 type Question =
-  { stream: string; consumer: string } | { subject: string; size: number | null; headers: [string, string][] };
+  | { stream: string; consumer: string }
+  | { subject: string; size: number | null; headers: [string, string][] };
 
 function questionOf(what = '', subject: string | undefined, options: Options, command: Command): Question {
   if (what === 'publish' && subject !== undefined)

@@ -15,7 +15,8 @@ import { holdsWords } from './state-words.ts';
 import { WorkNote } from './WorkNote.tsx';
 
 type ReplaceDialogProps = { onClose: () => void; onDone: () => void } & (
-  { kind: 'restore'; state: LabState } | { kind: 'make'; state: ReadyMadeState }
+  | { kind: 'restore'; state: LabState }
+  | { kind: 'make'; state: ReadyMadeState }
 );
 
 /**

@@ -9,7 +9,9 @@ import { diffLines } from './config-diff.ts';
 import styles from './ConfigView.module.css';
 
 type NodeConfigState =
-  { at: 'loading' } | { at: 'ready'; path: string; text: string } | { at: 'failed'; error: ErrorData };
+  | { at: 'loading' }
+  | { at: 'ready'; path: string; text: string }
+  | { at: 'failed'; error: ErrorData };
 
 /** The configuration of a node, read again when the node restarts. `null` reads nothing. */
 function useConfig(node: string | null, startedAt: number | null): NodeConfigState {

@@ -8,7 +8,8 @@ export type DraftForm = 'json' | 'text' | 'hex' | 'base64' | 'file';
 
 /** A payload while it is written. */
 export type PayloadDraft =
-  { form: Exclude<DraftForm, 'file'>; text: string } | { form: 'file'; text: string; name: string; base64: string };
+  | { form: Exclude<DraftForm, 'file'>; text: string }
+  | { form: 'file'; text: string; name: string; base64: string };
 
 export interface DraftProblem {
   from: number;

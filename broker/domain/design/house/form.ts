@@ -40,7 +40,8 @@ export function fits(text: string, { is = 'any', values, pattern }: TokenRule): 
 
 /** How a subject differs from a form, from the first token. */
 export type Difference =
-  { is: 'wrong' | 'extra'; at: number; form: FormToken | null } | { is: 'missing'; at: number; form: FormToken };
+  | { is: 'wrong' | 'extra'; at: number; form: FormToken | null }
+  | { is: 'missing'; at: number; form: FormToken };
 
 /** A missing or additional token counts 1. Without a version, `orders.item.{id}` has no token that is wrong. */
 const WRONG = 1.5;

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { format } from 'prettier';
+import { format } from 'oxfmt';
 import { expect, test } from 'vitest';
 import { rulesJsonSchema } from '../house/house-rules.ts';
 import { designJsonSchema } from './json-schema.ts';
@@ -11,7 +11,7 @@ test.each([
   ['design', designJsonSchema],
   ['rules', rulesJsonSchema],
 ])('the published JSON Schema of %s files is the schema that Jetlab reads them with', async (name, schema) => {
-  const text = await format(JSON.stringify(schema()), { parser: 'json', printWidth: 120 });
+  const { code: text } = await format('schema.json', JSON.stringify(schema()), { printWidth: 120 });
 
   await expect(text).toMatchFileSnapshot(join(PUBLISHED, `${name}.schema.json`));
 });

@@ -24,7 +24,8 @@ export interface Transform {
 }
 
 export type ParsedTransform =
-  { transform: Transform; problems: [] } | { transform: null; problems: TransformProblem[] };
+  | { transform: Transform; problems: [] }
+  | { transform: null; problems: TransformProblem[] };
 
 /**
  * Parses a transform like the server (NewSubjectTransform), and refuses the same ones, with 10155 or 10156 for a

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import { format } from 'prettier';
+import { format } from 'oxfmt';
 import { expect, test } from 'vitest';
 import { z } from 'zod';
 import { MockFile } from '#domain/mock/mock-file.ts';
@@ -18,7 +18,7 @@ test.each([
     ...z.toJSONSchema(schema, { io: 'input', reused: 'ref', target: 'draft-7' }),
     title: `Jetlab ${name}`,
   };
-  const text = await format(JSON.stringify(made), { parser: 'json', printWidth: 120 });
+  const { code: text } = await format('schema.json', JSON.stringify(made), { printWidth: 120 });
 
   await expect(text).toMatchFileSnapshot(join(FOLDER, `${name}.schema.json`));
 });

@@ -8,7 +8,10 @@ import { editsBetween } from './text-edit.ts';
 
 /** Whether the host has what this window shows. */
 export type Saving =
-  { at: 'saved'; when: number | null } | { at: 'waiting' } | { at: 'saving' } | { at: 'failed'; error: ErrorData };
+  | { at: 'saved'; when: number | null }
+  | { at: 'waiting' }
+  | { at: 'saving' }
+  | { at: 'failed'; error: ErrorData };
 
 interface SavingState {
   saving: Saving;

@@ -15,7 +15,9 @@ export interface ImportAsk {
 }
 
 export type ImportAnswer = { ask: number } & (
-  { is: 'design' } | { is: 'read'; result: ImportResult } | { is: 'failed'; error: ErrorData }
+  | { is: 'design' }
+  | { is: 'read'; result: ImportResult }
+  | { is: 'failed'; error: ErrorData }
 );
 
 let worker: Worker | null = null;

@@ -18,7 +18,8 @@ export type ToWorker =
 
 /** What takes too long beside the drawing of a large design. */
 export type Question =
-  { about: 'streams'; branch: string; changes: 'all' | 'new' } | { about: 'isolation'; tenant: string | null };
+  | { about: 'streams'; branch: string; changes: 'all' | 'new' }
+  | { about: 'isolation'; tenant: string | null };
 
 export interface Answers {
   streams: Advice;
