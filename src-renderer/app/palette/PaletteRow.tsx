@@ -28,14 +28,14 @@ export function PaletteRow(props: PaletteRowProps) {
       aria-selected={isChosen}
       data-state={holdState}
       className={cx(styles.row, isChosen && styles.chosen)}
-      onPointerMove={() => {
+      onPointerMove={(event) => {
+        if (isHold) props.holdHandlers.onPointerMove(event);
         if (!isChosen) props.onPoint();
       }}
       {...(isHold
         ? {
             onPointerDown: props.holdHandlers.onPointerDown,
             onPointerUp: props.holdHandlers.onPointerUp,
-            onPointerMove: props.holdHandlers.onPointerMove,
             onPointerCancel: props.holdHandlers.onPointerCancel,
           }
         : { onClick: props.onRun })}
