@@ -67,7 +67,8 @@ async function withConnection<T>(cli: Cli, name: string, run: (lab: Lab) => Prom
  * servers is new in each command, and so are its lists.
  */
 export async function lookAgain(lab: Lab, cli: Cli): Promise<void> {
-  if (cli.context === null) await lab.host.call('lab.lookAgain', null);
+  // A lab that an earlier version has started does not know this call.
+  if (cli.context === null) await lab.host.call('lab.lookAgain', null).catch(() => undefined);
 }
 
 /** The present value of a topic. */
