@@ -3,20 +3,12 @@ import type { Actor } from '#domain/lab/node.ts';
 import type { Host } from '../contract/index.ts';
 import { APPS } from './apps/index.ts';
 import { SITE_PLUGS } from './apps/site-plugs.ts';
-import { openGround, type GroundOptions } from './ground/open-ground.ts';
-import type { AppLog } from './ground/workspace/app-log.ts';
-import { logSource } from './lab/cluster/log-source.ts';
-import type { ServeMetrics } from './lab/cluster/metrics/metrics-service.ts';
-import { openLabTools } from './lab/open-lab-tools.ts';
+import { openGround, type Ground, type GroundOptions } from './ground/open-ground.ts';
+import { openLabTools, type LabToolOptions } from './lab/open-lab-tools.ts';
 import { openLab } from './lab/open-lab.ts';
-import { openServers } from './lab/open-servers.ts';
-import type { Keychain } from './servers/connection/keychain.ts';
+import { openServers, type ServersOptions } from './lab/open-servers.ts';
 
-export interface CoreOptions extends GroundOptions {
-  /** That of the system, unless a test has its own. */
-  keychain?: Keychain;
-  serveMetrics: ServeMetrics;
-}
+export type CoreOptions = GroundOptions & ServersOptions & LabToolOptions;
 
 export interface Core {
   /** The host for this process's own window or terminal. */
@@ -32,7 +24,7 @@ export interface Core {
   shutdownAsked: Promise<Actor>;
   /** The system says that the computer slept between these times, in milliseconds since the epoch. */
   slept(from: number, to: number): void;
-  log: AppLog;
+  log: Ground['log'];
   /** Ends load, servers and links, then lets go of the workspace. */
   close(): Promise<void>;
 }
@@ -66,7 +58,7 @@ async function openFloors(options: CoreOptions, ends: AsyncDisposableStack): Pro
   board.begin();
   recordings.record({
     source: (name) => (name === 'consumer.list' ? board.source(name, { stream: null }) : board.source(name, null)),
-    logs: logSource(lab, 'all'),
+    logs: servers.logs,
   });
   if (options.startsLab !== false && workspace.settings.read().startWithApp) lab.start(null).catch(() => undefined);
   const hostFor = (actor: Actor, site?: ConnectionId): Host =>

@@ -3,6 +3,9 @@ import type { LabTools } from '../lab/open-lab-tools.ts';
 import type { OpenedLab } from '../lab/open-lab.ts';
 import type { OpenedServers } from '../lab/open-servers.ts';
 
+/** What an app adds to the services of any servers. */
+export type { SitePlug } from '../servers/site-services.ts';
+
 /** Everything below the apps. */
 export type Floors = Ground & OpenedLab & OpenedServers & LabTools;
 

@@ -1,4 +1,4 @@
-import type { SitePlug } from '../servers/site-services.ts';
+import type { SitePlug } from './app.ts';
 import { designOnSite } from './design/design-on-site.ts';
 import { projectOnSite } from './project/project-on-site.ts';
 

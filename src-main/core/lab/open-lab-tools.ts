@@ -20,26 +20,30 @@ import { RecoveryService } from './fault/recovery/recovery-service.ts';
 import { LabStateService } from './lab-state/lab-state-service.ts';
 import { requireIdle } from './lab-state/require-idle.ts';
 import type { OpenedLab } from './open-lab.ts';
-import { loadServers, type OpenedServers } from './open-servers.ts';
+import type { OpenedServers } from './open-servers.ts';
 import { FaultRecorder } from './timeline/record-faults.ts';
 import { ProgramRecorder } from './timeline/record-programs.ts';
 import { serveTimeline } from './timeline/serve-timeline.ts';
 
 export type LabTools = Awaited<ReturnType<typeof openLabTools>>;
 
+export interface LabToolOptions {
+  serveMetrics: ServeMetrics;
+}
+
 /** What is done with the cluster of the lab: load, faults, saved states, logins, history. */
 export async function openLabTools(
   { options, workspace, log, board, ends }: Ground,
   { lab, recorder, recordings, listener, account }: OpenedLab,
-  { remotes, streams, names, publish }: OpenedServers,
-  o: { serveMetrics: ServeMetrics; shutdown(by: Actor): void },
+  { remotes, streams, names, publish, clientLinks }: OpenedServers,
+  o: LabToolOptions & { shutdown(by: Actor): void },
 ) {
   const { entries } = options;
   const store = workspace.lab;
   const leaderOf = (group: string) => lab.board.group(group)?.leader ?? null;
   const load = new LoadService({
     entry: entries.load,
-    servers: () => loadServers(lab),
+    servers: clientLinks,
     login: () => lab.run.logins.account,
     streams: () => streams.list,
     listener: new LoadRecorder(recorder, leaderOf),

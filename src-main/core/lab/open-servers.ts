@@ -13,14 +13,21 @@ import type { OpenedLab } from './open-lab.ts';
 
 export type OpenedServers = ReturnType<typeof openServers>;
 
+export interface ServersOptions {
+  /** That of the system, unless a test has its own. */
+  keychain?: Keychain | undefined;
+}
+
 /** The services that work on any servers: once for the lab, and once for each other connection that is used. */
 export function openServers(
   { options, workspace, project, board, ends }: Ground,
   { lab, account, listener }: OpenedLab,
-  o: { plugs: readonly SitePlug[]; keychain: Keychain | undefined },
+  o: ServersOptions & { plugs: readonly SitePlug[] },
 ) {
   const { entries, env = process.env } = options;
   const { plugs } = o;
+  const logs = logSource(lab, 'all');
+  const clientLinks = () => clientLinksOf(lab);
   const book = new ConnectionBook({
     ...{ dir: options.workspaceDir, env, keychain: o.keychain },
     edges: () => edgesOf(lab),
@@ -35,8 +42,8 @@ export function openServers(
   const { served, streams, names, live, playground, publish } = siteServices(
     {
       ...{ site: lab, entries, plugs, listener, extras: account, store: workspace.lab, files: workspace.files },
-      log: logSource(lab, 'all'),
-      clientUrls: () => loadServers(lab).map(({ url }) => url),
+      log: logs,
+      clientUrls: () => clientLinks().map(({ url }) => url),
       open: (id) => remotes.open(id),
     },
     ends,
@@ -50,11 +57,11 @@ export function openServers(
     'site.state': { spec: contract['site.state'], handler: () => new Cell<SiteState>(state) },
     'site.servers': { spec: contract['site.servers'], handler: () => new Cell(null) },
   });
-  return { remotes, streams, names, live, playground, publish };
+  return { remotes, streams, names, live, playground, publish, logs, clientLinks };
 }
 
 /** The client proxies of the running lab. */
-export function loadServers(lab: LabService): { node: string; url: string }[] {
+function clientLinksOf(lab: LabService): { node: string; url: string }[] {
   lab.requireRunning();
   return lab.board.nodes.flatMap((node) => {
     const ports = lab.board.block.nodes[node];

@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import type { SitePlug } from '../../servers/site-services.ts';
+import type { SitePlug } from '../app.ts';
 import { AppliedLog } from './applied-log.ts';
 import { Applier } from './applier.ts';
 import { DesignFiles } from './design-files.ts';

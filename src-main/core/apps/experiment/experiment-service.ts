@@ -19,7 +19,7 @@ import type { AppLog } from '../../ground/workspace/app-log.ts';
 import type { LabStore } from '../../ground/workspace/lab-store.ts';
 import type { LabService } from '../../lab/cluster/lab-service.ts';
 import type { ServerVersions } from '../../lab/cluster/server-versions.ts';
-import type { FaultService } from '../../lab/fault/fault-service.ts';
+import type { Floors } from '../app.ts';
 import { ExperimentFiles, isDestructive, needsOf } from './experiment-files.ts';
 import { editExperiment } from './file/edit-experiment.ts';
 import { parseExperiment } from './file/parse-experiment.ts';
@@ -30,7 +30,7 @@ import { RunArchive } from './run-archive.ts';
 
 export interface ExperimentServiceOptions {
   lab: LabService;
-  faults: FaultService;
+  faults: Floors['faults'];
   versions: ServerVersions;
   store: LabStore;
   log: AppLog;

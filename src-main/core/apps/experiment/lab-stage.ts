@@ -1,14 +1,14 @@
 import { LAB_ACCOUNT } from '#domain/access/access.ts';
 import { guestName, withGuests } from '#domain/access/guests.ts';
 import { JetlabError } from '#domain/errors.ts';
+import type { Advisory } from '#domain/lab/advisory.ts';
 import type { Actor, NodeName } from '#domain/lab/node.ts';
 import { userLogin } from '../../../../broker/config/index.ts';
 import type { ExperimentStage, StageEvent } from '../../../../broker/experiment/index.ts';
 import { NodeMonitor } from '../../../../broker/monitor/index.ts';
-import type { Advisory } from '../../ground/session/advisory.ts';
 import type { LabService } from '../../lab/cluster/lab-service.ts';
 import { reloadConfig } from '../../lab/cluster/reload-config.ts';
-import type { FaultService } from '../../lab/fault/fault-service.ts';
+import type { Floors } from '../app.ts';
 
 /** The running lab, as an experiment uses it. Close it after the run. */
 export interface LabStage extends ExperimentStage {
@@ -16,7 +16,7 @@ export interface LabStage extends ExperimentStage {
 }
 
 /** @throws JetlabError `lab-not-running` */
-export function labStage(lab: LabService, faults: FaultService, by: Actor): LabStage {
+export function labStage(lab: LabService, faults: Floors['faults'], by: Actor): LabStage {
   const { board } = lab;
   const { account, system, logins, cluster } = lab.run;
   const portsOf = (node: NodeName) => {

@@ -1,5 +1,5 @@
 import { dirname } from 'node:path';
-import type { SitePlug } from '../../servers/site-services.ts';
+import type { SitePlug } from '../app.ts';
 import { MockService } from './mock/mock-service.ts';
 import { linkDesign } from './project-folders.ts';
 import { RequestService } from './request/request-service.ts';

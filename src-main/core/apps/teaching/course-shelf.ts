@@ -1,6 +1,6 @@
 import { JetlabError } from '#domain/errors.ts';
 import type { ReadYaml } from '../../ground/workspace/files/yaml/read-yaml-file.ts';
-import { YamlShelf, type ShelfEntry } from '../shared/yaml-shelf.ts';
+import { YamlShelf, type ShelfEntry } from '../../ground/workspace/files/yaml/yaml-shelf.ts';
 
 export type CourseEntry<T> = ShelfEntry<T, 'course'>;
 

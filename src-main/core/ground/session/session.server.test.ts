@@ -1,4 +1,5 @@
 import { afterAll, afterEach, beforeAll, describe, expect, test } from 'vitest';
+import type { Advisory } from '#domain/lab/advisory.ts';
 import { deriveRaftGroups, NO_RAFT_MEMORY, type RaftMemory } from '#domain/lab/raft-groups.ts';
 import type { NodeView } from '#domain/lab/raft-view.ts';
 import type { RaftGroup } from '#domain/lab/raft.ts';
@@ -7,7 +8,6 @@ import { NodeMonitor } from '../../../../broker/monitor/index.ts';
 import { forAllTests } from '../../../../broker/testing/for-all-tests.ts';
 import { startTestCluster, until } from '../../../../broker/testing/index.ts';
 import { AccountSession } from './account-session.ts';
-import type { Advisory } from './advisory.ts';
 import { stepDown } from './step-down.ts';
 import { SystemSession } from './system-session.ts';
 

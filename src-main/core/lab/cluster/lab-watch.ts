@@ -1,9 +1,9 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
+import type { Advisory } from '#domain/lab/advisory.ts';
 import type { Actor, NodeName, NodeState } from '#domain/lab/node.ts';
 import type { RaftGroup, RaftLog } from '#domain/lab/raft.ts';
 import { goDurationMs, nodesAcross, type Routez, type Varz } from '../../../../broker/monitor/index.ts';
-import type { Advisory } from '../../ground/session/advisory.ts';
 import type { NodeAnswer } from '../../servers/site/node-answers.ts';
 import type { LabBoard } from './lab-board.ts';
 import type { LabListener } from './lab-listener.ts';

@@ -31,7 +31,7 @@ import { requireIdle } from './require-idle.ts';
 import { StateShelf, type KeptState } from './state-shelf.ts';
 import { streamsNow } from './streams-now.ts';
 import { SwapJournal, type LabSettings } from './swap.ts';
-import { untilLed } from './when-topic.ts';
+import { untilLed } from './until-led.ts';
 import { WorkBoard } from './work-board.ts';
 
 /** Limit for the size of all states of a workspace. */

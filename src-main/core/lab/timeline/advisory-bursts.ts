@@ -1,4 +1,4 @@
-import type { Advisory } from '../../ground/session/advisory.ts';
+import type { Advisory } from '#domain/lab/advisory.ts';
 import { advisoryWords } from './advisory-words.ts';
 import type { Recorder } from './recorder.ts';
 

@@ -1,3 +1,4 @@
+import type { Advisory } from '#domain/lab/advisory.ts';
 import { explainElection } from '#domain/lab/election/explain.ts';
 import type { Election } from '#domain/lab/election/heard.ts';
 import type { NodeName } from '#domain/lab/node.ts';
@@ -5,7 +6,6 @@ import type { RaftGroup } from '#domain/lab/raft.ts';
 import type { TimelineEvent } from '#domain/lab/timeline.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
-import type { Advisory } from '../../ground/session/advisory.ts';
 import { electionText, withWhy } from './election-words.ts';
 import type { Recorder } from './recorder.ts';
 

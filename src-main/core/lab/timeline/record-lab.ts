@@ -1,4 +1,5 @@
 import { byWords } from '#domain/lab/actor-words.ts';
+import type { Advisory } from '#domain/lab/advisory.ts';
 import type { Election } from '#domain/lab/election/heard.ts';
 import type { Actor, NodeName, NodeState } from '#domain/lab/node.ts';
 import { streamGroupId } from '#domain/lab/raft-view.ts';
@@ -6,7 +7,6 @@ import type { RaftGroup } from '#domain/lab/raft.ts';
 import type { TimelineEvent } from '#domain/lab/timeline.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
 import type { Action } from '../../ground/serve/act.ts';
-import type { Advisory } from '../../ground/session/advisory.ts';
 import type { LabListener } from '../cluster/lab-listener.ts';
 import { actionWords } from './action-words.ts';
 import { AdvisoryBursts } from './advisory-bursts.ts';

@@ -1,11 +1,11 @@
 import { isJetlabError, JetlabError, toErrorData, type ErrorData } from '#domain/errors.ts';
+import type { Advisory } from '#domain/lab/advisory.ts';
 import type { NodeName } from '#domain/lab/node.ts';
 import type { RaftGroup } from '#domain/lab/raft.ts';
 import { formatFew } from '#domain/text/count.ts';
 import { Jsz, type ConsumerDetail, type StreamDetail } from '../../../../broker/monitor/index.ts';
 import type { Cell } from '../../ground/serve/cell.ts';
 import type { AccountSession } from '../../ground/session/account-session.ts';
-import type { Advisory } from '../../ground/session/advisory.ts';
 import { findStreams, type Denied } from './find-streams.ts';
 import { groupOf, silentGroup } from './group-of.ts';
 import type { NodeAnswer } from './node-answers.ts';

@@ -4,10 +4,10 @@ import { clientUrls } from '#domain/lab/client-urls.ts';
 import type { SampleName } from '#domain/lesson/samples.ts';
 import { sample } from '../../../../contract/apps/teaching/sample.ts';
 import { serve, type Served } from '../../../ground/serve/serve.ts';
-import type { LabService } from '../../../lab/cluster/lab-service.ts';
+import type { Floors } from '../../app.ts';
 
 /** Starts and kills the sample programs. They end with the lab. */
-export function serveSamples(lab: LabService, entry: string): Served<typeof sample> {
+export function serveSamples(lab: Floors['lab'], entry: string): Served<typeof sample> {
   const running = new Map<SampleName, ChildProcess>();
   const kill = (only?: SampleName): void => {
     for (const [name, child] of running) if ((only ?? name) === name && running.delete(name)) child.kill('SIGKILL');

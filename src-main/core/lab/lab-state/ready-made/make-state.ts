@@ -4,7 +4,8 @@ import { newKvDraft } from '#domain/kv/kv-config.ts';
 import { EMPTY_DRAFT } from '#domain/message/empty-draft.ts';
 import type { PublishRunStatus } from '#domain/message/publish.ts';
 import type { Host } from '../../../../contract/index.ts';
-import { untilLed, whenTopic } from '../when-topic.ts';
+import { whenTopic } from '../../../../contract/when-topic.ts';
+import { untilLed } from '../until-led.ts';
 import type { WorkBoard } from '../work-board.ts';
 import type { ReadyMadeFile } from './ready-made-file.ts';
 

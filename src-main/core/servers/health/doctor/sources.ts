@@ -1,7 +1,7 @@
+import type { KeptLoss } from '#domain/consumer/retained.ts';
 import type { LogLine } from '#domain/lab/node.ts';
 import type { StreamSummary } from '#domain/stream/stream.ts';
 import type { ItemSource } from '../../../ground/serve/serve.ts';
-import type { LossBook } from '../../consumer/loss-book.ts';
 import type { AccountKeeper } from '../../site/account-keeper.ts';
 import type { Site } from '../../site/site.ts';
 
@@ -16,5 +16,5 @@ export interface Sources {
   /** The servers are Jetlab's own, so it may read their disks, and ask a consumer as a client does. */
   isOwn: boolean;
   /** What changes of consumers have deleted. */
-  losses: Pick<LossBook, 'of'>;
+  losses: { of(stream: string, consumer: string): KeptLoss[] };
 }

@@ -2,9 +2,9 @@ import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync }
 import { join } from 'node:path';
 import type { JetlabError } from '#domain/errors.ts';
 import { fileText } from '#domain/text/file-text.ts';
-import type { ReadYaml, YamlProblem } from '../../ground/workspace/files/yaml/read-yaml-file.ts';
-import { yamlText } from '../../ground/workspace/files/yaml/yaml-text.ts';
-import { watchFolder } from './watch-folder.ts';
+import { watchFolder } from '../watch-folder.ts';
+import type { ReadYaml, YamlProblem } from './read-yaml-file.ts';
+import { yamlText } from './yaml-text.ts';
 
 export interface ShelfEntry<T, Shipped> {
   /** `kill-versus-stop.yaml`. */

@@ -1,5 +1,5 @@
 import type { KvJob } from '#domain/kv/kv-bulk.ts';
-import type { Host } from '../../../../contract/index.ts';
+import type { Host } from './index.ts';
 
 /** Waits for the end of a change of many keys. */
 export function jobOver(host: Host, id: string): Promise<KvJob> {

@@ -1,0 +1,45 @@
+import type { NodeName } from './node.ts';
+
+export type AdvisoryKind =
+  | 'meta-leader-elected'
+  | 'stream-leader-elected'
+  | 'consumer-leader-elected'
+  | 'stream-quorum-lost'
+  | 'consumer-quorum-lost'
+  | 'stream-created'
+  | 'stream-updated'
+  | 'stream-deleted'
+  | 'consumer-created'
+  | 'consumer-deleted'
+  | 'consumer-paused'
+  | 'consumer-pinned'
+  | 'consumer-unpinned'
+  | 'max-deliveries'
+  | 'message-terminated'
+  | 'server-shutdown'
+  | 'server-lame-duck'
+  | 'server-out-of-storage'
+  | 'server-removed'
+  /** An advisory that Jetlab does not know; `facts.subject` has its subject. */
+  | 'other';
+
+export type FactValue = string | number | boolean | null;
+
+/** One advisory or system event of the servers, with Jetlab's names. */
+export interface Advisory {
+  /** The server's id of the event. Every connection gets the same one. */
+  id: string;
+  /** Time of the event, in milliseconds since the epoch. If the server does not send it, the time of receipt. */
+  at: number;
+  kind: AdvisoryKind;
+  /** The Raft group: `meta`, `stream/ORDERS`, `consumer/ORDERS/billing`. */
+  group: string | null;
+  stream: string | null;
+  consumer: string | null;
+  /** The elected leader, as the name of its node. */
+  leader: NodeName | null;
+  /** The server that shuts down or enters lame duck mode. */
+  node: NodeName | null;
+  /** All other fields, without nesting. */
+  facts: Record<string, FactValue>;
+}
