@@ -22,6 +22,9 @@ jobs:
         with: { node-version: 24, cache: npm }
       - run: npm ci
       - run: npm run check
+      - name: Install the Python client for the generated programs
+        if: runner.os == 'Linux'
+        run: pip install nats-py==2.15.0
       - name: Test under the real Electron with a display
         if: runner.os == 'Linux'
         run: npx install-electron && xvfb-run --auto-servernum npm test
@@ -31,3 +34,6 @@ jobs:
       - name: Install the archive and the git URL as a user does
         if: runner.os != 'Windows'
         run: npm run test:package
+      - name: Run the generated programs
+        if: runner.os == 'Linux'
+        run: npm run test:rare -- code/programs
