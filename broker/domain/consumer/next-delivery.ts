@@ -136,7 +136,8 @@ function unpaused(of: AskFacts): NextDelivery {
   const room = Math.max(0, window - (inFlight - (due.length - again)));
   const ready = again + Math.min(pending, room);
   const isPaced = config.replay_policy === 'original' || (config.rate_limit_bps ?? 0) > 0;
-  const least = isPaced ? Number(delivered.consumer_seq === 0) : of.isWhole ? Math.max(1, ready) : 1;
+  // Not even the first one is sure: a reset clears the count of deliveries, and the server keeps its pace.
+  const least = isPaced ? 0 : of.isWhole ? Math.max(1, ready) : 1;
   const isOpen = filtersOf(config).length === 0;
   // After a change of the filter, such a consumer delivers all messages, and the server still counts the last ones.
   const isLast = config.deliver_policy === 'last_per_subject';
