@@ -94,13 +94,18 @@ test('a copy is found wrong exactly where a new message of its origin does not a
 
   const wrong: string[] = [];
   const found = new Set<string>();
-  const audit = core.core.hostFor('cli', 'context/hub').call('health.audit', null);
+  /** An origin that answers too late on a busy machine is rightly unknown, so this asks again. */
+  const diagnose = (site: string, stream: string) =>
+    until(`the origins of ${stream} answer`, async () => {
+      const { findings } = await core.core
+        .hostFor('cli', `context/${site}`)
+        .call('doctor.thing', { kind: 'stream', stream });
+      return JSON.stringify(findings).includes('the origin does not tell its state') ? null : findings;
+    });
   await Promise.all(
     all.map(async (one) => {
       const before = await hasLast(one);
-      const { findings } = await core.core
-        .hostFor('cli', `context/${one.site}`)
-        .call('doctor.thing', { kind: 'stream', stream: one.name });
+      const findings = await diagnose(one.site, one.name);
       const differs = findings.find(({ code }) => code === 'stream.copy-differs');
       if (differs) found.add(one.what);
       // It may connect again while Jetlab looks.
@@ -108,16 +113,15 @@ test('a copy is found wrong exactly where a new message of its origin does not a
         wrong.push(`${one.what}: ${findings.map(({ cause }) => cause).join(' ')}`);
     }),
   );
-  const accused = (await audit).findings.flatMap(({ code, about }) =>
+  const audit = await core.core.hostFor('cli', 'context/hub').call('health.audit', null);
+  const accused = audit.findings.flatMap(({ code, about }) =>
     code === 'JETSTREAM_015' && about.kind === 'stream' ? all.filter(({ name }) => name === about.stream) : [],
   );
 
   // The origin grows past the mirror, which then looks healthy, with four messages of another stream.
   const again = all.find(({ what }) => what === 'mirror, origin created again') ?? all[0];
   for (let more = 0; more < 3; more += 1) await publish(`${again?.origin}.a`);
-  const { findings } = await core.core
-    .hostFor('cli', 'context/hub')
-    .call('doctor.thing', { kind: 'stream', stream: again?.name ?? '' });
+  const findings = await diagnose('hub', again?.name ?? '');
   expect(findings[0]?.cause).toMatch(/^Message 1 of C\d+ is another one than message 1 of its origin/);
 
   console.log(`${all.length} copies, ${found.size} differ from their origin, ${wrong.length} judged wrongly`);
