@@ -203,12 +203,14 @@ export const CONSUMERS: Record<string, Situation> = {
   'another tool took its filter away while a client waits': {
     is: 'consumer.unheard',
     severity: 'critical',
-    config: { filter_subject: 'X.none' },
+    config: { filter_subject: 'X.none', ack_policy: 'none' },
     arrange: async (at) => {
+      const delivered = async () => (await at.info()).delivered.stream_seq;
       await at.manager.consumers.update(at.stream, 'c', { filter_subject: '', filter_subjects: [] });
-      await at.pull(10, (message) => message.ackAck());
-      await at.ask({ batch: 1, expires: seconds(60) });
-      await at.publish('new');
+      await at.ask({ batch: 1_000, expires: seconds(300) });
+      await until('the client has the first messages', async () => (await delivered()) === 10);
+      // The request makes the server look once. On a busy machine that look can still find a later message.
+      await until('a message stays behind', async () => (await at.publish('new')).seq > (await delivered()));
     },
   },
   'another consumer of the work queue was faster': {

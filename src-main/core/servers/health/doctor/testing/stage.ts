@@ -7,6 +7,7 @@ import {
   type ConsumerConfig,
   type JetStreamManager,
   type JsMsg,
+  type PubAck,
   type StreamConfig,
 } from '@nats-io/jetstream';
 import { createInbox, type ConnectionOptions, type NatsConnection } from '@nats-io/transport-node';
@@ -75,7 +76,7 @@ export class Stage implements AsyncDisposable {
     return this.manager.consumers.add(this.stream, { ack_policy: AckPolicy.Explicit, durable_name: name, ...own });
   }
 
-  publish(subject: string, body: string | Uint8Array = '', options: object = {}): Promise<unknown> {
+  publish(subject: string, body: string | Uint8Array = '', options: object = {}): Promise<PubAck> {
     return jetstream(this.servers.connection).publish(`${this.stream}.${subject}`, body, {
       timeout: 20_000,
       ...options,
