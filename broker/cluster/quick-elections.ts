@@ -9,13 +9,14 @@ import { NodeMonitor, nodesAcross } from '../monitor/index.ts';
 
 /** Groups appear one after the other while the servers load their data. */
 const LOOK_MS = 30;
+const CALM_LOOK_MS = 90;
 /** A member that was asked begins its election within 0.8 s. Another request would begin this time anew. */
 const BEGINS_WITHIN_MS = 1_000;
 /** Servers notice a cut, and load their groups, within this time. */
 const CALM_MS = 1_000;
 const LONGEST_MS = 15_000;
 /** The share of the time that may be spent on reading answers, which grow with the number of streams. */
-const SHARE = 0.3;
+const SHARE = 0.1;
 
 export interface QuickElectionsOptions {
   sites: readonly LabSite[];
@@ -79,16 +80,25 @@ export class QuickElections {
     let seen = new Set<string>();
     while (!signal.aborted && this.#o.isAllowed()) {
       const startedAt = performance.now();
+      const spentBefore = this.#spentMs;
       const nodes = await this.#look();
       if (signal.aborted || !this.#o.isAllowed()) return;
       const { leaderless, votes } = earlyVotes(nodes ?? []);
-      for (const vote of votes) if (seen.has(vote.group + vote.seen)) this.#ask(vote);
+      for (const vote of votes) {
+        if (seen.has(vote.group + vote.seen)) this.#ask(vote);
+        else this.#connect(vote.to);
+      }
       seen = new Set(votes.map((vote) => vote.group + vote.seen));
-      const calmMs = startedAt - this.#stirredAt;
-      if (calmMs > (nodes !== null && leaderless.length === 0 ? CALM_MS : LONGEST_MS)) return;
-      const tookMs = performance.now() - startedAt;
-      await delay(Math.max(LOOK_MS, tookMs / SHARE - tookMs), undefined, { signal }).catch(() => undefined);
+      const isCalm = nodes !== null && leaderless.length === 0;
+      if (startedAt - this.#stirredAt > (isCalm ? CALM_MS : LONGEST_MS)) return;
+      // Not the time until the answers came: a server answers late while it loads, and then its groups are there.
+      const pauseMs = Math.max(isCalm ? CALM_LOOK_MS : LOOK_MS, (this.#spentMs - spentBefore) / SHARE);
+      await delay(pauseMs, undefined, { signal }).catch(() => undefined);
     }
+  }
+
+  get #spentMs(): number {
+    return [...this.#monitors.values()].reduce((sum, { spentMs }) => sum + spentMs, 0);
   }
 
   /** `null` unless every running node answers: one that does not could be a leader. */

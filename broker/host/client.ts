@@ -1,5 +1,6 @@
 import { fork, type ChildProcess } from 'node:child_process';
 import { closeSync, mkdirSync, openSync } from 'node:fs';
+import module from 'node:module';
 import { join } from 'node:path';
 import { JetlabError, type ErrorData } from '#domain/errors.ts';
 import type { LogLine } from '#domain/lab/node.ts';
@@ -68,7 +69,8 @@ export async function launchBrokerHost(options: LaunchOptions): Promise<BrokerHo
   const child = fork(options.entry, [options.runFile, String(process.pid), ...(options.temporary ?? [])], {
     execPath: process.execPath,
     execArgv: [],
-    env: { ...process.env, ELECTRON_RUN_AS_NODE: '1' },
+    // Compiled code is kept where this process keeps its own. Node 20 keeps none.
+    env: { NODE_COMPILE_CACHE: module.getCompileCacheDir?.(), ...process.env, ELECTRON_RUN_AS_NODE: '1' },
     detached: true,
     serialization: 'advanced',
     stdio: ['ignore', log, log, 'ipc'],

@@ -1,7 +1,7 @@
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { cacheDir } from '../../broker/provision/index.ts';
+import { cacheDir } from '../../broker/provision/cache-dir.ts';
 import { BuildFailed, ensureBuilt } from './built-app.ts';
 import { whyNoWindow } from './choose-host.ts';
 import { fetchElectron, findElectron } from './electron-program.ts';
