@@ -36,19 +36,17 @@ const nothingUnused: Plugin = {
     }),
 };
 
-/**
- * What every command of `jetlab` loads is in two files, because each further one takes as long to load as a large one. Hosts and
- * `jetlab/cluster` use the first, too.
- */
-let always: Set<string> | null = null;
-const loadedAlways = (name: string, part: RegExp) => ({
-  debugName: name,
-  name: (id: string, context: Rolldown.ChunkingContext) => {
-    const first = resolve('src-main/cli/run.ts').replaceAll('\\', '/');
-    always ??= withImports(first, (one) => context.getModuleInfo(one)?.importedIds);
-    return always.has(id) && part.test(id) ? name : null;
-  },
-});
+/** One file for what an entry always loads, or for a part of that: a small file takes as long to load as a large one. */
+function loadedAlways(entry: string, name: string, part = /./) {
+  let always: Set<string> | null = null;
+  return {
+    debugName: name,
+    name: (id: string, context: Rolldown.ChunkingContext) => {
+      always ??= withImports(resolve(entry).replaceAll('\\', '/'), (one) => context.getModuleInfo(one)?.importedIds);
+      return always.has(id) && part.test(id) ? name : null;
+    },
+  };
+}
 
 const record = recordBuild(import.meta.dirname);
 
@@ -110,7 +108,11 @@ export default defineConfig({
           chunkFileNames: 'chunks/[name]-[hash].mjs',
           comments: false,
           codeSplitting: {
-            groups: [loadedAlways('common', /^(?!.*\/(src-main\/cli|node_modules)\/)/), loadedAlways('commands', /./)],
+            groups: [
+              // Hosts and `jetlab/cluster` use this one, too.
+              loadedAlways('src-main/cli/run.ts', 'common', /^(?!.*\/(src-main\/cli|node_modules)\/)/),
+              loadedAlways('src-main/cli/run.ts', 'commands'),
+            ],
           },
         },
         // Node 20 lacks these functions. A test of another project must not find them there because of Jetlab.
@@ -147,8 +149,16 @@ export default defineConfig({
           index: 'src-renderer/index.html',
           class: 'src-renderer/class.html',
         },
-        // What most screens share is one file. Without this, the first page loads 90 small ones, which are larger together.
-        output: { codeSplitting: { groups: [{ name: 'shared', minShareCount: 12 }] } },
+        // Without these groups, a window loads 100 small files before it shows anything.
+        output: {
+          codeSplitting: {
+            groups: [
+              // The page of a class has the tokens, too.
+              loadedAlways('src-renderer/main.tsx', 'window', /^(?!.*(tokens\.css|main\.tsx|modulepreload))/),
+              { name: 'shared', minShareCount: 4 },
+            ],
+          },
+        },
       },
     },
   },

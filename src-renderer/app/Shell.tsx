@@ -1,4 +1,4 @@
-import { Suspense, useEffect, useLayoutEffect, useRef, type RefObject } from 'react';
+import { useEffect, useLayoutEffect, useRef, type RefObject } from 'react';
 import { KeyTable } from '../actions/index.ts';
 import { APPS } from '../apps/index.ts';
 import { LabOnly, SiteLine } from '../features/connection/index.ts';
@@ -16,6 +16,7 @@ import { Slot } from '../state/slots.tsx';
 import { useView } from '../state/view.ts';
 import { cx } from '../ui/cx.ts';
 import { Dialog } from '../ui/Dialog.tsx';
+import { WhenLoaded } from '../ui/lazy-part.tsx';
 import { LiveAnnouncer } from '../ui/LiveAnnouncer.tsx';
 import { cameFromLayer, isInLayer, useScreenFocus } from '../ui/screen-focus.ts';
 import { BarExtras } from '../ui/ScreenBar.tsx';
@@ -76,10 +77,10 @@ export function Shell() {
           <ErrorBoundary what={`The ${screen.title} screen`} resetKey={screen.path}>
             <BarExtras value={FAULTS_SET}>
               <MomentGate title={screen.title} parts={partsOf(path)}>
-                <Suspense fallback={null}>
+                <WhenLoaded>
                   {Component ? <Component /> : <LabOnly title={screen.title} />}
                   <FocusTitle main={main} path={path} isFromLayer={isFromLayer} />
-                </Suspense>
+                </WhenLoaded>
               </MomentGate>
             </BarExtras>
           </ErrorBoundary>
@@ -200,5 +201,5 @@ function ShortcutSheet() {
 function DialogHost() {
   const open = useDialogs((state) => state.open);
   // The code of most dialogs comes when they open.
-  return open && <Suspense key={open.key}>{open.view(closeDialog)}</Suspense>;
+  return open && <WhenLoaded key={open.key}>{open.view(closeDialog)}</WhenLoaded>;
 }

@@ -9,7 +9,7 @@ import { MonitorScreen } from '../features/monitor/index.ts';
 import { ObjectsScreen } from '../features/object/index.ts';
 import { SettingsScreen } from '../features/settings/index.ts';
 import { StreamsScreen } from '../features/stream/index.ts';
-import { lazyScreen } from '../ui/lazy-screen.ts';
+import { lazyPart } from '../ui/lazy-part.tsx';
 
 const ofApps = APPS.flatMap((app) => app.screens ?? []);
 const hasLists = APPS.some((app) => app.labLists);
@@ -20,7 +20,7 @@ const lab: Screen = {
   icon: 'lab',
   keys: 'Mod+7',
   at: 'top',
-  component: lazyScreen(async () => (await import('./LabScreen.tsx')).LabScreen),
+  component: lazyPart(async () => (await import('./LabScreen.tsx')).LabScreen),
   isLabOnly: true,
 };
 

@@ -1,13 +1,13 @@
-import { lazy } from 'react';
 import { clientUrls } from '#domain/lab/client-urls.ts';
 import { openDialog } from '../../state/dialogs.ts';
 import type { World } from '../../state/world.ts';
 import { announce } from '../../ui/announcer.ts';
 import { copyText } from '../../ui/copy-text.ts';
+import { lazyPart } from '../../ui/lazy-part.tsx';
 import { toast } from '../../ui/toasts.ts';
 import { defineAction } from '../action.ts';
 
-const LoseAllDialog = lazy(async () => ({ default: (await import('./LoseAllDialog.tsx')).LoseAllDialog }));
+const LoseAllDialog = lazyPart(async () => (await import('./LoseAllDialog.tsx')).LoseAllDialog);
 
 const isRunning = (world: World) => world.lab?.nodes.some((node) => node.state.at !== 'stopped') ?? false;
 

@@ -1,4 +1,3 @@
-import { lazy } from 'react';
 import { isAllowed, NODE_ACTS, type NodeAction } from '#domain/lab/acts.ts';
 import { DEFAULT_BOUND_MS } from '#domain/lab/fault-bound.ts';
 import { writeFaultCommand } from '#domain/lab/fault-command.ts';
@@ -7,9 +6,10 @@ import { formatLength } from '#domain/text/elapsed.ts';
 import { openDialog } from '../../state/dialogs.ts';
 import { useFaultBound } from '../../state/fault-bound.ts';
 import { nodeOf, type World } from '../../state/world.ts';
+import { lazyPart } from '../../ui/lazy-part.tsx';
 import { defineAction, type Action } from '../action.ts';
 
-const WipeDialog = lazy(async () => ({ default: (await import('./WipeDialog.tsx')).WipeDialog }));
+const WipeDialog = lazyPart(async () => (await import('./WipeDialog.tsx')).WipeDialog);
 
 /** What a node action acts on. */
 export interface OnNode {

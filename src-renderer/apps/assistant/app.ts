@@ -1,9 +1,9 @@
-import { lazy } from 'react';
+import { lazyPart } from '../../ui/lazy-part.tsx';
 import type { WindowApp } from '../app.ts';
 
 /** The lines that connect a coding assistant to the lab. */
 export const assistant: WindowApp = {
   slots: {
-    'settings.more': lazy(async () => ({ default: (await import('./AssistantSettings.tsx')).AssistantSettings })),
+    'settings.more': lazyPart(async () => (await import('./AssistantSettings.tsx')).AssistantSettings),
   },
 };

@@ -1,4 +1,4 @@
-import { lazyScreen } from '../../ui/lazy-screen.ts';
+import { lazyPart } from '../../ui/lazy-part.tsx';
 import type { WindowApp } from '../app.ts';
 import { designerOffers } from './designer-offers.tsx';
 import { plannedSubjects } from './planned-subjects.ts';
@@ -13,7 +13,7 @@ export const design: WindowApp = {
       icon: 'designer',
       keys: 'Mod+2',
       at: 'top',
-      component: lazyScreen(async () => (await import('./screen/DesignerScreen.tsx')).DesignerScreen),
+      component: lazyPart(async () => (await import('./screen/DesignerScreen.tsx')).DesignerScreen),
       also: ['namespace'],
     },
   ],

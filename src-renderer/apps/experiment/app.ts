@@ -1,12 +1,10 @@
-import { lazy } from 'react';
+import { lazyPart } from '../../ui/lazy-part.tsx';
 import type { LabList, WindowApp } from '../app.ts';
 import { experimentOffers } from './experiment-actions.tsx';
 import { isExperimentText, openExperimentText } from './open-text.ts';
 import { RunsMenu } from './RunsMenu.tsx';
 
-const screen: LabList['screen'] = lazy(async () => ({
-  default: (await import('./ExperimentsScreen.tsx')).ExperimentsScreen,
-}));
+const screen: LabList['screen'] = lazyPart(async () => (await import('./ExperimentsScreen.tsx')).ExperimentsScreen);
 
 /** Faults under load by a plan, with a verdict. */
 export const experiment: WindowApp = {

@@ -1,4 +1,4 @@
-import { Suspense, useState, type KeyboardEvent } from 'react';
+import { useState, type KeyboardEvent } from 'react';
 import { fieldNamesIn } from '#domain/request/secret-fields.ts';
 import type { ValueOf } from '../../../src-main/contract/index.ts';
 import { matches } from '../../actions/index.ts';
@@ -11,6 +11,7 @@ import { EmptyState } from '../../ui/EmptyState.tsx';
 import { ErrorNote } from '../../ui/ErrorNote.tsx';
 import { HoldButton } from '../../ui/HoldButton.tsx';
 import { Input } from '../../ui/Input.tsx';
+import { WhenLoaded } from '../../ui/lazy-part.tsx';
 import { Note } from '../../ui/Note.tsx';
 import { Select } from '../../ui/Select.tsx';
 import { toast } from '../../ui/toasts.ts';
@@ -147,7 +148,7 @@ function Conflict({ path, request, onClose }: { path: string; request: RequestTe
     onClose();
   };
   return (
-    <Suspense>
+    <WhenLoaded>
       <MergeDialog
         // The merge begins again if the file changes once more.
         key={theirs.version}
@@ -164,7 +165,7 @@ function Conflict({ path, request, onClose }: { path: string; request: RequestTe
       >
         Jetlab has not saved your text. The file is different from the one that you began with.
       </MergeDialog>
-    </Suspense>
+    </WhenLoaded>
   );
 }
 

@@ -1,4 +1,4 @@
-import { lazyScreen } from '../../ui/lazy-screen.ts';
+import { lazyPart } from '../../ui/lazy-part.tsx';
 import type { WindowApp } from '../app.ts';
 import { ProjectName } from './ProjectName.tsx';
 import { ProjectPanel } from './ProjectPanel.tsx';
@@ -9,7 +9,7 @@ export const project: WindowApp = {
   screens: [
     {
       ...{ path: 'requests', title: 'Requests', icon: 'send', keys: 'Mod+Shift+F', at: 'top' },
-      component: lazyScreen(async () => (await import('./RequestsScreen.tsx')).RequestsScreen),
+      component: lazyPart(async () => (await import('./RequestsScreen.tsx')).RequestsScreen),
     },
   ],
   offers: [requestOffers],

@@ -1,4 +1,4 @@
-import { lazy, useEffect, useState } from 'react';
+import { useEffect, useState } from 'react';
 import type { LabSnapshot } from '#domain/lab/lab.ts';
 import { ActionButton } from '../../actions/index.ts';
 import { startAll } from '../../actions/lab/index.ts';
@@ -6,6 +6,7 @@ import { useTopic } from '../../host/index.ts';
 import { partsOf, usePath } from '../../state/route.ts';
 import { useShown } from '../../state/shown.ts';
 import { EmptyState } from '../../ui/EmptyState.tsx';
+import { lazyPart } from '../../ui/lazy-part.tsx';
 import { ScreenBar } from '../../ui/ScreenBar.tsx';
 import { ElectionReplay } from '../election/index.ts';
 import { BootScreen } from './boot/BootScreen.tsx';
@@ -15,7 +16,7 @@ import { useLabFrame } from './lab-frame.ts';
 import { StageScreen } from './StageScreen.tsx';
 import { useCluster } from './use-cluster.ts';
 
-const RaftLogScreen = lazy(async () => ({ default: (await import('./raft-log/RaftLogScreen.tsx')).RaftLogScreen }));
+const RaftLogScreen = lazyPart(async () => (await import('./raft-log/RaftLogScreen.tsx')).RaftLogScreen);
 
 /** The Cluster screen: the stage, or a start, stop or failure screen while no cluster runs. */
 export function ClusterScreen() {

@@ -1,8 +1,8 @@
-import { Suspense } from 'react';
 import type { LabSnapshot } from '#domain/lab/lab.ts';
 import { useTopic } from '../../host/index.ts';
 import { useView } from '../../state/view.ts';
 import { Icon } from '../../ui/Icon.tsx';
+import { WhenLoaded } from '../../ui/lazy-part.tsx';
 import { SafeText } from '../../ui/SafeText.tsx';
 import { FailoverGuide } from '../failover/index.ts';
 import { useRttRecorder } from '../fault/index.ts';
@@ -36,7 +36,7 @@ export function StageScreen({ lab, isToldByEvents = false }: StageScreenProps) {
       <div className={styles.body}>
         <ClusterBar cluster={cluster} />
         <ClusterNotices cluster={cluster} />
-        <Suspense fallback={null}>{cluster.isLive && <FailoverGuide />}</Suspense>
+        <WhenLoaded>{cluster.isLive && <FailoverGuide />}</WhenLoaded>
         <Stage cluster={cluster} />
         {cluster.isLive && (isSlide ? <RoomPrograms /> : <ProgramLanes />)}
       </div>

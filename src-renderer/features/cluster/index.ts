@@ -1,5 +1,5 @@
+import { lazyPart } from '../../ui/lazy-part.tsx';
 /** The Cluster screen. */
-import { lazy } from 'react';
 
 export { clusterOffers, showRaftLogs } from './cluster-offers.ts';
 export { ClusterScreen } from './ClusterScreen.tsx';
@@ -7,6 +7,6 @@ export { ClusterScreen } from './ClusterScreen.tsx';
 export { useStageGroup } from './use-cluster.ts';
 /** @public for apps, which can be missing */
 export { useIsRoom } from './use-room.ts';
-export const RemoteClusterScreen = lazy(async () => ({
-  default: (await import('./remote/RemoteClusterScreen.tsx')).RemoteClusterScreen,
-}));
+export const RemoteClusterScreen = lazyPart(
+  async () => (await import('./remote/RemoteClusterScreen.tsx')).RemoteClusterScreen,
+);

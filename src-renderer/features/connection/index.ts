@@ -1,7 +1,7 @@
-import { lazyScreen } from '../../ui/lazy-screen.ts';
+import { lazyPart } from '../../ui/lazy-part.tsx';
 
 /** How applications reach the lab, and other clusters. Loaded when it is first shown. */
-export const ConnectionsScreen = lazyScreen(async () => (await import('./ConnectionsScreen.tsx')).ConnectionsScreen);
+export const ConnectionsScreen = lazyPart(async () => (await import('./ConnectionsScreen.tsx')).ConnectionsScreen);
 export { SiteDot } from './SiteDot.tsx';
 export { UnlockedChip } from './UnlockedChip.tsx';
 export { LabOnly, SiteLine } from './SiteLine.tsx';

@@ -1,4 +1,3 @@
-import { lazy } from 'react';
 import { toErrorData } from '#domain/errors.ts';
 import { shellWord } from '#domain/text/shell-word.ts';
 import { copyCommand, defineAction, offer, type Offer } from '../../actions/index.ts';
@@ -9,12 +8,13 @@ import type { World } from '../../state/world.ts';
 import { announce } from '../../ui/announcer.ts';
 import { ConfirmDialog } from '../../ui/ConfirmDialog.tsx';
 import { copyText } from '../../ui/copy-text.ts';
+import { lazyPart } from '../../ui/lazy-part.tsx';
 import { toast } from '../../ui/toasts.ts';
 import { diagnose } from '../doctor/index.ts';
 import { KeeperLossNote } from './KeeperLossNote.tsx';
 
-const PauseDialog = lazy(async () => ({ default: (await import('./dialogs/PauseDialog.tsx')).PauseDialog }));
-const ResetDialog = lazy(async () => ({ default: (await import('./dialogs/ResetDialog.tsx')).ResetDialog }));
+const PauseDialog = lazyPart(async () => (await import('./dialogs/PauseDialog.tsx')).PauseDialog);
+const ResetDialog = lazyPart(async () => (await import('./dialogs/ResetDialog.tsx')).ResetDialog);
 
 /** The consumer that an action acts on. */
 export interface OnConsumer {

@@ -1,12 +1,12 @@
-import { lazy } from 'react';
 import { writeFaultCommand } from '#domain/lab/fault-command.ts';
 import type { NodeName } from '#domain/lab/node.ts';
 import { defineAction } from '../../actions/index.ts';
 import { openDialog } from '../../state/dialogs.ts';
 import { nodeOf, type World } from '../../state/world.ts';
+import { lazyPart } from '../../ui/lazy-part.tsx';
 
-const DamageDialog = lazy(async () => ({ default: (await import('./DamageDialog.tsx')).DamageDialog }));
-const RollBackDialog = lazy(async () => ({ default: (await import('./RollBackDialog.tsx')).RollBackDialog }));
+const DamageDialog = lazyPart(async () => (await import('./DamageDialog.tsx')).DamageDialog);
+const RollBackDialog = lazyPart(async () => (await import('./RollBackDialog.tsx')).RollBackDialog);
 
 interface OnDisk {
   node: NodeName;

@@ -1,4 +1,4 @@
-import { lazy } from 'react';
+import { lazyPart } from '../../ui/lazy-part.tsx';
 
 /** What is wrong with the cluster, marked where its things are listed. */
 export { AlertSettings } from './AlertSettings.tsx';
@@ -9,4 +9,4 @@ export { openThing } from './things.tsx';
 export { useWorst } from './use-health.ts';
 
 /** Loaded when it is first shown. */
-export const HealthTab = lazy(async () => ({ default: (await import('./HealthTab.tsx')).HealthTab }));
+export const HealthTab = lazyPart(async () => (await import('./HealthTab.tsx')).HealthTab);

@@ -1,15 +1,14 @@
-import { lazy } from 'react';
-import { lazyScreen } from '../../ui/lazy-screen.ts';
+import { lazyPart } from '../../ui/lazy-part.tsx';
 
 /** Key-value buckets. */
 export { kvOffers } from './kv-actions.tsx';
 
 /** Loaded when it is first shown. */
-export const KvScreen = lazyScreen(async () => (await import('./KvScreen.tsx')).KvScreen);
+export const KvScreen = lazyPart(async () => (await import('./KvScreen.tsx')).KvScreen);
 
 /**
  * For a conflict of any text. Loaded at the first one, so it needs a `Suspense` around it.
  *
  * @public for apps, which can be missing
  */
-export const MergeDialog = lazy(async () => ({ default: (await import('./entry/MergeDialog.tsx')).MergeDialog }));
+export const MergeDialog = lazyPart(async () => (await import('./entry/MergeDialog.tsx')).MergeDialog);

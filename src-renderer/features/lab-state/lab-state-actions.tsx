@@ -1,14 +1,14 @@
-import { lazy } from 'react';
 import { LAB_SIZES, NAMED_SHAPES, sitesOf, type LabShape } from '#domain/lab/lab-shape.ts';
 import type { LabSnapshot } from '#domain/lab/lab.ts';
 import { defineAction, offer, type Offer } from '../../actions/index.ts';
 import { openDialog } from '../../state/dialogs.ts';
 import type { World } from '../../state/world.ts';
 import { counted } from '../../ui/figures.ts';
+import { lazyPart } from '../../ui/lazy-part.tsx';
 
-const LabStatesDialog = lazy(async () => ({ default: (await import('./LabStatesDialog.tsx')).LabStatesDialog }));
-const ResizeDialog = lazy(async () => ({ default: (await import('./ResizeDialog.tsx')).ResizeDialog }));
-const SaveStateDialog = lazy(async () => ({ default: (await import('./SaveStateDialog.tsx')).SaveStateDialog }));
+const LabStatesDialog = lazyPart(async () => (await import('./LabStatesDialog.tsx')).LabStatesDialog);
+const ResizeDialog = lazyPart(async () => (await import('./ResizeDialog.tsx')).ResizeDialog);
+const SaveStateDialog = lazyPart(async () => (await import('./SaveStateDialog.tsx')).SaveStateDialog);
 
 export const saveLabState = defineAction({
   id: 'labState.save',

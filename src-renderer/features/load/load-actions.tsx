@@ -1,4 +1,3 @@
-import { lazy } from 'react';
 import { isBucketStream } from '#domain/stream/bucket-stream.ts';
 import { shellWord } from '#domain/text/shell-word.ts';
 import { defineAction, offer, type Offer } from '../../actions/index.ts';
@@ -6,8 +5,9 @@ import { openDialog } from '../../state/dialogs.ts';
 import { isLoadActive } from '../../state/load.ts';
 import type { World } from '../../state/world.ts';
 import { count } from '../../ui/figures.ts';
+import { lazyPart } from '../../ui/lazy-part.tsx';
 
-const LoadDialog = lazy(async () => ({ default: (await import('./LoadDialog.tsx')).LoadDialog }));
+const LoadDialog = lazyPart(async () => (await import('./LoadDialog.tsx')).LoadDialog);
 
 /** The stream for the load; `null` lets the user choose in the dialog. */
 export interface OnLoad {

@@ -1,5 +1,5 @@
-import { lazy } from 'react';
+import { lazyPart } from '../../ui/lazy-part.tsx';
 
 /** Messages of a stream. */
-export const MessagesTab = lazy(async () => ({ default: (await import('./MessagesTab.tsx')).MessagesTab }));
+export const MessagesTab = lazyPart(async () => (await import('./MessagesTab.tsx')).MessagesTab);
 export { messageOffers } from './message-actions.tsx';

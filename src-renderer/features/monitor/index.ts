@@ -1,4 +1,4 @@
-import { lazyScreen } from '../../ui/lazy-screen.ts';
+import { lazyPart } from '../../ui/lazy-part.tsx';
 
 /** Logs, connections and configuration of all nodes. */
 export { rttWords } from './connections-view.ts';
@@ -6,4 +6,4 @@ export { ConfigView } from './ConfigView.tsx';
 export { LogView } from './LogView.tsx';
 
 /** Loaded when it is first shown. */
-export const MonitorScreen = lazyScreen(async () => (await import('./MonitorScreen.tsx')).MonitorScreen);
+export const MonitorScreen = lazyPart(async () => (await import('./MonitorScreen.tsx')).MonitorScreen);

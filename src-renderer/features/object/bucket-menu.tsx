@@ -1,4 +1,3 @@
-import { lazy } from 'react';
 import type { ObjectBucketSummary } from '#domain/object/object.ts';
 import { runAction, type useToolsNow } from '../../actions/index.ts';
 import { callOrTell } from '../../actions/toast-refusal.ts';
@@ -6,18 +5,17 @@ import type { HostClient } from '../../host/index.ts';
 import { openDialog } from '../../state/dialogs.ts';
 import { streamPath } from '../../state/paths.ts';
 import { currentSite, navigate } from '../../state/route.ts';
+import { lazyPart } from '../../ui/lazy-part.tsx';
 import type { MenuGroup } from '../../ui/Menu.tsx';
 import { openCopyDialog } from '../connection/index.ts';
 import { diagnose } from '../doctor/index.ts';
 
-const BucketDialog = lazy(async () => ({ default: (await import('./BucketDialog.tsx')).BucketDialog }));
-const ExportDialog = lazy(async () => ({ default: (await import('./ExportDialog.tsx')).ExportDialog }));
-const LeftoversDialog = lazy(async () => ({ default: (await import('./LeftoversDialog.tsx')).LeftoversDialog }));
-const LinkBucketDialog = lazy(async () => ({ default: (await import('./LinkBucketDialog.tsx')).LinkBucketDialog }));
-const RemoveBucketDialog = lazy(async () => ({
-  default: (await import('./RemoveBucketDialog.tsx')).RemoveBucketDialog,
-}));
-const SealBucketDialog = lazy(async () => ({ default: (await import('./SealBucketDialog.tsx')).SealBucketDialog }));
+const BucketDialog = lazyPart(async () => (await import('./BucketDialog.tsx')).BucketDialog);
+const ExportDialog = lazyPart(async () => (await import('./ExportDialog.tsx')).ExportDialog);
+const LeftoversDialog = lazyPart(async () => (await import('./LeftoversDialog.tsx')).LeftoversDialog);
+const LinkBucketDialog = lazyPart(async () => (await import('./LinkBucketDialog.tsx')).LinkBucketDialog);
+const RemoveBucketDialog = lazyPart(async () => (await import('./RemoveBucketDialog.tsx')).RemoveBucketDialog);
+const SealBucketDialog = lazyPart(async () => (await import('./SealBucketDialog.tsx')).SealBucketDialog);
 
 interface BucketMenuContext {
   host: HostClient;

@@ -1,7 +1,7 @@
-import { lazyScreen } from '../../ui/lazy-screen.ts';
+import { lazyPart } from '../../ui/lazy-part.tsx';
 
 /** Object stores. */
 export { objectOffers } from './object-actions.tsx';
 
 /** Loaded when it is first shown. */
-export const ObjectsScreen = lazyScreen(async () => (await import('./ObjectsScreen.tsx')).ObjectsScreen);
+export const ObjectsScreen = lazyPart(async () => (await import('./ObjectsScreen.tsx')).ObjectsScreen);

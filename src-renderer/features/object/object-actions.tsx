@@ -1,12 +1,12 @@
-import { lazy } from 'react';
 import { defineAction, offer, type Offer } from '../../actions/index.ts';
 import { openDialog } from '../../state/dialogs.ts';
 import { navigate } from '../../state/route.ts';
 import type { World } from '../../state/world.ts';
 import { bytes } from '../../ui/figures.ts';
+import { lazyPart } from '../../ui/lazy-part.tsx';
 import { bucketPath } from './object-path.ts';
 
-const BucketDialog = lazy(async () => ({ default: (await import('./BucketDialog.tsx')).BucketDialog }));
+const BucketDialog = lazyPart(async () => (await import('./BucketDialog.tsx')).BucketDialog);
 
 interface OnBucket {
   bucket: string;

@@ -1,4 +1,3 @@
-import { lazy } from 'react';
 import type { ObjectEntry } from '#domain/object/object.ts';
 import { shellWord } from '#domain/text/shell-word.ts';
 import { copyCommand } from '../../actions/index.ts';
@@ -6,10 +5,11 @@ import { callOrTell } from '../../actions/toast-refusal.ts';
 import type { HostClient } from '../../host/index.ts';
 import { openDialog } from '../../state/dialogs.ts';
 import { worldOf } from '../../state/world.ts';
+import { lazyPart } from '../../ui/lazy-part.tsx';
 import type { MenuGroup } from '../../ui/Menu.tsx';
 
-const CopyObjectDialog = lazy(async () => ({ default: (await import('./CopyObjectDialog.tsx')).CopyObjectDialog }));
-const EditObjectDialog = lazy(async () => ({ default: (await import('./EditObjectDialog.tsx')).EditObjectDialog }));
+const CopyObjectDialog = lazyPart(async () => (await import('./CopyObjectDialog.tsx')).CopyObjectDialog);
+const EditObjectDialog = lazyPart(async () => (await import('./EditObjectDialog.tsx')).EditObjectDialog);
 
 interface ObjectMenuContext {
   host: HostClient;

@@ -1,4 +1,4 @@
-import { lazy } from 'react';
+import { lazyPart } from '../../ui/lazy-part.tsx';
 
 /** A ring around the element that Jetlab points at. */
 export { usePointed } from './pointed.ts';
@@ -6,4 +6,4 @@ export { usePointed } from './pointed.ts';
 export { uncover } from './uncover.ts';
 
 /** Loaded when it is first shown. */
-export const PointRing = lazy(async () => ({ default: (await import('./PointRing.tsx')).PointRing }));
+export const PointRing = lazyPart(async () => (await import('./PointRing.tsx')).PointRing);

@@ -1,13 +1,13 @@
-import { lazy } from 'react';
 import type { WatchedProgram } from '#domain/program/program.ts';
 import { Trip, type TripKind } from '#domain/program/trip.ts';
 import { defineAction, offer, type Action, type Offer } from '../../actions/index.ts';
 import { openDialog } from '../../state/dialogs.ts';
 import type { World } from '../../state/world.ts';
+import { lazyPart } from '../../ui/lazy-part.tsx';
 import { faultAction } from '../fault/index.ts';
 import { TRIP_WORDS } from './trip-choices.ts';
 
-const TripDialog = lazy(async () => ({ default: (await import('./TripDialog.tsx')).TripDialog }));
+const TripDialog = lazyPart(async () => (await import('./TripDialog.tsx')).TripDialog);
 
 interface OnProgram {
   program: WatchedProgram['name'];

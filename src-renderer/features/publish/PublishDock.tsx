@@ -1,16 +1,16 @@
-import { lazy, Suspense } from 'react';
+import { lazyPart, WhenLoaded } from '../../ui/lazy-part.tsx';
 import { usePublish } from './publish-store.ts';
 
-const PublishDrawer = lazy(async () => ({ default: (await import('./PublishDrawer.tsx')).PublishDrawer }));
+const PublishDrawer = lazyPart(async () => (await import('./PublishDrawer.tsx')).PublishDrawer);
 
 /** The drawer at the right of any screen, while it is open. */
 export function PublishDock() {
   const isOpen = usePublish((state) => state.isOpen);
   return (
     isOpen && (
-      <Suspense fallback={null}>
+      <WhenLoaded>
         <PublishDrawer />
-      </Suspense>
+      </WhenLoaded>
     )
   );
 }

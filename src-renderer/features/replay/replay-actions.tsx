@@ -1,15 +1,15 @@
-import { lazy } from 'react';
 import { defineAction, offer, type Offer } from '../../actions/index.ts';
 import { openDialog } from '../../state/dialogs.ts';
 import { useMoment } from '../../state/moment.ts';
 import { SPEEDS, useReplay } from '../../state/replay.ts';
 import { useTimeline } from '../../state/timeline.ts';
 import type { World } from '../../state/world.ts';
+import { lazyPart } from '../../ui/lazy-part.tsx';
 import { clock } from '../../ui/times.ts';
 import { chooseEvent, momentAfter, timeEnd, useTimeView } from '../timeline/index.ts';
 
-const MarkDialog = lazy(async () => ({ default: (await import('./MarkDialog.tsx')).MarkDialog }));
-const RecordingsDialog = lazy(async () => ({ default: (await import('./RecordingsDialog.tsx')).RecordingsDialog }));
+const MarkDialog = lazyPart(async () => (await import('./MarkDialog.tsx')).MarkDialog);
+const RecordingsDialog = lazyPart(async () => (await import('./RecordingsDialog.tsx')).RecordingsDialog);
 
 const inPast = () =>
   useMoment.getState().moment.at === 'past' || 'First choose a past moment on the timeline, or open a recording.';

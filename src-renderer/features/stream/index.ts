@@ -1,4 +1,4 @@
-import { lazyScreen } from '../../ui/lazy-screen.ts';
+import { lazyPart } from '../../ui/lazy-part.tsx';
 
 /** Streams of the cluster, and what deleting one of a bucket loses. */
 export { LossesView } from './dialogs/LossesView.tsx';
@@ -7,4 +7,4 @@ export { undoToast } from './snapshots/undo-toast.ts';
 export { newStream, ordersExample, streamOffers } from './stream-actions.tsx';
 
 /** Loaded when it is first shown. */
-export const StreamsScreen = lazyScreen(async () => (await import('./StreamsScreen.tsx')).StreamsScreen);
+export const StreamsScreen = lazyPart(async () => (await import('./StreamsScreen.tsx')).StreamsScreen);

@@ -1,4 +1,3 @@
-import { lazy } from 'react';
 import type { StreamConfig } from '#domain/stream/config/index.ts';
 import { shellWord } from '#domain/text/shell-word.ts';
 import { defineAction, offer, type Offer } from '../../actions/index.ts';
@@ -9,14 +8,13 @@ import type { World } from '../../state/world.ts';
 import { announce } from '../../ui/announcer.ts';
 import { copyText } from '../../ui/copy-text.ts';
 import { bytes, counted } from '../../ui/figures.ts';
+import { lazyPart } from '../../ui/lazy-part.tsx';
 import { toast } from '../../ui/toasts.ts';
 
-const DeleteStreamDialog = lazy(async () => ({
-  default: (await import('./dialogs/DeleteStreamDialog.tsx')).DeleteStreamDialog,
-}));
-const PurgeDialog = lazy(async () => ({ default: (await import('./dialogs/PurgeDialog.tsx')).PurgeDialog }));
-const SealDialog = lazy(async () => ({ default: (await import('./dialogs/SealDialog.tsx')).SealDialog }));
-const BackupDialog = lazy(async () => ({ default: (await import('./snapshots/BackupDialog.tsx')).BackupDialog }));
+const DeleteStreamDialog = lazyPart(async () => (await import('./dialogs/DeleteStreamDialog.tsx')).DeleteStreamDialog);
+const PurgeDialog = lazyPart(async () => (await import('./dialogs/PurgeDialog.tsx')).PurgeDialog);
+const SealDialog = lazyPart(async () => (await import('./dialogs/SealDialog.tsx')).SealDialog);
+const BackupDialog = lazyPart(async () => (await import('./snapshots/BackupDialog.tsx')).BackupDialog);
 
 /** The stream that an action acts on. */
 export interface OnStream {

@@ -1,10 +1,10 @@
-import { lazy } from 'react';
 import { defineAction, offer, type Offer } from '../../actions/index.ts';
 import { openDialog } from '../../state/dialogs.ts';
 import type { World } from '../../state/world.ts';
+import { lazyPart } from '../../ui/lazy-part.tsx';
 
-const ExportDialog = lazy(async () => ({ default: (await import('./ExportDialog.tsx')).ExportDialog }));
-const ImportDialog = lazy(async () => ({ default: (await import('./ImportDialog.tsx')).ImportDialog }));
+const ExportDialog = lazyPart(async () => (await import('./ExportDialog.tsx')).ExportDialog);
+const ImportDialog = lazyPart(async () => (await import('./ImportDialog.tsx')).ImportDialog);
 
 interface OnStream {
   stream: string;

@@ -1,10 +1,10 @@
-import { lazy } from 'react';
 import type { NodeName } from '#domain/lab/node.ts';
 import { defineAction, offer, type Offer } from '../../actions/index.ts';
 import { openDialog } from '../../state/dialogs.ts';
 import type { World } from '../../state/world.ts';
+import { lazyPart } from '../../ui/lazy-part.tsx';
 
-const VersionDialog = lazy(async () => ({ default: (await import('./VersionDialog.tsx')).VersionDialog }));
+const VersionDialog = lazyPart(async () => (await import('./VersionDialog.tsx')).VersionDialog);
 
 /** `null` is every node. */
 export const changeVersion = defineAction<{ node: NodeName | null }>({

@@ -1,11 +1,12 @@
-import { lazy, Suspense, type CSSProperties } from 'react';
+import type { CSSProperties } from 'react';
+import { lazyPart, WhenLoaded } from '../lazy-part.tsx';
 import styles from './CodeEditor.module.css';
 import type { CodeEditorProps } from './editor-text.ts';
 
 const LINE_PX = 19;
 const PADDING_PX = 16;
 
-const LoadedEditor = lazy(() => import('./LoadedEditor.tsx'));
+const LoadedEditor = lazyPart(async () => (await import('./LoadedEditor.tsx')).LoadedEditor);
 
 /** An editor for code: CodeMirror, loaded when the first one is shown. Tab leaves it; Ctrl F searches. */
 export function CodeEditor(props: CodeEditorProps) {
@@ -13,7 +14,7 @@ export function CodeEditor(props: CodeEditorProps) {
   const height: CSSProperties = lines === undefined ? {} : { flex: 'none', height: lines * LINE_PX + PADDING_PX };
   return (
     <div className={styles.frame} style={height}>
-      <Suspense
+      <WhenLoaded
         fallback={
           <pre className={styles.waiting} data-loading>
             {props.value.slice(0, 20_000)}
@@ -21,7 +22,7 @@ export function CodeEditor(props: CodeEditorProps) {
         }
       >
         <LoadedEditor {...props} />
-      </Suspense>
+      </WhenLoaded>
     </div>
   );
 }

@@ -21,7 +21,7 @@ const labelled = (label: string) =>
 /**
  * CodeMirror in a shadow root: its style sheets are then adopted objects, which a policy without inline styles allows.
  */
-export default function LoadedEditor({
+export function LoadedEditor({
   label,
   value,
   onChange,

@@ -1,4 +1,4 @@
-import { lazy } from 'react';
+import { lazyPart } from '../../../ui/lazy-part.tsx';
 
 /** Entry of the feature: its part of the Lab screen, the panel next to the screens, and its palette entries. */
 export { backStep, doForMe, foldPanel, lessonOffers, nextStep } from './lesson-actions.ts';
@@ -7,4 +7,4 @@ export { LessonDock } from './panel/LessonDock.tsx';
 export { ToFailoverLesson, ToLessons } from './ToLessons.tsx';
 
 /* Loaded when it is first shown. */
-export const LessonsScreen = lazy(async () => ({ default: (await import('./list/LessonsScreen.tsx')).LessonsScreen }));
+export const LessonsScreen = lazyPart(async () => (await import('./list/LessonsScreen.tsx')).LessonsScreen);

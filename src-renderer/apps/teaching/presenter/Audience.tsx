@@ -1,7 +1,8 @@
-import { Suspense, type ComponentType } from 'react';
+import type { ComponentType } from 'react';
 import { TimelineDock } from '../../../features/timeline/index.ts';
 import { useTopic } from '../../../host/index.ts';
 import { usePath } from '../../../state/route.ts';
+import { WhenLoaded } from '../../../ui/lazy-part.tsx';
 import { useSize } from '../../../ui/use-size.ts';
 import { LectureCard, SceneFigures, showsFigures } from '../lecture/index.ts';
 import { useRootMark } from '../use-root-mark.ts';
@@ -28,10 +29,10 @@ export function Audience({ screen: Screen, title }: { screen: ComponentType; tit
     <div ref={ref} className={styles.window}>
       <div className={styles.audience} style={{ zoom: Math.min(width / SLIDE.width, height / SLIDE.height) || 1 }}>
         <main className="fill-row" aria-label={title} inert>
-          <Suspense fallback={null}>{run && hasFigures ? <SceneFigures run={run} /> : <Screen />}</Suspense>
-          <Suspense fallback={null}>
+          <WhenLoaded>{run && hasFigures ? <SceneFigures run={run} /> : <Screen />}</WhenLoaded>
+          <WhenLoaded>
             <LectureCard hasFigures={!hasFigures} />
-          </Suspense>
+          </WhenLoaded>
         </main>
         {following === 'same' ? (
           <CaptionRow />

@@ -1,9 +1,9 @@
-import { lazy, Suspense } from 'react';
 import { usePointed } from '../../../features/point/index.ts';
 import { useTopic } from '../../../host/index.ts';
 import { useMoment } from '../../../state/moment.ts';
 import { usePresenter } from '../../../state/presenter.ts';
 import { usePath } from '../../../state/route.ts';
+import { lazyPart, WhenLoaded } from '../../../ui/lazy-part.tsx';
 import { LectureCard, SceneFigures, showsFigures, useLectureStage } from '../lecture/index.ts';
 import { useRootMark } from '../use-root-mark.ts';
 import { Blank } from './Blank.tsx';
@@ -11,7 +11,7 @@ import { useClicker } from './use-clicker.ts';
 import { useLead } from './use-lead.ts';
 import { useSpotlight } from './use-spotlight.ts';
 
-const PresenterPanel = lazy(async () => ({ default: (await import('./PresenterPanel.tsx')).PresenterPanel }));
+const PresenterPanel = lazyPart(async () => (await import('./PresenterPanel.tsx')).PresenterPanel);
 
 /** The presenter panel, the scene where this is the only screen, and the link to the audience windows. */
 export function PresenterDock() {
@@ -35,19 +35,19 @@ export function PresenterDock() {
   );
   return (
     <>
-      <Suspense fallback={null}>{showsScene && hasFigures && <SceneFigures run={lecture} />}</Suspense>
+      <WhenLoaded>{showsScene && hasFigures && <SceneFigures run={lecture} />}</WhenLoaded>
       {/* The presenter can use a panel next to the stage, which the audience does not see. */}
       {!isPresenting && <Blank says />}
       {/* Without a second screen, the room sees this window. */}
       {showsScene && (
-        <Suspense fallback={null}>
+        <WhenLoaded>
           <LectureCard hasFigures={!hasFigures} />
-        </Suspense>
+        </WhenLoaded>
       )}
       {isPresenting && (
-        <Suspense fallback={null}>
+        <WhenLoaded>
           <PresenterPanel audience={audience} />
-        </Suspense>
+        </WhenLoaded>
       )}
     </>
   );

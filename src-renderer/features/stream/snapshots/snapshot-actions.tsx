@@ -1,13 +1,13 @@
-import { lazy } from 'react';
 import type { Snapshot } from '#domain/stream/snapshot.ts';
 import { defineAction } from '../../../actions/index.ts';
 import { openDialog } from '../../../state/dialogs.ts';
 import { streamPath } from '../../../state/paths.ts';
 import { navigate } from '../../../state/route.ts';
 import { counted } from '../../../ui/figures.ts';
+import { lazyPart } from '../../../ui/lazy-part.tsx';
 import { toast } from '../../../ui/toasts.ts';
 
-const UndoDialog = lazy(async () => ({ default: (await import('./UndoDialog.tsx')).UndoDialog }));
+const UndoDialog = lazyPart(async () => (await import('./UndoDialog.tsx')).UndoDialog);
 
 type OnSnapshot = Pick<Snapshot, 'id' | 'stream' | 'messages' | 'before'>;
 

@@ -1,10 +1,11 @@
-import { lazy, Suspense, useEffect, useRef } from 'react';
+import { useEffect, useRef } from 'react';
 import type { LessonRun } from '#domain/lesson/lesson.ts';
 import { useTopic } from '../../../../host/index.ts';
 import { announce } from '../../../../ui/announcer.ts';
+import { lazyPart, WhenLoaded } from '../../../../ui/lazy-part.tsx';
 import { toast } from '../../../../ui/toasts.ts';
 
-const LessonPanel = lazy(async () => ({ default: (await import('./LessonPanel.tsx')).LessonPanel }));
+const LessonPanel = lazyPart(async () => (await import('./LessonPanel.tsx')).LessonPanel);
 
 /** The column next to every screen while a lesson is open. */
 export function LessonDock() {
@@ -12,9 +13,9 @@ export function LessonDock() {
   useEnd(run);
   return (
     run && (
-      <Suspense fallback={null}>
+      <WhenLoaded>
         <LessonPanel run={run} />
-      </Suspense>
+      </WhenLoaded>
     )
   );
 }

@@ -1,4 +1,4 @@
-import { Suspense, useCallback, useEffect, useRef, useState } from 'react';
+import { useCallback, useEffect, useRef, useState } from 'react';
 import type { PointName } from '#domain/lab/points.ts';
 import type { LessonRun } from '#domain/lesson/lesson.ts';
 import { groupId } from '#domain/lesson/names.ts';
@@ -9,6 +9,7 @@ import { useView } from '../../../../state/view.ts';
 import { cx } from '../../../../ui/cx.ts';
 import { Icon } from '../../../../ui/Icon.tsx';
 import { IconButton } from '../../../../ui/IconButton.tsx';
+import { WhenLoaded } from '../../../../ui/lazy-part.tsx';
 import { SafeText } from '../../../../ui/SafeText.tsx';
 import { useRootMark } from '../../use-root-mark.ts';
 import { foldPanel } from '../lesson-actions.ts';
@@ -73,9 +74,9 @@ export function LessonPanel({ run }: { run: LessonRun }) {
         )}
       </aside>
       {point !== null && (
-        <Suspense fallback={null}>
+        <WhenLoaded>
           <PointRing points={wayTo(point)} label={`Step ${run.index + 1}`} onTaken={take} />
-        </Suspense>
+        </WhenLoaded>
       )}
     </>
   );

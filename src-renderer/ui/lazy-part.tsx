@@ -1,0 +1,34 @@
+import { lazy, Suspense, useSyncExternalStore, type ComponentType, type SuspenseProps } from 'react';
+
+const waiting = new Set<() => void>();
+let arrived = 0;
+
+/** A component whose code comes when it is first shown, or when `preload` asks for it. Needs a `WhenLoaded` around it. */
+export function lazyPart<Props>(load: () => Promise<ComponentType<Props>>) {
+  const part = lazy(async () => {
+    const component = await load();
+    // After React has got it.
+    setTimeout(tellArrival);
+    return { default: component };
+  });
+  return Object.assign(part, { preload: () => void load().catch(() => undefined) });
+}
+
+/**
+ * Shows its children as soon as the code of their lazy parts is there. By itself, React keeps a fallback for 300 ms, which
+ * suits a network. Jetlab's code comes from the disk.
+ */
+export function WhenLoaded(props: Pick<SuspenseProps, 'children' | 'fallback'>) {
+  useSyncExternalStore(onArrival, () => arrived);
+  return <Suspense {...props} />;
+}
+
+function tellArrival(): void {
+  arrived += 1;
+  for (const tell of waiting) tell();
+}
+
+function onArrival(tell: () => void): () => void {
+  waiting.add(tell);
+  return () => waiting.delete(tell);
+}
