@@ -2,16 +2,42 @@ import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
 
+/**
+ * Node runs the sources itself, as it does for `npm run dev`, and keeps their compiled code. Through Vite, which only the window
+ * needs, they take longer to load and to run.
+ */
+const byNode = {
+  experimental: { viteModuleRunner: false, nodeLoader: false },
+  env: { NODE_COMPILE_CACHE: join(import.meta.dirname, 'node_modules/.cache/compiled') },
+};
+
+/** Tests that need no server and no build. */
+function pure(name: string, folders: string, how = {}) {
+  return {
+    test: {
+      name,
+      ...how,
+      isolate: false,
+      setupFiles: ['scripts/test/seed.ts'],
+      include: [`${folders}/**/*.test.{ts,tsx}`],
+      exclude: ['**/*.server.test.ts', '**/*.long.test.ts', '**/*.predictions.test.ts', '**/node_modules/**'],
+      // Not one less than there are cores: on two that would be half of them.
+      maxWorkers: Math.max(2, availableParallelism() - 1),
+      // Patience for a busy machine: a test that hangs is found all the same.
+      testTimeout: 240_000,
+    },
+  };
+}
+
 /** Tests with real nats-server processes. */
 function onServers(name: string, include: string[], exclude: string[]) {
   return {
     test: {
       name,
+      ...byNode,
       isolate: false,
       globalSetup: 'scripts/test/built.ts',
       setupFiles: ['scripts/test/seed.ts', 'scripts/test/release-ports.ts'],
-      // Broker hosts and load processes run from their sources, hundreds of times.
-      env: { NODE_COMPILE_CACHE: join(import.meta.dirname, 'node_modules/.cache/compiled') },
       include,
       exclude: ['**/node_modules/**', ...exclude],
       testTimeout: 600_000,
@@ -54,19 +80,8 @@ const PREDICTIONS = [
 export default defineConfig({
   test: {
     projects: [
-      {
-        test: {
-          name: 'unit',
-          isolate: false,
-          setupFiles: ['scripts/test/seed.ts'],
-          include: ['{broker,src-main,src-renderer,scripts,resources}/**/*.test.{ts,tsx}'],
-          exclude: ['**/*.server.test.ts', '**/*.long.test.ts', '**/*.predictions.test.ts', '**/node_modules/**'],
-          // Not one less than there are cores: on two that would be half of them.
-          maxWorkers: Math.max(2, availableParallelism() - 1),
-          // Patience for a busy machine: a test that hangs is found all the same.
-          testTimeout: 240_000,
-        },
-      },
+      pure('unit', '{broker,src-main,scripts,resources}', byNode),
+      pure('window', 'src-renderer'),
       onServers(
         'server',
         ['{broker,src-main,scripts}/**/*.server.test.ts'],

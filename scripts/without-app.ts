@@ -162,7 +162,7 @@ async function passes(copy: string): Promise<boolean> {
     ['lint of the lists', tool('oxlint', '--deny-warnings', ...LISTS)],
     // The packages of the apps are still in package.json.
     ['dead code', tool('knip', '--no-progress', '--exclude', 'dependencies')],
-    ['unit tests', tool('vitest', 'run', '--project', 'unit', '--reporter', 'dot')],
+    ['unit tests', tool('vitest', 'run', '--project', 'unit', '--project', 'window', '--reporter', 'dot')],
     // Builds what it starts.
     [
       'build, start and end of a lab',

@@ -1,4 +1,3 @@
-import { fileURLToPath } from 'node:url';
 import type { NatsConnection } from '@nats-io/nats-core';
 import { isServerError } from '#domain/client-errors.ts';
 import type { FaultRecipe, Injection, NodeAim } from '#domain/lab/fault.ts';
@@ -7,7 +6,7 @@ import type { NodeName } from '#domain/lab/node.ts';
 import { translateServerError, type RequestContext } from '#domain/server-errors.ts';
 import { SYSTEM_USER } from '../config/index.ts';
 import { NO_LOGIN } from '../login/index.ts';
-import { startTestCluster, until, type TestCluster } from '../testing/index.ts';
+import { builtEntry, startTestCluster, until, type TestCluster } from '../testing/index.ts';
 import { ClusterStage, FaultDesk } from './index.ts';
 
 /** A real cluster and its faults, shared by all tests of a file. */
@@ -31,7 +30,7 @@ export class TestDesk implements AsyncDisposable {
       login: { user: SYSTEM_USER, password: lab.secrets.systemPassword },
       clientLogin: NO_LOGIN,
       loadNode: () => this.loadNode,
-      clientEntry: fileURLToPath(new URL('../fault-client/main.ts', import.meta.url)),
+      clientEntry: builtEntry('fault-client'),
       request: (subject, body, context) => this.request(subject, body, context),
       stepDown: (group, preferred) => this.#stepDown(group.id, group.leader, preferred),
     });

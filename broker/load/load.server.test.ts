@@ -1,14 +1,13 @@
 import { fork } from 'node:child_process';
 import { once } from 'node:events';
-import { fileURLToPath } from 'node:url';
 import { jetstream, jetstreamManager, type JetStreamManager } from '@nats-io/jetstream';
 import { expect, test } from 'vitest';
 import type { AckGap, LoadFigures, LoadPlan } from '#domain/lab/load.ts';
 import { NO_LOGIN } from '../login/index.ts';
-import { startTestCluster, until, type TestCluster } from '../testing/index.ts';
+import { builtEntry, startTestCluster, until, type TestCluster } from '../testing/index.ts';
 import { launchLoad, NO_FIGURES, type LoadEnd, type LoadHandle } from './index.ts';
 
-const ENTRY = fileURLToPath(new URL('./main.ts', import.meta.url));
+const ENTRY = builtEntry('load');
 
 interface WatchedLoad extends AsyncDisposable {
   handle: LoadHandle;

@@ -1,5 +1,6 @@
 /** Real clusters for the tests of every folder. */
-export { BROKER_HOST_ENTRY, startTestCluster, type TestCluster, type TestClusterOptions } from './test-cluster.ts';
+export { builtEntry } from './built-entry.ts';
+export { startTestCluster, type TestCluster, type TestClusterOptions } from './test-cluster.ts';
 export { startConfiguredCluster } from './configured-cluster.ts';
 export { ConfiguredServer } from './configured-server.ts';
 export { findTestBlock, releaseTestBlocks } from './free-block.ts';

@@ -2,7 +2,6 @@ import { randomBytes } from 'node:crypto';
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { connect, type NatsConnection } from '@nats-io/transport-node';
 import { LAB_USER } from '#domain/access/access.ts';
 import { DEFAULT_SIZE, sitesOf, type LabShape, type LabSite } from '#domain/lab/lab-shape.ts';
@@ -13,12 +12,10 @@ import type { QuickElections } from '../cluster/quick-elections.ts';
 import type { ClusterTimings } from '../cluster/timings.ts';
 import { SYSTEM_USER, type LabSecrets } from '../config/index.ts';
 import { launchBrokerHost, type BrokerHost } from '../host/client.ts';
+import { builtEntry } from './built-entry.ts';
 import { findTestBlock } from './free-block.ts';
 import { testServerProgram } from './server-program.ts';
 import { until } from './until.ts';
-
-/** The source file of the broker host. Node 24 runs TypeScript directly. */
-export const BROKER_HOST_ENTRY = fileURLToPath(new URL('../host/main.ts', import.meta.url));
 
 export interface TestClusterOptions {
   /** Three nodes by default. */
@@ -68,7 +65,7 @@ export class TestCluster implements AsyncDisposable {
     const dir = o.dir ?? (await mkdtemp(join(tmpdir(), 'jetlab-test-')));
     const runFile = join(dir, 'broker-host.json');
     const block = await findTestBlock(nodes, sites);
-    const host = await launchBrokerHost({ entry: BROKER_HOST_ENTRY, runFile, logDir: dir });
+    const host = await launchBrokerHost({ entry: builtEntry('broker-host'), runFile, logDir: dir });
     const secrets = { systemPassword: password(), routePassword: password() };
     const cluster = new Cluster({
       nodes,

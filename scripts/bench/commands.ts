@@ -3,7 +3,6 @@ import { once } from 'node:events';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { CliLab } from '../../src-main/cli/testing/run-cli.ts';
-import { ensureBuilt } from '../launch/built-app.ts';
 import { median } from './statistics.ts';
 
 const root = join(import.meta.dirname, '../..');
@@ -25,7 +24,6 @@ const COMMANDS = [
 
 /** How long a command takes against an empty program of the same Node, each beside the other. */
 export async function commands({ rounds }: { rounds: number }): Promise<object> {
-  await ensureBuilt(root);
   await using lab = await CliLab.up();
   await lab.run('stream', 'add', 'ORDERS', '--subjects', 'orders.>');
   await lab.run('kv', 'add', 'settings');

@@ -1,5 +1,4 @@
 import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import { jetstreamManager } from '@nats-io/jetstream';
 import type { LoadFigures } from '#domain/lab/load.ts';
@@ -8,7 +7,7 @@ import { SYSTEM_USER } from '../../broker/config/index.ts';
 import { launchLoad } from '../../broker/load/index.ts';
 import { NO_LOGIN } from '../../broker/login/index.ts';
 import { NodeMonitor } from '../../broker/monitor/index.ts';
-import { startTestCluster, until } from '../../broker/testing/index.ts';
+import { builtEntry, startTestCluster, until } from '../../broker/testing/index.ts';
 import { RaftEars } from '../../src-main/core/lab/cluster/election/raft-ears.ts';
 import { spread } from './statistics.ts';
 
@@ -41,7 +40,7 @@ export async function listening({ rounds, seconds }: { rounds: number; seconds: 
   );
   let figures: LoadFigures | null = null;
   const load = launchLoad({
-    entry: join(import.meta.dirname, '../../broker/load/main.ts'),
+    entry: builtEntry('load'),
     servers: lab.nodes.map((node) => ({ node, url: `nats://127.0.0.1:${lab.ports(node).client}` })),
     plan: { stream: 'BENCH', subjects: ['bench'], rate: RATE, size: PAYLOAD },
     runId: 'bench',

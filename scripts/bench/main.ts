@@ -2,6 +2,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { cpus, totalmem } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs, stripVTControlCharacters } from 'node:util';
+import { ensureBuilt } from '../launch/built-app.ts';
 import { appKilled } from './app-killed.ts';
 import { audit } from './audit.ts';
 import { checker } from './checker.ts';
@@ -101,6 +102,9 @@ if (unknown.length > 0) {
   console.error(`No measure ${unknown.join(', ')}. There are: ${Object.keys(measures).join(', ')}.`);
   process.exit(2);
 }
+
+// Labs and test clusters run from the build.
+await ensureBuilt(join(import.meta.dirname, '../..'));
 
 const report = {
   at: new Date().toISOString(),

@@ -78,6 +78,7 @@ function runnerOf(suite: Suite): string[] {
   }
   const reporters = ['--reporter=default', '--reporter=json', `--outputFile.json=${reportFile(suite)}`];
   const project = suite === 'package' ? ['long', '--fileParallelism', ...(rest.length > 0 ? [] : PACKAGED)] : [suite];
+  if (suite === 'unit') project.push('--project=window');
   // Who names files wants them wherever they belong.
   if (suite === 'server' && rest.length > 0) project.push('--project=cli', '--project=rare', '--project=predictions');
   return [packageBin(root, 'vitest'), 'run', '--project', ...project, ...reporters, ...rest];

@@ -1,8 +1,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
-import { fileURLToPath } from 'node:url';
 import { jetstream } from '@nats-io/jetstream';
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { ExperimentFile, ExperimentStep, PublisherSpec } from '#domain/experiment/experiment-file.ts';
+import { builtEntry } from '../../testing/built-entry.ts';
 import { forAllTests } from '../../testing/for-all-tests.ts';
 import { check } from '../check/check.ts';
 import { Evidence } from '../check/evidence.ts';
@@ -14,7 +14,7 @@ import { ExperimentRunner } from './experiment-runner.ts';
 import { openTestStage } from './open-test-stage.ts';
 import { RunBoard } from './run-board.ts';
 
-const ENTRY = fileURLToPath(new URL('../client/main.ts', import.meta.url));
+const ENTRY = builtEntry('experiment-clients');
 
 const bench = forAllTests(openTestStage);
 

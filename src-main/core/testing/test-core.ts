@@ -1,11 +1,11 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { pathToFileURL } from 'node:url';
 import { connect, type ConnectionOptions, type NatsConnection } from '@nats-io/transport-node';
 import type { LabSnapshot } from '#domain/lab/lab.ts';
 import { cacheDir } from '../../../broker/provision/index.ts';
-import { findTestBlock, until } from '../../../broker/testing/index.ts';
+import { builtEntry, findTestBlock, until } from '../../../broker/testing/index.ts';
 import {
   contract,
   type FeedName,
@@ -17,25 +17,12 @@ import {
 } from '../../contract/index.ts';
 import { serveMetrics } from '../../control/metrics-server.ts';
 import { createCore, type Core, type CoreOptions } from '../core.ts';
-import type { CoreEntries } from '../ground/workspace/entries.ts';
+import { hostEntries } from '../ground/workspace/entries.ts';
 import { noKeychain } from '../servers/connection/testing/keychains.ts';
 
-const entry = (path: string): string => fileURLToPath(new URL(`../../../${path}`, import.meta.url));
+const built = hostEntries(pathToFileURL(builtEntry('web')).href);
 
-export const TEST_ENTRIES: CoreEntries = {
-  brokerHost: entry('broker/host/main.ts'),
-  load: entry('broker/load/main.ts'),
-  experimentClients: entry('broker/experiment/client/main.ts'),
-  faultClient: entry('broker/fault-client/main.ts'),
-  sample: entry('src-main/core/apps/teaching/sample/main.ts'),
-  importWorker: entry('src-main/core/servers/bucket/kv/import/worker.ts'),
-  payloadWorker: entry('src-main/core/servers/message/payload/worker.ts'),
-  searchWorker: entry('src-main/core/servers/message/search/worker.ts'),
-  catalogue: entry('resources/experiments'),
-  course: entry('resources/lessons'),
-  lectures: entry('resources/lectures'),
-  labStates: entry('resources/lab-states'),
-};
+export const TEST_ENTRIES = built.entries;
 
 /** A workspace whose path has a space and non-ASCII letters, as on many machines. */
 export function testWorkspace(): { path: string; remove(): void } {
@@ -78,7 +65,7 @@ export class TestCore implements AsyncDisposable {
       version: '0.0.0-test',
       keychain: noKeychain,
       serveMetrics,
-      rendererDir: entry('out/renderer'),
+      rendererDir: built.rendererDir,
       ...o,
       firstPort,
     });

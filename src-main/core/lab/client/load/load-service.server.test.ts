@@ -1,11 +1,10 @@
-import { fileURLToPath } from 'node:url';
 import { jetstreamManager } from '@nats-io/jetstream';
 import { expect, test } from 'vitest';
 import { LoadStatus } from '#domain/lab/load.ts';
-import { startTestCluster, until } from '../../../../../broker/testing/index.ts';
+import { builtEntry, startTestCluster, until } from '../../../../../broker/testing/index.ts';
 import { LoadService } from './load-service.ts';
 
-const ENTRY = fileURLToPath(new URL('../../../../../broker/load/main.ts', import.meta.url));
+const ENTRY = builtEntry('load');
 const plan = { stream: 'ORDERS', subjects: ['orders.eu'], rate: 200, size: 32 };
 
 /** A single server with a stream ORDERS, and the load service for it. */
