@@ -21,8 +21,8 @@ function pure(name: string, folders: string, how = {}) {
       setupFiles: ['scripts/test/seed.ts'],
       include: [`${folders}/**/*.test.{ts,tsx}`],
       exclude: ['**/*.server.test.ts', '**/*.long.test.ts', '**/*.predictions.test.ts', '**/node_modules/**'],
-      // Not one less than there are cores: on two that would be half of them.
-      maxWorkers: Math.max(2, availableParallelism() - 1),
+      // The tests of links mostly wait.
+      maxWorkers: availableParallelism() + 1,
       // Patience for a busy machine: a test that hangs is found all the same.
       testTimeout: 240_000,
     },

@@ -4,14 +4,11 @@ import { Workspace } from '../ground/workspace/workspace.ts';
 import { TestCore, testWorkspace } from './test-core.ts';
 
 /** A running lab of another shape. Its workspace is deleted with `await using`. */
-export async function shapedLab(shape: LabShape): Promise<TestCore & AsyncDisposable> {
+export async function shapedLab(shape: LabShape): Promise<TestCore> {
   const { path, remove } = testWorkspace();
   const workspace = Workspace.open(path);
   workspace.lab.write('size', shape);
   workspace.close();
   const { base: firstPort } = await findTestBlock(nodesOf(shape), sitesOf(shape));
-  const lab = await TestCore.ready({ workspace: path, workspaceDir: path, firstPort });
-  const end = lab[Symbol.asyncDispose].bind(lab);
-  lab[Symbol.asyncDispose] = () => end().finally(remove);
-  return lab;
+  return (await TestCore.ready({ workspace: path, workspaceDir: path, firstPort })).alsoRemoving(remove);
 }

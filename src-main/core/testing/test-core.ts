@@ -40,7 +40,7 @@ export class TestCore implements AsyncDisposable {
   readonly call: Host['call'];
   readonly workspace: string;
   readonly firstPort: number;
-  readonly #remove: () => void;
+  readonly #removals: (() => void)[];
   readonly #stops: (() => void)[] = [];
   readonly #connections: NatsConnection[] = [];
 
@@ -50,7 +50,7 @@ export class TestCore implements AsyncDisposable {
     this.call = core.host.call;
     this.workspace = place.path;
     this.firstPort = firstPort;
-    this.#remove = place.remove;
+    this.#removals = [place.remove];
   }
 
   /** @param o.workspace a given folder is kept after the test */
@@ -70,6 +70,12 @@ export class TestCore implements AsyncDisposable {
       firstPort,
     });
     return new TestCore(core, place, firstPort);
+  }
+
+  /** Removes a further folder after the end. */
+  alsoRemoving(remove: () => void): this {
+    this.#removals.push(remove);
+    return this;
   }
 
   /** Like `open`, and waits until the cluster is ready. */
@@ -125,6 +131,6 @@ export class TestCore implements AsyncDisposable {
     for (const stop of this.#stops) stop();
     await Promise.allSettled(this.#connections.map((connection) => connection.close()));
     await this.core.close();
-    this.#remove();
+    for (const remove of this.#removals) remove();
   }
 }

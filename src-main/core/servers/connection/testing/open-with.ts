@@ -9,7 +9,7 @@ export async function openWith(
   contexts: Record<string, object | string | Buffer>,
   o: { startsLab?: boolean } = {},
 ): Promise<TestCore> {
-  const home = testWorkspace().path;
+  const { path: home, remove } = testWorkspace();
   const folder = join(home, '.config/nats/context');
   mkdirSync(folder, { recursive: true });
   for (const [name, fields] of Object.entries(contexts)) {
@@ -18,7 +18,8 @@ export async function openWith(
       typeof fields === 'string' || Buffer.isBuffer(fields) ? fields : JSON.stringify(fields),
     );
   }
-  return TestCore.open({ startsLab: false, ...o, env: { ...process.env, HOME: home, XDG_CONFIG_HOME: '' } });
+  const env = { ...process.env, HOME: home, XDG_CONFIG_HOME: '' };
+  return (await TestCore.open({ startsLab: false, ...o, env })).alsoRemoving(remove);
 }
 
 /** The first value of a topic that fits. */
