@@ -5,8 +5,7 @@ import { createInterface } from 'node:readline';
 import { CliLab } from '../../src-main/cli/testing/run-cli.ts';
 import { median } from './statistics.ts';
 
-const root = join(import.meta.dirname, '../..');
-const JETLAB = join(root, 'bin', 'jetlab.mjs');
+const JETLAB = join(import.meta.dirname, '../../bin/jetlab.mjs');
 
 /** The commands that are used most, on a lab with a stream and a bucket. */
 const COMMANDS = [

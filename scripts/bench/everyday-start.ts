@@ -1,7 +1,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';
-import { startTestCluster, until } from '../../broker/testing/index.ts';
+import { NAMED_SHAPES } from '#domain/lab/lab-shape.ts';
+import { startTestCluster, until, type TestCluster } from '../../broker/testing/index.ts';
 import { tempFolder } from '../../src-main/core/testing/temp-folder.ts';
 import { openBrowser } from './open-browser.ts';
 import { median, spread } from './statistics.ts';
@@ -12,20 +13,25 @@ const MESSAGE_BYTES = 100_000;
 
 /**
  * A start of the app with the data of yesterday, 20 streams of three replicas: until a window shows the streams, until the
- * lab is ready, and until every stream takes messages. In the same rounds a bare cluster with as much data, with the
- * servers' own elections and with quick ones.
+ * lab is ready, and until every stream takes messages. Then, in turn, a start without a window, and a bare cluster
+ * with as much data: with the servers' own elections, with quick ones, and in two regions.
  */
 export async function everydayStart(o: { rounds: number; megabytes: number }): Promise<object> {
   const window: number[] = [];
   const ready: number[] = [];
   const writable: number[] = [];
-  const elections = { own: [] as number[], quick: [] as number[] };
+  const alone: number[] = [];
+  const elections = { own: [] as number[], quick: [] as number[], regions: [] as number[] };
   using folder = tempFolder('jetlab-everyday-');
   await using browser = await openBrowser();
   // A browser keeps the scripts of yesterday.
   await using context = await browser.newContext({ viewport: { width: 1440, height: 900 } });
   await using cluster = await startTestCluster();
-  await fill(cluster.urls, o.megabytes);
+  await using regions = await startTestCluster({ servers: NAMED_SHAPES.regions });
+  for (const bare of [cluster, regions]) {
+    await fill(bare.urls, o.megabytes);
+    await bare.cluster.stop(null);
+  }
   {
     await using lab = await WebLab.start(folder.path);
     await fill(lab.clientUrls, o.megabytes);
@@ -46,30 +52,42 @@ export async function everydayStart(o: { rounds: number; megabytes: number }): P
     await untilWritable(lab.clientUrls);
     writable.push(since());
     await shown;
-
-    for (const how of ['own', 'quick'] as const) {
-      await cluster.cluster.stop(null);
-      const begun = performance.now();
-      const quick = cluster.cluster.quickElections(() => how === 'quick');
-      const stop = cluster.cluster.onState(() => void quick.stir());
-      await cluster.cluster.start();
-      await untilWritable(cluster.urls);
-      elections[how].push(performance.now() - begun);
-      stop();
-      await quick.close();
-    }
+  }
+  for (let round = 0; round < o.rounds; round++) {
+    elections.own.push(await restartMs(cluster, false));
+    elections.quick.push(await restartMs(cluster, true));
+    elections.regions.push(await restartMs(regions, true));
+    const startedAt = performance.now();
+    await using _lab = await WebLab.start(folder.path);
+    alone.push(performance.now() - startedAt);
   }
   return {
     unit: 'ms',
     untilWindowShowsStreams: { ...spread(window, 0), wanted: '≤ 1000' },
     untilReady: { ...spread(ready, 0), wanted: '< 2000' },
+    untilReadyWithoutWindow: { ...spread(alone, 0), wanted: '< 2000' },
     untilAllWritable: spread(writable, 0),
     cluster: {
       ownElections: spread(elections.own, 0),
       quickElections: spread(elections.quick, 0),
+      twoRegions: { ...spread(elections.regions, 0), wanted: '< 3000' },
       ratioOfMedians: Number((median(elections.quick) / median(elections.own)).toFixed(2)),
     },
   };
+}
+
+/** Starts a stopped cluster, and stops it again when every stream takes messages. */
+async function restartMs({ cluster, urls }: TestCluster, isQuick: boolean): Promise<number> {
+  const startedAt = performance.now();
+  const elections = cluster.quickElections(() => isQuick);
+  const stop = cluster.onState(() => void elections.stir());
+  await cluster.start();
+  await untilWritable(urls);
+  const tookMs = performance.now() - startedAt;
+  stop();
+  await elections.close();
+  await cluster.stop(null);
+  return tookMs;
 }
 
 async function fill(servers: string[], megabytes: number): Promise<void> {
