@@ -1,4 +1,3 @@
-import { globSync } from 'node:fs';
 import { join } from 'node:path';
 import { packageBin } from './console/package-bin.ts';
 import { runQuietly } from './console/run.ts';
@@ -15,16 +14,17 @@ interface Check {
 }
 
 const root = join(import.meta.dirname, '..');
-const tsconfigs = globSync('{broker,src-main,src-renderer,e2e,scripts}/**/tsconfig.json', { cwd: root }).toSorted();
+/** `src-main` includes `broker`, and `scripts` includes `e2e`: each check also covers all that its files import. */
+const TYPED = ['src-main', 'scripts', 'src-renderer', 'broker/domain', 'src-main/preload'];
 
 /** The longest comes first. */
 const checks: Check[] = [
   { name: 'lint and import walls', program: ['oxlint'], args: ['--deny-warnings'] },
-  ...tsconfigs.map((file) => ({
-    name: `types ${file.replace(/[\\/]tsconfig\.json$/, '')}`,
+  ...TYPED.map((folder) => ({
+    name: `types ${folder}`,
     program: ['typescript', 'tsc'] as [string, string],
     // Each further checker infers the types of the contract again.
-    args: ['-p', file, '--checkers', '1'],
+    args: ['-p', folder, '--checkers', '1'],
   })),
   { name: 'dead code', program: ['knip'], args: ['--no-progress'] },
   { name: 'formatting', program: ['oxfmt'], args: ['--check'] },
