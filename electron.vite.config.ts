@@ -36,17 +36,22 @@ const nothingUnused: Plugin = {
     }),
 };
 
-/** One file for what an entry always loads, or for a part of that: a small file takes as long to load as a large one. */
-function loadedAlways(entry: string, name: string, part = /./) {
-  let always: Set<string> | null = null;
-  return {
-    debugName: name,
-    name: (id: string, context: Rolldown.ChunkingContext) => {
-      always ??= withImports(resolve(entry).replaceAll('\\', '/'), (one) => context.getModuleInfo(one)?.importedIds);
-      return always.has(id) && part.test(id) ? name : null;
-    },
-  };
-}
+/**
+ * What every command of `jetlab` loads is in two files, because each further one takes as long to load as a large one. Hosts and
+ * `jetlab/cluster` use the first, too.
+ */
+let always: Set<string> | null = null;
+const loadedAlways = (name: string, part: RegExp) => ({
+  debugName: name,
+  name: (id: string, context: Rolldown.ChunkingContext) => {
+    const first = resolve('src-main/cli/run.ts').replaceAll('\\', '/');
+    always ??= withImports(first, (one) => context.getModuleInfo(one)?.importedIds);
+    return always.has(id) && part.test(id) ? name : null;
+  },
+});
+
+/** The page of a class is small, and must not load the window's code. */
+const ON_CLASS_PAGE = /\/teaching\/class\/|tokens\.css|main\.tsx|modulepreload|\.html/;
 
 const record = recordBuild(import.meta.dirname);
 
@@ -108,11 +113,7 @@ export default defineConfig({
           chunkFileNames: 'chunks/[name]-[hash].mjs',
           comments: false,
           codeSplitting: {
-            groups: [
-              // Hosts and `jetlab/cluster` use this one, too.
-              loadedAlways('src-main/cli/run.ts', 'common', /^(?!.*\/(src-main\/cli|node_modules)\/)/),
-              loadedAlways('src-main/cli/run.ts', 'commands'),
-            ],
+            groups: [loadedAlways('common', /^(?!.*\/(src-main\/cli|node_modules)\/)/), loadedAlways('commands', /./)],
           },
         },
         // Node 20 lacks these functions. A test of another project must not find them there because of Jetlab.
@@ -153,8 +154,7 @@ export default defineConfig({
         output: {
           codeSplitting: {
             groups: [
-              // The page of a class has the tokens, too.
-              loadedAlways('src-renderer/main.tsx', 'window', /^(?!.*(tokens\.css|main\.tsx|modulepreload))/),
+              { name: 'window', tags: ['$initial'], test: (id) => !ON_CLASS_PAGE.test(id) },
               { name: 'shared', minShareCount: 4 },
             ],
           },

@@ -1,6 +1,6 @@
 import { lazyPart } from '../../ui/lazy-part.tsx';
-/** The Cluster screen. */
 
+/** The Cluster screen. */
 export { clusterOffers, showRaftLogs } from './cluster-offers.ts';
 export { ClusterScreen } from './ClusterScreen.tsx';
 /** @public for apps, which can be missing */

@@ -1,7 +1,9 @@
 import { defineAction } from '../../actions/index.ts';
 import { openDialog } from '../../state/dialogs.ts';
 import { currentSite } from '../../state/route.ts';
-import { CopyDialog } from './CopyDialog.tsx';
+import { lazyPart } from '../../ui/lazy-part.tsx';
+
+const CopyDialog = lazyPart(async () => (await import('./CopyDialog.tsx')).CopyDialog);
 
 /** Only for streams of other servers; `null` copies the whole account. */
 export const copyToLab = defineAction<{ stream: string | null }>({

@@ -1,6 +1,6 @@
 import { lazyPart } from '../../ui/lazy-part.tsx';
-/** Elections as Jetlab hears them. */
 
+/** Elections as Jetlab hears them. */
 export { ElectionLayer } from './ElectionLayer.tsx';
 export { ElectionNews } from './ElectionNews.tsx';
 export { HeardEntries } from './HeardEntries.tsx';

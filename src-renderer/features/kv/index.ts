@@ -7,7 +7,7 @@ export { kvOffers } from './kv-actions.tsx';
 export const KvScreen = lazyPart(async () => (await import('./KvScreen.tsx')).KvScreen);
 
 /**
- * For a conflict of any text. Loaded at the first one, so it needs a `Suspense` around it.
+ * For a conflict of any text. Loaded at the first one, so it needs a `WhenLoaded` around it.
  *
  * @public for apps, which can be missing
  */

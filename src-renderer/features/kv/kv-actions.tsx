@@ -1,4 +1,3 @@
-import { newKvDraft } from '#domain/kv/kv-config.ts';
 import { defineAction, offer, type Offer } from '../../actions/index.ts';
 import { kvPath, NEW_BUCKET } from '../../state/paths.ts';
 import { navigate } from '../../state/route.ts';
@@ -46,6 +45,7 @@ export const createFleet = defineAction({
   detail: () => 'eight keys, 10 revisions per key',
   available: (_, world) => world.lab?.phase === 'ready' || 'This needs three running nodes.',
   async run(_, { host }) {
+    const { newKvDraft } = await import('#domain/kv/kv-config.ts');
     const draft = newKvDraft({
       bucket: 'fleet-state',
       history: 10,

@@ -2,8 +2,7 @@ import { lazyPart } from '../../ui/lazy-part.tsx';
 
 /** Logs, connections and configuration of all nodes. */
 export { rttWords } from './connections-view.ts';
-export { ConfigView } from './ConfigView.tsx';
-export { LogView } from './LogView.tsx';
 
-/** Loaded when it is first shown. */
+export const ConfigView = lazyPart(async () => (await import('./ConfigView.tsx')).ConfigView);
+export const LogView = lazyPart(async () => (await import('./LogView.tsx')).LogView);
 export const MonitorScreen = lazyPart(async () => (await import('./MonitorScreen.tsx')).MonitorScreen);

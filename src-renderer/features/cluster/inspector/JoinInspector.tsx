@@ -8,6 +8,7 @@ import { Facts } from '../../../ui/Facts.tsx';
 import { bytes } from '../../../ui/figures.ts';
 import { Icon } from '../../../ui/Icon.tsx';
 import { Inspector, Section } from '../../../ui/Inspector.tsx';
+import { WhenLoaded } from '../../../ui/lazy-part.tsx';
 import { Select } from '../../../ui/Select.tsx';
 import { TabBar, TabPanel, Tabs } from '../../../ui/Tabs.tsx';
 import { clockMs } from '../../../ui/times.ts';
@@ -81,7 +82,9 @@ export function JoinInspector({ join, cluster, onClose }: JoinInspectorProps) {
           </Section>
         </TabPanel>
         <TabPanel id="log" className={styles.panel}>
-          <LogView key={join.id} nodes={ends} isNarrow />
+          <WhenLoaded>
+            <LogView key={join.id} nodes={ends} isNarrow />
+          </WhenLoaded>
         </TabPanel>
       </Tabs>
     </Inspector>

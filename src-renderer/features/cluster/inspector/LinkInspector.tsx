@@ -5,6 +5,7 @@ import { Facts } from '../../../ui/Facts.tsx';
 import { bytes } from '../../../ui/figures.ts';
 import { Icon } from '../../../ui/Icon.tsx';
 import { Inspector, Section } from '../../../ui/Inspector.tsx';
+import { WhenLoaded } from '../../../ui/lazy-part.tsx';
 import { TabBar, TabPanel, Tabs } from '../../../ui/Tabs.tsx';
 import { clockMs } from '../../../ui/times.ts';
 import { LinkFaultsPanel, markLink } from '../../fault/index.ts';
@@ -80,7 +81,9 @@ export function LinkInspector({ link, cluster, onClose }: LinkInspectorProps) {
           </Section>
         </TabPanel>
         <TabPanel id="log" className={styles.panel}>
-          <LogView key={link.id} nodes={ends} isNarrow />
+          <WhenLoaded>
+            <LogView key={link.id} nodes={ends} isNarrow />
+          </WhenLoaded>
         </TabPanel>
       </Tabs>
     </Inspector>

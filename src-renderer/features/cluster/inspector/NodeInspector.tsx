@@ -6,6 +6,7 @@ import { historyPath } from '../../../state/paths.ts';
 import { Chip } from '../../../ui/Chip.tsx';
 import { Icon } from '../../../ui/Icon.tsx';
 import { Inspector } from '../../../ui/Inspector.tsx';
+import { WhenLoaded } from '../../../ui/lazy-part.tsx';
 import { Plate } from '../../../ui/Plate.tsx';
 import { TabBar, TabPanel, Tabs } from '../../../ui/Tabs.tsx';
 import { clockMs } from '../../../ui/times.ts';
@@ -72,7 +73,9 @@ export function NodeInspector({ node, cluster, onClose }: NodeInspectorProps) {
             <PathLink to={historyPath(nodeThing(node.name))}>History</PathLink>
           </h3>
           <div className={styles.log}>
-            <LogView key={node.name} nodes={[node.name]} isNarrow />
+            <WhenLoaded>
+              <LogView key={node.name} nodes={[node.name]} isNarrow />
+            </WhenLoaded>
           </div>
         </TabPanel>
         <TabPanel id="faults" className={styles.panel}>
@@ -86,10 +89,14 @@ export function NodeInspector({ node, cluster, onClose }: NodeInspectorProps) {
           />
         </TabPanel>
         <TabPanel id="log" className={styles.panel}>
-          <LogView key={node.name} nodes={[node.name]} isNarrow />
+          <WhenLoaded>
+            <LogView key={node.name} nodes={[node.name]} isNarrow />
+          </WhenLoaded>
         </TabPanel>
         <TabPanel id="config" className={styles.panel}>
-          <ConfigView node={node.name} startedAt={node.vitals?.startedAt ?? null} />
+          <WhenLoaded>
+            <ConfigView node={node.name} startedAt={node.vitals?.startedAt ?? null} />
+          </WhenLoaded>
         </TabPanel>
         <TabPanel id="connections" className={styles.panel}>
           <NodeConnections connections={connections} isLive={cluster.isLive} />
