@@ -24,7 +24,8 @@ export async function dial(
   const addresses = servers.flatMap(({ address }) => address.split(','));
   const { tls, ...credentials } = clientOptions(login, addresses);
   const timeout = Math.max(options.timeout ?? 0, HANDSHAKE_MS);
-  const all = { servers: addresses, ...credentials, ...options, ...(login.tls && { timeout }) };
+  // With traces, each request first creates two Error objects, which takes half the time of a publish with an ack.
+  const all = { servers: addresses, noAsyncTraces: true, ...credentials, ...options, ...(login.tls && { timeout }) };
   const isWeb = addresses.some((address) => /^wss?:/.test(address));
   const open = () =>
     isWeb ? wsconnect({ ...all, wsFactory: (url) => webSocket(url, login) }) : connect({ ...all, ...(tls && { tls }) });

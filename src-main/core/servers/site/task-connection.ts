@@ -30,8 +30,6 @@ export async function openTaskConnection(
     maxReconnectAttempts: -1,
     reconnectTimeWait: run.pace.redialMs,
     reconnectJitter: 50,
-    // Without this, each request first creates two Error objects, which takes half the time of a publish with an ack.
-    noAsyncTraces: true,
   }).catch((error: unknown) => {
     throw translateClientError(error, { request: `the connection for ${o.name}`, timeoutMs: run.pace.dialMs * 2 });
   });
