@@ -39,6 +39,20 @@ afterAll(async () => {
   rmSync(config, { recursive: true });
 });
 
+test('a single server gets one replica unless the user chooses', async () => {
+  const { streams } = await jetstreamManager(await server.connect({ user: 'anna', pass: 'right' }));
+  for (const [stream, ...words] of [
+    ['ONE', 'stream', 'add', 'ONE', '--subjects', 'one'],
+    ['KV_one', 'kv', 'add', 'one'],
+    ['OBJ_one', 'obj', 'add', 'one'],
+    ['ONE', 'dead-letters', 'capture', 'ONE'],
+  ] as const) {
+    expect(await cli.run(...words, '--context', 'shop')).toMatchObject({ code: 0 });
+    expect((await streams.info(stream)).config.num_replicas).toBe(1);
+    await streams.delete(stream);
+  }
+});
+
 test('the shown undo of a purge works as it stands, on the servers of the purge', async () => {
   const client = await server.connect({ user: 'anna', pass: 'right' });
   const { streams } = await jetstreamManager(client);

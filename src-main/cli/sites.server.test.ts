@@ -19,7 +19,7 @@ test('a lab of two regions and an edge: its streams, logins and addresses, and a
 
   // A leader of the meta group in the west must not take new streams there.
   await lab.run('stepdown', 'meta', '--prefer', 'n2');
-  await lab.run('stream', 'add', 'ORDERS', '--subjects', 'orders.>', '--replicas', '1');
+  await lab.run('stream', 'add', 'ORDERS', '--subjects', 'orders.>');
   const copies = () => lab.json<RegionCopy[]>('recovery', 'list');
   expect(await lab.run('recovery', 'protect', 'ORDERS', '--to', 'west')).toMatchObject({ code: 0 });
   const isComplete = async () => (await copies())[0]?.missing === 0;

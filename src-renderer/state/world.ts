@@ -7,6 +7,7 @@ import type { LoadStatus } from '#domain/lab/load.ts';
 import type { NodeName, NodeSnapshot } from '#domain/lab/node.ts';
 import type { RaftGroup } from '#domain/lab/raft.ts';
 import type { Settings } from '#domain/lab/settings.ts';
+import { serverCount } from '#domain/lab/topology.ts';
 import type { StreamSummary } from '#domain/stream/stream.ts';
 import type { PlainTopic, TopicName, ValueOf } from '../../src-main/contract/index.ts';
 import { notifySoon, useHost, useTopic, type HostClient } from '../host/index.ts';
@@ -146,22 +147,11 @@ export function nodeOf(world: World, name: NodeName): NodeSnapshot | undefined {
   return world.lab?.nodes.find((node) => node.name === name);
 }
 
-/** JetStream keeps at most this many replicas. */
-const MOST_REPLICAS = 5;
-
-/**
- * How many servers can have a replica; `null` before the host has answered. A cluster of somebody else can have more
- * servers than its streams name, so all numbers of replicas are possible there.
- */
+/** How many servers can have a replica; `null` before the host has answered. */
 export function useServerCount(): number | null {
   const lab = useTopic('lab.snapshot', null);
   const site = useTopic('site.state', null);
-  if (!lab || !site) return null;
-  const isPartlyKnown = site.kind === 'remote' && (site.server === null || site.server.cluster !== null);
-  // A stream lives in one region.
-  const regions = lab.sites?.filter(({ kind }) => kind === 'region').map(({ nodes }) => nodes.length);
-  const most = regions ? Math.max(...regions) : lab.nodes.length;
-  return isPartlyKnown ? Math.max(MOST_REPLICAS, most) : most;
+  return lab && site ? serverCount(site, lab) : null;
 }
 
 const NOWHERE: Destination = { servers: [], login: NO_LOGIN_HELP };

@@ -1,3 +1,6 @@
+import type { SiteState } from '#domain/connection/connection.ts';
+import type { LabSnapshot } from './lab.ts';
+
 /**
  * The meaning of the number of replicas. JetStream replicates with Raft: a group works while more than half of its
  * members are running (`server/raft.go`, quorum = size/2 + 1).
@@ -15,4 +18,19 @@ export function hasQuorum(online: number, replicas: number): boolean {
 /** How many members can be down while the group still accepts writes: R1 and R2 none, R3 and R4 one, R5 two. */
 export function tolerates(replicas: number): number {
   return replicas - quorumOf(replicas);
+}
+
+/** JetStream keeps at most this many replicas. */
+const MOST_REPLICAS = 5;
+
+/**
+ * How many servers can have a replica. A cluster of somebody else can have more servers than its streams name, so all numbers
+ * of replicas are possible there.
+ */
+export function serverCount(site: SiteState, lab: Pick<LabSnapshot, 'sites' | 'nodes'>): number {
+  if (site.kind === 'remote' && site.server?.cluster === null) return 1;
+  // A stream lives in one region.
+  const regions = lab.sites?.filter(({ kind }) => kind === 'region').map(({ nodes }) => nodes.length);
+  const most = regions ? Math.max(...regions) : lab.nodes.length;
+  return site.kind === 'remote' ? Math.max(MOST_REPLICAS, most) : most;
 }

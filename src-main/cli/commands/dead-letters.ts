@@ -10,6 +10,7 @@ import type { Cli } from '../cli.ts';
 import { EXIT } from '../exit-codes.ts';
 import { table } from '../format/table.ts';
 import { withLab, type Lab } from '../lab.ts';
+import { REPLICAS, usualReplicas } from '../replicas.ts';
 import { resultLines } from '../words/publish-words.ts';
 
 const PAGE = 100;
@@ -40,13 +41,13 @@ export function deadLettersCommand(letters: Command, cli: () => Cli): void {
   letters
     .command('capture [name]')
     .description('create the stream that keeps the notices about dead letters from now on (default: DEAD_LETTERS)')
-    .option('--replicas <n>', 'the number of its replicas', integer(1, 5), 3)
+    .option(...REPLICAS)
     .option('--max-age <duration>', 'how long it keeps a notice (default: 30d)', millis)
-    .action((name: string | undefined, { replicas, maxAge = MONTH_MS }: { replicas: number; maxAge?: number }) =>
-      withLab(cli(), async ({ host }) => {
-        const made = await host.call('deadLetters.create', {
+    .action((name: string | undefined, { replicas, maxAge = MONTH_MS }: { replicas?: number; maxAge?: number }) =>
+      withLab(cli(), async (lab) => {
+        const made = await lab.host.call('deadLetters.create', {
           name: name ?? 'DEAD_LETTERS',
-          replicas,
+          replicas: replicas ?? (await usualReplicas(lab)),
           maxAge: maxAge * 1e6,
         });
         cli().out.answer(made, () => `${made.stream} keeps the notices from now on. Earlier ones are not known.`);

@@ -17,6 +17,7 @@ import { EXIT } from '../exit-codes.ts';
 import { endurance, followUntil } from '../follow-until.ts';
 import { lookAgain, valueOf, withLab, type Lab } from '../lab.ts';
 import { remarkMisfit } from '../remark-misfit.ts';
+import { REPLICAS, usualReplicas } from '../replicas.ts';
 import { readSavedFile, writeTextFile } from '../text-file.ts';
 import { bucketLines, historyLines, jobLines, keyLine, nameLines, planLines, type KeyLine } from '../words/kv-words.ts';
 import { ledBy } from '../words/led-by.ts';
@@ -58,16 +59,17 @@ export function kvCommand(kv: Command, cli: () => Cli): void {
       parsedBy(parseDuration),
       0,
     )
-    .option('--replicas <n>', 'how many nodes store it', integer(1, 5), 3)
+    .option(...REPLICAS)
     .addOption(new Option('--storage <kind>', 'where to store the values').choices(['file', 'memory']).default('file'))
     .action(
       (
         bucket: string,
-        o: { history: number; ttl: number; markerTtl: number; replicas: number; storage: 'file' | 'memory' },
+        o: { history: number; ttl: number; markerTtl: number; replicas?: number; storage: 'file' | 'memory' },
       ) =>
         withLab(cli(), async (lab) => {
           const { newKvDraft } = await import('#domain/kv/kv-config.ts');
-          const created = await lab.host.call('kv.createBucket', newKvDraft({ bucket, ...o }));
+          const replicas = o.replicas ?? (await usualReplicas(lab));
+          const created = await lab.host.call('kv.createBucket', newKvDraft({ bucket, ...o, replicas }));
           cli().out.answer(created, () => `Created ${created.bucket}${ledBy(created.leader)}.`);
         }),
     );

@@ -9,6 +9,7 @@ import { integer } from '../arguments.ts';
 import type { Cli } from '../cli.ts';
 import { endurance, followUntil } from '../follow-until.ts';
 import { lookAgain, valueOf, waitFor, withLab, type Lab } from '../lab.ts';
+import { REPLICAS, usualReplicas } from '../replicas.ts';
 import { bucketLines, objectLines, transferLine } from '../words/object-words.ts';
 
 const TRANSFER_MS = 24 * 3_600_000;
@@ -24,10 +25,14 @@ export function objectCommand(objects: Command, cli: () => Cli): void {
     .command('add <bucket>')
     .alias('create')
     .description('create a bucket')
-    .option('--replicas <n>', 'how many nodes store it', integer(1, 5), 3)
-    .action((bucket: string, options: { replicas: number }) =>
+    .option(...REPLICAS)
+    .action((bucket: string, options: { replicas?: number }) =>
       withLab(cli(), async (lab) => {
-        const draft = { ...newObjectBucketDraft(), bucket, num_replicas: options.replicas };
+        const draft = {
+          ...newObjectBucketDraft(),
+          bucket,
+          num_replicas: options.replicas ?? (await usualReplicas(lab)),
+        };
         const created = await lab.host.call('object.createBucket', draft);
         cli().out.answer(created, () => `Created bucket ${bucket}.`);
       }),

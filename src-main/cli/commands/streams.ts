@@ -7,6 +7,7 @@ import type { Cli } from '../cli.ts';
 import { ARGUMENT_HELP, fieldValues, withFieldOptions } from '../config-options.ts';
 import { remarkHalfWildcards } from '../half-wildcards.ts';
 import { withLab } from '../lab.ts';
+import { usualReplicas } from '../replicas.ts';
 import { ledBy } from '../words/led-by.ts';
 import { addStreamFileCommands } from './stream-files.ts';
 
@@ -24,11 +25,15 @@ export function streamCommand(stream: Command, cli: () => Cli): void {
     .description('create a stream; for mirrors, sources and other nested fields, use `stream apply`')
     .option('--cluster <name>', 'the cluster or region whose servers store the stream')
     .option('--tag <tag...>', 'only servers with all these tags store the stream')
-    .addHelpText('after', ARGUMENT_HELP)
+    .addHelpText(
+      'after',
+      `${ARGUMENT_HELP}\nWith fewer than three nodes, each has a replica unless you choose --replicas.`,
+    )
     .action((name: string, { cluster, tag: tags }: Placement, command: Command) =>
       withLab(cli(), async (lab) => {
         const placement = cluster === undefined && tags === undefined ? {} : { placement: { cluster, tags } };
-        const config: StreamConfig = { ...fieldValues(command, FIELDS, PRESET), ...placement, name: name.trim() };
+        const preset = { ...PRESET, num_replicas: await usualReplicas(lab) };
+        const config: StreamConfig = { ...fieldValues(command, FIELDS, preset), ...placement, name: name.trim() };
         const created = await lab.host.call('stream.create', config);
         cli().out.answer(created, () => `Created ${created.name}${ledBy(created.leader)}.`);
         remarkHalfWildcards(cli(), config.subjects ?? []);
