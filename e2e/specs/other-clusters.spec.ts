@@ -43,6 +43,15 @@ test('a user opens a context of the nats command line, and copies a stream into 
     await expect(page.getByRole('button', { name: /^shop/ })).toBeVisible();
   });
 
+  await test.step('the palette of the lab finds a connection by its name', async () => {
+    await page.goto(new URL('/cluster', page.url()).href);
+    await app.ready();
+    await page.keyboard.press('ControlOrMeta+k');
+    await app.palette.getByRole('combobox').fill('shop');
+    await app.palette.getByRole('option', { name: /Open shop/ }).click();
+    await expect(page.getByRole('button', { name: /^shop/ })).toBeVisible();
+  });
+
   await test.step('the health is that of the context, and what belongs to the lab offers the way back', async () => {
     await app.open('Monitor');
     await expect(page.getByRole('heading', { name: 'No findings' })).toBeVisible();

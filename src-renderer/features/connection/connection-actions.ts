@@ -1,5 +1,6 @@
+import type { Connection } from '#domain/connection/connection.ts';
 import { defineAction, offer, type Offer } from '../../actions/index.ts';
-import { navigate } from '../../state/route.ts';
+import { currentSite, navigate, openSite } from '../../state/route.ts';
 import type { World } from '../../state/world.ts';
 
 const connectApplication = defineAction({
@@ -20,9 +21,28 @@ const newConnection = defineAction({
   run: async () => (await import('./ConnectionDialog.tsx')).openConnectionDialog(null),
 });
 
+const openConnection = defineAction<Pick<Connection, 'id' | 'label' | 'urls'>>({
+  id: 'connection.open',
+  icon: 'plug',
+  kind: 'plain',
+  title: ({ label }) => `Open ${label}`,
+  detail: ({ urls }) => urls.join(', '),
+  run: ({ id }) => openSite(id),
+});
+
 export function connectionOffers(world: World): Offer[] {
+  const others = (world.topic('connection.list') ?? []).filter(
+    ({ id, problem }) => problem === null && id !== currentSite(),
+  );
   return [
     ...offer(connectApplication, null, world, { words: 'client url address login code', onlyWhenSought: true }),
     ...offer(newConnection, null, world, { words: 'new connection context remote servers', onlyWhenSought: true }),
+    ...others.flatMap(({ id, label, urls }) =>
+      offer(openConnection, { id, label, urls }, world, {
+        group: 'places',
+        words: 'connection context cluster',
+        onlyWhenSought: true,
+      }),
+    ),
   ];
 }
