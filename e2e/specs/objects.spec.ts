@@ -139,6 +139,10 @@ async function newBucket(app: App, name: string): Promise<void> {
   await app.open('Objects');
   await app.page.getByRole('button', { name: 'New object bucket' }).first().click();
   await app.page.getByRole('textbox', { name: 'Name' }).fill(name);
+  // Esc loses nothing.
+  await app.page.keyboard.press('Escape');
+  await app.page.getByRole('button', { name: 'New object bucket' }).first().click();
+  await expect(app.page.getByRole('textbox', { name: 'Name' })).toHaveValue(name);
   await app.page.getByRole('button', { name: 'Create bucket' }).click();
   await expect(app.page.getByRole('heading', { name: `${name} is empty` })).toBeVisible();
 }

@@ -9,6 +9,7 @@ import {
 } from '#domain/bucket/bucket-kind.ts';
 import { checkBucket } from '#domain/bucket/check-bucket.ts';
 import { isJetlabError } from '#domain/errors.ts';
+import { useKept } from '../../state/use-kept.ts';
 
 export type BucketFormState<Draft extends BucketDraft> = ReturnType<typeof useBucketForm<Draft>>;
 
@@ -22,6 +23,13 @@ interface BucketFormOptions<Draft> {
   shape?: (draft: Draft) => Draft;
 }
 
+interface Input<Draft> {
+  edits: Partial<Draft>;
+  texts: Readonly<Record<string, string>>;
+  /** Why a text is no value. */
+  unreadable: Readonly<Record<string, string | null>>;
+}
+
 /**
  * The options of a bucket while the user edits them. It holds only the edits, so an option that the user does not touch
  * keeps its exact value, also if somebody else changes it meanwhile.
@@ -30,12 +38,15 @@ export function useBucketForm<Draft extends BucketDraft>(
   kind: BucketKind<Draft>,
   { now, first, place, shape = (draft) => draft }: BucketFormOptions<Draft>,
 ) {
-  const [edits, setEdits] = useState<Partial<Draft>>({});
-  const [texts, setTexts] = useState<Readonly<Record<string, string>>>({});
-  const [unreadable, setUnreadable] = useState<Readonly<Record<string, string | null>>>({});
+  const id = useId();
+  // The settings of a bucket open as they are stored: `id` is new each time.
+  const [{ edits, texts, unreadable }, setInput, forget] = useKept<Input<Draft>>(
+    now === null ? `new ${kind.prefix}` : 'bucket settings',
+    now === null ? '' : id,
+    () => ({ edits: {}, texts: {}, unreadable: {} }),
+  );
   const [typingIn, setTypingIn] = useState<string | null>(null);
   const [isTried, setTried] = useState(false);
-  const id = useId();
 
   const draft = shape({ ...(now ?? { ...kind.fresh, ...first }), ...edits });
   const changes = now === null ? [] : bucketChanges(kind, now, draft);
@@ -47,10 +58,14 @@ export function useBucketForm<Draft extends BucketDraft>(
   ];
   const errors = problems.filter(({ severity }) => severity === 'error');
   const wrong = new Set(errors.map(({ field }) => field)).size;
-  const set = (name: OptionName<Draft>, value: unknown) => setEdits((old) => ({ ...old, [name]: value }));
+  const put = (part: keyof Input<Draft>, name: string, value: unknown) =>
+    setInput((old) => ({ ...old, [part]: { ...old[part], [name]: value } }));
+  const set = (name: OptionName<Draft>, value: unknown) => put('edits', name, value);
 
   return {
     ...{ kind, draft, changes, set, servers: place.servers, isNew: now === null },
+    /** The form of a new bucket keeps what was typed until this is called. */
+    forget,
     /** For the element around all fields. */
     id,
     /** How many options the user must correct, once they have tried to save. */
@@ -72,7 +87,7 @@ export function useBucketForm<Draft extends BucketDraft>(
       value: texts[name + part] ?? written,
       onBlur: () => setTypingIn(null),
       onChange(text: string): void {
-        setTexts((old) => ({ ...old, [name + part]: text }));
+        put('texts', name + part, text);
         setTypingIn(name);
         let reason: string | null = null;
         try {
@@ -81,7 +96,7 @@ export function useBucketForm<Draft extends BucketDraft>(
           if (!isJetlabError(thrown, 'invalid-config')) throw thrown;
           reason = thrown.details.reason.replace(/\.?$/, '.');
         }
-        setUnreadable((old) => ({ ...old, [name]: reason }));
+        put('unreadable', name, reason);
       },
     }),
     /** Whether the draft can be sent. If not, all errors show and the first gets the focus. */

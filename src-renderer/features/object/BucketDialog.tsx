@@ -32,6 +32,7 @@ export function BucketDialog({ edited, onClose }: BucketDialogProps) {
   const save = async () => {
     const done = form.isReady() && (await call(form.draft));
     if (!done) return;
+    form.forget();
     onClose();
     if (!edited) navigate(bucketPath(done.bucket));
   };

@@ -61,16 +61,21 @@ function Form({ now, servers, others }: FormProps) {
   const { call, isBusy, error } = useCall(now === null ? 'kv.createBucket' : 'kv.updateBucket');
   // The list has the new bucket a moment before the host answers.
   const state = useKvForm(now, { servers, buckets: isBusy && now === null ? [] : others });
-  const { draft, changes, toCorrect, id, isReady } = state.form;
+  const { draft, changes, toCorrect, id, isReady, forget } = state.form;
   const form = useRef<HTMLFormElement>(null);
   useFirstFocus(form, true);
 
   const submit = async () => {
     const done = isReady() && (await call(draft));
     if (!done) return;
+    forget();
     const text = now === null ? 'You can now create keys.' : `${counted(changes.length, 'option')} changed.`;
     toast({ tone: 'plain', icon: 'kv', title: `${done.bucket} ${now === null ? 'created' : 'changed'}`, text });
     navigate(kvPath(done.bucket));
+  };
+  const cancel = () => {
+    forget();
+    navigate(now === null ? '/kv' : kvPath(now.bucket));
   };
   return (
     <Frame
@@ -92,7 +97,7 @@ function Form({ now, servers, others }: FormProps) {
           <BucketFields {...state} others={others} />
         </div>
         <footer className={styles.foot}>
-          <Button size="lg" onPress={() => navigate(now === null ? '/kv' : kvPath(now.bucket))}>
+          <Button size="lg" onPress={cancel}>
             Cancel
           </Button>
           <span className="text-3 fs-11 end" role="status">

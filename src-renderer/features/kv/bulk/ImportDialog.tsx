@@ -4,6 +4,7 @@ import { importFormatOf, requireImportSize } from '#domain/kv/import-format.ts';
 import type { KvExisting, KvImportFormat, KvImportPlan } from '#domain/kv/kv-bulk.ts';
 import { uploadText } from '../../../../src-main/contract/upload.ts';
 import { useHost, useWork } from '../../../host/index.ts';
+import { useKept } from '../../../state/use-kept.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Checkbox } from '../../../ui/Checkbox.tsx';
 import { Dialog } from '../../../ui/Dialog.tsx';
@@ -14,7 +15,6 @@ import { Input } from '../../../ui/Input.tsx';
 import { readSaved } from '../../../ui/read-text.ts';
 import { Segmented } from '../../../ui/Segmented.tsx';
 import { TextArea } from '../../../ui/TextArea.tsx';
-import { useKept } from '../use-kept.ts';
 import styles from './bulk.module.css';
 import { PlanView } from './PlanView.tsx';
 

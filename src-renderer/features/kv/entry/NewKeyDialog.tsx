@@ -4,6 +4,7 @@ import { subjectOfKey } from '#domain/message/schema-words.ts';
 import { putValue } from '../../../../src-main/contract/upload.ts';
 import { useHost, useTopic, useWork, type HostClient } from '../../../host/index.ts';
 import { openDialog } from '../../../state/dialogs.ts';
+import { useKept } from '../../../state/use-kept.ts';
 import { base64Of } from '../../../ui/base64.ts';
 import { Button } from '../../../ui/Button.tsx';
 import { Dialog } from '../../../ui/Dialog.tsx';
@@ -11,7 +12,6 @@ import { ErrorNote } from '../../../ui/ErrorNote.tsx';
 import { Field } from '../../../ui/Field.tsx';
 import { Input } from '../../../ui/Input.tsx';
 import { draftBytes, draftProblem, emptyDraft, PayloadEditor } from '../../payload/index.ts';
-import { useKept } from '../use-kept.ts';
 
 interface NewKey {
   bucket: string;

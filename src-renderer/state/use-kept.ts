@@ -1,4 +1,4 @@
-import { useState } from 'react';
+import { useState, type SetStateAction } from 'react';
 
 /** The last unsent draft of each dialog, until the window closes. */
 const kept = new Map<string, { about: string; value: unknown }>();
@@ -14,9 +14,11 @@ export function useKept<T>(dialog: string, about: string, first: () => T) {
     const last = kept.get(dialog);
     return last?.about === about ? (last.value as T) : first();
   });
-  const keep = (next: T): void => {
-    kept.set(dialog, { about, value: next });
-    setValue(next);
-  };
+  const keep = (next: SetStateAction<T>): void =>
+    setValue((old) => {
+      const now = next instanceof Function ? next(old) : next;
+      kept.set(dialog, { about, value: now });
+      return now;
+    });
   return [value, keep, () => void kept.delete(dialog)] as const;
 }
