@@ -8,11 +8,26 @@ export const QUIET_MS = 2_000;
 /** The present, read again every `everyMs`. */
 export function useNow(everyMs = 1_000): number {
   const [now, setNow] = useState(() => Date.now());
-  useEffect(() => {
-    const timer = setInterval(() => setNow(Date.now()), everyMs);
-    return () => clearInterval(timer);
-  }, [everyMs]);
+  useEffect(() => onTick(everyMs, setNow), [everyMs]);
   return now;
+}
+
+const clocks = new Map<number, Set<(now: number) => void>>();
+
+/** All clocks tick at the same moments, so that the window is drawn once for them. */
+function onTick(everyMs: number, tell: (now: number) => void): () => void {
+  const isRunning = clocks.has(everyMs);
+  const listeners = clocks.get(everyMs) ?? new Set();
+  clocks.set(everyMs, listeners.add(tell));
+  const wait = (): void => void setTimeout(tick, everyMs - (Date.now() % everyMs));
+  const tick = (): void => {
+    if (listeners.size === 0) return void clocks.delete(everyMs);
+    const now = Date.now();
+    for (const listener of listeners) listener(now);
+    wait();
+  };
+  if (!isRunning) wait();
+  return () => listeners.delete(tell);
 }
 
 /** The present. Without news from the host it stops, so that nothing runs on that may have ended. */

@@ -29,7 +29,8 @@ interface LoadPanelProps {
 export function LoadPanel({ place, stream, cluster: { isLive, hasFigures } }: LoadPanelProps) {
   const load = useTopic(hasFigures ? 'load.status' : null, null);
   const streams = useTopic(hasFigures ? 'stream.list' : null, null);
-  const now = useShownMoment(250);
+  // Only a gap counts in tenths of a second.
+  const now = useShownMoment(load?.at === 'running' ? 250 : 1_000);
   return (
     <section
       className={styles.corner}

@@ -25,7 +25,7 @@ export function RoomGroup({ cluster: { group }, place }: { cluster: Cluster; pla
 /** For a room, in place of the load panel: one figure. */
 export function RoomFigure({ cluster, place }: { cluster: Cluster; place: Box }) {
   const load = useTopic(cluster.hasFigures ? 'load.status' : null, null);
-  const figure = roomFigure(load, useShownMoment(250));
+  const figure = roomFigure(load, useShownMoment(load?.at === 'running' ? 250 : 1_000));
   const isOn = load?.at === 'running' || load?.at === 'paused';
   return (
     <section
