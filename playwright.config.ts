@@ -14,7 +14,7 @@ const browser = findChromium();
 process.env['NODE_COMPILE_CACHE'] ??= join(import.meta.dirname, 'node_modules/.cache/compiled');
 const hasElectron = findElectron(import.meta.dirname) !== null;
 /** What every user does on the first day. */
-const DAILY = '**/{first-run,kill-the-leader,keyboard,wizards,publish,messages,kv}.spec.ts';
+const DAILY = '**/{first-run,kill-the-leader,keyboard,wizards,publish}.spec.ts';
 const DESKTOP = '**/desktop.spec.ts';
 /** Reads every screen in both themes, and opens every dialog by keys alone. */
 const ACCESSIBILITY = '**/{accessibility,dialogs}.spec.ts';

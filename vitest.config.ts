@@ -49,16 +49,19 @@ function onServers(name: string, include: string[], exclude: string[]) {
 
 /**
  * What few people have every day: the apps, generated programs, logins and encryption, several regions, old servers and
- * workspaces, a new machine.
+ * workspaces, a new machine, damaged disks, imports and exports in bulk.
  */
 const RARE = [
   'broker/cluster/sites.server.test.ts',
   'broker/domain/code/programs.server.test.ts',
   'broker/experiment/**/*.server.test.ts',
-  'broker/fault/site-faults.server.test.ts',
+  'broker/fault/{site,storage}-faults.server.test.ts',
+  'broker/link/leak-guard.server.test.ts',
   'broker/provision/*.server.test.ts',
-  'src-main/core/{apps,lab/cluster/access,lab/fault/recovery,servers/connection}/**/*.server.test.ts',
+  'src-main/core/{apps,lab/cluster/access,lab/fault/recovery,lab/lab-state,servers/connection}/**/*.server.test.ts',
   'src-main/core/lab/cluster/server-versions.server.test.ts',
+  'src-main/core/servers/bucket/kv/kv-{bulk,import-kill}.server.test.ts',
+  'src-main/core/servers/message/transfer/*.server.test.ts',
   // Other servers count as lost only after minutes.
   'src-main/core/servers/health/remote-alerts.server.test.ts',
   'src-main/core/version-1.server.test.ts',
