@@ -1,8 +1,9 @@
 import type { Connection } from '../host/index.ts';
-import { useNow, useQuietSince } from '../state/now.ts';
+import { QUIET_MS, useNow, useQuietSince } from '../state/now.ts';
 import { cx } from '../ui/cx.ts';
 import { Icon } from '../ui/Icon.tsx';
 import { ago, clock } from '../ui/times.ts';
+import { useLongWait } from '../ui/use-long-wait.ts';
 import styles from './ConnectionBanner.module.css';
 
 interface ConnectionBannerProps {
@@ -13,17 +14,26 @@ interface ConnectionBannerProps {
 export function ConnectionBanner({ connection }: ConnectionBannerProps) {
   if (connection.at === 'open') return <QuietNote />;
   if (connection.at === 'refused') return null;
+  if (connection.at === 'connecting') return <ConnectingNote />;
   return (
-    <div role="status" className={cx(styles.banner, connection.at === 'lost' && styles.lost)}>
-      <Icon name={connection.at === 'lost' ? 'plug' : 'waiting-arc'} size={14} />
-      {connection.at === 'lost' ? (
-        <span>
-          <b>The connection to Jetlab’s host was lost at {clock(connection.since)}.</b> This window shows data from that
-          time. Actions are off. <NextTry at={connection.retryAt} />
-        </span>
-      ) : (
-        <span>Connecting to Jetlab’s host.</span>
-      )}
+    <div role="status" className={cx(styles.banner, styles.lost)}>
+      <Icon name="plug" size={14} />
+      <span>
+        <b>The connection to Jetlab’s host was lost at {clock(connection.since)}.</b> This window shows data from that
+        time. Actions are off. <NextTry at={connection.retryAt} />
+      </span>
+    </div>
+  );
+}
+
+/** Not for a usual start, where it would only push the screen down for a moment. */
+function ConnectingNote() {
+  const isLate = useLongWait(QUIET_MS);
+  if (!isLate) return null;
+  return (
+    <div role="status" className={styles.banner}>
+      <Icon name="waiting-arc" size={14} />
+      <span>Connecting to Jetlab’s host.</span>
     </div>
   );
 }

@@ -62,6 +62,7 @@ function useHealth(): { health: Health; pastTime: number | null } {
     () => (pastTime === null || names === '' ? null : pastHealth(clusterAt(events, pastTime, names.split(' ')))),
     [events, pastTime, names],
   );
+  if (connection.at === 'connecting') return { health: liveHealth(undefined), pastTime: null };
   if (connection.at !== 'open') return { health: NO_CONNECTION, pastTime: null };
   if (pastTime !== null && shown) return { health: liveHealth(shown), pastTime };
   return past ? { health: past, pastTime } : { health: liveHealth(lab), pastTime: null };

@@ -33,7 +33,7 @@ export function TimelineDock({ transport, tools = null }: TimelineDockProps) {
     <>
       {transport}
       <ProgramWatch />
-      {isTimelineOpen(settings, fold) ? <OpenTimeline tools={tools} /> : <CollapsedTimeline />}
+      {settings && (isTimelineOpen(settings, fold) ? <OpenTimeline tools={tools} /> : <CollapsedTimeline />)}
     </>
   );
 }

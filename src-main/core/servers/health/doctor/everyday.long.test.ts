@@ -5,7 +5,7 @@ import { nameOfThing } from '#domain/doctor/thing.ts';
 import { TestCore } from '../../../testing/test-core.ts';
 
 /*
- * Fifty applications with nothing wrong, on a real cluster for a minute. `everyday.test.ts` of the health checks has the same
+ * Fifty applications with nothing wrong, on a real cluster for a minute. `everyday.predictions.test.ts` has the same
  * over hours, by figures. `JETLAB_EVERYDAY_SECONDS=360` is an hour of them at ten times the speed.
  */
 const LASTS_MS = Number(process.env['JETLAB_EVERYDAY_SECONDS'] ?? 60) * 1_000;
