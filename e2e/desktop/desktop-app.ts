@@ -115,7 +115,8 @@ class StandIn implements DesktopApp {
   }
 
   #tell(message: ToApp): void {
-    if (this.#process.connected) this.#process.send(message);
+    // The app can have ended by itself before this process has noticed. `ended` tells that.
+    this.#process.send(message, () => undefined);
   }
 
   #ask<T>(question: (id: number) => ToApp): Promise<T> {
