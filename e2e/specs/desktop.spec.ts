@@ -79,8 +79,11 @@ test('the window has a menu, keeps its screen after a reload, and the cluster en
     const entry = await readFile(join(lab.workspace, 'config/autostart/jetlab.desktop'), 'utf8');
     expect(entry).toContain(`"--workspace" "${lab.workspace}"`);
   }
+  // The main process reloads the page, a moment after the click.
+  const reloaded = page.waitForEvent('load');
   await (await menu(page)).getByRole('menuitem', { name: 'Reload' }).click();
-  await expect(page.getByRole('main', { name: 'Settings' })).toBeVisible();
+  await reloaded;
+  await expect(page.getByRole('radiogroup', { name: 'When the last window closes' })).toBeVisible();
 
   await app.command('open the audience');
   const audience = await desktop.window(1);
