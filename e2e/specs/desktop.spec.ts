@@ -176,6 +176,7 @@ test('the system tells of a critical finding while no window is open, a click op
   await app.ready();
   await app.open('Settings');
   await app.page.getByRole('radio', { name: 'Keep cluster' }).press(' ');
+  await expect(app.page.getByRole('radio', { name: 'Keep cluster' })).toBeChecked();
   const closed = app.page.waitForEvent('close');
   await closeWindow(desktop);
   await closed;
