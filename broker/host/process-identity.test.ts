@@ -4,8 +4,9 @@ import { expect, test } from 'vitest';
 import { identifyProcess } from './process-identity.ts';
 
 test('a running process has one start time, a program and a command line', async () => {
-  const child = spawn(process.execPath, ['-e', 'setInterval(() => {}, 1000)', 'a (word) b'], { stdio: 'ignore' });
-  await once(child, 'spawn');
+  const child = spawn(process.execPath, ['-e', 'console.log(); setInterval(() => {}, 1000)', 'a (word) b']);
+  // Linux shows the command line a moment after the spawn.
+  await once(child.stdout, 'data');
   const pid = child.pid ?? 0;
 
   const identity = await identifyProcess(pid);
