@@ -71,13 +71,16 @@ test('a user kills the leader of a stream under load and sees the election and t
   await app.cluster.load.getByRole('button', { name: 'Stop load' }).click();
   await expect(app.cluster.load).toContainText('0 unanswered');
   await expect(app.cluster.load).toContainText('0 failed');
-  const total = await app.cluster.load.getByText(/^[\d,]+ acked$/).textContent();
-  const acked = Number(total?.replaceAll(/\D/g, ''));
 
   // A client outside Jetlab checks that every acked message is stored.
   const nc = await connect({ servers: `127.0.0.1:${lab.firstPort}` });
-  const { state } = await (await jetstreamManager(nc)).streams.info('ORDERS');
+  const { streams } = await jetstreamManager(nc);
+  // The last figures of the load come a moment after the click.
+  await expect(async () => {
+    const total = await app.cluster.load.getByText(/^[\d,]+ acked$/).textContent();
+    const acked = Number(total?.replaceAll(/\D/g, ''));
+    expect(acked).toBeGreaterThan(100);
+    expect((await streams.info('ORDERS')).state.messages).toBe(acked);
+  }).toPass({ timeout: 90_000 });
   await nc.close();
-  expect(acked).toBeGreaterThan(100);
-  expect(state.messages).toBe(acked);
 });
