@@ -241,6 +241,11 @@ test('while the meta group elects, a new stream and a tail wait for its leader',
 test('a tail goes on without a gap when the node of its consumer dies', async () => {
   const manager = await jetstreamManager(app);
   await until('the stream is there', () => manager.streams.add({ name: 'KEPT', subjects: ['kept'], num_replicas: 3 }));
+  // The test before has just started a node. Without its replica, the kill would leave no quorum.
+  await until('all replicas are current', async () => {
+    const { cluster } = await manager.streams.info('KEPT');
+    return cluster?.replicas?.filter(({ current }) => current).length === 2;
+  });
   const tail = await open([{ kind: 'stream', stream: 'KEPT', subject: null, start: 'new' }]);
   const node = await until('the tail has a consumer', async () => {
     const [consumer] = await (await jetstreamManager(app)).consumers.list('KEPT').next();
