@@ -32,3 +32,24 @@ test('screens, palette, timeline and a kill work by keyboard', async ({ app }) =
   await app.command('kill n2', { hold: true });
   await expect(app.cluster.node('n2')).toHaveAccessibleName(/, Down/);
 });
+
+test('the title of a screen does not take the focus from a control of that screen', async ({ app }) => {
+  const { page } = app;
+  const card = page.getByRole('button', { name: /^Event log/ });
+  await app.ready();
+  await page.evaluate(() => {
+    document.addEventListener('focusin', ({ target, relatedTarget }) => {
+      const isFromCard = relatedTarget instanceof Element && relatedTarget.matches('main li > button');
+      if (isFromCard && target instanceof HTMLHeadingElement) document.body.dataset['taken'] = 'yes';
+    });
+  });
+
+  // From the second time on, the screen is there before the palette has gone.
+  for (let time = 0; time < 3; time += 1) {
+    await app.open('Cluster');
+    await app.command('new stream');
+    await expect(card).toBeFocused();
+  }
+
+  expect(await page.locator('body').getAttribute('data-taken')).toBeNull();
+});

@@ -18,7 +18,7 @@ import { cx } from '../ui/cx.ts';
 import { Dialog } from '../ui/Dialog.tsx';
 import { WhenLoaded } from '../ui/lazy-part.tsx';
 import { LiveAnnouncer } from '../ui/LiveAnnouncer.tsx';
-import { cameFromLayer, isInLayer, useScreenFocus } from '../ui/screen-focus.ts';
+import { isInLayer, openerOfLayer, useScreenFocus } from '../ui/screen-focus.ts';
 import { BarExtras } from '../ui/ScreenBar.tsx';
 import { ToastRegion } from '../ui/Toast.tsx';
 import { ConnectionBanner } from './ConnectionBanner.tsx';
@@ -50,9 +50,9 @@ export function Shell() {
   const path = usePath();
   const screen = screenOf(partsOf(path));
   const main = useRef<HTMLElement>(null);
-  const isFromLayer = useRef(false);
+  const opener = useRef<HTMLElement>(null);
   // Now, and not when the screen has loaded: until then the layer has closed.
-  useLayoutEffect(() => void (isFromLayer.current = cameFromLayer()), [path]);
+  useLayoutEffect(() => void (opener.current = openerOfLayer()), [path]);
   useTheme(settings);
   useGlobalKeys();
   useScreenFocus();
@@ -79,7 +79,7 @@ export function Shell() {
               <MomentGate title={screen.title} parts={partsOf(path)}>
                 <WhenLoaded>
                   {Component ? <Component /> : <LabOnly title={screen.title} />}
-                  <FocusTitle main={main} path={path} isFromLayer={isFromLayer} />
+                  <FocusTitle main={main} path={path} opener={opener} />
                 </WhenLoaded>
               </MomentGate>
             </BarExtras>
@@ -140,28 +140,29 @@ const LOOK_EVERY_MS = 100;
 interface FocusTitleProps {
   main: RefObject<HTMLElement | null>;
   path: string;
-  /** Whether a dialog or a menu has led to the path. */
-  isFromLayer: RefObject<boolean>;
+  /** What had opened the dialog or menu that has led to the path. */
+  opener: RefObject<HTMLElement | null>;
 }
 
 /**
  * The focused element may be gone with the old screen. So the title of the new screen takes the focus when it has loaded.
  */
-function FocusTitle({ main, path, isFromLayer }: FocusTitleProps) {
+function FocusTitle({ main, path, opener }: FocusTitleProps) {
   useEffect(() => {
     const startedAt = performance.now();
     let timer: ReturnType<typeof setTimeout> | undefined;
     // A dialog or menu that led here gives the focus back to what had opened it, on the old screen or beside it.
-    let takesFocus = isFromLayer.current;
+    let left = opener.current;
     const look = (): void => {
       const title = main.current?.querySelector<HTMLElement>('h1');
       const { activeElement: active } = document;
-      const isLeaving = takesFocus && active !== null && isInLayer(active);
-      if (!takesFocus && active !== document.body && active !== title) return;
+      const isLeaving = left !== null && active !== null && isInLayer(active);
+      // The screen or the user has chosen a control. Taken away even for one frame, it would miss a key.
+      if (!isLeaving && active !== left && active !== document.body && active !== title) return;
       // A title can go again, with the first form of a screen.
       if (title && !isLeaving && active !== title) {
         title.focus();
-        takesFocus = false;
+        left = null;
       }
       if (performance.now() - startedAt < TITLE_MS) timer = setTimeout(look, LOOK_EVERY_MS);
     };
@@ -176,7 +177,7 @@ function FocusTitle({ main, path, isFromLayer }: FocusTitleProps) {
       stop();
       removeEventListener('pointerdown', stop);
     };
-  }, [main, path, isFromLayer]);
+  }, [main, path, opener]);
   return null;
 }
 

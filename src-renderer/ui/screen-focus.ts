@@ -20,9 +20,9 @@ export function useScreenFocus(): void {
   }, []);
 }
 
-/** Whether the user was in a dialog or a menu, which may have closed a moment ago. */
-export function cameFromLayer(): boolean {
-  return newest !== null && isInLayer(newest);
+/** If the user is in a dialog or a menu, or was a moment ago: the control to which it gives the focus back. */
+export function openerOfLayer(): HTMLElement | null {
+  return newest !== null && isInLayer(newest) ? (last ?? document.body) : null;
 }
 
 export function isInLayer(element: Element): boolean {
