@@ -169,7 +169,9 @@ export class BulkJob {
   }
 
   get #isGivenUp(): boolean {
-    return this.#cancel.signal.aborted || performance.now() - this.#answeredAt > this.#patienceMs;
+    // Time alone is no silence of the servers: this process may have stood still.
+    const isSilent = this.#waitingFor !== null && performance.now() - this.#answeredAt > this.#patienceMs;
+    return this.#cancel.signal.aborted || isSilent;
   }
 
   async #settle(at: number, item: BulkItem): Promise<void> {
