@@ -6,6 +6,7 @@ import type { LabSnapshot } from '#domain/lab/lab.ts';
 import { cacheDir } from '../../broker/provision/index.ts';
 import { findTestBlock, until } from '../../broker/testing/index.ts';
 import { connectControl, type ControlClient } from '../../src-main/control/connect-control.ts';
+import { catchBrowser } from '../../src-main/web/testing/catch-browser.ts';
 import { familyOf } from './processes.ts';
 
 const WEB_ENTRY = join(import.meta.dirname, '../../out/main/web.js');
@@ -27,21 +28,23 @@ export class WebLab implements AsyncDisposable {
   /**
    * Starts the built web host with a workspace, on free ports by default. Resolves when the cluster is ready.
    *
-   * @param onAddress called as soon as a browser can open the app
+   * @param onAddress takes the place of the browser that the host opens. Only on Linux; elsewhere it gets the printed address
    */
   static async start(workspace: string, portBase?: number, onAddress?: (url: string) => void): Promise<WebLab> {
-    const args = [WEB_ENTRY, '--workspace', workspace, '--no-open'];
+    const opens = onAddress !== undefined && process.platform === 'linux';
+    const args = [WEB_ENTRY, '--workspace', workspace, ...(opens ? [] : ['--no-open'])];
+    using opener = opens ? catchBrowser(onAddress) : null;
     const firstPort = portBase ?? (await findTestBlock(['n1', 'n2', 'n3'])).base;
     // The launcher keeps compiled code there.
     const compiled = join(cacheDir(process.env), 'compiled');
-    const env = { ...process.env, NODE_COMPILE_CACHE: compiled, JETLAB_FIRST_PORT: String(firstPort) };
+    const env = { ...process.env, ...opener?.env, NODE_COMPILE_CACHE: compiled, JETLAB_FIRST_PORT: String(firstPort) };
     const child = spawn(process.execPath, args, { env, stdio: ['ignore', 'pipe', 'inherit'] });
     const url = await new Promise<string>((resolve, reject) => {
       child.once('exit', (code) => reject(new Error(`The web host ended with ${code} before it told its address`)));
       createInterface({ input: child.stdout }).on('line', (line) => {
         const found = /http:\/\/\S+/.exec(line);
         if (!found) return;
-        onAddress?.(found[0]);
+        if (!opens) onAddress?.(found[0]);
         resolve(found[0]);
       });
     });

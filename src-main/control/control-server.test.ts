@@ -1,9 +1,10 @@
+import { once } from 'node:events';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { readRunFile } from '../core/ground/workspace/run-file.ts';
-import { startControlServer } from './control-server.ts';
-import { TestControl } from './testing/test-control.ts';
+import { openPageServer } from './page-server.ts';
+import { dial, TestControl } from './testing/test-control.ts';
 
 let control: TestControl;
 
@@ -39,13 +40,25 @@ test('serves pages with a strict content security policy, and HTML without cachi
   expect(readRunFile(control.runFile)?.servesPages).toBe(true);
 });
 
+test('a window that connects before the host is there waits, and is welcomed then', async () => {
+  let welcomed: Promise<void> | undefined;
+
+  await control.startAgain({
+    async meanwhile(pages) {
+      const gone = dial(pages, {}, '/control');
+      await once(pages.server, 'upgrade');
+      gone.socket.terminate();
+      welcomed = dial(pages, {}, '/control').hello();
+      await once(pages.server, 'upgrade');
+    },
+  });
+
+  await expect(welcomed).resolves.toBeUndefined();
+});
+
 test('refuses a port in use and names the program that uses it', async () => {
-  const second = startControlServer({
-    hostFor: control.parts.hostFor,
-    runFile: join(control.workspace, 'other.json'),
+  const second = openPageServer({
     lastAddress: join(control.workspace, 'last-address.json'),
-    hostKind: 'web',
-    version: '1.2.3',
     rendererDir: null,
     port: control.server.port,
   });

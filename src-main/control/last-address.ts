@@ -9,7 +9,7 @@ const GOOD_MS = 10 * 60_000;
 
 /** Where a workspace had its pages the last time. The file has no token, only what recognises it. */
 const LastAddress = z.object({ port: z.number().int().min(1).max(65_535), recognises: z.string() });
-type LastAddress = z.infer<typeof LastAddress>;
+export type LastAddress = z.infer<typeof LastAddress>;
 
 /** `null` if there is none, or if it is not valid. */
 export function readLastAddress(path: string): LastAddress | null {

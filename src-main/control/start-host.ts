@@ -2,6 +2,13 @@ import { createCore, type Core, type CoreOptions } from '../core/core.ts';
 import { workspaceFiles } from '../core/ground/workspace/paths.ts';
 import { startControlServer, type ControlServer } from './control-server.ts';
 import { serveMetrics } from './metrics-server.ts';
+import { openPageServer, type PageServer } from './page-server.ts';
+
+interface HostOptions extends Omit<CoreOptions, 'serveMetrics'> {
+  port: number;
+  /** A page server that is open already. If the start fails, it stays open. */
+  pages?: PageServer | null;
+}
 
 export interface RunningHost {
   core: Core;
@@ -12,9 +19,9 @@ export interface RunningHost {
 
 /**
  * A complete host: the core, and the loopback server for the command line and other windows. Throws the errors of
- * `createCore` and `startControlServer`; then everything is closed.
+ * `createCore` and `openPageServer`; then everything is closed.
  */
-export async function startHost(options: Omit<CoreOptions, 'serveMetrics'> & { port: number }): Promise<RunningHost> {
+export async function startHost(options: HostOptions): Promise<RunningHost> {
   const core = await createCore({ ...options, serveMetrics });
   // Writes an unexpected error to the log. The process still ends, and the broker host ends the servers.
   const tell = (error: unknown): void =>
@@ -22,17 +29,12 @@ export async function startHost(options: Omit<CoreOptions, 'serveMetrics'> & { p
       stack: error instanceof Error ? error.stack : String(error),
     });
   process.on('uncaughtExceptionMonitor', tell);
+  const { runFile, lastAddress } = workspaceFiles(options.workspaceDir);
+  const { hostKind, version, rendererDir, port } = options;
   let control: ControlServer;
   try {
-    control = await startControlServer({
-      hostFor: core.hostFor,
-      runFile: workspaceFiles(options.workspaceDir).runFile,
-      lastAddress: workspaceFiles(options.workspaceDir).lastAddress,
-      hostKind: options.hostKind,
-      version: options.version,
-      rendererDir: options.rendererDir,
-      port: options.port,
-    });
+    const pages = options.pages ?? (await openPageServer({ rendererDir, port, lastAddress }));
+    control = startControlServer(pages, { hostFor: core.hostFor, runFile, lastAddress, hostKind, version });
   } catch (error) {
     process.off('uncaughtExceptionMonitor', tell);
     await core.close();

@@ -1,8 +1,10 @@
+import { existsSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import { isJetlabError, JetlabError } from '#domain/errors.ts';
-import { cacheDir } from '../../broker/provision/index.ts';
+import { cacheDir } from '../../broker/provision/cache-dir.ts';
+import { openPageServer, type PageServer } from '../control/page-server.ts';
 import { passUrl } from '../control/pass.ts';
-import { startHost, type RunningHost } from '../control/start-host.ts';
+import type { RunningHost } from '../control/start-host.ts';
 import { hostEntries } from '../core/ground/workspace/entries.ts';
 import { workspaceFiles } from '../core/ground/workspace/paths.ts';
 import { pageUrl, readRunFile, type RunFile } from '../core/ground/workspace/run-file.ts';
@@ -42,6 +44,11 @@ export async function runWeb(args: string[], entryUrl: string): Promise<number> 
 async function host(options: WebOptions, entryUrl: string): Promise<number> {
   const { entries, rendererDir, bundledDir } = hostEntries(entryUrl);
   const firstPort = Number(process.env['JETLAB_FIRST_PORT']);
+  const pages = await openPageEarly(options, rendererDir);
+  await using ends = new AsyncDisposableStack();
+  ends.defer(() => pages?.close());
+  // Only now: it takes half a second, in which the browser loads the page.
+  const { startHost } = await import('../control/start-host.ts');
   const running = await startHost({
     workspaceDir: options.workspaceDir,
     project: options.project,
@@ -53,17 +60,30 @@ async function host(options: WebOptions, entryUrl: string): Promise<number> {
     ...(firstPort > 0 ? { firstPort } : {}),
     rendererDir,
     port: options.port,
+    pages,
   });
   console.log(`Jetlab is running at ${running.control.url}`);
   if (rendererDir === null)
     console.log('The pages are missing. Run `npm run build`, or use `npm run dev` for development.');
-  else if (options.opensBrowser) openBrowser(passUrl(running.control));
+  else if (options.opensBrowser && pages === null) openBrowser(passUrl(running.control));
   const stopPrinting = printBoot(running.core.host, (line) => console.log(line));
   const why = await endAsked(running);
   stopPrinting();
   console.log(`${why} Stopping the cluster.`);
   await running.close();
   return 0;
+}
+
+/**
+ * Opens the browser before the core is loaded. Only where the start will hardly fail: the workspace had a page before, and
+ * no other host has it.
+ */
+async function openPageEarly(options: WebOptions, rendererDir: string | null): Promise<PageServer | null> {
+  const { runFile, lastAddress } = workspaceFiles(options.workspaceDir);
+  if (!options.opensBrowser || rendererDir === null || !existsSync(lastAddress) || runningHost(runFile)) return null;
+  const pages = await openPageServer({ rendererDir, port: options.port, lastAddress });
+  openBrowser(passUrl(pages));
+  return pages;
 }
 
 /** Resolves at the first signal or `lab.shutdown`. A second signal ends at once; the broker host ends its servers then. */
@@ -100,17 +120,18 @@ async function attach(options: WebOptions, refusal: JetlabError): Promise<number
 async function waitForRunFile(path: string): Promise<RunFile | null> {
   const deadline = performance.now() + ATTACH_PATIENCE_MS;
   for (;;) {
-    const run = readRunFile(path);
-    if (run !== null && isAlive(run.pid)) return run;
-    if (performance.now() > deadline) return null;
+    const run = runningHost(path);
+    if (run !== null || performance.now() > deadline) return run;
     await delay(50);
   }
 }
 
-function isAlive(pid: number): boolean {
+/** The run file, unless its host has ended. */
+function runningHost(path: string): RunFile | null {
+  const run = readRunFile(path);
   try {
-    return process.kill(pid, 0);
+    return run !== null && process.kill(run.pid, 0) ? run : null;
   } catch {
-    return false;
+    return null;
   }
 }

@@ -1,16 +1,19 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import Database from 'better-sqlite3';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import type { LabSnapshot } from '#domain/lab/lab.ts';
 import type { TimelineEvent } from '#domain/lab/timeline.ts';
 import { findTestBlock, until } from '../../broker/testing/index.ts';
 import { connectControl, type ControlClient } from '../control/connect-control.ts';
+import { dial } from '../control/testing/test-control.ts';
 import { readRunFile } from '../core/ground/workspace/run-file.ts';
 import { testWorkspace } from '../core/testing/test-core.ts';
+import { catchBrowser } from './testing/catch-browser.ts';
 
 /** The built program, because it starts three times as fast as its source. */
 const MAIN = fileURLToPath(new URL('../../out/main/web.js', import.meta.url));
@@ -20,11 +23,15 @@ class WebHost {
   readonly process: ChildProcess;
   output = '';
 
-  constructor(workspace: string, firstPort: number, args: string[] = []) {
-    this.process = spawn(process.execPath, [MAIN, '--workspace', workspace, '--no-open', ...args], {
-      env: { ...process.env, JETLAB_FIRST_PORT: String(firstPort) },
-      stdio: ['ignore', 'pipe', 'pipe'],
-    });
+  constructor(workspace: string, firstPort: number, args: string[], desktop?: object) {
+    this.process = spawn(
+      process.execPath,
+      [MAIN, '--workspace', workspace, ...(desktop ? [] : ['--no-open']), ...args],
+      {
+        env: { ...process.env, ...desktop, JETLAB_FIRST_PORT: String(firstPort) },
+        stdio: ['ignore', 'pipe', 'pipe'],
+      },
+    );
     this.process.stdout?.on('data', (text) => (this.output += String(text)));
     this.process.stderr?.on('data', (text) => (this.output += String(text)));
   }
@@ -46,8 +53,8 @@ let firstPort: number;
 let hosts: WebHost[];
 let clients: ControlClient[];
 
-const start = (args: string[] = []): WebHost => {
-  const host = new WebHost(place.path, firstPort, args);
+const start = (args: string[] = [], desktop?: object): WebHost => {
+  const host = new WebHost(place.path, firstPort, args, desktop);
   hosts.push(host);
   return host;
 };
@@ -153,6 +160,47 @@ test('a second start on a workspace prints the address or the process of the fir
     expect(second.output).toContain(`pid ${first.process.pid}`);
   }
 });
+
+test.runIf(process.platform === 'linux')('every start opens one page, and its address lets the page in', async () => {
+  const opened: URL[] = [];
+  using browser = catchBrowser((url) => opened.push(new URL(url)));
+
+  // The first start, a start beside it, and an everyday start, which opens the page before it loads the core.
+  for (const [before, step] of ['first', 'beside', 'again'].entries()) {
+    if (step === 'again') {
+      hosts[0]?.process.kill('SIGTERM');
+      await hosts[0]?.exit();
+    }
+    const host = start([], browser.env);
+    const { port, hash } = await until(`the page of the start ${step}`, () => opened[before]);
+    const page = dial({ port: Number(port), token: hash.replace('#pass=', '') }, {}, '/control');
+    await once(page.socket, 'open');
+    page.say({ t: 'hello', token: hash.replace('#pass=', '') });
+
+    const welcome = await until('the welcome', () => page.frames[0]);
+    expect(await host.url()).toBe(`http://127.0.0.1:${port}/#token=${String(welcome['token'])}`);
+    page.socket.close();
+  }
+  await attach();
+  expect(opened).toHaveLength(3);
+});
+
+test.runIf(process.platform === 'linux')(
+  'a start that fails after it has opened the page ends and says why',
+  async () => {
+    using browser = catchBrowser(() => undefined);
+    mkdirSync(place.path, { recursive: true });
+    writeFileSync(join(place.path, 'last-address.json'), '{}');
+    const newer = new Database(join(place.path, 'jetlab.db'));
+    newer.pragma('user_version = 9999');
+    newer.close();
+
+    const host = start([], browser.env);
+
+    expect(await host.exit()).toBe(1);
+    expect(host.output).toContain('newer');
+  },
+);
 
 test('a port that is taken is refused with the name of the program that holds it', async () => {
   const holder = createServer().listen(0, '127.0.0.1');

@@ -15,6 +15,7 @@ import type { Served } from '../../core/ground/serve/serve.ts';
 import { workspaceFiles } from '../../core/ground/workspace/paths.ts';
 import { tempFolder } from '../../core/testing/temp-folder.ts';
 import { startControlServer, type ControlServer } from '../control-server.ts';
+import { openPageServer, type PageServer } from '../page-server.ts';
 
 export const initialSettings: Settings = {
   theme: 'system',
@@ -62,16 +63,22 @@ export class TestControl implements AsyncDisposable {
     return this.#server;
   }
 
-  async startAgain({ rendererDir = null, helloMs = 60_000, heartbeatMs = 60_000 }: StartOptions = {}): Promise<void> {
+  async startAgain({
+    rendererDir = null,
+    helloMs = 60_000,
+    heartbeatMs = 60_000,
+    meanwhile,
+  }: StartOptions = {}): Promise<void> {
     await this.#server?.close();
-    this.#server = await startControlServer({
+    const { lastAddress } = workspaceFiles(this.workspace);
+    const pages = await openPageServer({ rendererDir, port: 0, lastAddress });
+    await meanwhile?.(pages);
+    this.#server = startControlServer(pages, {
       hostFor: this.parts.hostFor,
       runFile: this.runFile,
-      lastAddress: workspaceFiles(this.workspace).lastAddress,
+      lastAddress,
       hostKind: 'web',
       version: '1.2.3',
-      rendererDir,
-      port: 0,
       patience: { helloMs, heartbeatMs },
     });
   }
@@ -97,6 +104,8 @@ export class TestControl implements AsyncDisposable {
 }
 
 interface StartOptions {
+  /** What happens while only the pages are served. */
+  meanwhile?: (pages: PageServer) => Promise<unknown>;
   rendererDir?: string | null;
   helloMs?: number;
   heartbeatMs?: number;
@@ -141,7 +150,7 @@ export function soon(expectation: () => void): Promise<void> {
 }
 
 /** A raw socket, with which a test can send frames that no client of Jetlab would send. */
-function dial(server: ControlServer, options: ClientOptions, path: string) {
+export function dial(server: Pick<ControlServer, 'port' | 'token'>, options: ClientOptions, path: string) {
   const socket = new WebSocket(`ws://127.0.0.1:${server.port}${path}`, options);
   const frames: { t: string; [key: string]: unknown }[] = [];
   const reader = new FrameReader((frame) => {

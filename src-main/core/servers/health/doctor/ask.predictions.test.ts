@@ -12,6 +12,7 @@ import { judgeCase } from '#domain/doctor/case-file.ts';
 import { forAllTests } from '../../../../../broker/testing/for-all-tests.ts';
 import { until } from '../../../../../broker/testing/index.ts';
 import { startControlServer } from '../../../../control/control-server.ts';
+import { openPageServer } from '../../../../control/page-server.ts';
 import { workspaceFiles } from '../../../ground/workspace/paths.ts';
 import { TestCore } from '../../../testing/test-core.ts';
 import { version } from '../../../version.ts';
@@ -55,8 +56,14 @@ const lab = forAllTests(async () => {
   };
   // For the command line.
   const { runFile, lastAddress } = workspaceFiles(core.workspace);
-  const about = { hostKind: 'web', version, rendererDir: null, port: 0 } as const;
-  const control = await startControlServer({ hostFor: core.core.hostFor, runFile, lastAddress, ...about });
+  const pages = await openPageServer({ rendererDir: null, port: 0, lastAddress });
+  const control = startControlServer(pages, {
+    hostFor: core.core.hostFor,
+    runFile,
+    lastAddress,
+    hostKind: 'web',
+    version,
+  });
   const end = () => control.close().then(() => core[Symbol.asyncDispose]());
   return { core, connection, users, [Symbol.asyncDispose]: end };
 });

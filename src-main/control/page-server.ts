@@ -1,0 +1,65 @@
+import { createServer, type IncomingMessage, type Server } from 'node:http';
+import type { Duplex } from 'node:stream';
+import { closeServer, listenOnLoopback } from '../pages/listen.ts';
+import { answerPage } from './http-pages.ts';
+import { readLastAddress, type LastAddress } from './last-address.ts';
+import { newToken } from './token.ts';
+
+/** The part of the control server that needs no core. A browser can load the window from it while the host starts. */
+export interface PageServer {
+  server: Server;
+  port: number;
+  token: string;
+  /** The address of the start before. `null` if there was none, or if this host serves no pages. */
+  last: LastAddress | null;
+  servesPages: boolean;
+  /** Hands the sockets that windows have opened so far to whoever serves sockets now. */
+  admitSockets(): void;
+  close(): Promise<void>;
+}
+
+export interface PageServerOptions {
+  /** Without it, every page is refused. */
+  rendererDir: string | null;
+  /** 0 uses the port of the last start, or any free one. */
+  port: number;
+  /** Where the port and the mark of the token stay for the next start. An open tab then finds it, if the port is free. */
+  lastAddress: string;
+}
+
+/** Listens on loopback. Throws `port-in-use` with the name of the program that uses the port. */
+export async function openPageServer({
+  rendererDir,
+  port: wanted,
+  lastAddress,
+}: PageServerOptions): Promise<PageServer> {
+  const server = createServer();
+  const last = rendererDir === null ? null : readLastAddress(lastAddress);
+  const port = await listenOnLoopback(server, wanted || (last?.port ?? 0)).catch((error: unknown) => {
+    if (wanted !== 0) throw error;
+    return listenOnLoopback(server, 0);
+  });
+  server.on('request', (request, response) => {
+    answerPage(request, response, { rendererDir, port }).catch(() => response.destroy());
+  });
+
+  // A window that is refused says that the host is lost. One that waits does not.
+  const waiting: [IncomingMessage, Duplex, Buffer][] = [];
+  const hold = (request: IncomingMessage, stream: Duplex, head: Buffer): void => {
+    stream.on('error', () => stream.destroy());
+    waiting.push([request, stream, head]);
+  };
+  server.on('upgrade', hold);
+
+  return {
+    ...{ server, port, last, token: newToken(), servesPages: rendererDir !== null },
+    admitSockets() {
+      server.off('upgrade', hold);
+      for (const upgrade of waiting.splice(0)) server.emit('upgrade', ...upgrade);
+    },
+    close() {
+      for (const [, stream] of waiting.splice(0)) stream.destroy();
+      return closeServer(server);
+    },
+  };
+}

@@ -1,0 +1,24 @@
+import { readFileSync, watch, writeFileSync } from 'node:fs';
+import { delimiter, join } from 'node:path';
+import { tempFolder } from '../../core/testing/temp-folder.ts';
+
+/** A Linux desktop without a browser. A host that has `env` tells `onAddress` what it would open. */
+export function catchBrowser(onAddress: (url: string) => void): { env: object } & Disposable {
+  const folder = tempFolder();
+  const opened = join(folder.path, 'opened');
+  writeFileSync(opened, '');
+  writeFileSync(join(folder.path, 'xdg-open'), '#!/bin/sh\necho "$1" >> "${0%/*}/opened"\n', { mode: 0o755 });
+  let told = 0;
+  const watcher = watch(opened, () => {
+    const lines = readFileSync(opened, 'utf8').split('\n').slice(told, -1);
+    told += lines.length;
+    for (const line of lines) onAddress(line);
+  });
+  return {
+    env: { DISPLAY: ':0', PATH: `${folder.path}${delimiter}${process.env['PATH'] ?? ''}` },
+    [Symbol.dispose]() {
+      watcher.close();
+      folder[Symbol.dispose]();
+    },
+  };
+}
