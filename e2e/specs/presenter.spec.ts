@@ -28,6 +28,14 @@ test('the audience window follows screen, spotlight, captions, replay and the bl
   await app.cluster.kill('n3');
   await expect(audiencePage.getByTestId('caption')).toContainText('n3');
 
+  await page.evaluate(() => {
+    WebSocket.prototype.send = new Proxy(Reflect.get(WebSocket.prototype, 'send'), {
+      apply(send, socket, [frame]: [string]) {
+        if (frame.includes('"presenter.end"')) document.body.dataset['hasEnded'] = 'yes';
+        Reflect.apply(send, socket, [frame]);
+      },
+    });
+  });
   await page.keyboard.press('PageUp');
   await expect(page.getByText(/, not live/).first()).toBeVisible();
   await expect(audiencePage.getByText(/, not live/).first()).toBeVisible();
@@ -39,6 +47,9 @@ test('the audience window follows screen, spotlight, captions, replay and the bl
   await expect(audiencePage.getByText('Blank', { exact: true })).toBeAttached();
   await page.keyboard.press('b');
   await expect(audiencePage.getByText('Blank', { exact: true })).toHaveCount(0);
+
+  // Not even for a moment between live and past, in which the audience would be alone.
+  expect(await page.locator('body').getAttribute('data-has-ended')).toBeNull();
 
   await app.open('Streams');
   await expect(audiencePage.getByRole('heading', { name: 'Streams', exact: true })).toBeAttached();

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'react';
 import type { PresenterView } from '#domain/lesson/presenter.ts';
-import { useHost, useTopic } from '../../../host/index.ts';
+import { useLiveHost, useTopic } from '../../../host/index.ts';
 import { useClusterView } from '../../../state/cluster-view.ts';
 import { useMoment } from '../../../state/moment.ts';
 import { usePresenter } from '../../../state/presenter.ts';
@@ -13,7 +13,8 @@ const SEND_MS = 80;
 
 /** While this window presents, tells the audience windows what to show. Returns how many follow. */
 export function useLead(): { audience: number } {
-  const host = useHost();
+  // The other host changes between live and past. Each time, presenting would end for a moment.
+  const host = useLiveHost();
   const [id] = useState(() => crypto.randomUUID());
   const { isPresenting, spotlight, blank, present } = usePresenter();
   const told = useTopic('presenter.view', null);
