@@ -39,8 +39,9 @@ test('two workspaces do not disturb each other', () => {
 test('refuses a workspace that another process has open, until that process is killed', async () => {
   using folder = tempFolder();
   const module = pathToFileURL(join(import.meta.dirname, 'workspace.ts')).href;
+  // The timer keeps the workspace. Otherwise the garbage collector closes its lock.
   const script = `import { Workspace } from ${JSON.stringify(module)};
-    Workspace.open(process.argv[1]); console.log('held'); setInterval(() => {}, 1000);`;
+    const held = Workspace.open(process.argv[1]); console.log('held'); setInterval(() => held, 1000);`;
   const holder = spawn(process.execPath, ['--input-type=module', '-e', script, folder.path], {
     stdio: ['ignore', 'pipe', 'inherit'],
   });
