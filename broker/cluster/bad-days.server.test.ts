@@ -198,17 +198,24 @@ test('fails the cluster start and names the node when a node is killed meanwhile
   await expect(start).rejects.toMatchObject({ code: 'node-wrong-state', details: { node: 'n2' } });
 });
 
-test('stopping the cluster while it starts fails the start and stops every node', async () => {
-  await using lab = await startTestCluster({ start: false });
-  const start = lab.cluster.start('app');
-  start.catch(() => undefined);
-  await lab.waitForState('n3', 'joining', 'ready');
+test.for(['at once', 'starting', 'joining'])(
+  'stopping the cluster while it starts stops every node: %s',
+  async (when) => {
+    await using lab = await startTestCluster({ start: false });
+    const reached = Promise.withResolvers<void>();
+    lab.cluster.onState((_node, { at }) => [when, 'ready'].includes(at) && reached.resolve());
+    const start = lab.cluster.start('app');
+    start.catch(() => undefined);
+    if (when !== 'at once') await reached.promise;
 
-  await lab.cluster.stop('app');
+    await lab.cluster.stop('app');
 
-  await expect(start).rejects.toMatchObject({ code: 'node-wrong-state' });
-  expect(lab.nodes.map((node) => lab.state(node).at)).toEqual(['stopped', 'stopped', 'stopped']);
-});
+    await expect(start).rejects.toMatchObject({ code: 'node-wrong-state' });
+    // It waits for a spawn that is under way, and refuses if a process uses the data.
+    for (const node of lab.nodes) await lab.cluster.changeStore(node, () => Promise.resolve());
+    expect(lab.nodes.map((node) => lab.state(node).at)).toEqual(['stopped', 'stopped', 'stopped']);
+  },
+);
 
 test('refuses a second start while the cluster is starting', async () => {
   await using lab = await startTestCluster({ servers: 1, start: false });

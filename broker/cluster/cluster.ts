@@ -131,6 +131,7 @@ export class Cluster {
       }
       await this.#openLinks();
       await this.#writeAccess();
+      boot.signal.throwIfAborted();
       // The node's state shows the result of each start.
       for (const supervisor of this.#supervisors.values()) bringUp(supervisor, by).catch(() => undefined);
       await followBoot({
@@ -152,9 +153,7 @@ export class Cluster {
   /** Stops every node and closes the links, which frees all ports. A running start rejects with `node-wrong-state`. */
   async stop(by: Actor | null): Promise<void> {
     this.#boot?.abort(wrongState('start', 'stopping'));
-    const stops = [...this.#supervisors.values()].map(async (node) => {
-      if (node.state.at !== 'stopped') await node.stop(by);
-    });
+    const stops = [...this.#supervisors.values()].map((node) => node.ensureStopped(by));
     const failed = (await Promise.allSettled(stops)).find((result) => result.status === 'rejected');
     if (failed) throw failed.reason;
     await this.#closeLinks();

@@ -88,6 +88,12 @@ export class NodeSupervisor {
     if (stopping.run) await this.#descend(stopping.run, stopping.before);
   }
 
+  /** Like `stop`, but a stopped node is no error. Waits for a spawn first, during which a node still looks stopped. */
+  async ensureStopped(by: Actor | null): Promise<void> {
+    const { at } = await this.#queue.run(() => Promise.resolve(this.state));
+    if (at !== 'stopped') await this.stop(by);
+  }
+
   /** SIGKILL also ends a paused process. If Jetlab resumed it first, it would run for a moment. */
   async kill(by: Actor | null): Promise<void> {
     const run = await this.#queue.run(async () => {
