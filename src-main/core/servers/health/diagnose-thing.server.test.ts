@@ -111,6 +111,7 @@ test('a stream in memory whose server has started since has forgotten what it ha
 test('a node: stopped by whom, paused, and a stream that lost its only replica', async () => {
   connection = await lab.connect(['n1']);
   await make('ALONE', { placement: { tags: ['node:n3'] } } as Partial<StreamConfig>, 1);
+  await lab.waitForLab('n3 is ready after its restart', ({ nodes }) => nodes[2]?.state.at === 'ready');
   expect((await why({ kind: 'node', node: 'n3' })).codes).toEqual(['node.fine']);
 
   await lab.call('node.pause', { node: 'n2' });
