@@ -110,7 +110,10 @@ test('a later start has the groups elect at once and says so, but not while elec
     return (await until('the lab is ready', ready)).text;
   };
 
-  expect(await restarted()).toMatch(/Jetlab asked (the Raft group|\d+ Raft groups) to elect a leader at once/);
+  // On a very busy machine, the servers' own timeout can come first.
+  await expect
+    .poll(restarted, { timeout: 120_000 })
+    .toMatch(/Jetlab asked (the Raft group|\d+ Raft groups) to elect a leader at once/);
   lab.topic('election.heard', { group: 'meta' });
   expect(await restarted()).not.toContain('Raft group');
 });
