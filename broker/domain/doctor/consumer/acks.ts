@@ -101,12 +101,15 @@ export const lateAcks: Rule<ConsumerCase> = {
   isAside: true,
   isFor: ({ config }) => config.ack_policy !== 'none',
   judge(of) {
-    const { second, naks, config, acks } = of;
+    const { first, second, naks, config, acks } = of;
     const { consumer_seq: all, stream_seq: stored } = second.delivered;
     // Each message was delivered once at most, and everything else is a repetition.
     const again = Math.max(repeats(of), all - stored);
     const isRefused = naks.length > 0;
-    if (standsStill(of) || isRefused || all < FEW || again < all * MANY || second.num_redelivered === 0) return null;
+    // The second look can come just after the acks, when no repeated message is out.
+    const goesOn =
+      second.num_redelivered > 0 || all - stored > first.delivered.consumer_seq - first.delivered.stream_seq;
+    if (standsStill(of) || isRefused || all < FEW || again < all * MANY || !goesOn) return null;
     const workMs = acks ? (second.num_ack_pending * of.apartMs) / acks : null;
     return {
       severity: 'warning',

@@ -134,6 +134,15 @@ test('a consumer that is full and goes on is well', () => {
   expect(verdict(later, { config: explicit }, before)).toEqual(['consumer.behind info']);
 });
 
+test('late acks are named also in the moment in which all repeated messages are acked', () => {
+  const before = { num_pending: 20, delivered: at(70, 20, 0), ack_floor: at(70, 20, 0) };
+  const repeated = { num_pending: 10, delivered: at(100, 30, 0), ack_floor: at(100, 30, 0) };
+  const over = { num_pending: 10, delivered: at(80, 30, 0), ack_floor: at(80, 30, 0) };
+
+  expect(verdict(repeated, {}, before)[0]).toBe('consumer.late-acks warning');
+  expect(verdict(over, {}, before)).toEqual(['consumer.behind info']);
+});
+
 test('a replica that is a few entries behind under load is well', () => {
   const busy = { ...replica, node: 'n2', current: false, lag: 6, silentMs: 3 };
 

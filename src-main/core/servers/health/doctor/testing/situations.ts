@@ -165,7 +165,7 @@ export const CONSUMERS: Record<string, Situation> = {
   'its clients need longer than ack_wait': {
     is: 'consumer.late-acks',
     says: 'ack_wait',
-    messages: 40,
+    messages: 400,
     config: { ack_wait: seconds(0.1), max_ack_pending: 10 },
     arrange: async (at) => {
       await at.consume((message) => void setTimeout(() => message.ack(), 250), { max_messages: 10 });
