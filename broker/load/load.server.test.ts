@@ -154,6 +154,7 @@ test('counts the messages that a full stream refuses as failed, and reports a ga
   await using load = loadOn(cluster, 'full', { stream: 'ORDERS', subjects: ['orders.a'], rate: 200, size: 500 });
 
   await until('refusals', () => load.figures().failed > 50);
+  await until('the gap', () => load.gaps.at(-1)?.change === 'opened');
   const { figures } = await load.handle.stop();
 
   expect(figures.acked).toBeGreaterThan(10);

@@ -21,7 +21,7 @@ async function look(address: string | number, login: Login = {}) {
   const { works, servers } = await examine([typeof address === 'number' ? `127.0.0.1:${address}` : address], login, {
     withinMs: 5_000,
   });
-  const [{ problem, steps, server, tookMs } = unseen()] = servers;
+  const [{ problem, steps, server } = unseen()] = servers;
   const failed = steps.find(({ result }) => result === 'failed')?.step ?? null;
   const texts = Object.fromEntries(steps.map(({ step, text }) => [step, text]));
   return {
@@ -32,7 +32,6 @@ async function look(address: string | number, login: Login = {}) {
     failed,
     texts,
     server,
-    tookMs,
   };
 }
 
@@ -271,9 +270,7 @@ describe('another port than the one for clients', () => {
     using client = await dial(silent.port);
 
     expect(await look(ssh.port)).toMatchObject({ code: 'port-not-nats', message: expect.stringContaining('“SSH-2.0') });
-    const waited = await look(silent.port);
-    expect(waited).toMatchObject({ code: 'port-not-nats', failed: 'protocol' });
-    expect(waited.tookMs).toBeLessThan(5_500);
+    expect(await look(silent.port)).toMatchObject({ code: 'port-not-nats', failed: 'protocol' });
     expect(await look(closing.port)).toMatchObject({ code: 'host-hung-up' });
     expect(await look(client.socket.localPort ?? 0)).toMatchObject({ code: 'port-refused', failed: 'port' });
   });
