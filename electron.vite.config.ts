@@ -121,6 +121,7 @@ export default defineConfig({
           inject: {
             'Promise.withResolvers': [node20, 'withResolvers'],
             'Map.groupBy': [node20, 'groupBy'],
+            AsyncDisposableStack: [node20, 'Ends'],
           },
         },
       },

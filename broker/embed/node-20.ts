@@ -1,6 +1,6 @@
 /**
- * Functions that Node 20 lacks. The build puts them where the code calls `Promise.withResolvers` and `Map.groupBy`, so
- * that nothing global changes.
+ * Functions that Node 20 lacks. The build puts them where the code calls `Promise.withResolvers`, `Map.groupBy` and
+ * `AsyncDisposableStack`, so that nothing global changes.
  */
 export function withResolvers<T>(): PromiseWithResolvers<T> {
   let resolve!: PromiseWithResolvers<T>['resolve'];
@@ -19,4 +19,41 @@ export function groupBy<K, T>(items: Iterable<T>, keyOf: (item: T, index: number
     else group.push(item);
   }
   return groups;
+}
+
+/** `AsyncDisposableStack`, which Node 22 lacks too. Only the methods that Jetlab calls. */
+export class Ends implements AsyncDisposable {
+  readonly #ends: (() => unknown)[] = [];
+
+  use<T extends AsyncDisposable | Disposable | null | undefined>(value: T): T {
+    const held: Partial<AsyncDisposable & Disposable> = value ?? {};
+    this.defer(() => (held[Symbol.asyncDispose] ?? held[Symbol.dispose])?.call(held));
+    return value;
+  }
+
+  adopt<T>(value: T, end: (value: T) => unknown): T {
+    this.defer(() => end(value));
+    return value;
+  }
+
+  defer(end: () => unknown): void {
+    this.#ends.push(end);
+  }
+
+  /** Ends all, the newest first, also if one of them fails. Throws the first failure. */
+  async disposeAsync(): Promise<void> {
+    const failures: unknown[] = [];
+    for (const end of this.#ends.splice(0).toReversed()) {
+      try {
+        await end();
+      } catch (error) {
+        failures.push(error);
+      }
+    }
+    if (failures.length > 0) throw failures[0];
+  }
+
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.disposeAsync();
+  }
 }

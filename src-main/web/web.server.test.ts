@@ -18,6 +18,9 @@ import { catchBrowser } from './testing/catch-browser.ts';
 /** The built program, because it starts three times as fast as its source. */
 const MAIN = fileURLToPath(new URL('../../out/main/web.js', import.meta.url));
 
+/** The oldest Node that runs a lab does not have these. */
+const AS_NODE_22 = 'data:text/javascript,delete globalThis.AsyncDisposableStack; delete globalThis.DisposableStack';
+
 /** The web host as a user starts it: a separate process. The test uses its terminal and its socket. */
 class WebHost {
   readonly process: ChildProcess;
@@ -26,7 +29,7 @@ class WebHost {
   constructor(workspace: string, firstPort: number, args: string[], desktop?: object) {
     this.process = spawn(
       process.execPath,
-      [MAIN, '--workspace', workspace, ...(desktop ? [] : ['--no-open']), ...args],
+      ['--import', AS_NODE_22, MAIN, '--workspace', workspace, ...(desktop ? [] : ['--no-open']), ...args],
       {
         env: { ...process.env, ...desktop, JETLAB_FIRST_PORT: String(firstPort) },
         stdio: ['ignore', 'pipe', 'pipe'],

@@ -16,9 +16,9 @@ async function templatesIn(workspace: string): Promise<SavedTemplate[]> {
   // Not at the top: commands for other servers load this file, and have no database.
   const { default: Database } = await import('better-sqlite3');
   try {
-    using ends = new DisposableStack();
     const opened = new Database(workspaceFiles(workspace).database, { readonly: true, fileMustExist: true });
-    return new LabStore(ends.adopt(opened, () => opened.close())).read('publish-templates') ?? [];
+    using _closing = { [Symbol.dispose]: () => opened.close() };
+    return new LabStore(opened).read('publish-templates') ?? [];
   } catch {
     // That lab has never run.
     return [];
