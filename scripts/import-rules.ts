@@ -63,7 +63,7 @@ export const SERVICE_ORDER: readonly (readonly string[])[] = [
   ['target', 'stream', 'message', 'consumer', 'bucket', 'kv', 'object', 'diagnosis', 'health', 'history', 'connection'],
   // Features that work on the lab.
   ['settings', 'cluster', 'access', 'limits', 'listener', 'election', 'metrics', 'timeline'],
-  ['recording', 'load', 'program', 'fault', 'lab-state'],
+  ['recording', 'load', 'program', 'fault', 'lab-state', 'member'],
   // Optional features.
   ['design', 'experiment', 'teaching', 'project', 'trial', 'assistant'],
 ];

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { ClientProtocol, Refusal } from '#domain/lab/listeners.ts';
+import { NODE_NAME } from '#domain/lab/node-name.ts';
 import { Trip } from '#domain/program/trip.ts';
 
 /**
@@ -15,7 +16,7 @@ import { Trip } from '#domain/program/trip.ts';
  *
  * Both ends check what they receive. When the channel closes, the broker host ends its servers.
  */
-const node = z.string().regex(/^n[1-9]$/);
+const node = z.string().regex(NODE_NAME);
 const port = z.number().int().min(1).max(65_535);
 const pid = z.number().int().positive();
 

@@ -1,4 +1,5 @@
 import type { LoadFigures } from '#domain/lab/load.ts';
+import { isNodeName } from '#domain/lab/node-name.ts';
 import type { LatencySummary } from './latency.ts';
 import type { Counts } from './outbox.ts';
 import type { LoadSample } from './protocol.ts';
@@ -41,7 +42,7 @@ export function figuresOf(
     ackedPerSecond: round(second.ackedPerSecond, 1),
     p50Ms: second.p50Ms === null ? null : round(second.p50Ms, 2),
     p99Ms: second.p99Ms === null ? null : round(second.p99Ms, 2),
-    node: serverName !== null && /^n[1-9]$/.test(serverName) ? serverName : null,
+    node: serverName !== null && isNodeName(serverName) ? serverName : null,
     lastError,
   };
 }

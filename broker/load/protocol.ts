@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import type { AckGap, LoadFigures, LoadPlan, LoadStatus } from '#domain/lab/load.ts';
+import { NODE_NAME } from '#domain/lab/node-name.ts';
 import type { NodeName } from '#domain/lab/node.ts';
 import { LoginMessage } from '../login/index.ts';
 
@@ -16,7 +17,7 @@ import { LoginMessage } from '../login/index.ts';
  *
  * Both ends check what they receive. When the channel closes, the load process ends.
  */
-const NodeNameMessage: z.ZodType<NodeName> = z.string().regex(/^n[1-9]$/);
+const NodeNameMessage: z.ZodType<NodeName> = z.string().regex(NODE_NAME);
 
 const Plan = z.object({
   stream: z.string(),

@@ -19,6 +19,7 @@ import { LimitsService } from '#features/limits/service/limits-service.ts';
 import { ListenerService } from '#features/listener/service/listener-service.ts';
 import { LoadService } from '#features/load/service/load-service.ts';
 import { LoadRecorder } from '#features/load/service/record-load.ts';
+import { MemberService } from '#features/member/service/member-service.ts';
 import { MetricsService } from '#features/metrics/service/metrics-service.ts';
 import { ProgramService } from '#features/program/service/program-service.ts';
 import { serveSettings } from '#features/settings/service/serve-settings.ts';
@@ -157,6 +158,7 @@ export async function openLabTools(
     },
     ...load.served,
     ...faults.served,
+    ...new MemberService().served,
     ...ends.use(new ProgramService(lab, new ProgramRecorder(recorder, leaderOf))).served,
     ...labStates.served,
     ...access.served,

@@ -18,6 +18,7 @@ import { labState } from './lab-state/contract.ts';
 import { limits } from './limits/contract.ts';
 import { listener } from './listener/contract.ts';
 import { load } from './load/contract.ts';
+import { member } from './member/contract.ts';
 import { message } from './message/contract/index.ts';
 import { metrics } from './metrics/contract.ts';
 import { object } from './object/contract.ts';
@@ -48,6 +49,7 @@ export const contract = {
   ...metrics,
   ...history,
   ...fault,
+  ...member,
   ...program,
   ...experiment,
   ...consumer,

@@ -1,7 +1,8 @@
 import { z } from 'zod';
+import { NODE_NAME } from './node-name.ts';
 import { ServerVersion } from './server-version.ts';
 
-export const NodeName = z.string().regex(/^n[1-9]$/, 'a node is named n1, n2, …');
+export const NodeName = z.string().regex(NODE_NAME, 'a node is named n1, n2, …');
 export type NodeName = z.infer<typeof NodeName>;
 
 /**

@@ -1,3 +1,4 @@
+import { compareNodes } from './node-name.ts';
 import type { NodeName } from './node.ts';
 import { marksAfter, progressOf, type Mark } from './raft-progress.ts';
 import { META_GROUP, opinionsOf, parseGroupId, type NodeView, type Opinion } from './raft-view.ts';
@@ -111,7 +112,7 @@ function membersOf({ opinions, leader, known, views }: GroupReports): NodeName[]
     ...(known?.members ?? []).map((m) => m.node),
   ]);
   if (reported.size === 0) return views.map((view) => view.node);
-  return [...reported].sort();
+  return [...reported].sort(compareNodes);
 }
 
 /**

@@ -1,3 +1,4 @@
+import { compareNodes, isNodeName } from './node-name.ts';
 import type { NodeName } from './node.ts';
 import type { RaftGroup } from './raft.ts';
 
@@ -189,21 +190,13 @@ function opinion(
     at: Date.parse(view.jsz?.now ?? '') || 0,
     leader,
     leaderSince: placement?.leader_since ?? '',
-    members: [...members].sort(),
+    members: [...members].sort(compareNodes),
     hasUnnamed: !reported.every(isNodeName),
     replicas: replicas.filter((replica) => isNodeName(replica.name)),
     wanted: null,
     raft: (placement?.raft_group && raft.get(placement.raft_group)) || null,
     stored: null,
   };
-}
-
-/**
- * Whether a peer name is a node's name, and not the placeholder "Server name unknown at this time (peerID: …)"
- * (`server/jetstream_cluster.go`, clusterInfo).
- */
-export function isNodeName(name: string): boolean {
-  return /^n[1-9]$/.test(name);
 }
 
 function raftByGroup(view: NodeView): Map<string, RaftStateView> {

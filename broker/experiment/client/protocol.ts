@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import type { ClientFault, ConsumerSpec, PublisherSpec } from '#domain/experiment/experiment-file.ts';
+import { NODE_NAME } from '#domain/lab/node-name.ts';
 import type { NodeName } from '#domain/lab/node.ts';
 import type { Login } from '../../login/index.ts';
 import type { Deliveries } from '../history/deliveries.ts';
@@ -25,7 +26,7 @@ import type { Operations } from '../history/operations.ts';
  *
  * The runner validates the shape of each message. The history checks the content of the columns.
  */
-const NodeNameMessage: z.ZodType<NodeName> = z.string().regex(/^n[1-9]$/);
+const NodeNameMessage: z.ZodType<NodeName> = z.string().regex(NODE_NAME);
 const count = z.number().int().nonnegative();
 
 /** Where a client reaches a node: Jetlab's client link in front of it. */

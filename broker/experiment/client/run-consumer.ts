@@ -1,5 +1,6 @@
 import type { Msg, NatsConnection } from '@nats-io/nats-core';
 import { readDelivery } from '#domain/consumer/delivery.ts';
+import { isNodeName } from '#domain/lab/node-name.ts';
 import type { NodeName } from '#domain/lab/node.ts';
 import { apiSubjects } from '../../jetstream/subjects.ts';
 import { connectWithRetry } from '../../load/index.ts';
@@ -147,6 +148,6 @@ export class RunConsumer {
   #notify(connection: NatsConnection, isUp: boolean): void {
     if (connection !== this.#connection) return;
     const name = connection.info?.server_name ?? '';
-    this.#options.onNode(isUp && /^n[1-9]$/.test(name) ? name : null);
+    this.#options.onNode(isUp && isNodeName(name) ? name : null);
   }
 }

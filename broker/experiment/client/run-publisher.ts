@@ -1,4 +1,5 @@
 import { headers } from '@nats-io/nats-core';
+import { isNodeName } from '#domain/lab/node-name.ts';
 import type { NodeName } from '#domain/lab/node.ts';
 import { seededRandom } from '#domain/lab/seeded-random.ts';
 import { Outbox, Pacer, Publisher, sliceOf, type Answer, type Ended, type PublisherOptions } from '../../load/index.ts';
@@ -217,7 +218,7 @@ export class RunPublisher {
 
   #up(serverName: string): void {
     this.#connections += 1;
-    this.#node = /^n[1-9]$/.test(serverName) ? serverName : null;
+    this.#node = isNodeName(serverName) ? serverName : null;
     this.#options.onNode(this.#node);
   }
 

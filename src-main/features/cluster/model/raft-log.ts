@@ -1,5 +1,6 @@
+import { isNodeName } from '#domain/lab/node-name.ts';
 import type { NodeName } from '#domain/lab/node.ts';
-import { isNodeName, opinionsOf, type NodeView, type RaftStateView } from '#domain/lab/raft-view.ts';
+import { opinionsOf, type NodeView, type RaftStateView } from '#domain/lab/raft-view.ts';
 import type { RaftGroup, RaftLog, RaftPeer, RaftPeerLog } from '#domain/lab/raft.ts';
 import { goDurationMs } from '#domain/text/go-duration.ts';
 

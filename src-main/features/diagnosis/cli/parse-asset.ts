@@ -5,7 +5,7 @@ import type { Asset } from '../model/asset.ts';
  * `kv/NAME`, `obj/NAME` or `object/NAME`. Anything else is the name of a stream, a bucket or a remote server.
  */
 export function parseAsset(what: string): Asset {
-  const [, node, cid] = /^(n[1-9])(?::(\d+))?$/.exec(what) ?? [];
+  const [, node, cid] = /^(n[1-9]\d*)(?::(\d+))?$/.exec(what) ?? [];
   if (node !== undefined)
     return cid === undefined ? { kind: 'node', node } : { kind: 'connection', node, cid: Number(cid) };
   const [first = '', second] = what.split('/');

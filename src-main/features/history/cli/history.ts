@@ -4,7 +4,7 @@ import type { Cli } from '#cli/cli.ts';
 import type { Style } from '#cli/format/style.ts';
 import { table } from '#cli/format/table.ts';
 import { valueOf, withLab, type Lab } from '#cli/lab.ts';
-import { isNodeName } from '#domain/lab/raft-view.ts';
+import { isNodeName } from '#domain/lab/node-name.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import { formatDateAndClock, formatUptime } from '#domain/text/elapsed.ts';
 import { groupId } from '#features/cluster/cli/format-group.ts';

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { valueOf } from '#cli/lab.ts';
-import { isNodeName } from '#domain/lab/raft-view.ts';
+import { isNodeName } from '#domain/lab/node-name.ts';
 import { groupId } from '#features/cluster/cli/format-group.ts';
 import { electionError } from '#features/election/model/errors.ts';
 import type { Election } from '#features/election/model/observed.ts';

@@ -1,11 +1,11 @@
 import type { ReportHistory } from '#broker/experiment/index.ts';
 import type { ExperimentRun } from '#domain/experiment/experiment.ts';
+import { isNodeName } from '#domain/lab/node-name.ts';
 import { operationOfEvent } from '#domain/lab/node-operations.ts';
 import { StoredEventKind, type TimelineEvent } from '#features/timeline/model/timeline.ts';
 
 type Description = Pick<TimelineEvent, 'lane' | 'kind' | 'title' | 'text'> & Partial<TimelineEvent> & { at: number };
 
-const NODE = /^n[1-9]$/;
 /**
  * The shortest period without publish acks that is shown on the timeline. Jetlab's load generator uses the same limit.
  */
@@ -66,7 +66,7 @@ function faultEvents(fault: ReportHistory['faults'][number]): Description[] {
     return [{ ...span, kind, title: fault.title }];
   }
   return fault.resolved
-    .filter((name) => NODE.test(name))
+    .filter((name) => isNodeName(name))
     .flatMap((node): Description[] => {
       const own = { ...span, kind: operation.kind, node, title: `${node}: ${fault.title}` };
       if (operation.after === 'paused') return [own];

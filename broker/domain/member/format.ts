@@ -1,0 +1,85 @@
+import { formatBytes } from '#domain/text/bytes.ts';
+import { formatLength } from '#domain/text/elapsed.ts';
+import type { LoadVerdict, MemberChange, MemberResult, PlannedGroup, ResultGroup } from './member-change.ts';
+
+/** A change as an imperative: "Replace n3". */
+export function formatChange(change: MemberChange): string {
+  switch (change.kind) {
+    case 'add':
+      return 'Add a node';
+    case 'evacuate':
+      return `Evacuate ${change.node}`;
+    case 'remove':
+      return `Remove ${change.node}`;
+    case 'replace':
+      return `Replace ${change.node}`;
+    case 'move':
+      return `Move ${change.stream} from ${change.from}${change.to === undefined ? '' : ` to ${change.to}`}`;
+    case 'balance':
+      return 'Balance the leaders';
+  }
+}
+
+/** What a change will do to a group, as the words after its label: "moves from n3 to n4". */
+export function formatOutcome(group: PlannedGroup): string {
+  const { from, replicas, members } = group;
+  const to = group.candidates.join(' or ');
+  switch (group.outcome) {
+    case 'moves':
+      return `moves from ${from} to ${to}`;
+    case 'fills':
+      return `has ${members.length} of ${replicas} replicas, and gets one on ${to}`;
+    case 'leads':
+      return `gets the leader ${to} in place of ${from}`;
+    case 'too-few':
+      return `is left with ${members.length - 1} of ${replicas} replicas: no node can take the one of ${from}`;
+    case 'stays':
+      return `stays on ${from}: no node can take it`;
+    case 'at-risk':
+      return `may lose acked messages: too few of its other members are running`;
+    case 'lost':
+      return group.kind === 'stream'
+        ? `exists only on ${from}, and loses ${formatContents(group)}`
+        : `exists only on ${from}, and loses its position`;
+  }
+}
+
+/** What a group has after a change, as the words after its label: "n1, n2, n4, led by n2". */
+export function formatMembers({ members, leader, replicas, isLost }: ResultGroup): string {
+  const lost = isLost ? '; its data is lost' : '';
+  if (members.length === 0) return `no running node has it${lost}`;
+  const few = members.length < replicas ? `; only ${members.length} of ${replicas} replicas` : '';
+  return `${members.join(', ')}, ${leader === null ? 'without a leader' : `led by ${leader}`}${few}${lost}`;
+}
+
+/** Whether a group needs the user's attention after a change. */
+export function isImpaired({ members, leader, replicas, isLost }: ResultGroup): boolean {
+  return isLost || leader === null || members.length !== replicas;
+}
+
+/** The result of a change in a few sentences: the members of the meta group, and every impaired group. */
+export function formatResult({ meta, groups }: MemberResult): string {
+  const impaired = groups.filter(isImpaired);
+  const named = impaired.slice(0, 5).map((group) => `${group.label}: ${formatMembers(group)}.`);
+  return [
+    meta.leader === null ? 'The meta group has no leader.' : `The meta group has ${meta.members.join(', ')}.`,
+    ...named,
+    ...(impaired.length > named.length ? [`${impaired.length - named.length} more groups are not whole.`] : []),
+    ...(impaired.length === 0 && groups.length > 0 ? ['Every affected group has a leader and all its replicas.'] : []),
+  ].join(' ');
+}
+
+/** The verdict on the messages of a load, in two sentences. */
+export function formatLoadVerdict({ stream, acked, missing, longestGapMs }: LoadVerdict): string {
+  const all = `${acked.toLocaleString('en-US')} acked messages of the load`;
+  const gap =
+    longestGapMs === 0 ? 'No gap was longer than 250 ms.' : `The longest gap was ${formatLength(longestGapMs)}.`;
+  if (missing === null) return `Jetlab could not check the ${all}. ${gap}`;
+  return `${stream} has lost ${missing === 0 ? 'none' : missing.toLocaleString('en-US')} of the ${all}. ${gap}`;
+}
+
+function formatContents({ messages, bytes }: PlannedGroup): string {
+  if (messages === null) return 'all its messages';
+  const size = bytes === null ? '' : ` (${formatBytes(bytes)})`;
+  return `${messages.toLocaleString('en-US')} ${messages === 1 ? 'message' : 'messages'}${size}`;
+}

@@ -1,0 +1,179 @@
+import { z } from 'zod';
+import { ErrorValue } from '#domain/error-value.ts';
+import { NodeName } from '#domain/lab/node.ts';
+
+const since = z.number().describe('milliseconds since the epoch');
+
+/** A change of the cluster's nodes, or of the place of its replicas and leaders. */
+export const MemberChange = z.discriminatedUnion('kind', [
+  z.object({ kind: z.literal('add') }),
+  z.object({ kind: z.literal('evacuate'), node: NodeName }),
+  z.object({ kind: z.literal('remove'), node: NodeName }),
+  z.object({ kind: z.literal('replace'), node: NodeName }),
+  /** Moves one replica of a stream with its consumers. Without `to`, the servers choose the node. */
+  z.object({ kind: z.literal('move'), stream: z.string().min(1), from: NodeName, to: NodeName.optional() }),
+  z.object({ kind: z.literal('balance') }),
+]);
+export type MemberChange = z.infer<typeof MemberChange>;
+
+/** Names a stream or a consumer in any account. */
+export const GroupName = z.object({
+  /** The id in `raft.groups`: `stream/ORDERS`. A group of another account has a prefix: `SHOP:stream/ORDERS`. */
+  id: z.string(),
+  kind: z.enum(['stream', 'consumer']),
+  label: z.string(),
+  /** The id of the account; `null` for the lab's account for applications. */
+  account: z.string().nullable(),
+  stream: z.string(),
+  consumer: z.string().nullable(),
+});
+export type GroupName = z.infer<typeof GroupName>;
+
+/**
+ * What a change will do to a group.
+ *
+ * - `moves`: the replica on `from` moves to one of the `candidates`.
+ * - `fills`: the group has too few members, and gets one on the new node.
+ * - `leads`: the only candidate becomes the leader in place of `from`.
+ * - `too-few`: no node can take the replica, so the group is left with fewer members than it is configured for.
+ * - `stays`: no node can take the replica, and it stays on `from`.
+ * - `at-risk`: so many other members are down that acked messages may exist only on `from`.
+ * - `lost`: `from` has the only copy. A stream comes back empty, and a consumer starts again.
+ */
+export const GroupOutcome = z.enum(['moves', 'fills', 'leads', 'too-few', 'stays', 'at-risk', 'lost']);
+export type GroupOutcome = z.infer<typeof GroupOutcome>;
+
+export const PlannedGroup = GroupName.extend({
+  outcome: GroupOutcome,
+  /** The configured number of replicas. */
+  replicas: z.number().int(),
+  /** The members before the change. */
+  members: z.array(NodeName),
+  from: NodeName.nullable(),
+  /** The nodes among which the servers choose. */
+  candidates: z.array(NodeName),
+  /** `null` for a consumer, and if no running node knows. */
+  messages: z.number().nullable(),
+  bytes: z.number().nullable(),
+});
+export type PlannedGroup = z.infer<typeof PlannedGroup>;
+
+/** A request to the JetStream API, as an operator would send it. */
+export const MemberRequest = z.object({
+  subject: z.string(),
+  body: z.record(z.string(), z.unknown()),
+  /** `system`: only the system account may send it. `stream`: the account of the stream sends it. */
+  account: z.enum(['system', 'stream']),
+});
+export type MemberRequest = z.infer<typeof MemberRequest>;
+
+export const PlannedStep = z.object({
+  /** Unique within one change. */
+  id: z.string(),
+  kind: z.enum(['start', 'evacuate', 'move', 'catch-up', 'step-down', 'remove', 'stop']),
+  title: z.string(),
+  request: MemberRequest.nullable(),
+  /** What to type for the same step in a cluster of your own. */
+  command: z.string().nullable(),
+});
+export type PlannedStep = z.infer<typeof PlannedStep>;
+
+/** The preview of a change. */
+export const MemberPlan = z.object({
+  change: MemberChange,
+  /** The node that joins in an `add` or a `replace`. */
+  newNode: NodeName.nullable(),
+  /** Whether the node of the change is down, paused or cut off, so that nothing can be copied from it. */
+  isGone: z.boolean(),
+  nodesAfter: z.array(NodeName),
+  /** Only the groups that the change affects. */
+  groups: z.array(PlannedGroup),
+  steps: z.array(PlannedStep),
+  /** Sentences on what else the user should know, such as what an old server does differently. */
+  notes: z.array(z.string()),
+  /** What the user has to type because data may be lost: the name of the node. Otherwise `null`. */
+  confirm: z.string().nullable(),
+  /** Why the change is not possible now. Then there are no groups and no steps. */
+  refusal: ErrorValue.nullable(),
+});
+export type MemberPlan = z.infer<typeof MemberPlan>;
+
+export const MemberStep = PlannedStep.extend({
+  /** `skipped`: the step turned out to be unnecessary, or an earlier one failed. */
+  state: z.enum(['waiting', 'running', 'done', 'skipped', 'failed']),
+  startedAt: since.nullable(),
+  endedAt: since.nullable(),
+  /** What Jetlab observed: "the meta group has n1, n2, n3, n4". */
+  evidence: z.string(),
+});
+export type MemberStep = z.infer<typeof MemberStep>;
+
+/** The server's own step of a move: `cluster.desired.status`, from nats-server 2.15. */
+export const ServerStatus = z.object({ type: z.string(), description: z.string() });
+export type ServerStatus = z.infer<typeof ServerStatus>;
+
+/** A replica on its way. */
+export const ReplicaMove = GroupName.extend({
+  /** `null` if the group gains a member and loses none. */
+  from: NodeName.nullable(),
+  /** `null` until the servers have chosen, and if no node takes the replica. */
+  to: NodeName.nullable(),
+  state: z.enum(['waiting', 'moving', 'done']),
+  status: ServerStatus.nullable(),
+  /** Every status that Jetlab has seen, oldest first. It polls, so it can miss a short one. */
+  statuses: z.array(ServerStatus.extend({ at: since })),
+  /** For a stream: the messages that `to` has, and those of the leader. */
+  copied: z.object({ messages: z.number(), of: z.number() }).nullable(),
+});
+export type ReplicaMove = z.infer<typeof ReplicaMove>;
+
+/** A group after the change, as its leader reports it. */
+export const ResultGroup = GroupName.extend({
+  replicas: z.number().int(),
+  /** Empty if no running node has the group. */
+  members: z.array(NodeName),
+  leader: NodeName.nullable(),
+  /** For a stream: its last sequence before and after the change; `null` if no running node knew it. */
+  lastSequence: z.object({ before: z.number().nullable(), after: z.number().nullable() }).nullable(),
+  /** Whether the only copy was on a removed node, or the stream's last sequence went back. */
+  isLost: z.boolean(),
+});
+export type ResultGroup = z.infer<typeof ResultGroup>;
+
+/** What the servers report after a change, whether it was finished or not. */
+export const MemberResult = z.object({
+  /** The members that the meta leader lists; none if there is no meta leader. */
+  meta: z.object({ leader: NodeName.nullable(), members: z.array(NodeName) }),
+  groups: z.array(ResultGroup),
+});
+export type MemberResult = z.infer<typeof MemberResult>;
+
+/** What became of the messages of the load that ran during a change. */
+export const LoadVerdict = z.object({
+  stream: z.string(),
+  /** The messages that were acked from the start of the load to the end of the change. */
+  acked: z.number().int(),
+  /** How many of them the stream no longer has; `null` if Jetlab could not check. Its limits may have removed old ones. */
+  missing: z.number().int().nullable(),
+  /** The longest time without an ack during the change; 0 if none was longer than 250 ms. */
+  longestGapMs: z.number(),
+});
+export type LoadVerdict = z.infer<typeof LoadVerdict>;
+
+/** A change that runs or has ended. */
+export const MemberOperation = z.object({
+  id: z.string(),
+  plan: MemberPlan,
+  state: z.enum(['running', 'done', 'failed']),
+  startedAt: since,
+  endedAt: since.nullable(),
+  /** All steps of the plan, from the start. */
+  steps: z.array(MemberStep),
+  moves: z.array(ReplicaMove),
+  /** `null` while the change runs. */
+  result: MemberResult.nullable(),
+  /** `null` while the change runs, and without a load. */
+  load: LoadVerdict.nullable(),
+  error: ErrorValue.nullable(),
+});
+export type MemberOperation = z.infer<typeof MemberOperation>;

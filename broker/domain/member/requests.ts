@@ -1,0 +1,60 @@
+import type { NodeName } from '#domain/lab/node.ts';
+import type { GroupName, MemberRequest } from './member-change.ts';
+
+/** A request, and the command of the `nats` tool that has the same effect. */
+export interface Repeatable {
+  request: MemberRequest;
+  command: string;
+}
+
+/** Moves all replicas off a server. Needs nats-server 2.15. */
+export function evacuateServer(node: string): Repeatable {
+  return asRequest({ subject: '$JS.API.SERVER.EVACUATE', body: { peer: node }, account: 'system' });
+}
+
+/** Takes a server out of the meta group, and so out of every stream and consumer. */
+export function removeServer(node: string): Repeatable {
+  return {
+    request: { subject: '$JS.API.SERVER.REMOVE', body: { peer: node }, account: 'system' },
+    command: `nats server cluster peer-remove ${node}`,
+  };
+}
+
+/** Moves one replica of a stream. The target is chosen by its tag, which every node of the lab has. */
+export function moveReplica(account: string, stream: string, from: NodeName, to?: NodeName): Repeatable {
+  const body = { server: from, ...(to !== undefined && { tags: [`node:${to}`] }) };
+  return asRequest({ subject: `$JS.API.ACCOUNT.STREAM.MOVE.${account}.${stream}`, body, account: 'system' });
+}
+
+/** Asks the meta leader to hand over. */
+export function stepDownMeta(): Repeatable {
+  return {
+    request: { subject: '$JS.API.META.LEADER.STEPDOWN', body: {}, account: 'system' },
+    command: 'nats server cluster step-down',
+  };
+}
+
+/** Asks the leader of a stream or consumer to hand over to a node. Needs nats-server 2.11. */
+export function stepDownTo(
+  { stream, consumer }: Pick<GroupName, 'stream' | 'consumer'>,
+  preferred: NodeName,
+): Repeatable {
+  const [kind, names] = consumer === null ? ['stream', [stream]] : ['consumer', [stream, consumer]];
+  return {
+    request: {
+      subject: `$JS.API.${kind.toUpperCase()}.LEADER.STEPDOWN.${names.join('.')}`,
+      body: { placement: { preferred } },
+      account: 'stream',
+    },
+    command: `nats ${kind} cluster step-down ${names.map(quoted).join(' ')} --preferred ${preferred}`,
+  };
+}
+
+/** For requests that have no command of their own in the `nats` tool. */
+function asRequest(request: MemberRequest): Repeatable {
+  return { request, command: `nats request ${quoted(request.subject)} ${quoted(JSON.stringify(request.body))}` };
+}
+
+function quoted(word: string): string {
+  return /^[\w.-]+$/.test(word) ? word : `'${word.replaceAll("'", String.raw`'\''`)}'`;
+}

@@ -1,0 +1,20 @@
+import { z } from 'zod';
+import { MemberChange, MemberOperation, MemberPlan } from '#domain/member/member-change.ts';
+import { command, topic } from '#platform/protocol/contract.ts';
+
+/** Adds, evacuates, removes and replaces nodes of the running lab, and moves its replicas and leaders. */
+export const member = {
+  /** What a change would do, from what the servers report now. An impossible change has a `refusal`. */
+  'member.preview': command({ effect: 'read', input: z.object({ change: MemberChange }), output: MemberPlan }),
+  /**
+   * Makes a change, and returns when it has ended. If its plan has a `confirm`, the input must have the same. Only one
+   * change runs at a time.
+   */
+  'member.change': command({
+    effect: 'write',
+    input: z.object({ change: MemberChange, confirm: z.string().optional() }),
+    output: MemberOperation,
+  }),
+  /** The running change, else the last one of this start of the lab. */
+  'member.operation': topic({ past: 'recorded', params: z.null(), value: MemberOperation.nullable() }),
+};
