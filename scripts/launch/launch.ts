@@ -2,11 +2,12 @@ import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { cacheDir } from '#broker/provision/cache-dir.ts';
+import { OPEN_USAGE } from '#cli/help/open-usage.ts';
 import { StepLine } from '../console/step-line.ts';
 import { BuildFailed, ensureBuilt } from './built-app.ts';
 import { whyNoWindow } from './choose-host.ts';
 import { fetchElectron, findElectron } from './electron-program.ts';
-import { OPEN_USAGE, parseOpenArguments, UsageError, webHostArguments } from './open-arguments.ts';
+import { parseOpenArguments, UsageError, webHostArguments } from './open-arguments.ts';
 import { runElectron } from './run-electron.ts';
 
 export { newerNode } from './newer-node.ts';

@@ -1,7 +1,8 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { OPEN_USAGE, parseOpenArguments, UsageError, webHostArguments } from './open-arguments.ts';
+import { OPEN_USAGE } from '#cli/help/open-usage.ts';
+import { parseOpenArguments, UsageError, webHostArguments } from './open-arguments.ts';
 
 test.each([
   [[], { web: false, port: null, workspace: null, openBrowser: true }],

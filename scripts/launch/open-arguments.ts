@@ -14,14 +14,6 @@ export class UsageError extends Error {
   override name = 'UsageError';
 }
 
-export const OPEN_USAGE = `jetlab open [--web] [--port N] [--workspace DIR] [--no-open]
-
-  --web            serve the app on loopback and open it in the browser instead of a window
-  --port N         the web host's port (implies --web)
-  --workspace DIR  the folder of the lab and its data
-  --no-open        print the address, open no browser
-`;
-
 /** Reads what follows `jetlab open`. @throws UsageError */
 export function parseOpenArguments(args: string[]): OpenArguments {
   const { values } = parse(args);

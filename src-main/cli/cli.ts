@@ -1,7 +1,16 @@
+import type { Command } from 'commander';
 import { labError } from '#domain/lab/errors.ts';
 import type { CommandTarget } from '#features/codegen/model/shown-command.ts';
 import type { HostEntries } from '#platform/workspace/entries.ts';
 import type { Output } from './output.ts';
+
+/** The options of `jetlab` itself, which every command accepts. */
+export interface GlobalOptions {
+  workspace?: string | undefined;
+  context?: string | undefined;
+  json?: boolean;
+  verbose?: boolean;
+}
 
 /** What every command receives. */
 export interface Cli {
@@ -25,6 +34,10 @@ export interface Cli {
   interrupt: Interrupt;
   /** Whether `jetlab` has this command. It can be missing if an optional feature was left out of the build. */
   hasCommand(name: string): boolean;
+  /** The commands that these arguments lead to, with their options. For the help and for completion. */
+  programFor(args: readonly string[]): Promise<Command>;
+  /** What a command with these options of `jetlab` would receive. */
+  withOptions(options: GlobalOptions): Cli;
 }
 
 /** Paths of Jetlab's own files, which are different for source and build. */

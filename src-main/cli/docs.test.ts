@@ -4,7 +4,7 @@ import { Help, type Command } from 'commander';
 import { expect, test } from 'vitest';
 import { LINT_RULES } from '#features/design/model/lint/catalogue.ts';
 import { CHECKS } from '#features/health/model/checks/index.ts';
-import { OPEN_USAGE } from '../../scripts/launch/open-arguments.ts';
+import { OPEN_USAGE } from './help/open-usage.ts';
 import { parseError, wholeProgram } from './testing/whole-program.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
@@ -86,7 +86,7 @@ function commandsIn(text: string): string[] {
   return [...blocks, ...spans]
     .map((line) => /^(?:npx )?jetlab ((?!open\b)[a-z-].*?)(?:\s+(?:#|\||>|&&|2>).*)?$/.exec(line.trim())?.[1])
     .filter((line) => line !== undefined && !line.includes('…'))
-    .map((line) => String(line).replace('<name>', 'NAME').replace(' [folder]', ''));
+    .map((line) => String(line).replace('<name>', 'NAME').replace('<shell>', 'zsh').replace(' [folder]', ''));
 }
 
 function leadsSomewhere(from: string, target: string, anchor: string | undefined): boolean {

@@ -9,11 +9,11 @@ import { hasNoSpace } from '#platform/workspace/disk-space.ts';
 import { hostEntries } from '#platform/workspace/entries.ts';
 import { findWorkspace } from '#platform/workspace/paths.ts';
 import { linkedProject } from '#platform/workspace/project-folder.ts';
-import { Interrupt, type Cli } from './cli.ts';
+import { Interrupt, type Cli, type GlobalOptions } from './cli.ts';
 import { EXIT, exitCodeOf } from './exit-codes.ts';
 import { styleFor } from './format/style.ts';
 import { Output } from './output.ts';
-import { buildProgram, type GlobalOptions } from './program.ts';
+import { buildProgram } from './program.ts';
 import { onStdoutError } from './stdout-errors.ts';
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
@@ -77,7 +77,7 @@ function makeCli(options: GlobalOptions, entryUrl: string, interrupt: Interrupt)
   const context = options.context ?? (process.env['JETLAB_CONTEXT'] || null);
   const workspace = options.workspace === undefined ? null : resolve(options.workspace);
   const found = workspace === null ? findWorkspace(process.env) : { dir: workspace, project: null };
-  return {
+  const cli: Cli = {
     out: new Output({
       stdout: process.stdout,
       get stderr() {
@@ -103,5 +103,8 @@ function makeCli(options: GlobalOptions, entryUrl: string, interrupt: Interrupt)
     },
     interrupt,
     hasCommand: (name) => MODULES.has(name),
+    programFor: (args) => buildProgram(version, args, () => cli),
+    withOptions: (others) => makeCli(others, entryUrl, interrupt),
   };
+  return cli;
 }

@@ -245,6 +245,19 @@ export const GROUPS: readonly CommandGroup[] = [
       ],
     },
   },
+  {
+    title: 'Help:',
+    commands: {
+      'help [options] [command...]': [
+        'show the everyday commands, or the options and examples of one command',
+        async () => (await import('./help/cli/help.ts')).helpCommand,
+      ],
+      'completion <shell>': [
+        'print the script that completes commands, options, streams, consumers, buckets and nodes in a shell',
+        async () => (await import('./help/cli/completion.ts')).completionCommand,
+      ],
+    },
+  },
 ];
 
 /** The loader of each command's module, by command name. */

@@ -79,11 +79,16 @@ export class CliLab implements AsyncDisposable {
 
   /** Runs a line in a shell, as if a user had pasted it into a terminal. In that shell, `jetlab` runs this build. */
   async shell(line: string): Promise<Answer> {
+    return this.startInShell(line).ended();
+  }
+
+  /** Like `shell`, but leaves the line running. */
+  startInShell(line: string, stdin: 'ignore' | 'pipe' = 'ignore'): RunningCommand {
     const bin = join(this.workspace, 'bin');
     mkdirSync(bin, { recursive: true });
     writeFileSync(join(bin, 'jetlab'), `#!/bin/sh\nexec '${process.execPath}' '${ENTRY}' "$@"\n`, { mode: 0o755 });
     const env = { ...this.#env, PATH: `${bin}:${process.env['PATH'] ?? ''}` };
-    return new RunningCommand(spawn('sh', ['-c', line], { env, stdio: ['ignore', 'pipe', 'pipe'] })).ended();
+    return new RunningCommand(spawn('sh', ['-c', line], { env, stdio: [stdin, 'pipe', 'pipe'] }));
   }
 
   /** Runs a command that must succeed, with --json, and reads its answer. */

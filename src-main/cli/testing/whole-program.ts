@@ -1,23 +1,30 @@
 import type { Command } from 'commander';
-import { buildProgram, complete } from '../program.ts';
+import { buildProgram, complete, withSubcommands } from '../program.ts';
 
 const understood = (): never => {
   throw new Error('The command was understood.');
 };
 
 /** Builds the Commander program for these arguments. A command that Commander accepts throws instead of running. */
-async function programFor(args: string[]): Promise<Command> {
+async function programFor(args: string[], writeErr = (_text: string): void => undefined): Promise<Command> {
   const built = await buildProgram('0.0.0', args, understood);
-  for (const command of withSubcommands(built)) command.configureOutput({ writeErr: () => undefined });
+  for (const command of withSubcommands(built)) command.configureOutput({ writeErr });
   return built;
 }
 
 /** Returns what these arguments, written as in a shell, throw. Commander's own errors have a `code`. */
-export function parseError(line: string): Promise<unknown> {
+export function parseError(line: string, writeErr?: (text: string) => void): Promise<unknown> {
   const words = [...line.matchAll(/"([^"]*)"|'([^']*)'|([^\s"']+)/g)].map(([, a, b, c]) => a ?? b ?? c ?? '');
-  return programFor(words)
+  return programFor(words, writeErr)
     .then((built) => built.parseAsync(words, { from: 'user' }))
     .catch((thrown: unknown) => thrown);
+}
+
+/** Returns what Commander prints on standard error for these arguments. */
+export async function usageError(line: string): Promise<string> {
+  let printed = '';
+  await parseError(line, (text) => (printed += text));
+  return printed;
 }
 
 /** The command line with the modules of all commands loaded. */
@@ -25,8 +32,4 @@ export async function wholeProgram(): Promise<Command> {
   const whole = await programFor([]);
   await Promise.all(whole.commands.map((command) => complete(command as Command, understood)));
   return whole;
-}
-
-function withSubcommands(command: Command): Command[] {
-  return [command, ...command.commands.flatMap(withSubcommands)];
 }

@@ -40,8 +40,7 @@ interface TryOptions extends Omit<TrySettings, 'situations' | 'drive' | 'check'>
 const isShort = (id: keyof typeof SITUATIONS) => (SITUATIONS[id] as Situation).isShort === true;
 
 const HELP = `
-  jetlab try -- npm start           starts the program, with NATS_URL set to the lab
-  jetlab try --client orders-api    takes one that is running
+The command after -- is started with NATS_URL set to the lab. With --client, Jetlab takes a program that is running.
 
 Situations (* the short set):
 ${facts(SITUATION_IDS.map((id) => [`  ${id}${isShort(id) ? ' *' : ''}`, SITUATIONS[id].title])).join('\n')}

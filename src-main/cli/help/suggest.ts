@@ -1,0 +1,84 @@
+import type { Command } from 'commander';
+import { nearestName } from '#domain/text/nearest-name.ts';
+import { MODULES } from '#features/commands.ts';
+import { pathOf } from './examples.ts';
+
+/** Words that people use for the same thing, many from the `nats` command line and from Docker. */
+const SYNONYMS: readonly (readonly string[])[] = [
+  ['ls', 'list', 'report', 'streams', 'consumers'],
+  ['add', 'create', 'new'],
+  ['rm', 'remove', 'del', 'delete'],
+  ['info', 'show', 'describe'],
+  ['edit', 'update'],
+  ['put', 'set'],
+  ['messages', 'view', 'read', 'tail'],
+  ['pub', 'publish', 'send'],
+  ['sub', 'subscribe'],
+  ['request', 'req'],
+  ['obj', 'object'],
+  ['status', 'ps', 'nodes', 'cluster', 'server'],
+  ['connection', 'context', 'ctx'],
+  ['load', 'bench'],
+  ['why', 'diagnose', 'doctor'],
+  ['audit', 'health'],
+  ['open', 'ui', 'gui', 'web', 'window'],
+  ['--version', 'version'],
+];
+
+/** What `jetlab` accepts besides its commands. The launcher handles `open`. */
+const OTHER_WORDS = ['open', '--version'];
+const MAX_SUGGESTIONS = 3;
+
+/**
+ * The commands that somebody probably meant who wrote `word` after `parent`: a misspelling, a synonym, the beginning of
+ * a name, or a command that stands at another level. The first kind of match that finds something decides.
+ */
+export function suggestCommands(parent: Command, word: string): string[] {
+  const isRoot = parent.parent === null;
+  const typed = word.toLowerCase();
+  const own = new Map(parent.commands.map((command) => [command.name(), pathOf(command as Command)]));
+  if (isRoot) for (const other of OTHER_WORDS) own.set(other, other);
+  const paths = (names: readonly (string | null)[]): string[] => names.flatMap((name) => own.get(name ?? '') ?? []);
+
+  const synonyms = SYNONYMS.find((words) => words.includes(typed)) ?? [typed];
+  // Below `jetlab`, the other level is that of the subcommands. Below a command, it is that of `jetlab`.
+  const otherLevel = isRoot
+    ? parent.commands.flatMap(({ commands }) => commands.map((command) => pathOf(command as Command)))
+    : [...MODULES.keys()];
+  const plural = `${parent.name()}s`;
+  const matches = [
+    paths(synonyms),
+    synonyms.includes(plural) ? [plural] : [],
+    otherLevel.filter((path) => synonyms.includes(path.split(' ').at(-1) ?? '')),
+    paths([nearestName(typed, [...own.keys()])]),
+    paths([...own.keys()].filter((name) => typed.length > 1 && name.startsWith(typed))),
+  ];
+  return (matches.find((found) => found.length > 0) ?? []).slice(0, MAX_SUGGESTIONS);
+}
+
+/** Makes the errors of a command name the command or option that was probably meant. */
+export function suggestOnError(command: Command): void {
+  command.configureOutput({ outputError: (text, write) => write(withSuggestion(command, text)) });
+  // Commander hands any word to a default subcommand, whose error would then be "too many arguments".
+  command.hook('preSubcommand', (_, chosen) => {
+    const [word = '-'] = command.args;
+    const isNamed = [chosen.name(), ...chosen.aliases()].includes(word);
+    if (!isNamed && !word.startsWith('-') && chosen.registeredArguments.length === 0) refuseUnknown(command, word);
+  });
+}
+
+/** Ends with the usage error for a word that is no subcommand of `parent`. */
+export function refuseUnknown(parent: Command, word: string): never {
+  return parent.error(`error: unknown command '${word}'`, { code: 'commander.unknownCommand' });
+}
+
+function withSuggestion(command: Command, text: string): string {
+  const [first = ''] = text.split('\n');
+  const [, kind, word = ''] = /^error: unknown (command|option) '(.*)'$/.exec(first) ?? [];
+  const meant =
+    kind === 'command'
+      ? suggestCommands(command, word).map((path) => `jetlab ${path}`)
+      : // Commander itself suggests only options that differ by a typo, not `--deliver-policy` for `--deliver`.
+        command.options.flatMap(({ long }) => (word.startsWith('--') && long?.startsWith(word) ? long : []));
+  return meant.length === 0 ? text : `${first}\n(Did you mean ${meant.join(' or ')}?)\n`;
+}

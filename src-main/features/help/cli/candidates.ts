@@ -1,0 +1,47 @@
+import type { Command } from 'commander';
+import { pathOf } from '#cli/help/examples.ts';
+import { optionsOf, type Cursor } from './cursor.ts';
+import type { NameKind } from './names.ts';
+
+/** What can stand at the cursor: fixed words, and kinds of names that the servers or the workspace know. */
+export interface Candidates {
+  words: readonly string[];
+  kinds: readonly NameKind[];
+}
+
+/**
+ * What an argument or an option's value names. The pattern is matched against the command and the argument's name or
+ * the option's flag: `stream info <name>`, `stepdown --prefer`. The first row that matches decides.
+ */
+const NAMED: readonly [place: RegExp, kinds: NameKind[], words?: string[]][] = [
+  // These name something new.
+  [/^(stream add <name>|consumer add <name>|(kv|obj) add <bucket>)$/, []],
+  [/ --(context|of)$/, ['connection']],
+  [/ (<nodes?>|--node|--prefer|--kill)$|^fault add <target>$/, ['node']],
+  [/^(stepdown|election) <group>$/, ['stream', 'stream/consumer'], ['meta']],
+  [/^why <what>$/, ['stream', 'stream/consumer', 'kv/bucket', 'node'], ['publish', 'message']],
+  [/^history <thing>$/, ['stream', 'stream/consumer', 'node']],
+  [/^kv \w+ (<bucket>|--bucket)$/, ['kv']],
+  [/^obj \w+ <bucket>$/, ['object']],
+  [/^consumer \w+ <name>$| <consumer>$/, ['consumer']],
+  [/^stream \w+ <name>$| (<stream>|--stream|--expected-stream)$/, ['stream']],
+];
+
+/** The candidates for the word at the cursor, of which `typed` is written so far. None means a file name. */
+export function candidatesAt({ command, args, option, isAfterDashes }: Cursor, typed: string): Candidates {
+  if (isAfterDashes) return { words: [], kinds: [] };
+  if (option !== null) return valuesOf(command, option.long ?? '', option.argChoices);
+  if (typed.startsWith('-')) return { words: optionsOf(command).flatMap(({ long }) => long ?? []), kinds: [] };
+  if (command.commands.length > 0 && args.length === 0) {
+    const names = command.commands.map((subcommand) => subcommand.name());
+    return { words: command.parent === null ? ['open', ...names] : names, kinds: [] };
+  }
+  const last = command.registeredArguments.at(-1);
+  const argument = command.registeredArguments[args.length] ?? (last?.variadic ? last : undefined);
+  return valuesOf(command, `<${argument?.name()}>`, argument?.argChoices);
+}
+
+function valuesOf(command: Command, term: string, choices: readonly string[] = []): Candidates {
+  const [, kinds = [], words = []] = NAMED.find(([place]) => place.test(`${pathOf(command)} ${term}`)) ?? [];
+  return { words: [...choices, ...words], kinds };
+}

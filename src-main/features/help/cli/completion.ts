@@ -1,0 +1,52 @@
+import { homedir } from 'node:os';
+import { setTimeout } from 'node:timers/promises';
+import type { Command } from 'commander';
+import type { Cli } from '#cli/cli.ts';
+import { facts } from '#cli/format/table.ts';
+import { isJetlabError } from '#domain/errors.ts';
+import { LINE_VARIABLE, SCRIPTS, SET_UP, SHELLS, type Shell } from '../model/shell-scripts.ts';
+import { typedWords } from '../model/typed-words.ts';
+import { candidatesAt } from './candidates.ts';
+import { findCursor, type Cursor } from './cursor.ts';
+import { namesOf, type NameKind } from './names.ts';
+
+/** The shell is blocked while it waits for the candidates. */
+const NAMES_TIMEOUT_MS = 3_000;
+
+const HELP = `
+Add its line to the start-up file of your shell:
+${facts(Object.values(SET_UP).map(({ file, line }) => [`  ${file}`, line])).join('\n')}`;
+
+/** Defines the command `jetlab completion`. It prints the script of a shell, or the candidates when that script asks. */
+export function completionCommand(completion: Command, cli: () => Cli): void {
+  completion.registeredArguments[0]?.choices(SHELLS);
+  completion.addHelpText('after', HELP).action(async (shell: Shell) => {
+    const line = process.env[LINE_VARIABLE];
+    if (line === undefined) return cli().out.lines(SCRIPTS[shell]);
+    const candidates = await complete(cli(), typedWords(line, shell === 'powershell' ? '`' : '\\').slice(1));
+    // Exits at once, because a connection to servers that do not answer would keep the process alive.
+    process.stdout.write(candidates.map((word) => `${word}\n`).join(''), () => process.exit());
+  });
+}
+
+async function complete(cli: Cli, words: readonly string[]): Promise<string[]> {
+  const typed = words.at(-1) ?? '';
+  const before = words.slice(0, -1).filter((word, i) => i > 0 || word !== 'help');
+  const cursor = findCursor(await cli.programFor(before), before);
+  const { words: fixed, kinds } = candidatesAt(cursor, typed);
+  const names = await Promise.all(kinds.map((kind) => namesInTime(cli, cursor, kind)));
+  return [...new Set([...fixed, ...names.flat()])].filter((word) => word.startsWith(typed));
+}
+
+/** Without a lab, or without an answer in time, there are no names. An error would only spoil the prompt. */
+async function namesInTime(cli: Cli, { values, args }: Cursor, kind: NameKind): Promise<string[]> {
+  // The shell has not expanded `~` in a line that is still being typed.
+  const workspace = values.get('--workspace')?.replace(/^~(?=\/|$)/, homedir());
+  const target = cli.withOptions({ workspace, context: values.get('--context') });
+  try {
+    return await Promise.race([namesOf(target, kind, args[0] ?? null), setTimeout(NAMES_TIMEOUT_MS, [])]);
+  } catch (error) {
+    if (isJetlabError(error, 'node-too-old')) throw error;
+    return [];
+  }
+}
