@@ -2,7 +2,9 @@
  * Entry of the broker library for Node: a local cluster of real nats-server processes. It does not depend on Electron
  * or a window.
  */
-export { Cluster, type ClusterOptions, type ConfigChange } from './cluster/cluster.ts';
+export { portsIn, type ClusterLayout } from './cluster/cluster-layout.ts';
+export type { ClusterOptions, ConfigChange } from './cluster/cluster-options.ts';
+export { Cluster } from './cluster/cluster.ts';
 export { DEFAULT_TIMINGS, type ClusterTimings } from './cluster/timings.ts';
 export { type NodeAction, isAllowed } from '#domain/lab/node-operations.ts';
 export { type BrokerHost, type LaunchOptions, launchBrokerHost } from './host/client.ts';

@@ -1,6 +1,7 @@
 import type { LabSite } from '#domain/lab/lab-shape.ts';
 import type { NodeName } from '#domain/lab/node.ts';
 import { MonitorError, type NodeMonitor } from '../monitor/index.ts';
+import { peerIdOf } from './peer-id.ts';
 
 /** How many pairs of nodes have a route that both nodes report (`up`), out of all possible pairs (`total`). */
 export interface RouteCount {
@@ -47,6 +48,19 @@ export function countPairs(names: readonly NodeName[], remotes: readonly Readonl
 export function agreedLeader(leaders: readonly (string | null)[]): NodeName | null {
   const [first] = leaders;
   return first && leaders.every((leader) => leader === first) ? first : null;
+}
+
+/**
+ * Returns the nodes that the meta leader does not list as peers; all if there is no leader. In a new cluster a node can
+ * be healthy before the leader has added it, and until then a stream with a replica on each node is refused.
+ */
+export async function unlistedNodes(monitors: readonly NodeMonitor[]): Promise<NodeName[]> {
+  if (monitors.length === 1) return [];
+  const views = await Promise.all(monitors.map((monitor) => monitor.jsz('summary').catch(noAnswer)));
+  const meta = views.find((jsz, i) => jsz?.meta_cluster?.leader === monitors[i]?.node)?.meta_cluster;
+  const isListed = (node: NodeName): boolean =>
+    meta?.leader === node || (meta?.replicas.some(({ peer }) => peer === peerIdOf(node)) ?? false);
+  return monitors.map(({ node }) => node).filter((node) => !isListed(node));
 }
 
 async function remotesOf(monitor: NodeMonitor): Promise<Set<string>> {

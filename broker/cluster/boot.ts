@@ -5,7 +5,7 @@ import { regionNodes, type LabSite } from '#domain/lab/lab-shape.ts';
 import type { BootStep } from '#domain/lab/lab.ts';
 import type { NodeName, NodePorts, NodeState } from '#domain/lab/node.ts';
 import { NodeMonitor } from '../monitor/index.ts';
-import { agreedLeader, countRoutes, type RouteCount } from './boot-evidence.ts';
+import { agreedLeader, countRoutes, unlistedNodes, type RouteCount } from './boot-evidence.ts';
 import { BootLog } from './boot-log.ts';
 import { nextPollMs } from './readiness.ts';
 
@@ -28,7 +28,7 @@ interface BootOptions {
 
 /**
  * Follows a start of the whole cluster, from processes to JetStream, and reports each step with its evidence. Only
- * observes: supervisors start the nodes. Resolves when every node is ready.
+ * observes: supervisors start the nodes. Resolves when every node is ready, and the meta leader lists it.
  *
  * @throws JetlabError `node-exited-at-start` if a node has crashed and Jetlab will not restart it, `node-wrong-state`
  * if a node was stopped during the start, `not-ready-in-time` after the timeout
@@ -78,7 +78,7 @@ async function checkProgress(
     if (!log.isDone('routes')) checkRoutes(await countRoutes(options.sites, monitors), log);
     checkLeader(options, leaderSeen(options), log);
   }
-  checkJetStream(options, log);
+  await checkJetStream(options, log, monitors);
 }
 
 function checkProcesses(options: BootOptions, log: BootLog, startedAt: number): void {
@@ -140,19 +140,17 @@ function checkLeader(options: BootOptions, leader: NodeName | null, log: BootLog
   log.progress('meta-leader', 0, 1, `Electing${waitingFor[0] === undefined ? '' : `. ${waitingFor[0]}`}`, null);
 }
 
-function checkJetStream(options: BootOptions, log: BootLog): void {
+async function checkJetStream(options: BootOptions, log: BootLog, monitors: readonly NodeMonitor[]): Promise<void> {
   if (!log.isDone('meta-leader')) return;
   const ready = options.nodes.filter((node) => options.stateOf(node).at === 'ready');
   const late = options.nodes.find((node) => !ready.includes(node)) ?? null;
-  if (late === null) log.done('jetstream', `${list(options.nodes)} are ready`, null);
-  else
-    log.progress(
-      'jetstream',
-      ready.length,
-      options.nodes.length,
-      `${ready.length} of ${options.nodes.length} are ready`,
-      late,
-    );
+  const { length: total } = options.nodes;
+  if (late !== null)
+    return log.progress('jetstream', ready.length, total, `${ready.length} of ${total} are ready`, late);
+  const members = regionNodes(options.sites);
+  const [unlisted] = await unlistedNodes(monitors.filter(({ node }) => members.includes(node)));
+  if (unlisted === undefined) log.done('jetstream', `${list(options.nodes)} are ready`, null);
+  else log.progress('jetstream', total - 1, total, `The meta leader does not list ${unlisted} yet`, unlisted);
 }
 
 function hasAnswered(state: NodeState): boolean {

@@ -1,6 +1,7 @@
 import { accountsOf, loginOf, type AccountExtras, type LabAccess } from '#domain/access/lab-access.ts';
 import { ALL_ADDRESSES, listenerPorts, NETWORK_USER, protocolsOf, type LabListeners } from '#domain/lab/listeners.ts';
 import type { NodePorts } from '#domain/lab/node.ts';
+import { clientPortsOf } from '#domain/lab/port-block.ts';
 import type { ClientListeners } from '../link/index.ts';
 
 interface Logins {
@@ -26,10 +27,12 @@ export function clientListeners(ports: NodePorts, listeners: LabListeners, login
   const address = listeners.network?.address;
   const hosts = address === ALL_ADDRESSES ? [address] : ['127.0.0.1', ...(address === undefined ? [] : [address])];
   return {
-    ports: protocolsOf(listeners).flatMap((protocol) => {
-      const { link, server } = listenerPorts(ports, protocol);
-      return hosts.map((host) => ({ protocol, host, port: link, targetPort: server }));
-    }),
+    ports: protocolsOf(listeners).flatMap((protocol) =>
+      clientPortsOf(ports).flatMap((pair) => {
+        const { link, server } = listenerPorts(pair, protocol);
+        return hosts.map((host) => ({ protocol, host, port: link, targetPort: server }));
+      }),
+    ),
     origins: listeners.websocket?.origins ?? [],
     logins: networkLogins(withNetworkUser(logins, listeners)),
   };

@@ -1,93 +1,31 @@
-import { statfsSync } from 'node:fs';
 import { join } from 'node:path';
 import { LAB_ACCOUNT } from '#domain/access/access.ts';
-import { NO_GUESTS, withGuests, type Guests } from '#domain/access/guests.ts';
-import { accountsOf, OPEN_ACCESS, type AccountExtras, type LabAccess } from '#domain/access/lab-access.ts';
+import type { Guests } from '#domain/access/guests.ts';
+import { accountsOf, type AccountExtras, type LabAccess } from '#domain/access/lab-access.ts';
 import { withPlayAccount } from '#domain/access/play-account.ts';
 import { Emitter } from '#domain/emitter.ts';
 import type { JetlabError } from '#domain/errors.ts';
 import { labError } from '#domain/lab/errors.ts';
-import { onlySite, regionNodes, type LabSite } from '#domain/lab/lab-shape.ts';
-import type { BootStep, ServerProgram } from '#domain/lab/lab.ts';
-import { NO_LISTENERS, type LabListeners } from '#domain/lab/listeners.ts';
+import type { LabMembers } from '#domain/lab/lab-members.ts';
+import { nodesOf, onlySite, regionNodes, sitesOf } from '#domain/lab/lab-shape.ts';
+import type { BootStep } from '#domain/lab/lab.ts';
+import type { LabListeners } from '#domain/lab/listeners.ts';
 import { requireAllowed } from '#domain/lab/node-operations.ts';
 import type { Actor, NodeName, NodePorts, NodeState } from '#domain/lab/node.ts';
-import { routeLinksOf, siteLinksOf, type PortBlock } from '#domain/lab/port-block.ts';
-import {
-  ACCESS_FOLDER,
-  accountId,
-  ownLogins,
-  renderServerConfig,
-  SYSTEM_ACCOUNT,
-  writeAccessFiles,
-  type LabSecrets,
-} from '../config/index.ts';
-import type { BrokerHost } from '../host/client.ts';
-import type { LinkMode, LinkSpec } from '../link/index.ts';
+import { portBlock } from '#domain/lab/port-block.ts';
+import { accountId, ownLogins, SYSTEM_ACCOUNT, type OwnLogins } from '../config/index.ts';
+import type { LinkMode } from '../link/index.ts';
 import { followBoot } from './boot.ts';
-import { clientListeners, withNetworkUser } from './client-listeners.ts';
+import { ClusterConfig } from './cluster-config.ts';
+import { portsIn, type ClusterLayout } from './cluster-layout.ts';
+import { ClusterLinks } from './cluster-links.ts';
+import type { ClusterOptions, ConfigChange, Given } from './cluster-options.ts';
 import { writeNodeFiles } from './node-files.ts';
 import { NodeStore, settleStore } from './node-store.ts';
 import { NodeSupervisor, type NodeControl } from './node-supervisor.ts';
-import { hasPlayMarker, removePlayMarker, writePlayMarker } from './play-marker.ts';
 import { QuickElections } from './quick-elections.ts';
-import { SerialQueue } from './serial-queue.ts';
-import { configOfSite } from './site-config.ts';
+import { storedAssets, type StoredAsset } from './stored-assets.ts';
 import { DEFAULT_TIMINGS, type ClusterTimings } from './timings.ts';
-
-/** The JetStream memory limit of one node, in bytes. Without a limit the server reserves 75 % of the memory. */
-const MAX_MEMORY_STORE = 256 * 1024 ** 2;
-const MIN_FILE_STORE = 4 * 1024 ** 3;
-
-/**
- * The JetStream disk limit of one node, in bytes: a quarter of the disk. It depends on the disk's size and not on its
- * free space, because a server refuses to open streams that have reserved more than the limit.
- */
-function maxFileStore(dir: string): number {
-  const { blocks, bsize } = statfsSync(dir);
-  return Math.max(MIN_FILE_STORE, Math.floor((blocks * bsize) / 4 / 1024 ** 3) * 1024 ** 3);
-}
-
-export interface ClusterOptions {
-  /** The nodes of all sites: one node, or three or five in ring order. */
-  nodes: readonly NodeName[];
-  /** The regions and edges of a lab that has several. */
-  sites?: readonly LabSite[];
-  /** The lab's folder. Each node has its own folder in it. Jetlab never deletes anything outside the lab's folder. */
-  dir: string;
-  /** Where a node stores its data, below `dir`. Called at each start. */
-  storeDir(node: NodeName): string;
-  block: PortBlock;
-  /** The server program for all nodes, or a function that is called at each start of a node. */
-  program: Pick<ServerProgram, 'path'> | ((node: NodeName) => Pick<ServerProgram, 'path'>);
-  host: BrokerHost;
-  secrets: LabSecrets;
-  timings?: Partial<ClusterTimings>;
-  /** Subject mappings and users in the configuration of the servers. */
-  account?: Given<AccountExtras>;
-  /** How clients log in; open unless given. */
-  access?: LabAccess;
-  /** Lines that the user adds to the configuration of every server. */
-  additions?: string;
-  /** WebSocket, MQTT and the network, for the nodes of the first site. */
-  listeners?: LabListeners;
-}
-
-/** A deeply readonly `T`, so that callers can pass constants. */
-type Given<T> = T extends object ? { readonly [K in keyof T]: Given<T[K]> } : T;
-
-/** The parts of the configuration that can change while the servers run. */
-export interface ConfigChange {
-  account?: Given<AccountExtras>;
-  access?: LabAccess;
-  /** Temporary users and a temporary server certificate. Both exist only while an experiment runs. */
-  guests?: Guests;
-  /** The mappings and users of the account in which Play runs a design. `null` removes the account. */
-  play?: AccountExtras | null;
-  additions?: string;
-  /** The links change at once. A server opens or closes its WebSocket and MQTT ports only when it starts. */
-  listeners?: LabListeners;
-}
 
 type StateListener = (node: NodeName, state: NodeState, previous: NodeState, by: Actor | null) => void;
 
@@ -98,34 +36,25 @@ type StateListener = (node: NodeName, state: NodeState, previous: NodeState, by:
  */
 export class Cluster {
   readonly #options: ClusterOptions;
-  readonly #sites: readonly LabSite[];
   readonly #timings: ClusterTimings;
-  readonly #supervisors: ReadonlyMap<NodeName, NodeSupervisor>;
-  readonly #maxFileStore = new Map<NodeName, number>();
+  readonly #config: ClusterConfig;
+  readonly #links: ClusterLinks;
+  readonly #supervisors: Map<NodeName, NodeSupervisor>;
   readonly #stateListeners = new Emitter<Parameters<StateListener>>();
   readonly #bootListeners = new Emitter<[step: BootStep]>();
-  /** Keeps a stop from closing the links while a start is still opening them. */
-  readonly #linkChanges = new SerialQueue();
+  readonly #layoutListeners = new Emitter<[layout: ClusterLayout]>();
   readonly #subscriptions: (() => void)[];
-  #account: AccountExtras;
-  #access: LabAccess;
-  #guests = NO_GUESTS;
-  #play: AccountExtras | null;
-  #additions: string;
-  #listeners: LabListeners;
+  #layout: ClusterLayout;
   #boot: AbortController | null = null;
   #changed = Promise.withResolvers<void>();
-  #linksOpen = false;
 
   constructor(options: ClusterOptions) {
+    const { nodes, sites = onlySite(nodes), block } = options;
     this.#options = options;
-    this.#sites = options.sites ?? onlySite(options.nodes);
+    this.#layout = { nodes, sites, block };
     this.#timings = { ...DEFAULT_TIMINGS, ...options.timings };
-    this.#account = (options.account ?? { mappings: [], roles: [] }) as AccountExtras;
-    this.#access = options.access ?? OPEN_ACCESS;
-    this.#play = hasPlayMarker(this.#storeDirs) ? { mappings: [], roles: [] } : null;
-    this.#additions = options.additions ?? '';
-    this.#listeners = options.listeners ?? NO_LISTENERS;
+    this.#config = new ClusterConfig(options, () => this.#layout);
+    this.#links = new ClusterLinks(options.host, this.#config, () => this.#layout);
     this.#supervisors = new Map(options.nodes.map((node) => [node, this.#supervise(node)]));
     this.#subscriptions = [
       options.host.onExit((exit) => this.#supervisors.get(exit.node)?.exited(exit)),
@@ -148,14 +77,14 @@ export class Cluster {
       for (const [node, { state }] of this.#supervisors) {
         if (state.at === 'stopping' || state.at === 'lame-duck') requireAllowed(node, 'start', state);
       }
-      await this.#openLinks();
-      await this.#writeAccess();
+      await this.#links.open();
+      await this.#config.writeAccess();
       boot.signal.throwIfAborted();
       // A failed start is ignored here, because it shows in the node's state.
       for (const supervisor of this.#supervisors.values()) bringUp(supervisor, by).catch(() => undefined);
       await followBoot({
-        nodes: this.#options.nodes,
-        sites: this.#sites,
+        nodes: this.#layout.nodes,
+        sites: this.#layout.sites,
         ports: (node) => this.#portsOf(node),
         stateOf: (node) => this.#node(node).state,
         metaLeaderSeenBy: (node) => this.#node(node).metaLeaderSeen,
@@ -175,7 +104,39 @@ export class Cluster {
     const stops = [...this.#supervisors.values()].map((node) => node.ensureStopped(by));
     const failed = (await Promise.allSettled(stops)).find((result) => result.status === 'rejected');
     if (failed) throw failed.reason;
-    await this.#closeLinks();
+    await this.#links.close();
+  }
+
+  /** The present nodes, with their sites and ports. */
+  get layout(): ClusterLayout {
+    return this.#layout;
+  }
+
+  /**
+   * Gives the cluster other members. A new node gets its links and is left stopped. A node that is no longer a member
+   * is stopped, and its stored data is deleted. This tells the servers nothing: `broker/member` does.
+   *
+   * @throws JetlabError `port-in-use`
+   */
+  async useMembers(members: LabMembers, by: Actor | null): Promise<void> {
+    const [nodes, sites] = [nodesOf(members), sitesOf(members)];
+    const next = { nodes, sites, block: portBlock(this.#layout.block.base, nodes, sites) };
+    const leaving = [...this.#supervisors].filter(([node]) => !nodes.includes(node));
+    for (const [, supervisor] of leaving) await supervisor.retire(by);
+    await this.#links.change(next);
+    this.#layout = next;
+    for (const [node] of leaving) this.#supervisors.delete(node);
+    for (const node of nodes) if (!this.#supervisors.has(node)) this.#supervisors.set(node, this.#supervise(node));
+    this.#layoutListeners.emit(next);
+    // The mark of Play's account is in every store, also in that of a new node.
+    if (this.#config.play) await this.#config.change({ play: this.#config.play });
+    for (const store of leaving.map(([node]) => this.#storeOf(node)))
+      await Promise.all([store.dropCopy(), store.wipe()]);
+  }
+
+  /** Registers a listener that is called when a node has joined or left. */
+  onLayout(listener: (layout: ClusterLayout) => void): () => void {
+    return this.#layoutListeners.on(listener);
   }
 
   /**
@@ -232,22 +193,27 @@ export class Cluster {
     return this.#node(node).whileStill(() => work(this.#storeOf(node)));
   }
 
+  /** The streams and durable consumers in the node's stored data, whatever its state. */
+  storedAssets(node: NodeName): Promise<StoredAsset[]> {
+    return storedAssets(this.#options.storeDir(node));
+  }
+
   /** Sets the node's JetStream disk limit, which applies from its next start. `null` restores the default. */
   limitStore(node: NodeName, maxFileStore: number | null): void {
-    if (maxFileStore === null) this.#maxFileStore.delete(node);
-    else this.#maxFileStore.set(node, maxFileStore);
+    if (maxFileStore === null) this.#config.maxFileStore.delete(node);
+    else this.#config.maxFileStore.set(node, maxFileStore);
   }
 
   get account(): AccountExtras {
-    return this.#account;
+    return this.#config.account;
   }
 
   get access(): LabAccess {
-    return this.#access;
+    return this.#config.access;
   }
 
   get guests(): Guests {
-    return this.#guests;
+    return this.#config.guests;
   }
 
   /**
@@ -255,17 +221,22 @@ export class Cluster {
    * account also exists, without users, if an earlier run may have left streams in it.
    */
   get play(): AccountExtras | null {
-    return this.#play;
+    return this.#config.play;
+  }
+
+  /** Jetlab's own logins. */
+  get logins(): OwnLogins {
+    return ownLogins(this.#config.access, this.#options.secrets);
   }
 
   /** The id by which the servers know the account for applications. */
   get accountId(): string {
-    return accountId(this.#access, LAB_ACCOUNT);
+    return accountId(this.#config.access, LAB_ACCOUNT);
   }
 
   /** The id by which the servers know the system account. */
   get systemAccountId(): string {
-    return accountId(this.#access, SYSTEM_ACCOUNT);
+    return accountId(this.#config.access, SYSTEM_ACCOUNT);
   }
 
   /**
@@ -273,42 +244,35 @@ export class Cluster {
    * or measured, because it changes their timing.
    */
   quickElections(isAllowed: () => boolean = () => true): QuickElections {
-    const accounts = () => accountsOf(this.#account, withPlayAccount(this.#access, this.#play));
+    const accounts = () => accountsOf(this.#config.account, withPlayAccount(this.#config.access, this.#config.play));
     return new QuickElections({
-      sites: this.#sites,
+      sites: () => this.#layout.sites,
       ports: (node) => this.#portsOf(node),
       isRunning: (node) => !['stopped', 'crashed', 'paused'].includes(this.#node(node).state.at),
-      accounts: () => accounts().map(({ name }) => accountId(this.#access, name)),
-      login: ownLogins(this.#access, this.#options.secrets).system,
+      accounts: () => accounts().map(({ name }) => accountId(this.#config.access, name)),
+      login: this.logins.system,
       isAllowed,
     });
   }
 
   get additions(): string {
-    return this.#additions;
+    return this.#config.additions;
   }
 
   get listeners(): LabListeners {
-    return this.#listeners;
+    return this.#config.listeners;
   }
 
   /**
    * Writes the configuration of every node again. Running servers read it when they get a RELOAD request of the system
    * account, which also works on Windows. Stopped servers read it when they start.
    */
-  async rewrite({ account, access, guests, play, additions, listeners }: ConfigChange): Promise<void> {
-    if (play) await writePlayMarker(this.#storeDirs);
-    if (play === null && this.#play !== null) await removePlayMarker(this.#storeDirs);
-    if (play !== undefined) this.#play = play;
-    this.#account = (account as AccountExtras | undefined) ?? this.#account;
-    this.#access = access ?? this.#access;
-    this.#guests = guests ?? this.#guests;
-    this.#additions = additions ?? this.#additions;
-    this.#listeners = listeners ?? this.#listeners;
-    if (this.#linksOpen) await this.#linkChanges.run(() => this.#setListeners());
-    await this.#writeAccess();
+  async rewrite(change: ConfigChange): Promise<void> {
+    await this.#config.change(change);
+    await this.#links.updateListeners();
+    await this.#config.writeAccess();
     await Promise.all(
-      this.#options.nodes.map((node) =>
+      this.#layout.nodes.map((node) =>
         writeNodeFiles(this.#dirOf(node), this.#options.storeDir(node), this.configText(node), 'keep-ports-file'),
       ),
     );
@@ -336,25 +300,8 @@ export class Cluster {
   }
 
   /** The configuration of the node, with passwords. Mask it before you show it. */
-  configText(node: NodeName, additions = this.#additions): string {
-    const { account, access } = withNetworkUser(withGuests(this, this.#guests), this.#listeners);
-    const listening = this.#listeningNodes;
-    return renderServerConfig({
-      node,
-      ports: this.#portsOf(node),
-      dir: this.#dirOf(node),
-      storeDir: this.#options.storeDir(node),
-      limits: {
-        maxMemoryStore: MAX_MEMORY_STORE,
-        maxFileStore: this.#maxFileStore.get(node) ?? maxFileStore(this.#options.dir),
-      },
-      ...configOfSite(node, this.#sites, this.#options.block),
-      secrets: this.#options.secrets,
-      account,
-      access: { ...withPlayAccount(access, this.#play), dir: this.#accessDir },
-      listeners: listening.includes(node) ? { ...this.#listeners, clusterSize: listening.length } : undefined,
-      additions,
-    });
+  configText(node: NodeName, additions = this.#config.additions): string {
+    return this.#config.text(node, additions);
   }
 
   /**
@@ -372,10 +319,10 @@ export class Cluster {
       node,
       ports: this.#portsOf(node),
       dir: this.#dirOf(node),
-      isClustered: regionNodes(this.#sites).length > 1 && regionNodes(this.#sites).includes(node),
+      isClustered: regionNodes(this.#layout.sites).length > 1 && regionNodes(this.#layout.sites).includes(node),
       host: this.#options.host,
       timings: this.#timings,
-      openLinks: () => this.#openLinks(),
+      openLinks: () => this.#links.open(),
       prepare: async () => {
         await settleStore(this.#options.storeDir(node));
         const configPath = await writeNodeFiles(this.#dirOf(node), this.#options.storeDir(node), this.configText(node));
@@ -390,57 +337,8 @@ export class Cluster {
     });
   }
 
-  async #openLinks(): Promise<void> {
-    if (this.#linksOpen) return;
-    this.#linksOpen = true;
-    try {
-      await this.#linkChanges.run(async () => {
-        await this.#options.host.openLinks(this.#linkSpecs());
-        await this.#setListeners();
-      });
-    } catch (error) {
-      await this.#closeLinks().catch(() => undefined);
-      throw error;
-    }
-  }
-
-  async #setListeners(): Promise<void> {
-    for (const node of this.#listeningNodes)
-      await this.#options.host.setListeners(
-        `client-${node}`,
-        clientListeners(this.#portsOf(node), this.#listeners, this),
-      );
-  }
-
-  get #listeningNodes(): readonly NodeName[] {
-    return this.#sites[0]?.nodes ?? [];
-  }
-
-  async #closeLinks(): Promise<void> {
-    if (!this.#linksOpen) return;
-    this.#linksOpen = false;
-    await this.#linkChanges.run(() => this.#options.host.closeLinks());
-  }
-
-  #linkSpecs(): LinkSpec[] {
-    const clients = this.#options.nodes.map((node): LinkSpec => {
-      const { client, directClient } = this.#portsOf(node);
-      return { id: `client-${node}`, kind: 'client', listenPort: client, targetPort: directClient };
-    });
-    const between = [
-      ...routeLinksOf(this.#sites).map((link) => ({ ...link, kind: 'route' as const })),
-      ...siteLinksOf(this.#sites),
-    ].map(({ id, kind, to }): LinkSpec => {
-      const listenPort = this.#options.block.links[id];
-      const targetPort = this.#portsOf(to)[kind];
-      if (listenPort === undefined || targetPort === undefined) throw new Error(`the block has no port for link ${id}`);
-      return { id, kind, listenPort, targetPort };
-    });
-    return [...between, ...clients];
-  }
-
   #hostGone(reason: string): void {
-    this.#linksOpen = false;
+    this.#links.hostGone();
     this.#boot?.abort(labError('broker-host-gone', { reason }));
     for (const supervisor of this.#supervisors.values()) supervisor.hostGone(reason);
   }
@@ -452,31 +350,12 @@ export class Cluster {
 
   #node(name: NodeName): NodeSupervisor {
     const supervisor = this.#supervisors.get(name);
-    if (!supervisor) throw labError('node-unknown', { node: name, known: [...this.#options.nodes] });
+    if (!supervisor) throw labError('node-unknown', { node: name, known: [...this.#layout.nodes] });
     return supervisor;
   }
 
   #portsOf(node: NodeName): NodePorts {
-    const ports = this.#options.block.nodes[node];
-    if (!ports) throw new Error(`the block has no ports for ${node}`);
-    return ports;
-  }
-
-  get #accessDir(): string {
-    return join(this.#options.dir, ACCESS_FOLDER);
-  }
-
-  /** Writes the access files, which must exist before the servers read their configuration. An open lab has none. */
-  async #writeAccess(): Promise<void> {
-    // Of an experiment's temporary logins (guests), only the certificates are written, because temporary users need no
-    // files.
-    const { certificates } = withGuests(this, this.#guests).access;
-    const access = withPlayAccount({ ...this.#access, certificates }, this.#play);
-    await writeAccessFiles(this.#accessDir, this.#account, access);
-  }
-
-  get #storeDirs(): string[] {
-    return this.#options.nodes.map((node) => this.#options.storeDir(node));
+    return portsIn(this.#layout.block, node);
   }
 
   #dirOf(node: NodeName): string {

@@ -53,6 +53,7 @@ export class NodeSupervisor {
   #serverId: string | null = null;
   #metaLeaderSeen: string | null = null;
   #retry: NodeJS.Timeout | null = null;
+  #isRetired = false;
   /**
    * Process exits that the broker host reported before it replied to the spawn request, so before the pid was known
    * here.
@@ -77,7 +78,9 @@ export class NodeSupervisor {
   async start(by: Actor | null): Promise<void> {
     await this.#options.openLinks();
     const run = await this.#queue.run(() => {
-      requireAllowed(this.#options.node, 'start', this.state);
+      const { node } = this.#options;
+      if (this.#isRetired) throw labError('node-wrong-state', { node, action: 'start', state: 'being removed' });
+      requireAllowed(node, 'start', this.state);
       return this.#spawn(by, true);
     });
     await run.answered;
@@ -102,6 +105,13 @@ export class NodeSupervisor {
   async ensureStopped(by: Actor | null): Promise<void> {
     const { at } = await this.#queue.run(() => Promise.resolve(this.state));
     if (at !== 'stopped') await this.stop(by);
+  }
+
+  /** Stops the node for good: it cannot be started again. */
+  async retire(by: Actor | null): Promise<void> {
+    this.#isRetired = true;
+    await this.ensureStopped(by);
+    this.close();
   }
 
   /**

@@ -25,7 +25,7 @@ const LONGEST_MS = 15_000;
 const SHARE = 0.1;
 
 export interface QuickElectionsOptions {
-  sites: readonly LabSite[];
+  sites(): readonly LabSite[];
   ports(node: NodeName): NodePorts;
   /** Whether the node's process runs and is not paused. */
   isRunning(node: NodeName): boolean;
@@ -44,7 +44,7 @@ export interface QuickElectionsOptions {
  */
 export class QuickElections {
   readonly #options: QuickElectionsOptions;
-  readonly #monitors: ReadonlyMap<NodeName, NodeMonitor>;
+  readonly #monitors = new Map<NodeName, NodeMonitor>();
   /** The connection to each node; `null` while it is being opened. */
   readonly #lines = new Map<NodeName, NatsConnection | null>();
   readonly #asked = new Map<string, { term: number; at: number }>();
@@ -54,10 +54,6 @@ export class QuickElections {
 
   constructor(options: QuickElectionsOptions) {
     this.#options = options;
-    const nodes = regionNodes(options.sites);
-    this.#monitors = new Map(
-      nodes.map((node) => [node, new NodeMonitor({ node, monitorPort: options.ports(node).monitor })]),
-    );
   }
 
   /** The Raft groups that were sent a vote request, by the names that the servers use. */
@@ -114,10 +110,12 @@ export class QuickElections {
    * be a leader.
    */
   async #poll(): Promise<NodeGroups[] | null> {
-    const running = [...this.#monitors].filter(([node]) => this.#options.isRunning(node));
-    const isJoined = regionNodes(this.#options.sites).length > (this.#options.sites[0]?.nodes.length ?? 0);
+    const sites = this.#options.sites();
+    const running = regionNodes(sites).filter((node) => this.#options.isRunning(node));
+    const isJoined = regionNodes(sites).length > (sites[0]?.nodes.length ?? 0);
     const answers = await Promise.all(
-      running.map(async ([node, monitor]): Promise<NodeGroups | null> => {
+      running.map(async (node): Promise<NodeGroups | null> => {
+        const monitor = this.#monitorOf(node);
         try {
           const [routez, gatewayz, ...raftz] = await Promise.all([
             monitor.routez(),
@@ -125,7 +123,7 @@ export class QuickElections {
             monitor.raftz(),
             ...this.#options.accounts().map((account) => monitor.raftz(account)),
           ]);
-          const across = nodesAcross(Object.keys(gatewayz?.outbound_gateways ?? {}), this.#options.sites);
+          const across = nodesAcross(Object.keys(gatewayz?.outbound_gateways ?? {}), sites);
           const reaches = new Set([...routez.routes.flatMap(({ remote_name }) => remote_name ?? []), ...across]);
           return { node, reaches, groups: Object.assign({}, ...raftz.flatMap((accounts) => Object.values(accounts))) };
         } catch {
@@ -135,6 +133,13 @@ export class QuickElections {
     );
     const answered = answers.filter((answer) => answer !== null);
     return answered.length === running.length ? answered : null;
+  }
+
+  #monitorOf(node: NodeName): NodeMonitor {
+    const monitor =
+      this.#monitors.get(node) ?? new NodeMonitor({ node, monitorPort: this.#options.ports(node).monitor });
+    this.#monitors.set(node, monitor);
+    return monitor;
   }
 
   #ask({ group, to, term, candidate }: EarlyVote): void {
@@ -153,7 +158,8 @@ export class QuickElections {
    * poll's Raft state will be stale once the connection is open.
    */
   #connect(node: NodeName): void {
-    if (this.#lines.has(node)) return;
+    // A node can be removed while a poll is under way.
+    if (this.#lines.has(node) || !regionNodes(this.#options.sites()).includes(node)) return;
     this.#lines.set(node, null);
     const address = `127.0.0.1:${this.#options.ports(node).directClient}`;
     const options = { servers: address, name: 'jetlab-elections', reconnect: false };

@@ -1,6 +1,7 @@
+import { predecessorOf, type LabMembers } from '#domain/lab/lab-members.ts';
 import { HUB_DOMAIN, type LabSite } from '#domain/lab/lab-shape.ts';
 import type { NodeName } from '#domain/lab/node.ts';
-import { ringLinks, siteLinksOf, type PortBlock } from '#domain/lab/port-block.ts';
+import { dialsOfSlot, ringLinks, siteLinksOf, type PortBlock } from '#domain/lab/port-block.ts';
 import type { ServerConfig } from '../config/server-config.ts';
 
 /** Ports on which nothing listens. They are used to pad a node's list of routes; `padded` explains why. */
@@ -11,9 +12,10 @@ export function configOfSite(
   node: NodeName,
   sites: readonly LabSite[],
   block: PortBlock,
-): Pick<ServerConfig, 'cluster' | 'joined'> {
+): Pick<ServerConfig, 'cluster' | 'joined' | 'member'> {
   const site = sites.find(({ nodes }) => nodes.includes(node));
   if (site === undefined) throw new Error(`${node} belongs to no site`);
+  if (site.changed) return configOfMember(node, site.name, site.changed, block);
   const portsOf = (links: readonly { id: string }[]): number[] => links.flatMap(({ id }) => block.links[id] ?? []);
   const siteLinks = siteLinksOf(sites).filter(({ from }) => from === node);
   if (site.kind === 'edge') return { cluster: null, joined: { domain: site.name, leafDials: portsOf(siteLinks) } };
@@ -34,6 +36,24 @@ export function configOfSite(
         leafPort: leaf,
       },
     }),
+  };
+}
+
+function configOfMember(
+  node: NodeName,
+  cluster: string,
+  lab: LabMembers,
+  { base, nodes }: PortBlock,
+): Pick<ServerConfig, 'cluster' | 'member'> {
+  const { slot = 0, replaces = [] } = lab.members.find(({ name }) => name === node) ?? {};
+  const dials = dialsOfSlot(base, lab.founded, slot);
+  // Padded for the reason that `padded` gives: after a reset, the members start with empty stores.
+  const padding = [...NOWHERE, nodes[node]?.route ?? 0].slice(0, Math.max(0, lab.members.length - dials.length));
+  // A replacement announces the port that it will take over, so that no client learns its temporary one.
+  const announced = nodes[predecessorOf(lab, node)?.name ?? node]?.client ?? 0;
+  return {
+    cluster: { name: cluster, dials: [...dials, ...padding] },
+    member: { number: slot + 1, replaces, announced },
   };
 }
 

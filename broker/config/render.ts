@@ -21,10 +21,10 @@ export function renderServerConfig(c: ServerConfig): string {
   const map: ConfMap = {
     server_name: c.node,
     // This tag lets a stream's `placement` pick this node.
-    server_tags: [`node:${c.node}`],
+    server_tags: [c.node, ...(c.member?.replaces ?? [])].map((node) => `node:${node}`),
     listen: `${HOST}:${c.ports.directClient}`,
     // Clients learn only the addresses of the proxies.
-    client_advertise: `${HOST}:${c.ports.client}`,
+    client_advertise: `${HOST}:${c.member?.announced ?? c.ports.client}`,
     http: `${HOST}:${c.ports.monitor}`,
     pid_file: fileIn(c.dir, 'nats.pid'),
     ports_file_dir: c.dir,
@@ -46,7 +46,7 @@ export function renderServerConfig(c: ServerConfig): string {
   if (c.joined !== undefined) Object.assign(map, joinedMap(c, c.joined));
   if (c.listeners !== undefined) Object.assign(map, listenersMap(c.ports, c.listeners));
   Object.assign(map, accessMap(c, accountLimitsOn(c)));
-  const own = bindToLoopback(additionsFor(c.additions ?? '', c.node));
+  const own = bindToLoopback(additionsFor(c.additions ?? '', c.member ? `n${c.member.number}` : c.node));
   return own.trim() === '' ? confText(map) : `${confText(map)}\n# Your additions\n${own}`;
 }
 

@@ -20,6 +20,8 @@ export interface ServerConfig {
   cluster: ClusterConfig | null;
   /** How this server reaches the other sites. Set only in a lab of several sites. */
   joined?: JoinedConfig;
+  /** Set only in a lab with changed members. */
+  member?: MemberConfig;
   secrets: LabSecrets;
   /** Subject mappings and more users of the account for applications. */
   account?: AccountExtras;
@@ -34,6 +36,16 @@ export interface ClusterConfig {
   name: string;
   /** Listening ports of the link proxies that this node connects to. JetStream needs at least one. */
   dials: number[];
+}
+
+/** What differs for a node of a lab to which nodes were added, or from which nodes were removed. */
+interface MemberConfig {
+  /** The value of `{node}` in the user's lines. It has one digit, also for n12. */
+  number: number;
+  /** The nodes whose tags it has too. */
+  replaces: readonly NodeName[];
+  /** The client port that it announces. */
+  announced: number;
 }
 
 /** How a server reaches the other sites of the lab, always through link proxies. */

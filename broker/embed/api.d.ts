@@ -218,6 +218,30 @@ export interface Watch {
   stop(): void;
 }
 
+/** What the servers report after a change of the members. */
+export interface Members {
+  /** The node that has joined; `null` if none has. */
+  newNode: string | null;
+  /** The members of the meta group. */
+  nodes: string[];
+  /** The streams and consumers that the change affected. */
+  groups: {
+    stream: string;
+    consumer: string | null;
+    /** How many members it should have. It has fewer if no node could take a replica. */
+    replicas: number;
+    members: string[];
+    leader: string | null;
+    /** Whether its only copy was on the removed node. */
+    isLost: boolean;
+  }[];
+}
+
+export interface Loss {
+  /** Allows a change that loses the only copy of a stream or consumer. Without it, the call rejects with `loses-data`. */
+  loseData?: boolean | undefined;
+}
+
 /**
  * A cluster of real servers. Each call that breaks something resolves when the servers, the operating system or a
  * measurement confirm the effect. Otherwise it rejects with a `ClusterError` that says what to do. Faults last until
@@ -275,6 +299,25 @@ export interface Cluster extends AsyncDisposable {
    *     await cluster.slow('n1', { latencyMs: 50, connections: 'clients' });
    */
   slow(node: string, slowness: Slowness): Promise<void>;
+
+  /** Starts one more node, with a name that the cluster has never had. A cluster has at most six. */
+  addNode(): Promise<Members>;
+  /** Moves the replicas of a node to other nodes while clients work. The node stays in the cluster. */
+  evacuate(node: string): Promise<Members>;
+  /** Takes a node out of the cluster for good. Its address then leads to another node. */
+  removeNode(node: string, options?: Loss): Promise<Members>;
+  /**
+   * Puts a new node in the place of a dead or running one. It takes over the replicas and the address.
+   *
+   *     await cluster.kill('n3');
+   *     const { newNode } = await cluster.replaceNode('n3');
+   */
+  replaceNode(node: string, options?: Loss): Promise<Members>;
+  /** Moves one replica of a stream with its consumers. Without `to`, the servers choose the node. */
+  moveReplica(stream: string, from: string, to?: string): Promise<Members>;
+  /** Spreads the leaders of streams and consumers evenly over the nodes. Needs nats-server 2.11. */
+  balanceLeaders(): Promise<Members>;
+
   /**
    * Ends every fault and starts every node that is down. Resolves when all nodes are connected and ready, and each can
    * take a replica of a new stream.
@@ -282,7 +325,8 @@ export interface Cluster extends AsyncDisposable {
   heal(): Promise<void>;
   /**
    * Heals the cluster, and deletes all its streams with their consumers, buckets and object stores. Connections stay
-   * open. It is much faster than a new cluster. With the option `project`, it then sets the project up again.
+   * open. It is much faster than a new cluster. With the option `project`, it then sets the project up again. The
+   * cluster gets its first number of nodes back, but not the names of removed ones.
    *
    *     afterEach(() => cluster.reset());
    */

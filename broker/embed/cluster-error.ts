@@ -11,6 +11,7 @@ const LOOK_AT_LOGS =
 const HELP: Partial<Record<ErrorCode, string>> = {
   'broker-host-gone': `Start a new cluster. ${LOOK_AT_LOGS}`,
   'fault-impossible': 'Choose other nodes.',
+  'member-change-failed': `Call \`heal\`, and try again. ${LOOK_AT_LOGS}`,
   'node-exited-at-start': LOOK_AT_LOGS,
   'node-start-timeout': LOOK_AT_LOGS,
   'node-wrong-state': '`start` is for a node that was killed or stopped, `resume` for a paused one. `heal` does both.',

@@ -1,12 +1,11 @@
-import { labError } from '#domain/lab/errors.ts';
-import type { NodeName, NodePorts } from '#domain/lab/node.ts';
-import type { PortBlock } from '#domain/lab/port-block.ts';
+import type { NodeName } from '#domain/lab/node.ts';
 import { consumerGroupId, META_GROUP, streamGroupId } from '#domain/lab/raft-view.ts';
 import type { RaftGroup } from '#domain/lab/raft.ts';
+import { portsIn } from '../cluster/cluster-layout.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { ClusterContext, FaultInjector } from '../fault/index.ts';
+import { jetStreamOn } from '../jetstream/ask-once.ts';
 import { ClusterError } from './cluster-error.ts';
-import { jetStreamOn } from './step-down.ts';
 import { waitOrThrow } from './wait-or-throw.ts';
 
 /** How long to wait for a leader. After a crash an election takes up to 9 s. */
@@ -16,9 +15,9 @@ const NEW_STREAM_MS = 1_000;
 
 /** Waits for leaders and replicas. After a timeout, the error says what was missing. */
 export class ClusterWaits {
-  readonly #options: { cluster: Cluster; context: ClusterContext; injector: FaultInjector; block: PortBlock };
+  readonly #options: { cluster: Cluster; context: ClusterContext; injector: FaultInjector };
 
-  constructor(options: { cluster: Cluster; context: ClusterContext; injector: FaultInjector; block: PortBlock }) {
+  constructor(options: { cluster: Cluster; context: ClusterContext; injector: FaultInjector }) {
     this.#options = options;
   }
 
@@ -102,7 +101,7 @@ export class ClusterWaits {
    */
   async #behind({ label, leader, members }: RaftGroup): Promise<string[]> {
     if (leader === null || members.length < 2) return [];
-    const port = portsIn(this.#options.block, leader).directClient;
+    const port = portsIn(this.#options.cluster.layout.block, leader).directClient;
     const { cluster } = await jetStreamOn(port).streamInfo(label, { request: `the state of ${label}` });
     const replicas = cluster?.replicas ?? [];
     const counted = members.filter(({ role }) => role === 'follower').map(({ node }) => node);
@@ -120,11 +119,4 @@ export class ClusterWaits {
     const states = Object.entries(this.#options.cluster.states()).filter(([, state]) => state.at !== 'ready');
     return states.map(([node, state]) => `${node} is ${state.at}`).join(', ');
   }
-}
-
-/** @throws JetlabError `node-unknown` */
-export function portsIn(block: PortBlock, node: NodeName): NodePorts {
-  const ports = block.nodes[node];
-  if (ports === undefined) throw labError('node-unknown', { node, known: Object.keys(block.nodes) });
-  return ports;
 }

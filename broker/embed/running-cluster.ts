@@ -1,183 +1,74 @@
-import { randomBytes } from 'node:crypto';
-import { mkdir, mkdtemp, readFile, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
-import { join, resolve } from 'node:path';
-import type { JetlabError } from '#domain/errors.ts';
 import { labError } from '#domain/lab/errors.ts';
 import type { FaultRecipe, Injection, LinkAim, NodeAim } from '#domain/lab/fault.ts';
-import { listenerPorts, protocolsOf, type LabListeners } from '#domain/lab/listeners.ts';
+import { listenerPorts } from '#domain/lab/listeners.ts';
 import type { NodeName, NodePorts } from '#domain/lab/node.ts';
-import type { PortBlock } from '#domain/lab/port-block.ts';
-import { natsError } from '#domain/nats-errors.ts';
-import { Cluster } from '../cluster/cluster.ts';
-import type { QuickElections } from '../cluster/quick-elections.ts';
+import type { MemberChange } from '#domain/member/member-change.ts';
+import { portsIn } from '../cluster/cluster-layout.ts';
 import { SerialQueue } from '../cluster/serial-queue.ts';
-import { ownUser } from '../config/access/accounts.ts';
-import { checkConfig } from '../config/check-config.ts';
-import { checkAdditions, findOwnListener, SYSTEM_USER } from '../config/index.ts';
-import { ClusterContext, FaultInjector } from '../fault/index.ts';
-import { launchBrokerHost, type BrokerHost } from '../host/client.ts';
 import { endLeftovers } from '../host/leftovers.ts';
-import { NO_LOGIN } from '../login/index.ts';
-import { claimFreeBlock, findFreeBlock } from '../ports/index.ts';
-import { parseLogLine, type ParsedLine } from '../server/log-line.ts';
+import { jetStreamOn } from '../jetstream/ask-once.ts';
 import type * as api from './api.d.ts';
 import { ClusterError, explained } from './cluster-error.ts';
-import { ClusterWaits, portsIn } from './cluster-waits.ts';
+import { mergeLogs, readLogs, type ClusterLogs } from './cluster-logs.ts';
+import { ClusterWaits } from './cluster-waits.ts';
 import { deleteStreams } from './delete-streams.ts';
-import { waitForMembers, waitForPeers } from './peers-online.ts';
-import type { OpenedProject } from './project-process.ts';
+import { firstReady, openParts, removeAll, requireValidConfig, type Parts, type RunOptions } from './open-parts.ts';
+import { waitForPeers } from './peers-online.ts';
 import { reloadServer } from './reload.ts';
+import { RunningMembers } from './running-members.ts';
 import { clientOf, watchOf } from './running-programs.ts';
-import { askJetStream, jetStreamOn, stepDown } from './step-down.ts';
 import { waitOrThrow } from './wait-or-throw.ts';
 
 const READY_MS = 60_000;
 const TIMEOUT_MS = 30_000;
-
-export interface RunOptions {
-  nodes: readonly NodeName[];
-  program: { path: string };
-  port: number | undefined;
-  keepLogs: string | undefined;
-  /** The user's lines for the configuration of every server. */
-  config: string;
-  listeners: LabListeners;
-  elections: 'quick' | 'server';
-  project: OpenedProject | null;
-  /**
-   * The entry files of the child processes: broker/host/main.ts and broker/fault-client/main.ts, or their built
-   * versions.
-   */
-  entries: { brokerHost: string; faultClient: string };
-}
-
-/** Everything that has to be closed with the cluster. */
-interface Parts {
-  dir: string;
-  runFile: string;
-  temporary: readonly string[];
-  block: PortBlock;
-  releasePorts(): void;
-  host: BrokerHost;
-  cluster: Cluster;
-  context: ClusterContext;
-  injector: FaultInjector;
-  /** `null` if elections wait for the servers' own timeout. */
-  elections: QuickElections | null;
-  project: OpenedProject | null;
-  systemPassword: string;
-}
 
 /**
  * The object that `startCluster` returns. It implements the public API of `api.d.ts` on top of a broker host, a
  * `Cluster` and a `FaultInjector`.
  */
 export class RunningCluster implements api.Cluster {
-  readonly urls: string[];
-  readonly websocketUrls: string[];
-  readonly nodes: readonly api.ClusterNode[];
-  readonly #names: readonly NodeName[];
   readonly #parts: Parts;
   readonly #waits: ClusterWaits;
-  /** Runs `heal` and `reset` in turn, because a cluster has only one start at a time. */
+  readonly #members: RunningMembers;
+  /** Runs `heal`, `reset` and changes of the members in turn, because a cluster has only one start at a time. */
   readonly #repairs = new SerialQueue();
   /** What the servers had logged when the cluster ended. */
-  #lastLogs: Promise<ReadonlyMap<NodeName, string[]>> | null = null;
+  #lastLogs: Promise<ClusterLogs> | null = null;
   #closing: Promise<void> | null = null;
 
-  private constructor(names: readonly NodeName[], parts: Parts) {
-    this.#names = names;
+  private constructor(parts: Parts) {
     this.#parts = parts;
     this.#waits = new ClusterWaits(parts);
-    this.nodes = names.map((name) => {
-      const { client, monitor } = this.#portsOf(name);
-      return { name, url: `nats://127.0.0.1:${client}`, monitorUrl: `http://127.0.0.1:${monitor}` };
-    });
-    this.urls = this.nodes.map((node) => node.url);
-    const webNodes = parts.cluster.listeners.websocket ? names : [];
-    this.websocketUrls = webNodes.map(
-      (name) => `ws://127.0.0.1:${listenerPorts(this.#portsOf(name), 'websocket').link}`,
-    );
+    this.#members = new RunningMembers(parts.cluster);
   }
 
   static async start(options: RunOptions): Promise<RunningCluster> {
-    const parent = options.keepLogs === undefined ? tmpdir() : resolve(options.keepLogs);
-    await mkdir(parent, { recursive: true });
-    const ports = await choosePorts(options);
-    const dir = await mkdtemp(join(parent, 'jetlab-cluster-'));
-    const stores = join(dir, 'stores');
-    const temporary = [options.keepLogs === undefined ? dir : stores];
-    const runFile = join(dir, 'broker-host.json');
+    const running = new RunningCluster(await openParts(options));
     try {
-      const { entries, nodes, program, project } = options;
-      const host = await launchBrokerHost({
-        entry: entries.brokerHost,
-        runFile,
-        logDir: dir,
-        temporary,
-        keepsParent: false,
-      });
-      const secrets = { systemPassword: password(), routePassword: password() };
-      const { block } = ports;
-      const cluster = new Cluster({
-        nodes,
-        dir,
-        storeDir: (node) => join(stores, node),
-        block,
-        program,
-        host,
-        secrets,
-        additions: additionsOf(options),
-        ...(project && { account: project.settings.account, access: project.settings.access }),
-        listeners: options.listeners,
-      });
-      const context: ClusterContext = new ClusterContext({
-        nodes,
-        cluster,
-        host,
-        block,
-        login: { user: SYSTEM_USER, password: secrets.systemPassword },
-        clientLogin: NO_LOGIN,
-        loadNode: () => null,
-        clientEntry: entries.faultClient,
-        request: (...asked) => askJetStream(portsIn(block, firstReady(cluster)).directClient, ...asked),
-        stepDown: (group) =>
-          stepDown(group, { portOf: (node) => portsIn(block, node).directClient, groups: () => context.groups() }),
-      });
-      const elections = options.elections === 'quick' ? cluster.quickElections() : null;
-      const injector = new FaultInjector(context, () => void elections?.stir());
-      cluster.onState(() => {
-        injector.nodeChanged();
-        void elections?.stir();
-      });
-      const own = {
-        dir,
-        runFile,
-        temporary,
-        block,
-        releasePorts: ports.release,
-        project,
-        systemPassword: secrets.systemPassword,
-      };
-      const parts = { ...own, host, cluster, context, injector, elections };
-      const running = new RunningCluster(nodes, parts);
-      const boot = async (): Promise<void> => {
-        await requireValidConfig(cluster, options);
-        await cluster.start();
-        await waitForMembers(nodes, block);
-        await running.#setUpProject();
-      };
-      await boot().catch(async (error: unknown) => {
-        await running.close();
-        throw error;
-      });
+      await requireValidConfig(running.#parts.cluster, options);
+      await running.#parts.cluster.start();
+      await running.#setUpProject();
       return running;
     } catch (error) {
-      ports.release();
-      await removeAll(temporary);
+      await running.close();
       throw error;
     }
+  }
+
+  get nodes(): readonly api.ClusterNode[] {
+    return this.#names.map((name) => {
+      const { client, monitor } = this.#portsOf(name);
+      return { name, url: `nats://127.0.0.1:${client}`, monitorUrl: `http://127.0.0.1:${monitor}` };
+    });
+  }
+
+  get urls(): string[] {
+    return this.#byPort.map(({ client }) => `nats://127.0.0.1:${client}`);
+  }
+
+  get websocketUrls(): string[] {
+    const ports = this.#parts.cluster.listeners.websocket ? this.#byPort : [];
+    return ports.map((own) => `ws://127.0.0.1:${listenerPorts(own, 'websocket').link}`);
   }
 
   get projectNotes(): string[] {
@@ -243,6 +134,30 @@ export class RunningCluster implements api.Cluster {
     return this.#break(...recipes);
   }
 
+  addNode(): Promise<api.Members> {
+    return this.#change({ kind: 'add' });
+  }
+
+  evacuate(node: string): Promise<api.Members> {
+    return this.#change({ kind: 'evacuate', node });
+  }
+
+  removeNode(node: string, options?: api.Loss): Promise<api.Members> {
+    return this.#change({ kind: 'remove', node }, options);
+  }
+
+  replaceNode(node: string, options?: api.Loss): Promise<api.Members> {
+    return this.#change({ kind: 'replace', node }, options);
+  }
+
+  moveReplica(stream: string, from: string, to?: string): Promise<api.Members> {
+    return this.#change({ kind: 'move', stream, from, to });
+  }
+
+  balanceLeaders(): Promise<api.Members> {
+    return this.#change({ kind: 'balance' });
+  }
+
   heal(): Promise<void> {
     return this.#repair(() => this.#heal());
   }
@@ -250,11 +165,12 @@ export class RunningCluster implements api.Cluster {
   reset(): Promise<void> {
     return this.#repair(async () => {
       await this.#heal();
-      const { cluster, systemPassword: pass } = this.#parts;
+      const { cluster } = this.#parts;
       const { directClient: port } = this.#portsOf(firstReady(cluster));
       await deleteStreams(jetStreamOn(port));
       for (const { name } of cluster.access.tenants)
-        await deleteStreams(jetStreamOn(port, { user: ownUser(name), pass }));
+        await deleteStreams(jetStreamOn(port, cluster.logins.tenant(name)));
+      await this.#members.restoreSize();
       await this.#setUpProject();
     });
   }
@@ -275,17 +191,10 @@ export class RunningCluster implements api.Cluster {
   }
 
   async logs(node?: string): Promise<string> {
-    if (node !== undefined && !this.#names.includes(node)) return this.#call(() => Promise.reject(this.#unknown(node)));
-    const logs = await (this.#lastLogs ?? this.#readLogs());
-    if (node !== undefined) return (logs.get(node) ?? []).join('\n');
-    const lines = [...logs].flatMap(([name, own]) => {
-      let parsed: ParsedLine | null = null;
-      return own.map((line) => ({ line: `${name} ${line}`, at: (parsed = parseLogLine(line, 0, parsed)).at }));
-    });
-    return lines
-      .toSorted((a, b) => a.at - b.at)
-      .map(({ line }) => line)
-      .join('\n');
+    const logs = await (this.#lastLogs ?? readLogs(this.#parts.dir));
+    if (node === undefined) return mergeLogs(logs);
+    const unknown = () => Promise.reject(labError('node-unknown', { node, known: [...logs.keys()] }));
+    return logs.get(node)?.join('\n') ?? this.#call(unknown);
   }
 
   close(): Promise<void> {
@@ -303,14 +212,27 @@ export class RunningCluster implements api.Cluster {
     return { injector, programs: host.programs, directPort, call: (work) => this.#call(work) };
   }
 
-  #repair(work: () => Promise<void>): Promise<void> {
+  get #names(): readonly NodeName[] {
+    return this.#parts.cluster.layout.nodes;
+  }
+
+  /** The ports of the nodes in the order of their addresses, which a replacement does not change. */
+  get #byPort(): NodePorts[] {
+    return this.#names.map((name) => this.#portsOf(name)).sort((a, b) => a.client - b.client);
+  }
+
+  #change(change: MemberChange, options?: api.Loss): Promise<api.Members> {
+    return this.#repair(() => this.#members.make(change, options));
+  }
+
+  #repair<T>(work: () => Promise<T>): Promise<T> {
     return this.#repairs.run(() => this.#call(work));
   }
 
   async #heal(): Promise<void> {
     await this.#parts.injector.clearAll();
     await this.#parts.cluster.start('app');
-    await waitForPeers(this.#names, this.#parts);
+    await waitForPeers(this.#parts.cluster);
   }
 
   async #setUpProject(): Promise<void> {
@@ -322,6 +244,7 @@ export class RunningCluster implements api.Cluster {
   }
 
   async #end(): Promise<void> {
+    this.#members.close();
     await this.#parts.project?.close();
     const { injector, elections, context, cluster, host, runFile, temporary, releasePorts } = this.#parts;
     injector.close();
@@ -332,7 +255,7 @@ export class RunningCluster implements api.Cluster {
     // Needed only if the broker host was killed, because its servers are then still running.
     await endLeftovers(runFile);
     // The logs are complete now, because the broker host has written their last lines.
-    this.#lastLogs = this.#readLogs();
+    this.#lastLogs = readLogs(this.#parts.dir);
     await this.#lastLogs;
     await removeAll(temporary);
     releasePorts();
@@ -376,61 +299,13 @@ export class RunningCluster implements api.Cluster {
       const { injector, cluster } = this.#parts;
       const isWhole = () =>
         injector.set.length === 0 && Object.values(cluster.states()).every(({ at }) => at === 'ready');
-      await waitForPeers(this.#names, this.#parts, isWhole);
+      await waitForPeers(this.#parts.cluster, isWhole);
     });
   }
 
-  async #readLogs(): Promise<ReadonlyMap<NodeName, string[]>> {
-    const read = async (node: NodeName): Promise<[NodeName, string[]]> => {
-      const file = join(this.#parts.dir, node, 'nats.log');
-      const [old, text] = await Promise.all([`${file}.1`, file].map((path) => readFile(path, 'utf8').catch(() => '')));
-      return [node, `${old}${text}`.split('\n').filter((line) => line !== '')];
-    };
-    return new Map(await Promise.all(this.#names.map(read)));
-  }
-
-  #unknown(node: string): JetlabError {
-    return labError('node-unknown', { node, known: [...this.#names] });
-  }
-
   #portsOf(node: NodeName): NodePorts {
-    return portsIn(this.#parts.block, node);
+    return portsIn(this.#parts.cluster.layout.block, node);
   }
-}
-
-/** The lines for every server: the project's, then the test's. */
-function additionsOf({ config, project }: RunOptions): string {
-  const own = project?.settings.config;
-  return own ? `${own.text}\n${config}` : config;
-}
-
-async function requireValidConfig(
-  cluster: Cluster,
-  { config, program, project, listeners }: RunOptions,
-): Promise<void> {
-  for (const { file, text } of [project?.settings.config ?? [], { file: 'config', text: config }].flat()) {
-    if (text === '') continue;
-    const problem =
-      checkAdditions(text) ??
-      findOwnListener(text, listeners) ??
-      (await checkConfig(program.path, cluster.configText('n1', text), text));
-    if (problem === null) continue;
-    const where = problem.line === null ? file : `line ${problem.line} of ${file}`;
-    throw new ClusterError('option-invalid', `startCluster: ${where} is not valid: ${problem.reason}.`);
-  }
-}
-
-async function choosePorts({ nodes, port, listeners }: RunOptions): Promise<{ block: PortBlock; release(): void }> {
-  const protocols = protocolsOf(listeners);
-  if (port === undefined) return claimFreeBlock(nodes, undefined, protocols);
-  const { block } = await findFreeBlock({ wanted: port, nodes, protocols });
-  return { block, release: () => undefined };
-}
-
-function firstReady(cluster: Cluster): NodeName {
-  const [ready] = Object.entries(cluster.states()).find(([, state]) => state.at === 'ready') ?? [];
-  if (ready === undefined) throw natsError('no-server', { request: 'this request' });
-  return ready;
 }
 
 function aimAt(node: string): NodeAim {
@@ -442,12 +317,4 @@ function linksOf(node: string, connections: api.Connections): LinkAim[] {
     ...(connections === 'clients' ? [] : [{ around: aimAt(node) }]),
     ...(connections === 'nodes' ? [] : [{ client: aimAt(node) }]),
   ];
-}
-
-async function removeAll(paths: readonly string[]): Promise<void> {
-  await Promise.all(paths.map((path) => rm(path, { recursive: true, force: true, maxRetries: 5 })));
-}
-
-function password(): string {
-  return randomBytes(12).toString('base64url');
 }

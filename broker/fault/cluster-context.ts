@@ -1,13 +1,14 @@
 import { z } from 'zod';
 import { labError } from '#domain/lab/errors.ts';
 import { faultError } from '#domain/lab/fault-errors.ts';
-import { onlySite, regionNodes, type LabSite } from '#domain/lab/lab-shape.ts';
+import { regionNodes, type LabSite } from '#domain/lab/lab-shape.ts';
 import type { NodeName, NodePorts, NodeState } from '#domain/lab/node.ts';
-import { siteLinksOf, type PortBlock } from '#domain/lab/port-block.ts';
+import { siteLinksOf } from '#domain/lab/port-block.ts';
 import { deriveRaftGroups, NO_RAFT_MEMORY } from '#domain/lab/raft-groups.ts';
 import type { NodeView } from '#domain/lab/raft-view.ts';
 import type { RaftGroup } from '#domain/lab/raft.ts';
 import type { RequestContext } from '#domain/server-errors.ts';
+import { portsIn } from '../cluster/cluster-layout.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 import type { NodeStore } from '../cluster/node-store.ts';
 import type { NodeControl } from '../cluster/node-supervisor.ts';
@@ -35,12 +36,8 @@ const VIEW_TIMEOUT_MS = 10_000;
 const NO_ANSWERS: Answers = { jsz: null, metaRaftz: null, assetRaftz: null, routez: null };
 
 export interface ClusterContextOptions {
-  nodes: readonly NodeName[];
-  /** The regions and edges, if there are several. */
-  sites?: readonly LabSite[];
   cluster: Cluster;
   host: BrokerHost;
-  block: PortBlock;
   /**
    * The login of the probes, which send test messages to prove a fault. It is for a different account than the
    * applications use, so that they never see these messages.
@@ -63,11 +60,9 @@ export interface ClusterContextOptions {
 /** Implements `FaultContext` for a running lab, on top of its `Cluster`, its broker host and its ports. */
 export class ClusterContext implements FaultContext {
   readonly #api = new JetStreamApi<RequestContext>((...asked) => this.#options.request(...asked));
-  readonly nodes: readonly NodeName[];
-  readonly sites: readonly LabSite[];
   readonly platform: NodeJS.Platform;
   readonly #options: ClusterContextOptions;
-  readonly #monitors: ReadonlyMap<NodeName, NodeMonitor>;
+  readonly #monitors = new Map<NodeName, NodeMonitor>();
   /**
    * The pids that each node has had since this context was created. Jetlab asks the operating system about no other
    * pids.
@@ -79,12 +74,17 @@ export class ClusterContext implements FaultContext {
 
   constructor(options: ClusterContextOptions) {
     this.#options = options;
-    this.nodes = options.nodes;
-    this.sites = options.sites ?? onlySite(options.nodes);
     this.platform = options.platform ?? process.platform;
-    this.#monitors = new Map(options.nodes.map((node) => [node, this.#monitorOf(node)]));
-    for (const node of options.nodes) this.#noteState(node, this.node(node).state);
+    for (const node of this.nodes) this.#noteState(node, this.node(node).state);
     this.#unsubscribe = options.cluster.onState((node, state) => this.#noteState(node, state));
+  }
+
+  get nodes(): readonly NodeName[] {
+    return this.#options.cluster.layout.nodes;
+  }
+
+  get sites(): readonly LabSite[] {
+    return this.#options.cluster.layout.sites;
   }
 
   get programs(): FaultContext['programs'] {
@@ -134,8 +134,9 @@ export class ClusterContext implements FaultContext {
   }
 
   ask(node: NodeName): NodeMonitor {
-    const monitor = this.#monitors.get(node);
-    if (monitor === undefined) throw labError('node-unknown', { node, known: [...this.nodes] });
+    if (!this.nodes.includes(node)) throw labError('node-unknown', { node, known: [...this.nodes] });
+    const monitor = this.#monitors.get(node) ?? this.#monitorOf(node);
+    this.#monitors.set(node, monitor);
     return monitor;
   }
 
@@ -147,7 +148,7 @@ export class ClusterContext implements FaultContext {
       ? (await monitor.leafz()).leafs
       : Object.values((await monitor.gatewayz()).outbound_gateways).map(({ connection }) => connection);
     return connections.map(({ port, rtt }) => ({
-      link: links.find(({ id }) => this.#options.block.links[id] === port) ?? null,
+      link: links.find(({ id }) => this.#options.cluster.layout.block.links[id] === port) ?? null,
       // A new connection reports a round trip of 0 until its first ping, so 0 becomes `null`.
       rttMs: goDurationMs(rtt) || null,
     }));
@@ -174,7 +175,7 @@ export class ClusterContext implements FaultContext {
 
   timeClose(link: string, withinMs: number): Promise<number | null> {
     const client = this.nodes.find((node) => link === `client-${node}`);
-    const port = client === undefined ? this.#options.block.links[link] : this.#portsOf(client).client;
+    const port = client === undefined ? this.#options.cluster.layout.block.links[link] : this.#portsOf(client).client;
     if (port === undefined) throw new Error(`there is no link ${link}`);
     return closing(port, withinMs);
   }
@@ -238,8 +239,6 @@ export class ClusterContext implements FaultContext {
   }
 
   #portsOf(node: NodeName): NodePorts {
-    const ports = this.#options.block.nodes[node];
-    if (ports === undefined) throw labError('node-unknown', { node, known: [...this.nodes] });
-    return ports;
+    return portsIn(this.#options.cluster.layout.block, node);
   }
 }

@@ -6,6 +6,7 @@ import type { FaultProof, FaultRecipe, Injection, NodeAim } from '#domain/lab/fa
 import type { Actor, NodeName } from '#domain/lab/node.ts';
 import type { FaultContext } from './fault-context.ts';
 import type { AppliedFault, FaultTarget, Proof } from './fault.ts';
+import { nodesOf } from './link-aims.ts';
 import { LinkFaults } from './link-faults.ts';
 import { FAULTS } from './registry.ts';
 import { Roles } from './roles.ts';
@@ -90,6 +91,7 @@ export class FaultInjector {
     this.#context = context;
     this.#onChange = onChange;
     this.#disks = new TouchedDisks(context, touched);
+    this.#disks.keepOnly(context.nodes);
     this.#links = new LinkFaults({
       setMode: (link, mode) => context.setLinkMode(link, mode),
       onReplaced: (owner) => this.#replaced(owner),
@@ -196,6 +198,28 @@ export class FaultInjector {
     for (const active of Array.from(this.#active.values())) this.#endIfOver(active);
   }
 
+  /** Call this when a node has joined or left. A fault that hits only removed nodes and their links ends. */
+  membersChanged(): void {
+    const { nodes } = this.#context;
+    const isThere = (node: NodeName): boolean => nodes.includes(node);
+    this.#disks.keepOnly(nodes);
+    for (const active of new Set([...this.#active.values(), ...this.#healing])) {
+      const { target } = active;
+      if (target.nodes.every(isThere)) continue;
+      const hadLinks = target.links.length > 0;
+      const gone = target.links.filter((link) => !nodesOf([link]).every(isThere));
+      this.#links.forget(gone.map(({ id }) => id));
+      // The fault's own functions hold this object, so it is changed in place.
+      target.links = target.links.filter((link) => !gone.includes(link));
+      target.nodes = target.nodes.filter(isThere);
+      if (hadLinks ? target.links.length > 0 : target.nodes.length > 0) continue;
+      active.over.abort();
+      if (this.#healing.has(active)) this.#reportHealed(active, null);
+      this.#end(active, 'lab', 'unchecked');
+    }
+    this.nodeChanged();
+  }
+
   /** Nodes whose stored data was changed and that have not recovered since. */
   get touchedDisks(): NodeName[] {
     return this.#disks.touched;
@@ -293,13 +317,13 @@ export class FaultInjector {
     if (typeof isOver === 'function' && isOver()) this.#end(active, 'lab');
   }
 
-  #end(active: Active, by: EndedBy): void {
+  #end(active: Active, by: EndedBy, recovery: 'checked' | 'unchecked' = 'checked'): void {
     if (!this.#isSet(active)) return;
     this.#active.delete(active.injection.id);
     if (active.bound !== null) clearTimeout(active.bound);
     const healed = active.placed.healed ?? FAULTS[active.injection.recipe.kind].healed;
     // There is nothing to check if a later fault replaced this one, or if the lab has stopped.
-    const checksRecovery = healed !== undefined && by !== 'replaced' && !this.#isClosed;
+    const checksRecovery = healed !== undefined && recovery === 'checked' && by !== 'replaced' && !this.#isClosed;
     active.injection = {
       ...active.injection,
       endedAt: Date.now(),
@@ -318,7 +342,7 @@ export class FaultInjector {
       check: () => placed.healed?.() ?? FAULTS[recipe.kind].healed?.(this.#context, target, recipe) ?? NOT_KNOWN,
       withinMs: placed.healedWithinMs,
       areOthersSet: () => this.#active.size > 0 || this.#starting.size > 0,
-      isOver: () => this.#isClosed,
+      isOver: () => this.#isClosed || !this.#healing.has(active),
     });
     if (healed !== null) this.#reportHealed(active, healed);
   }

@@ -39,6 +39,15 @@ export class LinkFaults {
     if (effects !== undefined) await this.#change([...effects.keys()], () => this.#owners.delete(owner));
   }
 
+  /** Drops all effects on links that no longer exist. */
+  forget(links: readonly string[]): void {
+    for (const [owner, effects] of this.#owners) {
+      const left = [...effects].filter(([link]) => !links.includes(link));
+      if (left.length === 0) this.#owners.delete(owner);
+      else this.#owners.set(owner, new Map(left));
+    }
+  }
+
   #replacedBy(effects: LinkEffects): string[] {
     const isCovered = (earlier: LinkEffects) =>
       [...earlier].every(([link, effect]) => {

@@ -31,6 +31,11 @@ export class TouchedDisks {
     return () => added.forEach((node) => this.#touched.delete(node));
   }
 
+  /** Forgets the nodes that the lab no longer has. */
+  keepOnly(nodes: readonly NodeName[]): void {
+    for (const node of this.#touched) if (!nodes.includes(node)) this.#touched.delete(node);
+  }
+
   async #refuseSecond(nodes: readonly NodeName[]): Promise<void> {
     const [first, second] = nodes;
     if (first === undefined) return;

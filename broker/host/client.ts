@@ -34,9 +34,10 @@ export interface BrokerHost {
   readonly pid: number;
   /** Access to the user's programs that are connected through the client links. */
   readonly programs: ProgramClient;
-  /** @throws JetlabError `port-in-use` with the program that uses the port; then no link is open. */
+  /** @throws JetlabError `port-in-use` with the program that uses the port; then none of these links is open. */
   openLinks(specs: LinkSpec[]): Promise<void>;
-  closeLinks(): Promise<void>;
+  /** Closes these links, or all. */
+  closeLinks(links?: string[]): Promise<void>;
   setLinkMode(id: string, mode: LinkMode): Promise<void>;
   /** Replaces the ports of a client link. @throws JetlabError `port-in-use`, `address-not-local` */
   setListeners(id: string, listeners: ClientListeners): Promise<void>;
@@ -150,8 +151,8 @@ class BrokerHostClient implements BrokerHost {
     await this.#ask({ do: 'open-links', specs });
   }
 
-  async closeLinks(): Promise<void> {
-    await this.#ask({ do: 'close-links' });
+  async closeLinks(links?: string[]): Promise<void> {
+    await this.#ask({ do: 'close-links', ...(links && { links }) });
   }
 
   async setLinkMode(link: string, mode: LinkMode): Promise<void> {

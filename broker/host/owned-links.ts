@@ -25,14 +25,14 @@ export class OwnedLinks {
   }
 
   /**
-   * Opens all links or none.
+   * Opens all of these links or none.
    * @throws JetlabError `port-in-use` for the first port that is in use.
    */
   async open(specs: readonly LinkSpec[]): Promise<void> {
     const results = await Promise.allSettled(specs.map((spec) => this.#openOne(spec)));
     const failed = results.find((result) => result.status === 'rejected');
     if (!failed) return;
-    await this.close();
+    await this.close(specs.map(({ id }) => id));
     throw failed.reason;
   }
 
@@ -59,9 +59,9 @@ export class OwnedLinks {
     return (await Promise.all(this.#clientLinks.map((link) => link.observePublishes(forMs)))).flat();
   }
 
-  async close(): Promise<void> {
-    const links = [...this.#links.values()];
-    this.#links.clear();
+  async close(ids: readonly string[] = [...this.#links.keys()]): Promise<void> {
+    const links = ids.flatMap((id) => this.#links.get(id) ?? []);
+    for (const id of ids) this.#links.delete(id);
     await Promise.all(links.map((link) => link.close()));
   }
 

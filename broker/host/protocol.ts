@@ -65,7 +65,8 @@ const LinkMode = z.discriminatedUnion('at', [
 
 export const Request = z.discriminatedUnion('do', [
   z.object({ do: z.literal('open-links'), specs: z.array(LinkSpec) }),
-  z.object({ do: z.literal('close-links') }),
+  /** Without `links`, closes all. */
+  z.object({ do: z.literal('close-links'), links: z.array(z.string()).optional() }),
   z.object({ do: z.literal('set-link-mode'), link: z.string(), mode: LinkMode }),
   z.object({ do: z.literal('set-listeners'), link: z.string(), listeners: ClientListeners }),
   z.object({ do: z.literal('set-clients-blocked'), isBlocked: z.boolean() }),

@@ -30,7 +30,7 @@ export class RequestHandler {
         await links.open(request.specs);
         return null;
       case 'close-links':
-        await links.close();
+        await links.close(request.links);
         return null;
       case 'set-link-mode':
         links.setMode(request.link, request.mode);

@@ -8,3 +8,4 @@ export { type Ended, Outbox } from './outbox.ts';
 export { Pacer, sliceOf } from './pacing.ts';
 export type { LoadSample, LoadServer } from './protocol.ts';
 export { connectWithRetry, LOAD_CLIENT_NAME, Publisher, type PublisherOptions } from './publisher.ts';
+export { loadMessageId, type Ack } from './recent-acks.ts';

@@ -3,6 +3,7 @@ import { ForkedProcess } from '../forked/forked-process.ts';
 import type { Login } from '../login/index.ts';
 import { figuresAfterLoss, NO_FIGURES } from './figures.ts';
 import { FromLoad, type LoadSample, type LoadServer, type ToLoad } from './protocol.ts';
+import type { Ack } from './recent-acks.ts';
 
 /**
  * How long to wait for the load process to stop. It needs up to 5 s for messages in flight, and then closes its
@@ -41,6 +42,8 @@ export interface LoadHandle {
   /** Stops creating messages, but still retries those in flight. */
   pause(): void;
   resume(): void;
+  /** The newest acks; `null` if the load has ended. */
+  recentAcks(): Promise<Ack[] | null>;
   /** Stops publishing, waits up to 5 s for messages in flight, and resolves with the final figures. */
   stop(): Promise<LoadEnd>;
   /** Ends the process at once. The outcome of messages in flight is then unknown. */
@@ -58,6 +61,7 @@ class LoadProcess implements LoadHandle {
   readonly #ended = Promise.withResolvers<LoadEnd>();
   #figures: LoadFigures = NO_FIGURES;
   #openGap: AckGap | null = null;
+  #acks: PromiseWithResolvers<Ack[]> | null = null;
   #over = false;
 
   constructor(options: LoadOptions) {
@@ -83,6 +87,12 @@ class LoadProcess implements LoadHandle {
     this.#child.send({ t: 'resume' });
   }
 
+  recentAcks(): Promise<Ack[] | null> {
+    this.#acks ??= Promise.withResolvers();
+    this.#child.send({ t: 'acks' });
+    return Promise.race([this.#acks.promise, this.#ended.promise.then(() => null)]);
+  }
+
   async stop(): Promise<LoadEnd> {
     this.#child.send({ t: 'stop' });
     const force = setTimeout(() => this.kill(), STOP_DEADLINE_MS);
@@ -103,6 +113,10 @@ class LoadProcess implements LoadHandle {
       case 'gap':
         this.#openGap = message.change === 'opened' ? message.gap : null;
         return this.#options.onGap(message.change, message.gap);
+      case 'acks':
+        this.#acks?.resolve(message.acks);
+        this.#acks = null;
+        return;
       case 'ended':
         this.#end({ figures: message.figures, failure: message.failure, endedAt: Date.now() });
         if (message.failure !== null) this.kill();

@@ -9,6 +9,7 @@ import { Outbox } from './outbox.ts';
 import { Pacer, sliceOf, windowOf } from './pacing.ts';
 import type { FromLoad, LoadServer } from './protocol.ts';
 import { LOAD_CLIENT_NAME, Publisher, type PublisherOptions } from './publisher.ts';
+import { loadMessageId, RecentAcks } from './recent-acks.ts';
 
 const STATUS_MS = 250;
 /** How long to wait for messages in flight when the run stops. */
@@ -34,6 +35,7 @@ export interface LoadRunOptions {
  * - Every 250 ms, `report` gets the figures, the current period without acks, and a sample for the chart.
  */
 export class LoadRun {
+  readonly acks: RecentAcks;
   readonly #plan: LoadPlan;
   readonly #report: LoadRunOptions['report'];
   readonly #outbox = new Outbox();
@@ -50,6 +52,7 @@ export class LoadRun {
   #at: 'running' | 'paused' | 'stopping' | 'ended' = 'running';
 
   private constructor(options: LoadRunOptions) {
+    this.acks = new RecentAcks(options.plan.size);
     this.#plan = options.plan;
     this.#report = options.report;
     this.#pacer = new Pacer(options.plan.rate, clock());
@@ -148,6 +151,7 @@ export class LoadRun {
     if (answer.kind !== 'ack') this.#lastError = answer.text;
     const ended = this.#outbox.answered(seq, attempt, answer, now);
     if (ended?.outcome !== 'acked') return;
+    if (answer.kind === 'ack') this.acks.add([seq, answer.sequence]);
     this.#latency.add(now - ended.message.takenAt);
     this.#gap(this.#gaps.acked(now, this.#outbox.inFlight));
   }
@@ -207,7 +211,7 @@ function connectionOf({ plan, runId, servers, login }: LoadRunOptions): Publishe
     urls: servers.toSorted((a, b) => Number(b.node === plan.node) - Number(a.node === plan.node)).map(({ url }) => url),
     login,
     compose: (seq) => {
-      sent.set('Nats-Msg-Id', `${runId}-${seq}`);
+      sent.set('Nats-Msg-Id', loadMessageId(runId, seq));
       return { subject: plan.subjects[(seq - 1) % plan.subjects.length] ?? '', payload, headers: sent };
     },
   };

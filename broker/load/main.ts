@@ -22,6 +22,8 @@ async function take(message: ToLoad): Promise<void> {
       return current?.pause();
     case 'resume':
       return current?.resume();
+    case 'acks':
+      return send({ t: 'acks', acks: current?.acks.all ?? [] });
     case 'stop': {
       const figures = await current?.stop();
       if (figures) await send({ t: 'ended', figures, failure: null });

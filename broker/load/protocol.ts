@@ -12,6 +12,8 @@ import { LoginMessage } from '../login/index.ts';
  *                                  <-      { t: 'status', … }   four times a second
  *                                  <-      { t: 'gap', … }      at once
  *     { t: 'pause' | 'resume' }    ->
+ *     { t: 'acks' }                ->
+ *                                  <-      { t: 'acks', … }     its newest acks
  *     { t: 'stop' }                ->
  *                                  <-      { t: 'ended', … }    last, then the process exits
  *
@@ -41,6 +43,7 @@ export const ToLoad = z.discriminatedUnion('t', [
   }),
   z.object({ t: z.literal('pause') }),
   z.object({ t: z.literal('resume') }),
+  z.object({ t: z.literal('acks') }),
   z.object({ t: z.literal('stop') }),
 ]);
 export type ToLoad = z.infer<typeof ToLoad>;
@@ -78,6 +81,7 @@ const Sample = z.object({
 export const FromLoad = z.discriminatedUnion('t', [
   z.object({ t: z.literal('status'), figures: Figures, openGap: Gap.nullable(), sample: Sample }),
   z.object({ t: z.literal('gap'), change: z.enum(['opened', 'closed']), gap: Gap }),
+  z.object({ t: z.literal('acks'), acks: z.array(z.tuple([count, count])) }),
   /** `failure` is `null` after a stop on request. */
   z.object({ t: z.literal('ended'), figures: Figures, failure: z.string().nullable() }),
 ]);

@@ -26,6 +26,7 @@ import { serveSettings } from '#features/settings/service/serve-settings.ts';
 import { readStream } from '#features/stream/service/read-stream.ts';
 import { FaultRecorder } from '#features/timeline/service/record-faults.ts';
 import { recordRefusedLogins } from '#features/timeline/service/record-logins.ts';
+import { recordMemberChange } from '#features/timeline/service/record-members.ts';
 import { ProgramRecorder } from '#features/timeline/service/record-programs.ts';
 import { serveTimeline } from '#features/timeline/service/serve-timeline.ts';
 import type { ServeMetrics } from '#platform/control/metrics-server.ts';
@@ -128,6 +129,13 @@ export async function openLabTools(
     faults: faults.served['fault.injections'].handler(null),
     load: load.served['load.status'].handler(null),
   });
+  const members = new MemberService({
+    lab,
+    load,
+    seenStreams: () => streams.seen,
+    experiment: () => summary.value.value.experiment,
+    record: (operation, by) => recordMemberChange(recorder, journal, operation, by),
+  });
   router.addEverywhere(serveSettings({ workspace, options, lab: () => lab.status.snapshot.value }));
   router.addEverywhere(
     new AlertService({
@@ -158,7 +166,7 @@ export async function openLabTools(
     },
     ...load.served,
     ...faults.served,
-    ...new MemberService().served,
+    ...members.served,
     ...ends.use(new ProgramService(lab, new ProgramRecorder(recorder, leaderOf))).served,
     ...labStates.served,
     ...access.served,
@@ -175,5 +183,5 @@ export async function openLabTools(
   // During a load or a fault, the lab is polled as often as if a window were subscribed.
   lab.watch.alsoWatchedBy(() => load.status.at === 'running' || faults.set.length > 0);
   lab.elections.keepWhile(() => faults.set.length > 0 || elections.isWatched);
-  return { load, faults, versions, summary, metrics };
+  return { load, faults, members, versions, summary, metrics };
 }

@@ -82,6 +82,10 @@ export const GROUPS: readonly CommandGroup[] = [
         NODE_OPERATIONS.wipe.help,
         async () => (await import('./cluster/cli/nodes.ts')).wipeCommand,
       ],
+      node: [
+        'add, evacuate, remove or replace a node, move a replica, balance the leaders',
+        async () => (await import('./member/cli/node.ts')).memberCommand,
+      ],
       'stepdown [options] <group>': [
         'ask the leader of a group to step down: meta, STREAM or STREAM/CONSUMER',
         async () => (await import('./cluster/cli/stepdown.ts')).stepDownCommand,

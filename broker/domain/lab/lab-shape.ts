@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
+import { foundingMembers, LabMembers } from './lab-members.ts';
 import type { NodeName } from './node.ts';
 
 /**
@@ -44,9 +45,24 @@ export const JoinedShape = z
   });
 export type JoinedShape = z.infer<typeof JoinedShape>;
 
-/** The lab's topology: either the number of nodes of its only cluster, or its regions and edges. */
-export const LabShape = z.union([LabSize, JoinedShape]);
+/** A topology that a lab can be given: either the number of nodes of its only cluster, or its regions and edges. */
+export const PlainShape = z.union([LabSize, JoinedShape]);
+export type PlainShape = z.infer<typeof PlainShape>;
+
+/** The lab's topology: the one that it was given, or its members after nodes were added or removed. */
+export const LabShape = z.union([LabSize, JoinedShape, LabMembers]);
 export type LabShape = z.infer<typeof LabShape>;
+
+/** Whether nodes were added to the lab or removed from it. */
+export function isChanged(shape: LabShape): shape is LabMembers {
+  return typeof shape === 'object' && 'members' in shape;
+}
+
+/** The members of a lab; `null` for a single server and for several sites, whose members cannot change. */
+export function membersOf(shape: LabShape): LabMembers | null {
+  if (shape === 3 || shape === 5) return foundingMembers(shape);
+  return isChanged(shape) ? shape : null;
+}
 
 /** Predefined lab topologies, which the user can choose by name. */
 export const NAMED_SHAPES = {
@@ -61,11 +77,20 @@ export const NAMED_SHAPES = {
 } as const satisfies Record<string, JoinedShape>;
 
 /** A region, or an edge. */
-export const LabSite = z.object({ name: SiteName, kind: z.enum(['region', 'edge']), nodes: z.array(z.string()) });
+export const LabSite = z.object({
+  name: SiteName,
+  kind: z.enum(['region', 'edge']),
+  nodes: z.array(z.string()),
+  /** Set if nodes were added or removed. Ports and routes then follow from it, and not from the order of `nodes`. */
+  changed: LabMembers.optional(),
+});
 export type LabSite = z.infer<typeof LabSite>;
 
 /** The sites of a lab with the names of their nodes: n1, n2 and so on, regions first. */
 export function sitesOf(shape: LabShape): LabSite[] {
+  if (isChanged(shape)) {
+    return [{ name: ONLY_CLUSTER, kind: 'region', nodes: shape.members.map(({ name }) => name), changed: shape }];
+  }
   const { regions, edges } =
     typeof shape === 'number' ? { regions: [{ name: ONLY_CLUSTER, nodes: shape }], edges: [] } : shape;
   let last = 0;
@@ -92,7 +117,7 @@ export function regionNodes(sites: readonly LabSite[]): NodeName[] {
 
 /** The most replicas that a stream can have: the size of the largest region, because a stream lives in one region. */
 export function maxReplicas(shape: LabShape): number {
-  return typeof shape === 'number' ? shape : Math.max(...shape.regions.map(({ nodes }) => nodes));
+  return Math.max(...sitesOf(shape).map(({ nodes }) => nodes.length));
 }
 
 /**
@@ -113,7 +138,8 @@ export function fittedStream(
   const region = after.find(({ name }) => name === before[at]?.name) ?? after[at] ?? after[0];
   const nodes = region?.nodes ?? [];
   const isNamed = region !== after[0] || (after.length > 1 && (placement?.cluster ?? '') !== '');
-  const tags = (placement?.tags ?? []).filter((tag) => !tag.startsWith('node:') || nodes.includes(tag.slice(5)));
+  const known = [...nodes, ...(region?.changed?.members.flatMap(({ replaces }) => replaces) ?? [])];
+  const tags = (placement?.tags ?? []).filter((tag) => !tag.startsWith('node:') || known.includes(tag.slice(5)));
   return {
     ...((isNamed || tags.length > 0) && { placement: { cluster: isNamed ? region?.name : '', tags } }),
     // A lab with a single node holds only one replica, which says nothing about what the stream needs. So such a stream
@@ -126,6 +152,7 @@ export function fittedStream(
 export function formatShape(shape: LabShape): string {
   const nodes = (count: number): string => `${count} ${count === 1 ? 'node' : 'nodes'}`;
   if (typeof shape === 'number') return nodes(shape);
+  if (isChanged(shape)) return `${nodes(shape.members.length)} (${nodesOf(shape).join(', ')})`;
   return [
     ...shape.regions.map((region) => `${region.name} with ${nodes(region.nodes)}`),
     ...shape.edges.map((name) => `edge ${name}`),

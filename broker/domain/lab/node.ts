@@ -57,6 +57,8 @@ export type NodeState = z.infer<typeof NodeState>;
 export const NodePorts = z.object({
   /** The port for applications: Jetlab's client link for the node. */
   client: z.number().int(),
+  /** More ports for applications: those of nodes that were removed. */
+  inherited: z.array(z.number().int()).optional(),
   /** The server's own client port, which only Jetlab uses. */
   directClient: z.number().int(),
   route: z.number().int(),

@@ -1,3 +1,4 @@
+import { MAX_NODES, type LabMembers } from './lab-members.ts';
 import { onlySite, type LabSite } from './lab-shape.ts';
 import { listenerPorts, type ClientProtocol } from './listeners.ts';
 import type { NodeName, NodePorts } from './node.ts';
@@ -18,6 +19,8 @@ import type { NodeName, NodePorts } from './node.ts';
  *     b+7000   leaf                the server itself, only in the first region
  *     b+8000   leaf proxies        one per edge and node of the first region
  *     b+9000   gateway proxies     the same from the second region to the first
+ *
+ * A lab of one cluster uses b+6000 for the link proxies of a sixth node, which do not fit into their row.
  *
  * WebSocket and MQTT have two rows each, which are used only while that listener is open (`listenerPorts`):
  *
@@ -78,6 +81,7 @@ export function portBlock(
   nodeNames: readonly NodeName[],
   sites: readonly LabSite[] = onlySite(nodeNames),
 ): PortBlock {
+  if (sites[0]?.changed) return changedBlock(base, sites[0].changed);
   const siteLinks = siteLinksOf(sites);
   const nodes: Record<NodeName, NodePorts> = {};
   nodeNames.forEach((name, i) => {
@@ -126,7 +130,51 @@ export function ringLinks(nodeNames: readonly NodeName[]): RingLink[] {
 
 /** The links between nodes of the same region. */
 export function routeLinksOf(sites: readonly LabSite[]): RingLink[] {
-  return sites.flatMap(({ nodes }) => ringLinks(nodes));
+  return sites.flatMap(({ nodes, changed }) => (changed ? changedLinks(changed) : ringLinks(nodes)));
+}
+
+/**
+ * The ports that the node in a slot dials in a lab with changed members, whether there is a node behind them or not.
+ * They never change, so running nodes need no new configuration when a node joins or leaves, and a route that a node
+ * still tries can only lead through its own link.
+ */
+export function dialsOfSlot(base: number, founded: number, slot: number): number[] {
+  return slotLinks(founded).flatMap(({ from, offset }) => (from === slot ? [base + offset] : []));
+}
+
+/** A link for each pair of slots: the ring of the founding nodes, then from each later slot to every earlier one. */
+function slotLinks(founded: number): { from: number; to: number; offset: number }[] {
+  const slots = Array.from({ length: MAX_NODES }, (_, slot) => slot);
+  const ring = ringLinks(slots.slice(0, founded).map(String)).map(({ from, to }) => ({ from: +from, to: +to }));
+  const later = slots.slice(founded).flatMap((from) => slots.slice(0, from).map((to) => ({ from, to })));
+  return [...ring, ...later].map((link, i) => ({
+    ...link,
+    offset: i < BLOCK_STEP ? ROW.link + i : ROW.gatewayLink + i - BLOCK_STEP,
+  }));
+}
+
+function changedLinks({ founded, members }: LabMembers): (RingLink & { offset: number })[] {
+  const names = new Map(members.map(({ slot, name }) => [slot, name]));
+  return slotLinks(founded).flatMap((link) => {
+    const [from, to] = [names.get(link.from), names.get(link.to)];
+    return from === undefined || to === undefined ? [] : [{ id: linkId(from, to), from, to, offset: link.offset }];
+  });
+}
+
+function changedBlock(base: number, lab: LabMembers): PortBlock {
+  const nodes = lab.members.map(({ name, slot, clientSlots }): [NodeName, NodePorts] => {
+    const [client = 0, ...inherited] = clientSlots.map((offset) => base + ROW.client + offset);
+    const [directClient, route, monitor] = [ROW.directClient + slot, ROW.route + slot, ROW.monitor + slot];
+    const own = { directClient: base + directClient, route: base + route, monitor: base + monitor };
+    return [name, { client, ...(inherited.length > 0 && { inherited }), ...own }];
+  });
+  const links = changedLinks(lab).map(({ id, offset }) => [id, base + offset] as const);
+  return { base, nodes: Object.fromEntries(nodes), links: Object.fromEntries(links) };
+}
+
+/** All ports on which applications reach a node, each with the server's own client port. */
+export function clientPortsOf({ client, inherited = [], directClient }: NodePorts) {
+  return [client, ...inherited].map((port) => ({ client: port, directClient }));
 }
 
 /**
@@ -162,15 +210,16 @@ export function linkId(from: NodeName, to: NodeName): string {
 /** Every port of the block, client ports first. Conflicts are reported in this order. */
 export function portsOf(block: PortBlock, protocols: readonly ClientProtocol[] = []): number[] {
   const nodes = Object.values(block.nodes);
+  const clients = nodes.flatMap(clientPortsOf);
   return [
-    ...nodes.map((n) => n.client),
+    ...clients.map((n) => n.client),
     ...nodes.map((n) => n.directClient),
     ...nodes.map((n) => n.route),
     ...Object.values(block.links),
     ...nodes.map((n) => n.monitor),
     ...nodes.flatMap((n) => [n.gateway ?? [], n.leaf ?? []].flat()),
     ...protocols.flatMap((protocol) =>
-      protocol === 'nats' ? [] : nodes.flatMap((n) => Object.values(listenerPorts(n, protocol))),
+      protocol === 'nats' ? [] : [...new Set(clients.flatMap((n) => Object.values(listenerPorts(n, protocol))))],
     ),
   ];
 }

@@ -39,7 +39,7 @@ export function formatOutcome(group: PlannedGroup): string {
       return `may lose acked messages: too few of its other members are running`;
     case 'lost':
       return group.kind === 'stream'
-        ? `exists only on ${from}, and loses ${formatContents(group)}`
+        ? `exists only on ${from}, and loses ${formatContents(group)}${to === '' ? '; no other node fits its placement' : ''}`
         : `exists only on ${from}, and loses its position`;
   }
 }
@@ -50,6 +50,11 @@ export function formatMembers({ members, leader, replicas, isLost }: ResultGroup
   if (members.length === 0) return `no running node has it${lost}`;
   const few = members.length < replicas ? `; only ${members.length} of ${replicas} replicas` : '';
   return `${members.join(', ')}, ${leader === null ? 'without a leader' : `led by ${leader}`}${few}${lost}`;
+}
+
+/** Whether the group will or may lose data. */
+export function losesData({ outcome }: PlannedGroup): boolean {
+  return outcome === 'lost' || outcome === 'at-risk';
 }
 
 /** Whether a group needs the user's attention after a change. */
@@ -71,7 +76,7 @@ export function formatResult({ meta, groups }: MemberResult): string {
 
 /** The verdict on the messages of a load, in two sentences. */
 export function formatLoadVerdict({ stream, acked, missing, longestGapMs }: LoadVerdict): string {
-  const all = `${acked.toLocaleString('en-US')} acked messages of the load`;
+  const all = `last ${acked.toLocaleString('en-US')} messages that were acked to the load`;
   const gap =
     longestGapMs === 0 ? 'No gap was longer than 250 ms.' : `The longest gap was ${formatLength(longestGapMs)}.`;
   if (missing === null) return `Jetlab could not check the ${all}. ${gap}`;

@@ -151,9 +151,9 @@ export type MemberResult = z.infer<typeof MemberResult>;
 /** What became of the messages of the load that ran during a change. */
 export const LoadVerdict = z.object({
   stream: z.string(),
-  /** The messages that were acked from the start of the load to the end of the change. */
+  /** How many of the newest acked messages Jetlab has looked up after the change: 10,000 at most. */
   acked: z.number().int(),
-  /** How many of them the stream no longer has; `null` if Jetlab could not check. Its limits may have removed old ones. */
+  /** How many of them the stream does not have at their sequence; `null` if Jetlab could not check. */
   missing: z.number().int().nullable(),
   /** The longest time without an ack during the change; 0 if none was longer than 250 ms. */
   longestGapMs: z.number(),

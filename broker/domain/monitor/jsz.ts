@@ -23,7 +23,13 @@ const Placement = z.object({
   leader: textOrNull,
   leader_since: textOrNull,
   replicas: listOf(Replica),
+  /** The move or change of scale that is in progress. From nats-server 2.15. */
+  desired: z
+    .object({ replicas: listOf(Replica), status: orNull(z.object({ type: text, description: text })) })
+    .optional()
+    .catch(undefined),
 });
+export type Placement = z.infer<typeof Placement>;
 
 const Sequences = orNull(z.object({ consumer_seq: count, stream_seq: count, last_active: textOrNull }));
 

@@ -22,11 +22,8 @@ export class FaultCluster implements AsyncDisposable {
   private constructor(lab: TestCluster) {
     this.lab = lab;
     this.context = new ClusterContext({
-      nodes: lab.nodes,
-      sites: lab.sites,
       cluster: lab.cluster,
       host: lab.host,
-      block: lab.block,
       login: { user: SYSTEM_USER, password: lab.secrets.systemPassword },
       clientLogin: NO_LOGIN,
       loadNode: () => this.loadNode,

@@ -57,6 +57,12 @@ resume n1
 lame-duck n1
 restart n2
 wipe n3 --confirm n3
+node add
+node evacuate n3 --dry-run
+node remove n3
+node replace n3
+node move ORDERS --from n1 --to n4
+node balance
 stepdown ORDERS --prefer n2
 stepdown meta
 election ORDERS

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { LabShape } from '#domain/lab/lab-shape.ts';
+import { PlainShape } from '#domain/lab/lab-shape.ts';
 import { command, topic } from '#platform/protocol/contract.ts';
 import {
   CurrentState,
@@ -59,7 +59,7 @@ export const labState = {
    */
   'lab.resize': command({
     effect: 'write',
-    input: z.object({ size: LabShape }),
+    input: z.object({ size: PlainShape }),
     output: Done.extend(Resized.shape),
   }),
   'labState.rename': command({

@@ -50,28 +50,28 @@ const POLL_MS = 25;
 export class NodeConnections {
   /** The JetStream API. Its calls go through `request`, so they reject and wait for elections in the same way. */
   readonly api = new JetStreamApi<RequestContext>((subject, body, context) => this.request(subject, body, context));
-  readonly #connections: readonly PinnedConnection[];
+  #connections: readonly PinnedConnection[] = [];
   readonly #seen = new RecentIds();
   readonly #listeners = new Emitter<[advisory: Advisory]>();
   readonly #about: string | null;
-  readonly #options: SessionOptions;
+  #options: SessionOptions & { name: string; subjects: readonly string[] };
   #preferred: readonly NodeName[] = [];
   #isElecting = false;
 
   constructor(options: SessionOptions & { name: string; subjects: readonly string[] }) {
     this.#about = options.about ?? null;
     this.#options = options;
-    this.#connections = options.servers.map(
-      (server) =>
-        new PinnedConnection({
-          server,
-          login: options.login,
-          name: options.name,
-          pace: options.pace ?? LOCAL_PACE,
-          onChange: options.onChange,
-          onConnection: (connection) => this.#subscribe(connection, options.subjects),
-        }),
+    this.#connections = options.servers.map((server) => this.#connect(server));
+  }
+
+  /** Connects to the servers that have joined, and closes the connections to those that have left. */
+  useServers(servers: readonly Server[]): void {
+    const before = this.#connections;
+    this.#options = { ...this.#options, servers };
+    this.#connections = servers.map(
+      (server) => before.find(({ node }) => node === server.node) ?? this.#connect(server),
     );
+    for (const connection of before) if (!this.#connections.includes(connection)) void connection.close();
   }
 
   connected(): NodeName[] {
@@ -187,6 +187,12 @@ export class NodeConnections {
     this.#isElecting = false;
     this.#listeners.clear();
     await Promise.all(this.#connections.map((connection) => connection.close()));
+  }
+
+  #connect(server: Server): PinnedConnection {
+    const { login, name, pace = LOCAL_PACE, onChange, subjects } = this.#options;
+    const onConnection = (connection: NatsConnection): void => this.#subscribe(connection, subjects);
+    return new PinnedConnection({ server, login, name, pace, onChange, onConnection });
   }
 
   #subscribe(connection: NatsConnection, subjects: readonly string[]): void {

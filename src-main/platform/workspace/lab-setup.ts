@@ -27,6 +27,8 @@ const LabSetup = z
     persistence: Persistence,
     /** The lab's topology: the number of nodes, or its regions and edges. */
     size: LabShape,
+    /** The topology that the persistent data has, after the members of an ephemeral lab have changed. */
+    'persistent-size': z.strictObject({ size: LabShape.optional() }),
     /** The versions of nats-server that the user chose. */
     versions: LabVersions,
     /** The subject mappings and users that a design has added to the servers' configuration. */

@@ -1,4 +1,4 @@
-import { LAB_SIZES, NAMED_SHAPES, sitesOf, type LabShape } from '#domain/lab/lab-shape.ts';
+import { LAB_SIZES, NAMED_SHAPES, sitesOf, type PlainShape } from '#domain/lab/lab-shape.ts';
 import type { LabSnapshot } from '#domain/lab/lab.ts';
 import { counted } from '#renderer/ui/figures.ts';
 
@@ -10,7 +10,7 @@ export interface ShapeChoice {
   name: string;
   /** "3 nodes", "two regions". */
   label: string;
-  shape: LabShape;
+  shape: PlainShape;
 }
 
 export const SHAPES: readonly ShapeChoice[] = [

@@ -2,10 +2,13 @@ import type { LabSite } from '#domain/lab/lab-shape.ts';
 import type { LabSnapshot } from '#domain/lab/lab.ts';
 
 /**
- * Returns the URLs at which applications connect to a site, in the order of its nodes. `site` defaults to the first
+ * Returns the URLs at which applications connect to a site, one for each node, by port. `site` defaults to the first
  * region.
  */
 export function clientUrls(lab: LabSnapshot, site: LabSite | undefined = lab.sites?.[0]): string[] {
   const nodes = lab.nodes.filter(({ name }) => site === undefined || site.nodes.includes(name));
-  return nodes.map((node) => `nats://127.0.0.1:${node.ports.client}`);
+  return nodes
+    .map(({ ports }) => ports.client)
+    .sort((a, b) => a - b)
+    .map((port) => `nats://127.0.0.1:${port}`);
 }

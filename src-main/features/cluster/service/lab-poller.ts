@@ -147,6 +147,13 @@ export class LabPoller {
     this.#ticker = setInterval(() => void this.#everySecond(run), SECOND_MS);
   }
 
+  /** Call it when a node has joined or left the running lab, after `LabStatus` has the new nodes. */
+  membersChanged(run: LabRun): void {
+    this.#raft.useNodes(this.#status.nodes);
+    for (const [node, state] of Object.entries(run.cluster.states())) this.#status.states.set(node, state);
+    this.#derive();
+  }
+
   /** Discards the nodes' responses when the lab stops. The node states are kept. */
   end(): void {
     this.#run = null;
@@ -187,6 +194,7 @@ export class LabPoller {
   }
 
   #onVitals(node: NodeName, varz: Varz | null): void {
+    if (!this.#status.allNodes.includes(node)) return;
     this.#varz.set(node, varz);
     if (varz === null) {
       this.#status.vitals.set(node, null);
@@ -202,6 +210,7 @@ export class LabPoller {
   }
 
   #handleAssets(node: NodeName, assets: NodeAssets | null): void {
+    if (!this.#status.allNodes.includes(node)) return;
     const routesBefore = this.#status.routes.get(node) ?? null;
     const reachedBefore = this.#status.reached.get(node) ?? null;
     if (assets !== null) this.#status.routes.set(node, describeRoute(assets.routez));

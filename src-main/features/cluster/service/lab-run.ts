@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { ownLogins, type LabSecrets, type OwnLogins } from '#broker/config/index.ts';
-import { Cluster, type BrokerHost, type ClusterTimings } from '#broker/index.ts';
+import { Cluster, portsIn, type BrokerHost, type ClusterLayout, type ClusterTimings } from '#broker/index.ts';
 import type { NodeMonitor } from '#broker/monitor/index.ts';
 import { OPEN_ACCESS, type AccountExtras, type LabAccess } from '#domain/access/lab-access.ts';
 import { regionNodes, type LabSite } from '#domain/lab/lab-shape.ts';
@@ -17,6 +17,15 @@ import { LOCAL_PACE } from '#platform/nats/pinned-connection.ts';
 import { SystemSession } from '#platform/nats/system-session.ts';
 import { NodePoller, type NodePollerOptions } from './node-poller.ts';
 
+type Polling = Omit<
+  NodePollerOptions,
+  'node' | 'monitorPort' | 'account' | 'neighbours' | 'isAnswering' | 'onVitals' | 'onAssets'
+> & {
+  isAnswering(node: NodeName): boolean;
+  onVitals(node: NodeName, ...reported: Parameters<NodePollerOptions['onVitals']>): void;
+  onAssets(node: NodeName, ...reported: Parameters<NodePollerOptions['onAssets']>): void;
+};
+
 /**
  * One run of the lab, from a start to the next stop. Holds the run's processes, connections and pollers, which are
  * opened and closed together.
@@ -28,8 +37,9 @@ export class LabRun implements TargetSession {
   readonly account: AccountSession;
   /** The session with each edge's own JetStream, by the name of the edge. */
   readonly edges: ReadonlyMap<string, AccountSession>;
-  readonly pollers: ReadonlyMap<NodeName, NodePoller>;
-  readonly servers: readonly Server[];
+  readonly pollers = new Map<NodeName, NodePoller>();
+  /** The servers of the regions. It is another array after a node has joined or left. */
+  servers: readonly Server[];
   readonly pace = LOCAL_PACE;
   /** Jetlab's own logins. The password of the system account never leaves this process. */
   readonly logins: OwnLogins;
@@ -50,14 +60,7 @@ export class LabRun implements TargetSession {
     additions?: string | undefined;
     listeners: LabListeners;
     timings?: Partial<ClusterTimings> | undefined;
-    poll: Omit<
-      NodePollerOptions,
-      'node' | 'monitorPort' | 'account' | 'neighbours' | 'isAnswering' | 'onVitals' | 'onAssets'
-    > & {
-      isAnswering(node: NodeName): boolean;
-      onVitals(node: NodeName, ...reported: Parameters<NodePollerOptions['onVitals']>): void;
-      onAssets(node: NodeName, ...reported: Parameters<NodePollerOptions['onAssets']>): void;
-    };
+    poll: Polling;
   }) {
     const secrets: LabSecrets = { systemPassword: password(), routePassword: password() };
     this.logins = ownLogins(options.access ?? OPEN_ACCESS, secrets);
@@ -78,12 +81,8 @@ export class LabRun implements TargetSession {
       ...(options.additions ? { additions: options.additions } : {}),
       ...(options.timings ? { timings: options.timings } : {}),
     });
-    const nodes = all.flatMap((node) => {
-      const ports = options.block.nodes[node];
-      return ports ? [{ node, address: `127.0.0.1:${ports.directClient}`, monitorPort: ports.monitor }] : [];
-    });
-    const ofRegions = regionNodes(options.sites);
-    this.servers = nodes.flatMap(({ node, address }) => (ofRegions.includes(node) ? [{ node, address }] : []));
+    const { layout } = this.cluster;
+    this.servers = serversOf(regionNodes(options.sites), layout);
     const about = this.cluster.accountId;
     this.system = new SystemSession({ servers: this.servers, login: this.logins.system, about });
     this.account = new AccountSession({
@@ -91,28 +90,18 @@ export class LabRun implements TargetSession {
       login: this.logins.account,
       explain: (refusal) => explainLimit(refusal, this.limits),
     });
-    const [login, byName] = [this.logins.account, new Map(nodes.map((node) => [node.node, node.address]))];
+    const login = this.logins.account;
     this.edges = new Map(
-      options.sites.flatMap(({ name, kind, nodes: [node = ''] }) => {
-        const servers = [{ node, address: byName.get(node) ?? '' }];
-        return kind === 'edge' ? [[name, new AccountSession({ servers, login })] as const] : [];
-      }),
+      options.sites
+        .filter(({ kind }) => kind === 'edge')
+        .map(({ name, nodes }) => [name, new AccountSession({ servers: serversOf(nodes, layout), login })]),
     );
-    this.pollers = new Map(
-      nodes.map(({ node, monitorPort }) => [
-        node,
-        new NodePoller({
-          node,
-          monitorPort,
-          account: this.cluster.accountId,
-          neighbours: neighboursOf(node, options.sites),
-          assetsEveryMs: options.poll.assetsEveryMs,
-          isAnswering: () => options.poll.isAnswering(node),
-          onVitals: (varz) => options.poll.onVitals(node, varz),
-          onAssets: (assets) => options.poll.onAssets(node, assets),
-        }),
-      ]),
-    );
+    this.#poll(layout, options.poll);
+    this.cluster.onLayout((next) => {
+      this.servers = serversOf(regionNodes(next.sites), next);
+      for (const session of [this.system, this.account]) session.useServers(this.servers);
+      this.#poll(next, options.poll);
+    });
   }
 
   /**
@@ -151,6 +140,32 @@ export class LabRun implements TargetSession {
     this.cluster.close();
     await this.host.close();
   }
+
+  /** Keeps one poller for each node of the layout. */
+  #poll({ nodes, sites, block }: ClusterLayout, poll: Polling): void {
+    for (const [node, poller] of this.pollers) {
+      if (nodes.includes(node)) continue;
+      poller.close();
+      this.pollers.delete(node);
+    }
+    for (const node of nodes.filter((name) => !this.pollers.has(name))) {
+      const poller = new NodePoller({
+        node,
+        monitorPort: portsIn(block, node).monitor,
+        account: this.cluster.accountId,
+        neighbours: neighboursOf(node, sites),
+        assetsEveryMs: poll.assetsEveryMs,
+        isAnswering: () => poll.isAnswering(node),
+        onVitals: (varz) => poll.onVitals(node, varz),
+        onAssets: (assets) => poll.onAssets(node, assets),
+      });
+      this.pollers.set(node, poller);
+    }
+  }
+}
+
+function serversOf(nodes: readonly NodeName[], { block }: ClusterLayout): Server[] {
+  return nodes.map((node) => ({ node, address: `127.0.0.1:${portsIn(block, node).directClient}` }));
 }
 
 /** Whether a node reaches the lab's other sites through gateways or through leaf connections. */

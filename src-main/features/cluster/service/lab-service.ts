@@ -1,9 +1,8 @@
-import { isDeepStrictEqual } from 'node:util';
 import { endLeftovers } from '#broker/index.ts';
 import { Emitter } from '#domain/emitter.ts';
 import { isJetlabError, type JetlabError } from '#domain/errors.ts';
 import { labError } from '#domain/lab/errors.ts';
-import { DEFAULT_SIZE, type LabShape } from '#domain/lab/lab-shape.ts';
+import { DEFAULT_SIZE } from '#domain/lab/lab-shape.ts';
 import type { BootStep, Persistence } from '#domain/lab/lab.ts';
 import type { Actor } from '#domain/lab/node.ts';
 import { DEFAULT_PORT_BASE } from '#domain/lab/port-block.ts';
@@ -16,6 +15,7 @@ import { NO_LISTENER, type LabListener } from './lab-listener.ts';
 import type { LabServiceOptions } from './lab-options.ts';
 import { LabPoller } from './lab-poller.ts';
 import type { LabRun } from './lab-run.ts';
+import { LabShapes } from './lab-shapes.ts';
 import { LabStatus } from './lab-status.ts';
 import { LabStorage } from './lab-storage.ts';
 import { wrongMetaSizes } from './meta-size.ts';
@@ -46,6 +46,7 @@ export class LabService {
   readonly watch: LabPoller;
   readonly programs: NodePrograms;
   readonly storage: LabStorage;
+  readonly shapes: LabShapes;
   readonly elections = new StartElections();
   readonly #options: LabServiceOptions;
   readonly #listener: LabListener;
@@ -79,6 +80,7 @@ export class LabService {
       versionOf: (node) => this.programs.wanted(node),
       onWatched: () => this.watch.watchersChanged(),
     });
+    this.shapes = new LabShapes(setup, this.status);
     this.watch = new LabPoller(this.status, this.#listener);
     notices.forEach((text, i) => this.status.notices.post(`workspace-${i}`, text));
     this.status.publish();
@@ -157,7 +159,7 @@ export class LabService {
   /** Changes the kind of storage, and restarts the lab if it is running. Persistent data is kept. */
   async setPersistence(persistence: Persistence, by: Actor): Promise<void> {
     if (this.status.persistence === persistence) return;
-    if (persistence === 'persistent') requireFittingStores(this.#options.workspace, this.status.shape);
+    if (persistence === 'persistent') requireFittingStores(this.#options.workspace, this.shapes.persistent);
     const wasRunning = this.status.intent === 'running' || this.status.intent === 'starting';
     if (wasRunning) await this.stop(by);
     this.usePersistence(persistence);
@@ -168,17 +170,8 @@ export class LabService {
   usePersistence(persistence: Persistence): void {
     this.#options.workspace.setup.write('persistence', persistence);
     this.status.persistence = persistence;
+    if (persistence === 'persistent') this.shapes.use(this.shapes.persistent);
     this.status.publish();
-  }
-
-  /**
-   * Sets the lab's shape (its nodes and sites) for the next start. Call it only while the lab is off, and only if the
-   * data that the nodes have stored fits the new shape.
-   */
-  useShape(shape: LabShape): void {
-    if (isDeepStrictEqual(shape, this.status.shape)) return;
-    this.#options.workspace.setup.write('size', shape);
-    this.status.useShape(shape);
   }
 
   /**
@@ -385,6 +378,11 @@ export class LabService {
       const allReady = status.allNodes.every((name) => status.state(name).at === 'ready');
       // A start that failed or was cancelled may still succeed: mark the lab as running once all nodes are ready.
       if (status.intent === 'failed' && this.#run === run && allReady) this.#running();
+    });
+    run.cluster.onLayout((layout) => {
+      status.useLayout(layout);
+      this.watch.membersChanged(run);
+      status.program = this.programs.oldest(layout.nodes);
     });
     run.host.onClosed((reason) => {
       if (this.#run === run) this.#hostGone(run, reason);

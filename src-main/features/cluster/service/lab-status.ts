@@ -1,3 +1,4 @@
+import type { ClusterLayout } from '#broker/index.ts';
 import type { LinkStats } from '#broker/link/index.ts';
 import type { ErrorData } from '#domain/errors.ts';
 import { nodesOf, regionNodes, sitesOf, type LabShape, type LabSite } from '#domain/lab/lab-shape.ts';
@@ -89,6 +90,18 @@ export class LabStatus {
     this.routes.clear();
     this.reached.clear();
     this.history.set(emptyHistory(this.allNodes));
+    this.publish();
+  }
+
+  /** Follows the running cluster, which a node has joined or left. */
+  useLayout({ nodes, sites, block }: ClusterLayout): void {
+    for (const node of this.allNodes.filter((name) => !nodes.includes(name))) {
+      for (const known of [this.states, this.vitals, this.routes, this.reached]) known.delete(node);
+    }
+    this.sites = sites;
+    this.nodes = regionNodes(sites);
+    this.allNodes = nodes;
+    this.block = block;
     this.publish();
   }
 

@@ -9,20 +9,26 @@ import type { LabService } from './lab-service.ts';
 export function logSource(lab: LabService, chosen: readonly NodeName[] | 'all'): ItemSource<LogLine> {
   return {
     subscribe(deliver) {
-      let stop = (): void => {};
-      let isFresh = true;
+      const stops: (() => void)[] = [];
+      const stop = (): void => stops.splice(0).forEach((end) => end());
       const attach = (): void => {
         stop();
-        isFresh = true;
         const run = lab.runOrNull;
-        const nodes = chosen === 'all' ? lab.status.allNodes : chosen;
-        stop =
-          run === null || nodes.length === 0
-            ? () => {}
-            : run.host.followLog([...nodes], (items, dropped) => {
-                deliver({ items, dropped }, isFresh);
-                isFresh = false;
-              });
+        if (run === null) return;
+        let isFresh = true;
+        const followed = new Set<NodeName>();
+        const follow = (wanted: readonly NodeName[]): void => {
+          const nodes = wanted.filter((node) => !followed.has(node));
+          if (nodes.length === 0) return;
+          for (const node of nodes) followed.add(node);
+          const end = run.host.followLog(nodes, (items, dropped) => {
+            deliver({ items, dropped }, isFresh);
+            isFresh = false;
+          });
+          stops.push(end);
+        };
+        follow(chosen === 'all' ? lab.status.allNodes : chosen);
+        if (chosen === 'all') stops.push(run.cluster.onLayout(({ nodes }) => follow(nodes)));
       };
       deliver({ items: [], dropped: 0 }, true);
       const unlisten = lab.onRun(attach);

@@ -44,6 +44,13 @@ export class NodePrograms {
     else this.#lent.delete(node);
   }
 
+  /** Gives a new node the version of another one. */
+  inherit(node: NodeName, from: NodeName): void {
+    const [chosen, lent] = [this.chosen.nodes[from], this.#lent.get(from)];
+    if (chosen !== undefined) this.choose(node, chosen);
+    if (lent !== undefined) this.lend([node], lent);
+  }
+
   lend(nodes: readonly NodeName[], version: ServerVersion): void {
     for (const node of nodes) this.#lent.set(node, version);
   }

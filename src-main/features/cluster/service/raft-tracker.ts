@@ -37,7 +37,17 @@ export class RaftTracker {
   #groups: RaftGroup[] = [];
 
   constructor(nodes: readonly NodeName[]) {
-    for (const node of nodes) this.#views.set(node, { node, state: 'down', jsz: null, raftz: null, routes: null });
+    this.useNodes(nodes);
+  }
+
+  /** Sets the nodes of the cluster. A group that was only on removed nodes is forgotten. */
+  useNodes(nodes: readonly NodeName[]): void {
+    for (const node of this.#views.keys()) if (!nodes.includes(node)) this.#views.delete(node);
+    for (const node of nodes) this.#views.set(node, this.#view(node));
+    const groups = this.#memory.groups
+      .map((group) => ({ ...group, members: group.members.filter(({ node }) => nodes.includes(node)) }))
+      .filter(({ members }) => members.length > 0);
+    this.#memory = { ...this.#memory, groups };
   }
 
   get groups(): RaftGroup[] {

@@ -27,7 +27,8 @@ export function requireFittingStores({ files, setup }: Workspace, shape: LabShap
 function describeMismatch(node: NodeName, store: StoreContent, shape: LabShape, hasOperator: boolean): string | null {
   if (store.accounts.length === 0) return null;
   const now = `but the lab now has ${formatShape(shape)}`;
-  if (!nodesOf(shape).includes(node)) return `a larger lab, ${now}`;
+  if (!nodesOf(shape).includes(node))
+    return `a ${nodesOf(shape).length < Number(node.slice(1)) ? 'larger lab' : 'lab with other nodes'}, ${now}`;
   const members = regionNodes(sitesOf(shape));
   if (store.wasClustered !== (members.length > 1 && members.includes(node))) {
     return `${store.wasClustered ? 'a cluster' : 'a single server'}, ${now}`;

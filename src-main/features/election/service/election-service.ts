@@ -41,7 +41,7 @@ export class ElectionService {
   readonly #names = new Map<string, string>();
   /** Maps the servers' name for a group to its id, for the groups that the sniffer listens to. */
   #ids = new Map<string, string>();
-  #open: { sniffer: RaftSniffer; run: LabRun } | null = null;
+  #open: { sniffer: RaftSniffer; servers: LabRun['servers'] } | null = null;
 
   /** @param onElection called for each election that a node has won */
   constructor(lab: LabService, onElection: (election: Election) => void) {
@@ -84,10 +84,11 @@ export class ElectionService {
   /** Updates the set of groups that the sniffer listens to. */
   #listen(): void {
     const run = this.#lab.runOrNull;
-    if (this.#open && this.#open.run !== run) void this.#close();
+    // The servers are others after a restart of the lab, and after a node has joined or left.
+    if (this.#open && this.#open.servers !== run?.servers) void this.#close();
     const groups = run === null ? [] : this.#wantedGroups();
     if (run === null || groups.length === 0) return void this.#close();
-    this.#open ??= { run, sniffer: this.#openSniffer(run) };
+    this.#open ??= { servers: run.servers, sniffer: this.#openSniffer(run) };
     this.#ids = new Map(groups.map(({ id, raft }) => [raft, id]));
     this.#open.sniffer.listenTo(groups);
     for (const [group, cell] of this.#cells) if (cell.value === null) cell.set(this.#viewOf(group));

@@ -1,4 +1,5 @@
 import { setTimeout as delay } from 'node:timers/promises';
+import { peerIdOf } from '#broker/cluster/peer-id.ts';
 import type { Login } from '#broker/login/index.ts';
 import { EARLY_VOTES } from '#domain/lab/election/early-votes.ts';
 import { readRaftMessage } from '#domain/lab/election/raft-message.ts';
@@ -7,7 +8,6 @@ import type { Server } from '#platform/nats/dial.ts';
 import { raftInboxesOf, type ListedSubscription, type RaftInboxes } from '../model/inboxes.ts';
 import { locateMessage } from '../model/locate-message.ts';
 import type { ObservedMessage } from '../model/observed.ts';
-import { peerIdOf } from './peer-id.ts';
 import { RaftSubscription, type Received } from './raft-subscription.ts';
 
 /** A Raft group to listen to. */

@@ -138,11 +138,8 @@ export class FaultService {
     this.end();
     const { lab, loadNode, useServer, clientEntry } = this.#options;
     const context = new ClusterContext({
-      nodes: lab.status.allNodes,
-      sites: lab.status.sites,
       cluster: run.cluster,
       host: run.host,
-      block: lab.status.block,
       login: run.logins.system,
       clientLogin: run.logins.account,
       loadNode,
@@ -162,6 +159,7 @@ export class FaultService {
     this.#injector = injector;
     void this.#poison.removeLeft(run, context);
     run.cluster.onState(() => injector.nodeChanged());
+    run.cluster.onLayout(() => injector.membersChanged());
     run.over.signal.addEventListener('abort', () => {
       injector.close();
       context.close();

@@ -5,7 +5,7 @@ import { CONFIRM_STOP, confirmStop } from '#cli/confirm-stop.ts';
 import { valueOf, withLab } from '#cli/lab.ts';
 import { readTextFile } from '#cli/text-file.ts';
 import { commandError } from '#domain/command-errors.ts';
-import { JoinedShape, LabSize, NAMED_SHAPES, formatShape, type LabShape } from '#domain/lab/lab-shape.ts';
+import { JoinedShape, LabSize, NAMED_SHAPES, formatShape, type PlainShape } from '#domain/lab/lab-shape.ts';
 import { SMALL_FILE } from '#domain/text/file-limit.ts';
 import { describeResized } from '../model/resized.ts';
 
@@ -42,7 +42,7 @@ export function resizeCommand(command: Command, cli: () => Cli): void {
 }
 
 /** @throws JetlabError `bad-input` with the problems of the file, each with its line */
-async function readShape(wanted: string): Promise<LabShape> {
+async function readShape(wanted: string): Promise<PlainShape> {
   const size = LabSize.safeParse(Number(wanted));
   if (size.success) return size.data;
   if (wanted === 'regions' || wanted === 'edge') return NAMED_SHAPES[wanted];

@@ -181,7 +181,7 @@ export function settingsOf({ lab, store, setup }: ReplaceContext): LabSettings {
 
 function applySettings({ lab, store, setup }: ReplaceContext, settings: LabSettings): void {
   if (lab.status.persistence !== settings.persistence) lab.usePersistence(settings.persistence);
-  lab.useShape(settings.size);
+  lab.shapes.use(settings.size);
   setup.write('versions', settings.versions);
   setup.write('account', settings.account ?? { mappings: [], roles: [] });
   // Keep the root secret, from which the NKeys are derived, so that the keys are the same when logins are turned on

@@ -1,8 +1,9 @@
+import { formatChange } from '#domain/member/format.ts';
 import type { Host, TopicName, ValueOf } from '#features/contracts.ts';
 import { labStateError } from '../model/errors.ts';
 
 /**
- * Refuses to stop the lab during an experiment, a transfer or a copy of a bucket.
+ * Refuses to stop the lab during an experiment, a change of members, a transfer or a copy of a bucket.
  *
  * @throws JetlabError `lab-busy`
  */
@@ -14,6 +15,8 @@ export function requireIdle(host: Host, action: string): void {
 function runningWork(host: Host): string | null {
   const experiment = valueOf(host, 'lab.summary')?.experiment;
   if (typeof experiment === 'string') return `the experiment “${experiment}”`;
+  const members = valueOf(host, 'member.operation');
+  if (members?.state === 'running') return `“${formatChange(members.plan.change)}”`;
   const transfer = valueOf(host, 'transfer.jobs')?.find((job) => job.at === 'running');
   if (transfer) return `an ${transfer.kind === 'check' ? 'import' : transfer.kind} of ${transfer.stream}`;
   const backup = valueOf(host, 'stream.transfers')?.find(({ state }) => state.at === 'running');
@@ -25,10 +28,9 @@ function runningWork(host: Host): string | null {
 }
 
 /** Reads the current value of a topic. */
-function valueOf<K extends 'lab.summary' | 'transfer.jobs' | 'stream.transfers' | 'object.transfers' | 'kv.jobs'>(
-  host: Host,
-  name: K & TopicName,
-): ValueOf<K> | undefined {
+function valueOf<
+  K extends 'lab.summary' | 'member.operation' | 'transfer.jobs' | 'stream.transfers' | 'object.transfers' | 'kv.jobs',
+>(host: Host, name: K & TopicName): ValueOf<K> | undefined {
   let value: ValueOf<K> | undefined;
   host.watch(name, null as never, (reported) => (value = reported))();
   return value;

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { launchLoad, type LoadHandle, type LoadServer } from '#broker/load/index.ts';
+import { launchLoad, type Ack, type LoadHandle, type LoadServer } from '#broker/load/index.ts';
 import type { Login } from '#broker/login/index.ts';
 import { type AckGap, type LoadFigures, type LoadPlan, type LoadStatus } from '#domain/lab/load.ts';
 import type { Actor } from '#domain/lab/node.ts';
@@ -94,6 +94,11 @@ export class LoadService {
     } finally {
       this.#starting = null;
     }
+  }
+
+  /** The newest acks of the running load; `null` if none runs. */
+  async recentAcks(): Promise<Ack[] | null> {
+    return this.#run?.handle.recentAcks() ?? null;
   }
 
   /** Ends the run, if there is one. Waits up to 5 s for messages in flight. */

@@ -1,19 +1,131 @@
-import { commandError } from '#domain/command-errors.ts';
-import type { MemberOperation } from '#domain/member/member-change.ts';
+import { MemberChanges } from '#broker/member/index.ts';
+import { labError } from '#domain/lab/errors.ts';
+import type { Actor } from '#domain/lab/node.ts';
+import { memberError } from '#domain/member/errors.ts';
+import { formatChange } from '#domain/member/format.ts';
+import type { MemberChange, MemberOperation, MemberPlan } from '#domain/member/member-change.ts';
+import { toErrorData } from '#domain/to-error-data.ts';
+import type { LabService } from '#features/cluster/service/lab-service.ts';
+import type { LoadService } from '#features/load/service/load-service.ts';
 import { Cell } from '#platform/rpc/cell.ts';
+import { requireConfirmed } from '#platform/rpc/require-confirmed.ts';
 import { serve, type Served } from '#platform/rpc/serve.ts';
+import type { SeenStream } from '#platform/workspace/lab-store.ts';
 import { member } from '../contract.ts';
+import { judgeLoad } from './load-verdict.ts';
+import { dropLeaving, memberLab } from './member-lab.ts';
 
-/** Changes the members of the lab. */
-export class MemberService {
-  readonly #operation = new Cell<MemberOperation | null>(null);
-  readonly served: Served<typeof member> = serve(member, {
-    'member.preview': refuse,
-    'member.change': refuse,
-    'member.operation': () => this.#operation,
-  });
+export interface MemberServiceOptions {
+  lab: LabService;
+  load: LoadService;
+  seenStreams(): readonly SeenStream[];
+  /** The name of the experiment that is running. */
+  experiment(): string | null;
+  /** Puts a change on the timeline. Call the returned function when it has ended. */
+  record(operation: MemberOperation, by: Actor): (ended: MemberOperation) => void;
 }
 
-function refuse(): never {
-  throw commandError('not-allowed', { reason: 'the lab cannot change its members', wayOut: 'Use `jetlab resize`.' });
+/** Changes the members of the lab, and keeps the state of the last change for the windows. */
+export class MemberService {
+  readonly served: Served<typeof member>;
+  readonly #options: MemberServiceOptions;
+  readonly #operation = new Cell<MemberOperation | null>(null);
+  #changes: MemberChanges | null = null;
+  #stopping = new AbortController();
+  #running: { change: MemberChange; ended: Promise<unknown> } | null = null;
+  #finishing: Promise<void> = Promise.resolve();
+
+  constructor(options: MemberServiceOptions) {
+    this.#options = options;
+    const { lab } = options;
+    lab.beforeServers(() => dropLeaving(lab));
+    lab.onRun(() => this.#begin());
+    lab.beforeReady(() => this.#finishing);
+    lab.beforeStop(async () => {
+      this.#stopping.abort();
+      await this.#running?.ended;
+    });
+    lab.watch.alsoWatchedBy(() => this.#running !== null);
+    this.served = serve(member, {
+      'member.preview': ({ change }) => this.#changesNow().preview(change),
+      'member.change': ({ change, confirm }, { actor }) => {
+        const experiment = options.experiment();
+        if (experiment !== null)
+          throw memberError('member-change-running', { running: `the experiment “${experiment}”` });
+        return this.make(change, actor, (plan) => void (plan.confirm && requireConfirmed(confirm, plan.confirm)));
+      },
+      'member.operation': () => this.#operation,
+    });
+  }
+
+  /**
+   * Makes a change, and resolves when it has ended.
+   *
+   * @param approve gets the plan before anything changes, and throws to refuse it
+   * @throws JetlabError `lab-not-running`, and the errors of `MemberChanges.make`
+   */
+  async make(change: MemberChange, by: Actor, approve: (plan: MemberPlan) => void): Promise<MemberOperation> {
+    if (this.#running)
+      throw memberError('member-change-running', { running: `“${formatChange(this.#running.change)}”` });
+    const made = this.#make(change, by, approve);
+    this.#running = { change, ended: made.catch(() => undefined) };
+    return made.finally(() => (this.#running = null));
+  }
+
+  async #make(change: MemberChange, by: Actor, approve: (plan: MemberPlan) => void): Promise<MemberOperation> {
+    const { lab, load, record } = this.#options;
+    const [changes, { signal }] = [this.#changesNow(), this.#stopping];
+    const seen: { last?: MemberOperation; end?: (ended: MemberOperation) => void } = {};
+    const onProgress = (operation: MemberOperation): void => {
+      seen.end ??= record(operation, by);
+      const isNewStep = operation.steps !== seen.last?.steps;
+      seen.last = operation;
+      // The end is published below, together with the verdict.
+      if (operation.state === 'running') this.#operation.set(operation, isNewStep ? 'now' : 'measure');
+    };
+    const publishEnd = async (operation: MemberOperation): Promise<MemberOperation> => {
+      const run = signal.aborted ? null : lab.runOrNull;
+      if (run) await lab.watch.refresh();
+      const ended = { ...operation, load: run && (await judgeLoad(load, run.account, operation.startedAt)) };
+      seen.end?.(ended);
+      this.#operation.set(ended);
+      return ended;
+    };
+    return changes.make(change, { by, signal, approve, onProgress }).then(publishEnd, async (error: unknown) => {
+      if (seen.last) await publishEnd({ ...seen.last, state: 'failed', error: toErrorData(error, 'member.change') });
+      throw error;
+    });
+  }
+
+  #begin(): void {
+    const { lab, seenStreams } = this.#options;
+    const stopping = new AbortController();
+    lab.run.over.signal.addEventListener('abort', () => stopping.abort());
+    this.#stopping = stopping;
+    this.#changes = new MemberChanges(memberLab(lab, seenStreams));
+    this.#operation.set(null);
+    // This runs during the start, because a group that still counts the node may have no majority until it is removed.
+    this.#finishing = this.#changes.finishRemoval({ by: 'supervisor', signal: stopping.signal }).then(
+      (node) => this.#notify(node && `The removal of ${node} was not finished. This start has finished it.`),
+      (error: unknown) => this.#notify(stopping.signal.aborted ? null : toErrorData(error, 'lab.start').message),
+    );
+  }
+
+  #notify(text: string | null): void {
+    if (text === null) return;
+    const { status } = this.#options.lab;
+    status.notices.post('removal-finished', text);
+    status.publish();
+  }
+
+  #changesNow(): MemberChanges {
+    const { lab } = this.#options;
+    lab.requireRunning();
+    const { intent } = lab.status;
+    if (this.#changes !== null && (intent === 'running' || intent === 'failed') && !lab.areClientsBlocked) {
+      return this.#changes;
+    }
+    const state = lab.areClientsBlocked ? 'moving its streams' : intent;
+    throw labError('node-wrong-state', { node: 'The lab', action: 'change its members', state });
+  }
 }

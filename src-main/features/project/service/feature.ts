@@ -50,7 +50,7 @@ export const project: Feature = (services) => {
     if (read instanceof JetlabError) return;
     const { nodes, shape, server, ports } = read.lab;
     const size = shape ?? nodes;
-    if (size !== undefined) lab.useShape(size);
+    if (size !== undefined) lab.shapes.use(size);
     if (server !== undefined) workspace.setup.write('versions', { ...DEFAULT_VERSIONS, all: server });
     // This saves the restart. Other origins and the network are left to the set-up, which checks who asks for them.
     const { websocket, mqtt } = listenersOf({ websocket: Boolean(read.lab.websocket), mqtt: read.lab.mqtt });

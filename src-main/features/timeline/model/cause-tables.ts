@@ -27,6 +27,17 @@ export function stepsDown(event: TimelineEvent): boolean {
   return kindInfo(event.kind).election === 'steps-down';
 }
 
+/** Whether a step-down is about this group. Balancing the leaders is about several. */
+export function isAbout(event: TimelineEvent, group: string | null): boolean {
+  const { groups } = event.facts;
+  return group !== null && (event.group === group || (typeof groups === 'string' && groups.split(' ').includes(group)));
+}
+
+/** Whether the event has effects for as long as it lasts, and not only when it begins. */
+export function isMemberChange(event: TimelineEvent): boolean {
+  return event.kind.startsWith('member.');
+}
+
 /** The affected nodes. For a fault of links, both ends. */
 export function nodesOf(event: TimelineEvent): string[] {
   const { nodes } = event.facts;
@@ -42,9 +53,9 @@ export function momentsOf(event: TimelineEvent): number[] {
   return (isPartition(event) || stopsAll(event)) && event.endedAt !== null ? [event.at, event.endedAt] : [event.at];
 }
 
-/** Returns the last time at which an event can be a cause: its start, or its end for a rolling restart. */
+/** Returns the last time at which an event can be a cause: its start, or its end for a rolling restart and a change of members. */
 export function lastsUntil(event: TimelineEvent): number {
-  if (event.kind !== 'fault.cluster.rolling-restart') return event.at;
+  if (event.kind !== 'fault.cluster.rolling-restart' && !isMemberChange(event)) return event.at;
   return event.endedAt ?? Infinity;
 }
 

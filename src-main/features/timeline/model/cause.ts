@@ -1,5 +1,16 @@
 import { operationOfEvent, NODE_OPERATIONS } from '#domain/lab/node-operations.ts';
-import { lastsUntil, leaves, momentsOf, nodesOf, parts, partsClients, stepsDown, stopsAll } from './cause-tables.ts';
+import {
+  isAbout,
+  isMemberChange,
+  lastsUntil,
+  leaves,
+  momentsOf,
+  nodesOf,
+  parts,
+  partsClients,
+  stepsDown,
+  stopsAll,
+} from './cause-tables.ts';
 import { kindInfo, type EventKind } from './event-kinds.ts';
 import type { TimelineEvent } from './timeline.ts';
 
@@ -60,7 +71,7 @@ function causeOfElection(effect: TimelineEvent, earlier: readonly TimelineEvent[
     const moment = freshMoment(event, effect.at);
     if (moment === null || (last !== null && last.at > moment)) return false;
     if (parts(event) && shut !== null && shut.at > moment) return false;
-    if (stepsDown(event)) return event.group !== null && event.group === effect.group;
+    if (stepsDown(event)) return isAbout(event, effect.group);
     return (leaves(event) || parts(event)) && typeof from === 'string' && nodesOf(event).includes(from);
   });
 }
@@ -68,9 +79,10 @@ function causeOfElection(effect: TimelineEvent, earlier: readonly TimelineEvent[
 function causeOfGap(effect: TimelineEvent, earlier: readonly TimelineEvent[]): TimelineEvent | null {
   const end = effect.endedAt ?? Infinity;
   const near = earlier.filter((event) => {
-    if (!momentsOf(event).some((at) => at >= effect.at - GAP_LEAD_MS && at <= end)) return false;
+    const isDuring = isMemberChange(event) && event.at <= effect.at && effect.at <= lastsUntil(event);
+    if (!isDuring && !momentsOf(event).some((at) => at >= effect.at - GAP_LEAD_MS && at <= end)) return false;
     if (stopsAll(event)) return true;
-    if (stepsDown(event)) return event.group !== null && event.group === effect.group;
+    if (stepsDown(event)) return isAbout(event, effect.group);
     if (partsClients(event)) return nodesOf(event).includes(String(effect.facts['node']));
     return (
       (leaves(event) || parts(event)) && nodesOf(event).some((node) => carriesLoad(node, event.at, effect, earlier))
@@ -119,8 +131,8 @@ function freshMoment(event: TimelineEvent, at: number): number | null {
 }
 
 /**
- * Whether the node is a member of the event's group. A group with three or more replicas counts as having one on every
- * node of the lab. For a smaller group, the members must be known.
+ * Whether the node is a member of the event's group. Events of old timelines do not name the members: their labs had
+ * three nodes, so a group with three replicas had one on each.
  */
 function isMember(node: string, effect: TimelineEvent): boolean {
   const { members, replicas } = effect.facts;
@@ -131,7 +143,7 @@ function isMember(node: string, effect: TimelineEvent): boolean {
 function startOf(effect: TimelineEvent, earlier: readonly TimelineEvent[]): TimelineEvent | null {
   const start = newest(
     earlier,
-    (event) => event.at <= effect.at && ((startsNode(event) && event.node === effect.node) || startsLab(event)),
+    (event) => event.at <= effect.at && (startsNode(event, effect.node) || startsLab(event)),
   );
   if (start === null) return null;
   const isUsedUp = earlier.some((e) => endsStart(e) && e.node === effect.node && e.at > start.at && e.at <= effect.at);
@@ -142,9 +154,10 @@ function startsLab({ kind }: TimelineEvent): boolean {
   return kindInfo(kind).startsLab === true;
 }
 
-function startsNode({ kind }: TimelineEvent): boolean {
-  const then = operationOfEvent(kind)?.after;
-  return then === 'starting' || then === 'up' || kind === 'node.starting';
+function startsNode(event: TimelineEvent, node: string | null): boolean {
+  if (isMemberChange(event)) return node !== null && event.facts['newNode'] === node;
+  const then = operationOfEvent(event.kind)?.after;
+  return event.node === node && (then === 'starting' || then === 'up' || event.kind === 'node.starting');
 }
 
 /**

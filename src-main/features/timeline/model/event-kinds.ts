@@ -37,6 +37,7 @@ export interface EventKindInfo {
 const PLAIN: EventKindInfo = { icon: 'lane', importance: 30, election: null };
 const JOB: EventKindInfo = { ...PLAIN, isJob: true };
 const LAB: EventKindInfo = { icon: 'lane', importance: 60, election: null };
+const MEMBERS: EventKindInfo = { icon: 'lane', importance: 80, election: null, inHistory: 'lab' };
 const FAULT: EventKindInfo = { icon: 'lane', importance: 70, election: null, isFault: true, inHistory: 'fault' };
 
 /** One row for each kind. The names are stored in timelines and recordings, so they never change. */
@@ -60,6 +61,14 @@ const EVENT_KINDS = {
   'login.refused': PLAIN,
   'recovery.takeOver': PLAIN,
   'computer.slept': { ...PLAIN, icon: 'pause', inHistory: 'lab' },
+
+  // Changes of the members.
+  'member.add': MEMBERS,
+  'member.evacuate': { ...MEMBERS, election: 'leaves' },
+  'member.remove': { ...MEMBERS, election: 'leaves', icon: 'trash' },
+  'member.replace': { ...MEMBERS, election: 'leaves' },
+  'member.move': { ...MEMBERS, election: 'leaves' },
+  'member.balance': { ...MEMBERS, election: 'steps-down', icon: 'leader' },
 
   // Actions on a node, and what its process does.
   'node.start': { ...nodeAction('start'), icon: 'play' },

@@ -37,7 +37,10 @@ export class CalloutService {
     this.#options = options;
     const { lab } = options;
     lab.beforeServers(() => this.#turnOffIfTooOld());
-    lab.onRun(() => this.#listen());
+    lab.onRun(() => {
+      this.#listen();
+      lab.run.cluster.onLayout(() => this.#listen());
+    });
     lab.beforeReady(
       async () => void (await waitUntil(() => this.#watch?.isListening ?? true, { timeoutMs: 2_000, everyMs: 20 })),
     );
@@ -47,9 +50,10 @@ export class CalloutService {
     });
   }
 
-  /** Listens until the lab stops. Turning the callout on or off restarts the lab. */
+  /** Listens until the lab stops or has other nodes. Turning the callout on or off restarts the lab. */
   #listen(): void {
     const { run, status } = this.#options.lab;
+    void this.#watch?.close();
     this.#watch = null;
     if (!run.cluster.access.callout) return;
     const servers = status.allNodes.map((node) => ({

@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { connect, type NatsConnection } from '@nats-io/transport-node';
+import { peerIdOf } from '#broker/cluster/peer-id.ts';
 import { SYSTEM_USER } from '#broker/config/index.ts';
 import type { TestCore } from '#core/testing/test-core.ts';
-import { peerIdOf } from '../peer-id.ts';
 
 const NODES = ['n1', 'n2', 'n3'];
 

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
-import { DEFAULT_SIZE, formatShape } from '#domain/lab/lab-shape.ts';
+import { DEFAULT_SIZE, formatShape, isChanged } from '#domain/lab/lab-shape.ts';
 import { DEFAULT_VERSIONS } from '#domain/lab/server-version.ts';
 import { describeResized } from '#features/lab-state/model/resized.ts';
 import { readText } from '../read-file.ts';
@@ -12,7 +12,8 @@ import { plainChange } from './set-up-run.ts';
 export async function setUpShape(context: SetUpContext): Promise<void> {
   const { host, project, run, settings } = context;
   const [size, { shape }] = [project.lab.shape ?? project.lab.nodes ?? DEFAULT_SIZE, settings()];
-  if (isDeepStrictEqual(size, shape)) return;
+  // Nodes that the user has added or replaced since stay.
+  if (isDeepStrictEqual(size, isChanged(shape) ? shape.founded : shape)) return;
   const field = project.lab.shape ? 'shape' : 'nodes';
   const fields = [{ field, from: formatShape(shape), to: formatShape(size) }];
   const change = plainChange(

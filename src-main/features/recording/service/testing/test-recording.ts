@@ -25,6 +25,7 @@ export class TestRecording implements AsyncDisposable {
     'stream.list': new Cell<unknown>([]),
     'consumer.list': new Cell<unknown>([]),
     'fault.injections': new Cell<unknown>([]),
+    'member.operation': new Cell<unknown>(null),
   };
   readonly logs = new TestLogs();
   readonly host: Host;

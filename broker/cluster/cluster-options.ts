@@ -1,0 +1,51 @@
+import type { Guests } from '#domain/access/guests.ts';
+import type { AccountExtras, LabAccess } from '#domain/access/lab-access.ts';
+import type { LabSite } from '#domain/lab/lab-shape.ts';
+import type { ServerProgram } from '#domain/lab/lab.ts';
+import type { LabListeners } from '#domain/lab/listeners.ts';
+import type { NodeName } from '#domain/lab/node.ts';
+import type { PortBlock } from '#domain/lab/port-block.ts';
+import type { LabSecrets } from '../config/index.ts';
+import type { BrokerHost } from '../host/client.ts';
+import type { ClusterTimings } from './timings.ts';
+
+export interface ClusterOptions {
+  /** The nodes of all sites at the start: one node, or three or five in ring order. */
+  nodes: readonly NodeName[];
+  /** The regions and edges of a lab that has several, or the site of a lab with changed members. */
+  sites?: readonly LabSite[];
+  /** The lab's folder. Each node has its own folder in it. Jetlab never deletes anything outside the lab's folder. */
+  dir: string;
+  /** Where a node stores its data, below `dir`. Called at each start. */
+  storeDir(node: NodeName): string;
+  block: PortBlock;
+  /** The server program for all nodes, or a function that is called at each start of a node. */
+  program: Pick<ServerProgram, 'path'> | ((node: NodeName) => Pick<ServerProgram, 'path'>);
+  host: BrokerHost;
+  secrets: LabSecrets;
+  timings?: Partial<ClusterTimings>;
+  /** Subject mappings and users in the configuration of the servers. */
+  account?: Given<AccountExtras>;
+  /** How clients log in; open unless given. */
+  access?: LabAccess;
+  /** Lines that the user adds to the configuration of every server. */
+  additions?: string;
+  /** WebSocket, MQTT and the network, for the nodes of the first site. */
+  listeners?: LabListeners;
+}
+
+/** A deeply readonly `T`, so that callers can pass constants. */
+export type Given<T> = T extends object ? { readonly [K in keyof T]: Given<T[K]> } : T;
+
+/** The parts of the configuration that can change while the servers run. */
+export interface ConfigChange {
+  account?: Given<AccountExtras>;
+  access?: LabAccess;
+  /** Temporary users and a temporary server certificate. Both exist only while an experiment runs. */
+  guests?: Guests;
+  /** The mappings and users of the account in which Play runs a design. `null` removes the account. */
+  play?: AccountExtras | null;
+  additions?: string;
+  /** The links change at once. A server opens or closes its WebSocket and MQTT ports only when it starts. */
+  listeners?: LabListeners;
+}

@@ -1,0 +1,41 @@
+import { readdir, readFile } from 'node:fs/promises';
+import { join } from 'node:path';
+
+/** A stream or a durable consumer that a node has on its disk. */
+export interface StoredAsset {
+  account: string;
+  stream: string;
+  consumer: string | null;
+  /** The configured number of replicas; 0 for a consumer that has as many as its stream. */
+  replicas: number;
+}
+
+/** Lists the streams and durable consumers in a node's store, without a server. What is in memory is not there. */
+export async function storedAssets(storeDir: string): Promise<StoredAsset[]> {
+  const assets: StoredAsset[] = [];
+  const root = join(storeDir, 'jetstream');
+  for (const account of await namesIn(root)) {
+    for (const stream of await namesIn(join(root, account, 'streams'))) {
+      const dir = join(root, account, 'streams', stream);
+      assets.push({ account, stream, consumer: null, replicas: (await configIn(dir)).num_replicas ?? 1 });
+      for (const consumer of await namesIn(join(dir, 'obs'))) {
+        const { durable_name, num_replicas: replicas = 0 } = await configIn(join(dir, 'obs', consumer));
+        if (durable_name) assets.push({ account, stream, consumer, replicas });
+      }
+    }
+  }
+  return assets;
+}
+
+/** The server renames a folder to a name with a leading dot while it deletes it. */
+async function namesIn(dir: string): Promise<string[]> {
+  return (await readdir(dir).catch(() => [])).filter((name) => !name.startsWith('.'));
+}
+
+async function configIn(dir: string): Promise<{ num_replicas?: number; durable_name?: string }> {
+  try {
+    return JSON.parse(await readFile(join(dir, 'meta.inf'), 'utf8')) ?? {};
+  } catch {
+    return {};
+  }
+}

@@ -1,0 +1,117 @@
+import { z } from 'zod';
+import { NodeName } from './node.ts';
+
+/** A lab of five has a sixth node while one is replaced. */
+export const MAX_NODES = 6;
+
+export const LabMember = z.strictObject({
+  name: NodeName,
+  /** Decides the server's own ports and its routes. A later node takes the slot of a removed one. */
+  slot: z
+    .number()
+    .int()
+    .min(0)
+    .max(MAX_NODES - 1),
+  /** Its ports for applications, as offsets from the first port of the lab: its own, then those of removed nodes. */
+  clientSlots: z.array(z.number().int().min(0).max(8)).min(1),
+  /** The nodes that it replaces or has replaced, oldest first. It has their tags, so that placements keep working. */
+  replaces: z.array(NodeName),
+});
+export type LabMember = z.infer<typeof LabMember>;
+
+/** The nodes of a lab of one cluster to which nodes were added, or from which nodes were removed. */
+export const LabMembers = z
+  .strictObject({
+    /** How many nodes the lab had before its first change. */
+    founded: z.union([z.literal(3), z.literal(5)]),
+    /** Ordered by number. */
+    members: z.array(LabMember).min(2).max(MAX_NODES),
+    /** The highest number that a node has had. The servers remember removed names, so none is used twice. */
+    lastNumber: z.number().int(),
+    /** A node whose removal has begun. If Jetlab ends before it has seen the result, the next start finishes it. */
+    leaving: NodeName.optional(),
+  })
+  .refine(({ members }) => {
+    const lists = [members.map((m) => m.name), members.map((m) => m.slot), members.flatMap((m) => m.clientSlots)];
+    return lists.every((list) => new Set<unknown>(list).size === list.length);
+  }, 'two members have the same name or the same ports');
+export type LabMembers = z.infer<typeof LabMembers>;
+
+/** The members of a lab that has not been changed. */
+export function foundingMembers(founded: LabMembers['founded']): LabMembers {
+  const members = Array.from({ length: founded }, (_, slot) => ({
+    name: `n${slot + 1}`,
+    slot,
+    clientSlots: [slot],
+    replaces: [],
+  }));
+  return { founded, members, lastNumber: founded };
+}
+
+/** The name of the next node that joins. */
+export function nextName({ lastNumber }: LabMembers): NodeName {
+  return `n${lastNumber + 1}`;
+}
+
+/** The node that was started to replace `node`, or that has replaced it. */
+export function successorOf({ members }: LabMembers, node: NodeName): LabMember | undefined {
+  return members.findLast(({ replaces }) => replaces.includes(node));
+}
+
+/** The member that `node` is about to replace. Until then, the client port of `node` is a temporary one. */
+export function predecessorOf({ members }: LabMembers, node: NodeName): LabMember | undefined {
+  const replaces = members.find(({ name }) => name === node)?.replaces ?? [];
+  return members.find(({ name }) => replaces.includes(name));
+}
+
+/**
+ * Adds the next node. It takes over a client port that another node has inherited, if there is one.
+ *
+ * @param replacing the member that the new node will replace; it gets that member's client ports later
+ */
+export function withNewMember(lab: LabMembers, replacing?: NodeName): LabMembers {
+  const old = lab.members.find(({ name }) => name === replacing);
+  const [inherited] = old ? [] : lab.members.flatMap(({ clientSlots }) => clientSlots.slice(1)).sort();
+  const added: LabMember = {
+    name: nextName(lab),
+    slot: firstFree(lab.members.map(({ slot }) => slot)),
+    clientSlots: [inherited ?? firstFree(lab.members.flatMap(({ clientSlots }) => clientSlots))],
+    replaces: old ? [...old.replaces, old.name] : [],
+  };
+  const others = lab.members.map((member) => ({
+    ...member,
+    clientSlots: member.clientSlots.filter((slot) => slot !== inherited),
+  }));
+  return { ...lab, members: [...others, added], lastNumber: lab.lastNumber + 1 };
+}
+
+/**
+ * Takes a node out. Its client ports go to its successor, else to the node with the fewest, so that every address of
+ * an application stays valid.
+ *
+ * @param running the nodes to prefer for its ports
+ */
+export function withoutMember(lab: LabMembers, node: NodeName, running: readonly NodeName[]): LabMembers {
+  const gone = lab.members.find(({ name }) => name === node);
+  if (gone === undefined) return lab;
+  const others = lab.members.filter((member) => member !== gone);
+  const successor = successorOf(lab, node);
+  const rank = ({ name, clientSlots }: LabMember): number => clientSlots.length + (running.includes(name) ? 0 : 100);
+  const heir = successor ?? others.toSorted((a, b) => rank(a) - rank(b))[0];
+  const isTemporary = successor === undefined && predecessorOf(lab, node) !== undefined;
+  const passed = gone.clientSlots.slice(isTemporary ? 1 : 0);
+  const slotsOf = ({ clientSlots }: LabMember): number[] =>
+    successor ? [...passed, ...clientSlots.slice(1)] : [...clientSlots, ...passed];
+  return { ...lab, members: others.map((m) => (m === heir ? { ...m, clientSlots: slotsOf(m) } : m)) };
+}
+
+/** Marks the node whose removal has begun, or with `null` takes the mark away. */
+export function withLeaving({ leaving: _, ...lab }: LabMembers, node: NodeName | null): LabMembers {
+  return node === null ? lab : { ...lab, leaving: node };
+}
+
+function firstFree(taken: readonly number[]): number {
+  let slot = 0;
+  while (taken.includes(slot)) slot += 1;
+  return slot;
+}

@@ -1,0 +1,144 @@
+import type { NodeName } from '#domain/lab/node.ts';
+import { quorumOf } from '#domain/lab/topology.ts';
+import type { GroupOutcome, PlannedGroup } from './member-change.ts';
+import { groupName, type Survey, type SurveyedGroup } from './survey.ts';
+
+/** A node that can take replicas, with the names whose tags it has. */
+export interface Taker {
+  node: NodeName;
+  names: readonly NodeName[];
+}
+
+/** How a node gives up its replicas. */
+export interface Departure {
+  node: NodeName;
+  /**
+   * `evacuate`: each replica is copied first, and dropped even without a taker unless it is the only one. `move`: each
+   * is copied first, and stays without a taker. `remove`: nothing is copied from the node.
+   */
+  how: 'evacuate' | 'move' | 'remove';
+  takers: readonly Taker[];
+}
+
+/** What happens to each group that has a replica on the departing node. Streams come before their consumers. */
+export function planDeparture(survey: Survey, departure: Departure): PlannedGroup[] {
+  const { node } = departure;
+  return inOrder(survey)
+    .filter(({ members, desired }) => members.includes(node) || desired?.members.includes(node))
+    .flatMap((group) => {
+      const candidates = candidatesFor(group, survey, departure);
+      const outcome = outcomeOf(group, survey, departure, candidates.length > 0);
+      // The servers delete an ephemeral consumer with its node, and its client creates it again.
+      if ((outcome === 'lost' || outcome === 'at-risk') && !group.isDurable) return [];
+      return [planned(group, outcome, node, candidates)];
+    });
+}
+
+/** The groups that have too few members, and so get one on a node that joins. */
+export function planFilling(survey: Survey, taker: Taker): PlannedGroup[] {
+  const streams = inOrder(survey).filter((group) => group.kind === 'stream' && isShort(group) && fits(group, taker));
+  return inOrder(survey)
+    .filter((group) => isShort(group) && streams.some(({ id }) => id === streamIdOf(group)))
+    .map((group) => planned(group, 'fills', null, [taker.node]));
+}
+
+/**
+ * The fewest changes of leader that leave no node with two leaders more than a follower that could take one. Streams
+ * and consumers are counted apart, and only those of the lab's own account are moved.
+ */
+export function planBalance(survey: Survey): PlannedGroup[] {
+  return (['stream', 'consumer'] as const).flatMap((kind) => {
+    const groups = inOrder(survey).filter((group) => group.kind === kind && group.leader !== null);
+    const leaders = new Map(groups.map((group) => [group, group.leader ?? '']));
+    const counts = new Map(survey.connected.map((node) => [node, groups.filter((g) => g.leader === node).length]));
+    const count = (node: NodeName): number => counts.get(node) ?? 0;
+    const movable = groups.filter(({ account, desired }) => account === null && desired === null);
+    for (;;) {
+      const options = movable.flatMap((group) => {
+        const from = leaders.get(group) ?? '';
+        const followers = group.members.filter((node) => counts.has(node) && group.copies.has(node));
+        return followers.map((to) => ({ group, from, to, gain: count(from) - count(to) }));
+      });
+      const best = options.reduce((a, b) => (b.gain > (a?.gain ?? 1) ? b : a), null as (typeof options)[number] | null);
+      if (best === null) break;
+      leaders.set(best.group, best.to);
+      counts.set(best.from, count(best.from) - 1).set(best.to, count(best.to) + 1);
+    }
+    return [...leaders].flatMap(([group, to]) =>
+      to === group.leader ? [] : planned(group, 'leads', group.leader, [to]),
+    );
+  });
+}
+
+/** The id of a stream, or of the stream of a consumer. */
+export function streamIdOf({ account, stream }: Pick<SurveyedGroup, 'account' | 'stream'>): string {
+  return groupName(account, stream, null).id;
+}
+
+function outcomeOf(group: SurveyedGroup, survey: Survey, { node, how }: Departure, hasTaker: boolean): GroupOutcome {
+  const others = group.members.filter((member) => member !== node);
+  if (how !== 'remove') {
+    if (hasTaker || others.length >= group.replicas) return 'moves';
+    return how === 'move' || others.length === 0 ? 'stays' : 'too-few';
+  }
+  // A member that is still catching up in a move does not count as a copy.
+  const copies = others.filter((member) => group.copies.has(member) && survey.connected.includes(member));
+  if (others.length === 0 || (group.replicas === 1 && group.leader === null)) return 'lost';
+  // An acked message is on a majority, so it is safe if every majority includes one of the copies.
+  const isSafe = copies.length > group.members.length - quorumOf(group.members.length);
+  if (!isSafe || (group.replicas === 1 && group.leader === node)) return 'at-risk';
+  return hasTaker || others.length >= group.replicas ? 'moves' : 'too-few';
+}
+
+function candidatesFor(group: SurveyedGroup, survey: Survey, departure: Departure): NodeName[] {
+  const { node, takers } = departure;
+  const chosen = group.desired?.members ?? [];
+  // In a move that is under way, the servers have chosen.
+  const arriving = chosen.includes(node) ? [] : chosen.filter((member) => !group.current.includes(member));
+  const isFree = (name: NodeName): boolean => name !== node && !group.members.includes(name);
+  if (group.kind === 'stream') {
+    const free = takers.filter((taker) => fits(group, taker)).map((taker) => taker.node);
+    return [...new Set([...arriving.filter((name) => name !== group.leader), ...free.filter(isFree)])];
+  }
+  // A consumer lives on members of its stream.
+  const stream = survey.groups.get(streamIdOf(group));
+  if (stream === undefined) return [];
+  const added = candidatesFor(stream, survey, departure);
+  if (added.length === 0 && departure.how === 'move') return [];
+  const staying = stream.members.filter((member) => takers.some((taker) => taker.node === member));
+  return [...new Set([...staying, ...added])].filter(isFree);
+}
+
+/** Whether the node has the tags that the stream's placement demands. The lab gives its nodes only tags `node:…`. */
+function fits({ tags }: SurveyedGroup, { names }: Taker): boolean {
+  return tags.every((tag) => !tag.startsWith('node:') || names.includes(tag.slice('node:'.length)));
+}
+
+function isShort({ members, replicas }: SurveyedGroup): boolean {
+  return members.length < replicas;
+}
+
+function inOrder({ groups }: Survey): SurveyedGroup[] {
+  const key = ({ account, stream, consumer }: SurveyedGroup): string => [account ?? '', stream, consumer].join('\0');
+  return [...groups.values()].sort((a, b) => (key(a) < key(b) ? -1 : 1));
+}
+
+function planned(
+  group: SurveyedGroup,
+  outcome: GroupOutcome,
+  from: NodeName | null,
+  candidates: NodeName[],
+): PlannedGroup {
+  const { replicas, members, copies, leader } = group;
+  const state = copies.get(leader ?? '') ?? [...copies.values()][0];
+  return {
+    ...groupName(group.account, group.stream, group.consumer),
+    outcome,
+    replicas,
+    members,
+    from,
+    candidates,
+    messages: state?.messages ?? null,
+    bytes: state?.bytes ?? null,
+  };
+}

@@ -1,0 +1,57 @@
+import type { NodeName } from '#domain/lab/node.ts';
+import type { PlannedGroup, PlannedStep } from './member-change.ts';
+import { evacuateServer, moveReplica, removeServer, stepDownMeta, stepDownTo } from './requests.ts';
+
+/** The steps of which the changes consist. */
+export const steps = {
+  start: (node: NodeName): PlannedStep => ({
+    ...plain('start', `Start ${node} with routes to the others, and wait until the meta leader lists it`),
+    command: `nats-server -c ${node}.conf`,
+  }),
+
+  /** For a node that is paused or cut off: it must not come back while its replicas are given to others. */
+  fence: (node: NodeName): PlannedStep => ({
+    ...plain('stop', `Kill ${node}, so that it cannot come back in the middle`),
+    id: 'fence',
+  }),
+
+  evacuate: (node: NodeName): PlannedStep => ({
+    ...plain('evacuate', `Ask the meta leader to move the replicas off ${node}`),
+    ...evacuateServer(node),
+  }),
+
+  /** @param account the id of the lab's account for applications */
+  move: (group: PlannedGroup, account: string, from: NodeName, to?: NodeName): PlannedStep => ({
+    ...plain('move', `Ask the meta leader to move ${group.label} off ${from}`),
+    id: `move ${group.id}`,
+    ...moveReplica(group.account ?? account, group.stream, from, to),
+  }),
+
+  catchUp: (): PlannedStep => ({
+    ...plain('catch-up', 'Wait until the new replicas have caught up'),
+    command: 'nats stream report',
+  }),
+
+  /** A meta leader that removes itself never answers the request. */
+  handOver: (node: NodeName): PlannedStep => ({
+    ...plain('step-down', `If ${node} is the meta leader, ask it to step down`),
+    ...stepDownMeta(),
+  }),
+
+  lead: (group: PlannedGroup, to: NodeName): PlannedStep => ({
+    ...plain('step-down', `Make ${to} the leader of ${group.label}`),
+    id: group.id,
+    ...stepDownTo(group, to),
+  }),
+
+  remove: (node: NodeName): PlannedStep => ({
+    ...plain('remove', `Take ${node} out of the meta group`),
+    ...removeServer(node),
+  }),
+
+  retire: (node: NodeName): PlannedStep => plain('stop', `Stop ${node} for good, and pass its address on`),
+};
+
+function plain(kind: PlannedStep['kind'], title: string): PlannedStep {
+  return { id: kind, kind, title, request: null, command: null };
+}

@@ -1,0 +1,287 @@
+import { compareVersions } from '#domain/config/config-field.ts';
+import { isJetlabError, type JetlabError } from '#domain/errors.ts';
+import { labError } from '#domain/lab/errors.ts';
+import { MAX_NODES, nextName, successorOf, type LabMembers } from '#domain/lab/lab-members.ts';
+import { membersOf, nodesOf, type LabShape } from '#domain/lab/lab-shape.ts';
+import type { NodeName, NodeState } from '#domain/lab/node.ts';
+import { streamGroupId } from '#domain/lab/raft-view.ts';
+import { hasQuorum, quorumOf, tolerates } from '#domain/lab/topology.ts';
+import { memberError } from './errors.ts';
+import { formatChange, losesData } from './format.ts';
+import type { MemberChange, MemberPlan, PlannedGroup, PlannedStep } from './member-change.ts';
+import { planBalance, planDeparture, planFilling, type Taker } from './plan-groups.ts';
+import { steps } from './plan-steps.ts';
+import type { Survey } from './survey.ts';
+
+const EVACUATE_SINCE = '2.15.0';
+const PREFERRED_LEADER_SINCE = '2.11.0';
+
+/** Everything that a plan depends on. */
+export interface PlanInput {
+  shape: LabShape;
+  states: Readonly<Record<NodeName, NodeState>>;
+  /** Includes the groups that only a silent node has, as far as Jetlab knows them. */
+  survey: Survey;
+  /** The oldest nats-server that runs. */
+  version: string;
+  /** The id of the lab's account for applications. */
+  account: string;
+}
+
+type Draft = Pick<MemberPlan, 'groups' | 'steps'> & Partial<Pick<MemberPlan, 'newNode' | 'nodesAfter' | 'notes'>>;
+
+/** Says what a change would do, or why it is not possible. */
+export function planChange(change: MemberChange, input: PlanInput): MemberPlan {
+  const node = nodeOfChange(change);
+  const nodes = nodesOf(input.shape);
+  const isGone = node !== null && !input.survey.connected.includes(node);
+  const plan = { change, newNode: null, isGone, nodesAfter: nodes, notes: [], confirm: null, refusal: null };
+  try {
+    const named = [node, change.kind === 'move' ? change.to : null];
+    const unknown = named.find((name) => typeof name === 'string' && !nodes.includes(name));
+    if (unknown) throw labError('node-unknown', { node: unknown, known: nodes });
+    const draft = new Planner(change, input).draft();
+    return { ...plan, ...draft, confirm: draft.groups.some(losesData) ? node : null };
+  } catch (error) {
+    if (!isJetlabError(error)) throw error;
+    return { ...plan, groups: [], steps: [], refusal: error.toData() };
+  }
+}
+
+/** The node that gives up replicas in a change. */
+export function nodeOfChange(change: MemberChange): NodeName | null {
+  return change.kind === 'move' ? change.from : 'node' in change ? change.node : null;
+}
+
+class Planner {
+  readonly #change: MemberChange;
+  readonly #input: PlanInput;
+  readonly #nodes: NodeName[];
+  readonly #connected: NodeName[];
+
+  constructor(change: MemberChange, input: PlanInput) {
+    this.#change = change;
+    this.#input = input;
+    this.#nodes = nodesOf(input.shape);
+    this.#connected = input.survey.connected;
+  }
+
+  draft(): Draft {
+    const change = this.#change;
+    if (change.kind === 'balance') return this.#balance();
+    const lab = this.#requireChangeable();
+    switch (change.kind) {
+      case 'add':
+        return this.#add(lab);
+      case 'evacuate':
+        return this.#evacuate(lab, change.node);
+      case 'remove':
+        return this.#remove(lab, change.node);
+      case 'replace':
+        return this.#replace(lab, change.node);
+      case 'move':
+        return this.#move(lab, change);
+    }
+  }
+
+  #add(lab: LabMembers): Draft {
+    const newNode = this.#requireNewName(lab);
+    const groups = planFilling(this.#input.survey, { node: newNode, names: [newNode] });
+    const nodesAfter = [...this.#nodes, newNode];
+    return {
+      newNode,
+      nodesAfter,
+      groups,
+      steps: [steps.start(newNode), ...catchUp(groups)],
+      notes: [
+        ...(groups.length === 0 ? [`Nothing moves to ${newNode} by itself.`] : []),
+        ...describeEvenSize(nodesAfter.length),
+      ],
+    };
+  }
+
+  #evacuate(lab: LabMembers, node: NodeName): Draft {
+    this.#requireConnected(node);
+    const { groups, steps: moves, notes = [] } = this.#moveOff(node, this.#takers(lab));
+    const lacksSpare = groups.some(({ outcome }) => outcome !== 'moves');
+    return {
+      groups,
+      steps: moves,
+      notes: [
+        ...notes,
+        ...(lacksSpare ? ['Add a node first, so that every replica has a place.'] : []),
+        `${node} stays in the cluster, and the servers can place new streams on it.`,
+      ],
+    };
+  }
+
+  #remove(lab: LabMembers, node: NodeName): Draft {
+    const nodesAfter = this.#nodes.filter((name) => name !== node);
+    if (nodesAfter.length < 2) {
+      throw this.#impossible('a cluster needs two nodes', 'Add a node first, or use `jetlab resize 1`.');
+    }
+    const running = this.#connected.filter((name) => name !== node);
+    if (!hasQuorum(running.length, nodesAfter.length)) {
+      const reason = `only ${running.length} of the remaining ${nodesAfter.length} nodes would run, which is no majority`;
+      throw this.#impossible(reason, `Start, remove or replace ${this.#absent.join(' and ')} first.`);
+    }
+    const groups = planDeparture(this.#input.survey, { node, how: 'remove', takers: this.#takers(lab) });
+    const moving = groups.filter(({ id, kind }) => kind === 'stream' && this.#input.survey.groups.get(id)?.desired);
+    const canSave = this.#connected.includes(node) && groups.some(losesData);
+    return {
+      nodesAfter,
+      groups,
+      steps: [...this.#fence(node), ...this.#takeOut(node), ...catchUp(groups)],
+      notes: [
+        ...(canSave ? [`To keep the data, evacuate ${node} first, or replace it.`] : []),
+        ...this.#describeReturn(node, groups),
+        ...moving.map(({ label }) => `${label} is being moved. A removal now can leave it without a leader.`),
+        ...describeEvenSize(nodesAfter.length),
+      ],
+    };
+  }
+
+  #replace(lab: LabMembers, node: NodeName): Draft {
+    // A replacement that was not finished goes on with the node that it had started.
+    const started = successorOf(lab, node)?.name;
+    const newNode = started ?? this.#requireNewName(lab);
+    const replaces = lab.members.find(({ name }) => name === node)?.replaces ?? [];
+    const others = this.#takers(lab).filter((taker) => taker.node !== newNode);
+    const takers = [...others, { node: newNode, names: [newNode, node, ...replaces] }];
+    const common = { newNode, nodesAfter: [...new Set([...this.#nodes, newNode])].filter((name) => name !== node) };
+    const resumed = started === undefined ? [] : [`${started} was started for this before, and is used again.`];
+    if (this.#connected.includes(node)) {
+      const { groups, steps: moves, notes = [] } = this.#moveOff(node, takers);
+      const stuck = groups.find(({ outcome }) => outcome !== 'moves');
+      if (stuck) throw this.#impossible(`no node can take ${stuck.label}`, 'Change its placement first.');
+      const all = [steps.start(newNode), ...moves, ...this.#takeOut(node)];
+      return { ...common, groups, steps: all, notes: [...resumed, ...notes] };
+    }
+    const groups = planDeparture(this.#input.survey, { node, how: 'remove', takers });
+    return {
+      ...common,
+      groups,
+      steps: [...this.#fence(node), steps.start(newNode), ...this.#takeOut(node), ...catchUp(groups)],
+      notes: [...resumed, ...this.#describeReturn(node, groups)],
+    };
+  }
+
+  #move(lab: LabMembers, { stream, from, to }: Extract<MemberChange, { kind: 'move' }>): Draft {
+    const { survey, account } = this.#input;
+    const own = survey.groups.get(streamGroupId(stream));
+    if (own === undefined) throw this.#impossible(`no running node has a stream ${stream}`, 'See `jetlab groups`.');
+    const members = `Its replicas are on ${own.members.join(', ')}.`;
+    if (!own.members.includes(from)) throw this.#impossible(`${stream} has no replica on ${from}`, members);
+    if (to && own.members.includes(to)) throw this.#impossible(`${stream} has a replica on ${to} already`, members);
+    if (own.desired) throw this.#impossible(`${stream} is being moved`, 'Wait until that move has ended.');
+    if (own.leader === null) throw this.#impossible(`${stream} has no leader`, `${members} Start those that are down.`);
+    if (to) this.#requireConnected(to);
+    const takers = this.#takers(lab).filter(({ node }) => node === (to ?? node) || own.members.includes(node));
+    const groups = planDeparture(survey, { node: from, how: 'move', takers }).filter(
+      (group) => group.account === null && group.stream === stream,
+    );
+    const [first] = groups;
+    if (first?.outcome !== 'moves') {
+      const reason = `${to === undefined ? 'no node can' : `${to} cannot`} take the replica`;
+      const wayOut = own.tags.length > 0 ? `Its placement demands ${own.tags.join(', ')}.` : 'Add a node first.';
+      throw this.#impossible(reason, wayOut);
+    }
+    return { groups, steps: [steps.move(first, account, from, to), steps.catchUp()] };
+  }
+
+  #balance(): Draft {
+    const { survey, version } = this.#input;
+    if (compareVersions(version, PREFERRED_LEADER_SINCE) < 0) {
+      const reason = `nats-server ${version} cannot be told which node should lead; 2.11 can`;
+      throw this.#impossible(reason, 'Use `jetlab stepdown GROUP`, which lets the servers choose.');
+    }
+    const groups = planBalance(survey);
+    return {
+      groups,
+      steps: groups.map((group) => steps.lead(group, group.candidates[0] ?? '')),
+      notes: groups.length === 0 ? ['No change of leader would spread the leaders more evenly.'] : [],
+    };
+  }
+
+  /** The steps that copy every replica of a connected node to others. */
+  #moveOff(node: NodeName, takers: readonly Taker[]): Draft {
+    const { survey, version, account } = this.#input;
+    if (compareVersions(version, EVACUATE_SINCE) >= 0) {
+      const groups = planDeparture(survey, { node, how: 'evacuate', takers });
+      return { groups, steps: [steps.evacuate(node), steps.catchUp()] };
+    }
+    const groups = planDeparture(survey, { node, how: 'move', takers });
+    const streams = groups.filter(({ kind, outcome }) => kind === 'stream' && outcome === 'moves');
+    return {
+      groups,
+      steps: [...streams.map((group) => steps.move(group, account, node)), steps.catchUp()],
+      notes: [`nats-server ${version} cannot evacuate a server, as 2.15 can. Jetlab moves each stream by itself.`],
+    };
+  }
+
+  #fence(node: NodeName): PlannedStep[] {
+    const isStopped = this.#input.states[node]?.at === 'stopped';
+    return this.#connected.includes(node) || isStopped ? [] : [steps.fence(node)];
+  }
+
+  #takeOut(node: NodeName): PlannedStep[] {
+    return [...(this.#connected.includes(node) ? [steps.handOver(node)] : []), steps.remove(node), steps.retire(node)];
+  }
+
+  #describeReturn(node: NodeName, groups: readonly PlannedGroup[]): string[] {
+    if (this.#connected.includes(node) || !groups.some(losesData)) return [];
+    return [`If ${node} can come back, let it, and replace it then: that keeps the data.`];
+  }
+
+  #takers({ members }: LabMembers): Taker[] {
+    return members
+      .filter(({ name }) => this.#connected.includes(name))
+      .map(({ name, replaces }) => ({ node: name, names: [name, ...replaces] }));
+  }
+
+  get #absent(): NodeName[] {
+    return this.#nodes.filter((node) => !this.#connected.includes(node));
+  }
+
+  #requireChangeable(): LabMembers {
+    const { shape } = this.#input;
+    const lab = membersOf(shape);
+    if (lab === null) {
+      const reason = shape === 1 ? 'a single server is no cluster' : 'the lab has several sites';
+      throw this.#impossible(reason, 'Members can change in a lab of one cluster: `jetlab resize 3`.');
+    }
+    const { length: size } = this.#nodes;
+    if (this.#connected.length > 0) return lab;
+    const reason = `the meta group has no majority; it needs ${quorumOf(size)} of ${size} nodes that reach each other`;
+    throw this.#impossible(
+      reason,
+      'Start a node that is down, or clear the faults. Only a majority can change members.',
+    );
+  }
+
+  #requireNewName(lab: LabMembers): NodeName {
+    if (lab.members.length < MAX_NODES) return nextName(lab);
+    throw this.#impossible(`the lab has ports for ${MAX_NODES} nodes`, 'Evacuate and remove a node first.');
+  }
+
+  #requireConnected(node: NodeName): void {
+    if (this.#connected.includes(node)) return;
+    const at = this.#input.states[node]?.at;
+    const reason = `${node} is ${at === 'ready' || at === 'joining' ? 'cut off, or its JetStream is off' : at}`;
+    throw this.#impossible(reason, `Bring it back first. If it is gone for good, use \`jetlab node replace ${node}\`.`);
+  }
+
+  #impossible(reason: string, wayOut: string): JetlabError {
+    return memberError('member-change-impossible', { change: `“${formatChange(this.#change)}”`, reason, wayOut });
+  }
+}
+
+function catchUp(groups: readonly PlannedGroup[]): PlannedStep[] {
+  return groups.length === 0 ? [] : [steps.catchUp()];
+}
+
+function describeEvenSize(size: number): string[] {
+  if (size % 2 === 1) return [];
+  const spare = tolerates(size) === 0 ? 'none may be down' : `no more may be down than of ${size - 1}`;
+  return [`The meta group then needs ${quorumOf(size)} of ${size} nodes: ${spare}.`];
+}

@@ -1,0 +1,103 @@
+import type { NodeName } from '#domain/lab/node.ts';
+import type { MemberResult, PlannedGroup, ReplicaMove } from './member-change.ts';
+import { groupName, type Survey, type SurveyedGroup } from './survey.ts';
+
+/** The replicas that a plan sends on their way. */
+export function movesOf(groups: readonly PlannedGroup[]): ReplicaMove[] {
+  return groups
+    .filter(({ outcome }) => outcome !== 'stays' && outcome !== 'leads')
+    .map(({ account, stream, consumer, from, candidates }) => ({
+      ...groupName(account, stream, consumer),
+      from,
+      to: candidates.length === 1 ? (candidates[0] ?? null) : null,
+      state: 'waiting',
+      status: null,
+      statuses: [],
+      copied: null,
+    }));
+}
+
+/**
+ * Updates a move from the newest survey. A move is done when the group has a leader and its new members, the servers
+ * report no move, and the new member has everything that the leader had at the survey before.
+ */
+export function advance(
+  move: ReplicaMove,
+  planned: PlannedGroup,
+  surveys: { now: Survey; before: Survey; at: number },
+): ReplicaMove {
+  const { now, before, at } = surveys;
+  if (move.state === 'done') return move;
+  const group = now.groups.get(move.id);
+  if (group === undefined) {
+    // The group was deleted, unless it is one that the servers create again, or a node that may have it is silent.
+    const holders = planned.members.filter((node) => node !== planned.from);
+    const isDeleted =
+      (planned.outcome !== 'lost' || planned.candidates.length === 0) &&
+      !before.groups.has(move.id) &&
+      holders.every((n) => now.answering.includes(n));
+    return isDeleted ? { ...move, state: 'done', status: null } : move;
+  }
+  const wanted = group.desired?.members ?? group.members;
+  const arrived = wanted.find((node) => !planned.members.includes(node));
+  const to = arrived ?? move.to;
+  const status = group.desired?.status ?? null;
+  const isNew = status !== null && status.description !== move.statuses.at(-1)?.description;
+  const [own, all] = [group.copies.get(to ?? ''), group.copies.get(group.leader ?? '')];
+  const hasLeft = planned.from === null || !group.members.includes(planned.from);
+  const size = planned.candidates.length > 0 ? Math.min(planned.members.length + 1, planned.replicas) : 0;
+  const isPlaced = hasLeft && group.desired === null && group.members.length >= Math.min(size, wantedSize(planned));
+  const isDone = isPlaced && group.leader !== null && (to === null || hasCaughtUp(to, group, before));
+  return {
+    ...move,
+    to,
+    state: isDone ? 'done' : group.desired !== null || arrived !== undefined || hasLeft ? 'moving' : move.state,
+    status,
+    statuses: isNew ? [...move.statuses, { ...status, at }].slice(-30) : move.statuses,
+    copied: all && to !== null ? { messages: own?.messages ?? 0, of: all.messages } : move.copied,
+  };
+}
+
+/** What the servers report about the meta group and the groups of a plan. */
+export function resultOf(
+  groups: readonly PlannedGroup[],
+  before: Survey,
+  now: Survey,
+  isRemoved: boolean,
+): MemberResult {
+  return {
+    meta: { leader: now.meta.leader, members: now.meta.members },
+    groups: groups.flatMap(({ id, kind, account, stream, consumer, replicas, outcome }) => {
+      const group = now.groups.get(id);
+      // A consumer that nobody reports was deleted by its client.
+      if (group === undefined && kind === 'consumer' && outcome !== 'lost') return [];
+      const lastSequence = { before: lastSequenceOf(before.groups.get(id)), after: lastSequenceOf(group) };
+      const wentBack = (lastSequence.after ?? Infinity) < (lastSequence.before ?? 0);
+      return {
+        ...groupName(account, stream, consumer),
+        replicas: group?.replicas ?? replicas,
+        members: group?.members ?? [],
+        leader: group?.leader ?? null,
+        lastSequence: kind === 'stream' ? lastSequence : null,
+        isLost: wentBack || (isRemoved && outcome === 'lost'),
+      };
+    }),
+  };
+}
+
+function wantedSize({ members, from }: PlannedGroup): number {
+  return from === null ? members.length + 1 : members.length;
+}
+
+function hasCaughtUp(node: NodeName, group: SurveyedGroup, before: Survey): boolean {
+  if (node === group.leader || !group.members.includes(node)) return true;
+  if (!group.copies.has(node)) return false;
+  // Under load a follower is rarely current at the moment of a poll, so a stream is judged by its sequences.
+  if (group.kind === 'consumer') return group.current.includes(node);
+  const target = lastSequenceOf(before.groups.get(group.id)) ?? lastSequenceOf(group) ?? 0;
+  return (group.copies.get(node)?.last_seq ?? 0) >= target;
+}
+
+function lastSequenceOf(group: SurveyedGroup | undefined): number | null {
+  return group?.copies.get(group.leader ?? '')?.last_seq ?? null;
+}

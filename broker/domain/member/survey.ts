@@ -1,0 +1,167 @@
+import { compareNodes } from '#domain/lab/node-name.ts';
+import type { NodeName } from '#domain/lab/node.ts';
+import { consumerGroupId, streamGroupId } from '#domain/lab/raft-view.ts';
+import { hasQuorum } from '#domain/lab/topology.ts';
+import type { Jsz, Placement, StreamDetail } from '#domain/monitor/jsz.ts';
+import type { GroupName, ServerStatus } from './member-change.ts';
+
+/** What one node answers on its monitor port. */
+export interface NodeReport {
+  node: NodeName;
+  jsz: Jsz;
+  /** The nodes that it has a route to; `null` in a lab of several sites, where routes do not show who is reachable. */
+  routes: readonly string[] | null;
+}
+
+/** A stream or a consumer, as the nodes report it. */
+export interface SurveyedGroup extends GroupName {
+  /** The configured number of replicas. */
+  replicas: number;
+  /** Whether it is meant to outlive its clients. Only ephemeral consumers are not. */
+  isDurable: boolean;
+  /** The tags that its placement demands. */
+  tags: readonly string[];
+  /** Only a connected node counts as the leader. */
+  leader: NodeName | null;
+  members: NodeName[];
+  /** The followers that the leader reports as current. */
+  current: NodeName[];
+  /** The move that the servers are making. Only from nats-server 2.15. */
+  desired: { members: NodeName[]; status: ServerStatus | null } | null;
+  /** The nodes that report the group, each with what it has stored of a stream. */
+  copies: ReadonlyMap<NodeName, StreamDetail['state'] | null>;
+}
+
+/** Where the groups of all accounts are at one moment. */
+export interface Survey {
+  /** The nodes that answer, have JetStream, and have routes to a majority. */
+  connected: NodeName[];
+  /** The nodes that answer and have JetStream, also those that are cut off. */
+  answering: NodeName[];
+  meta: { leader: NodeName | null; members: NodeName[]; current: NodeName[] };
+  groups: ReadonlyMap<string, SurveyedGroup>;
+}
+
+export interface SurveyOptions {
+  /** How many nodes the cluster has. */
+  size: number;
+  /** How many nodes are about to start, and count for the majority already. */
+  starting: number;
+  /** The id of the lab's account for applications. */
+  account: string;
+  /** The node with a peer id. A server knows only the ids of the peers that it has not met since its start. */
+  nameOf(peer: string): NodeName | undefined;
+}
+
+/** The name of a stream, or with `consumer` of one of its consumers. `account` is `null` for the lab's own. */
+export function groupName(account: string | null, stream: string, consumer: string | null): GroupName {
+  const id = consumer === null ? streamGroupId(stream) : consumerGroupId(stream, consumer);
+  const label = consumer === null ? stream : `${stream} / ${consumer}`;
+  return {
+    id: account === null ? id : `${account}:${id}`,
+    kind: consumer === null ? 'stream' : 'consumer',
+    label: account === null ? label : `${label} (account ${account})`,
+    account,
+    stream,
+    consumer,
+  };
+}
+
+/** One node's report about one group. */
+interface Opinion {
+  node: NodeName;
+  name: GroupName;
+  placement: Placement | null;
+  /** `null` if the group has as many replicas as it has members. */
+  replicas: number | null;
+  isDurable: boolean;
+  tags: readonly string[];
+  state: StreamDetail['state'] | null;
+}
+
+/** Combines the nodes' reports. The members of a group are those that its leader names. */
+export function surveyOf(reports: readonly NodeReport[], options: SurveyOptions): Survey {
+  const enabled = reports.filter(({ jsz }) => !jsz.disabled);
+  const answering = enabled.map(({ node }) => node);
+  const isConnected = ({ routes }: NodeReport): boolean =>
+    routes === null ||
+    hasQuorum(1 + options.starting + answering.filter((node) => routes.includes(node)).length, options.size);
+  const connected = enabled.filter(isConnected).map(({ node }) => node);
+  const lead = enabled.find(({ node, jsz }) => connected.includes(node) && jsz.meta_cluster?.leader === node);
+  const peers = lead?.jsz.meta_cluster?.replicas ?? [];
+  const opinions = Map.groupBy(
+    enabled.flatMap((report) => opinionsOf(report, options.account)),
+    ({ name }) => name.id,
+  );
+  return {
+    connected,
+    answering,
+    meta: {
+      leader: lead?.node ?? null,
+      members: lead ? sorted([lead.node, ...namesOf(peers, options)]) : [],
+      current: namesOf(peers.filter(isCurrent), options),
+    },
+    groups: new Map([...opinions].flatMap(([id, all]) => groupOf(all, connected, options).map((group) => [id, group]))),
+  };
+}
+
+function opinionsOf({ node, jsz }: NodeReport, ownAccount: string): Opinion[] {
+  return jsz.account_details.flatMap(({ id, name, stream_detail }) => {
+    const account = (id ?? name) === ownAccount ? null : (id ?? name);
+    return stream_detail.flatMap(({ name: stream, cluster, config, state, consumer_detail }): Opinion[] => {
+      const replicas = config?.num_replicas || 1;
+      const { tags = [] } = (config?.['placement'] ?? {}) as { tags?: string[] };
+      const consumers = consumer_detail.map((consumer): Opinion => {
+        const isDurable = Boolean(consumer.config?.durable_name);
+        const own = consumer.config?.num_replicas || (isDurable ? replicas : null);
+        const named = groupName(account, stream, consumer.name);
+        return { node, name: named, placement: consumer.cluster, replicas: own, isDurable, tags: [], state: null };
+      });
+      const named = groupName(account, stream, null);
+      return [{ node, name: named, placement: cluster, replicas, isDurable: true, tags, state }, ...consumers];
+    });
+  });
+}
+
+function groupOf(all: readonly Opinion[], connected: readonly NodeName[], options: SurveyOptions): SurveyedGroup[] {
+  const near = all.filter(({ node }) => connected.includes(node));
+  const [lead] = near
+    .filter(({ node, placement }) => placement === null || placement.leader === node)
+    .toSorted((a, b) => (b.placement?.leader_since ?? '').localeCompare(a.placement?.leader_since ?? ''));
+  const trusted = lead ? [lead] : near.length > 0 ? near : all;
+  const [first] = trusted;
+  if (first === undefined) return [];
+  const members = sorted(
+    trusted.flatMap(({ node, placement }) => [
+      node,
+      ...(placement?.leader?.match(/^n\d+$/) ?? []),
+      ...namesOf(placement?.replicas ?? [], options),
+    ]),
+  );
+  const desired = first.placement?.desired;
+  return [
+    {
+      ...first.name,
+      replicas: first.replicas ?? members.length,
+      isDurable: first.isDurable,
+      tags: first.tags,
+      leader: lead?.node ?? null,
+      members,
+      current: namesOf(lead?.placement?.replicas.filter(isCurrent) ?? [], options),
+      desired: desired ? { members: sorted(namesOf(desired.replicas, options)), status: desired.status } : null,
+      copies: new Map(all.map(({ node, state }) => [node, state])),
+    },
+  ];
+}
+
+function isCurrent({ current, offline }: Placement['replicas'][number]): boolean {
+  return current && !offline;
+}
+
+function namesOf(peers: Placement['replicas'], { nameOf }: SurveyOptions): NodeName[] {
+  return peers.flatMap(({ peer }) => nameOf(peer) ?? []);
+}
+
+function sorted(nodes: readonly NodeName[]): NodeName[] {
+  return [...new Set(nodes)].sort(compareNodes);
+}

@@ -1,0 +1,158 @@
+import { randomBytes } from 'node:crypto';
+import { mkdir, mkdtemp, rm } from 'node:fs/promises';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { protocolsOf, type LabListeners } from '#domain/lab/listeners.ts';
+import type { NodeName } from '#domain/lab/node.ts';
+import type { PortBlock } from '#domain/lab/port-block.ts';
+import { natsError } from '#domain/nats-errors.ts';
+import { portsIn } from '../cluster/cluster-layout.ts';
+import { Cluster } from '../cluster/cluster.ts';
+import type { QuickElections } from '../cluster/quick-elections.ts';
+import { checkConfig } from '../config/check-config.ts';
+import { checkAdditions, findOwnListener, SYSTEM_USER } from '../config/index.ts';
+import { ClusterContext, FaultInjector } from '../fault/index.ts';
+import { launchBrokerHost, type BrokerHost } from '../host/client.ts';
+import { askJetStream } from '../jetstream/ask-once.ts';
+import { NO_LOGIN } from '../login/index.ts';
+import { claimFreeBlock, findFreeBlock } from '../ports/index.ts';
+import { ClusterError } from './cluster-error.ts';
+import type { OpenedProject } from './project-process.ts';
+import { stepDown } from './step-down.ts';
+
+export interface RunOptions {
+  nodes: readonly NodeName[];
+  program: { path: string };
+  port: number | undefined;
+  keepLogs: string | undefined;
+  /** The user's lines for the configuration of every server. */
+  config: string;
+  listeners: LabListeners;
+  elections: 'quick' | 'server';
+  project: OpenedProject | null;
+  /**
+   * The entry files of the child processes: broker/host/main.ts and broker/fault-client/main.ts, or their built
+   * versions.
+   */
+  entries: { brokerHost: string; faultClient: string };
+}
+
+/** Everything that has to be closed with the cluster. */
+export interface Parts {
+  dir: string;
+  runFile: string;
+  temporary: readonly string[];
+  releasePorts(): void;
+  host: BrokerHost;
+  cluster: Cluster;
+  context: ClusterContext;
+  injector: FaultInjector;
+  /** `null` if elections wait for the servers' own timeout. */
+  elections: QuickElections | null;
+  project: OpenedProject | null;
+  systemPassword: string;
+}
+
+/** Chooses the ports and the folder of a cluster, and starts its broker host. Does not start the servers. */
+export async function openParts(options: RunOptions): Promise<Parts> {
+  const parent = options.keepLogs === undefined ? tmpdir() : resolve(options.keepLogs);
+  await mkdir(parent, { recursive: true });
+  const { block, release: releasePorts } = await choosePorts(options);
+  const dir = await mkdtemp(join(parent, 'jetlab-cluster-'));
+  const stores = join(dir, 'stores');
+  const temporary = [options.keepLogs === undefined ? dir : stores];
+  const runFile = join(dir, 'broker-host.json');
+  try {
+    const { entries, nodes, program, project } = options;
+    const host = await launchBrokerHost({
+      entry: entries.brokerHost,
+      runFile,
+      logDir: dir,
+      temporary,
+      keepsParent: false,
+    });
+    const systemPassword = password();
+    const cluster = new Cluster({
+      nodes,
+      dir,
+      storeDir: (node) => join(stores, node),
+      block,
+      program,
+      host,
+      secrets: { systemPassword, routePassword: password() },
+      additions: additionsOf(options),
+      ...(project && { account: project.settings.account, access: project.settings.access }),
+      listeners: options.listeners,
+    });
+    const portOf = (node: NodeName): number => portsIn(cluster.layout.block, node).directClient;
+    const context: ClusterContext = new ClusterContext({
+      cluster,
+      host,
+      login: { user: SYSTEM_USER, password: systemPassword },
+      clientLogin: NO_LOGIN,
+      loadNode: () => null,
+      clientEntry: entries.faultClient,
+      request: (...asked) => askJetStream(portOf(firstReady(cluster)), ...asked),
+      stepDown: (group) => stepDown(group, { portOf, groups: () => context.groups() }),
+    });
+    const elections = options.elections === 'quick' ? cluster.quickElections() : null;
+    const injector = new FaultInjector(context, () => void elections?.stir());
+    cluster.onState(() => {
+      injector.nodeChanged();
+      void elections?.stir();
+    });
+    cluster.onLayout(() => injector.membersChanged());
+    const own = { dir, runFile, temporary, releasePorts, project, systemPassword };
+    return { ...own, host, cluster, context, injector, elections };
+  } catch (error) {
+    releasePorts();
+    await removeAll(temporary);
+    throw error;
+  }
+}
+
+/** The lines for every server: the project's, then the test's. */
+function additionsOf({ config, project }: RunOptions): string {
+  const own = project?.settings.config;
+  return own ? `${own.text}\n${config}` : config;
+}
+
+/** @throws ClusterError `option-invalid` for the first mistake in the lines of the project or the test */
+export async function requireValidConfig(
+  cluster: Cluster,
+  { config, program, project, listeners }: RunOptions,
+): Promise<void> {
+  for (const { file, text } of [project?.settings.config ?? [], { file: 'config', text: config }].flat()) {
+    if (text === '') continue;
+    const problem =
+      checkAdditions(text) ??
+      findOwnListener(text, listeners) ??
+      (await checkConfig(program.path, cluster.configText('n1', text), text));
+    if (problem === null) continue;
+    const where = problem.line === null ? file : `line ${problem.line} of ${file}`;
+    throw new ClusterError('option-invalid', `startCluster: ${where} is not valid: ${problem.reason}.`);
+  }
+}
+
+async function choosePorts({ nodes, port, listeners }: RunOptions): Promise<{ block: PortBlock; release(): void }> {
+  const protocols = protocolsOf(listeners);
+  if (port === undefined) return claimFreeBlock(nodes, undefined, protocols);
+  const { block } = await findFreeBlock({ wanted: port, nodes, protocols });
+  return { block, release: () => undefined };
+}
+
+/** @throws JetlabError `no-server` */
+export function firstReady(cluster: Cluster): NodeName {
+  const [ready] = Object.entries(cluster.states()).find(([, state]) => state.at === 'ready') ?? [];
+  if (ready === undefined) throw natsError('no-server', { request: 'this request' });
+  return ready;
+}
+
+/** Deletes these folders with their contents. */
+export async function removeAll(paths: readonly string[]): Promise<void> {
+  await Promise.all(paths.map((path) => rm(path, { recursive: true, force: true, maxRetries: 5 })));
+}
+
+function password(): string {
+  return randomBytes(12).toString('base64url');
+}

@@ -1,0 +1,73 @@
+import { isDeepStrictEqual } from 'node:util';
+import type { ReplicaMove } from '#domain/member/member-change.ts';
+import { nodeOfChange } from '#domain/member/plan.ts';
+import { advance } from '#domain/member/progress.ts';
+import type { Survey } from '#domain/member/survey.ts';
+import { formatCountOf } from '#domain/text/count.ts';
+import type { ChangeRun } from './change-run.ts';
+
+/** How long a move may make no progress. */
+const STALL_MS = 60_000;
+/**
+ * How long to wait for a group of which the plan promises nothing, such as one without a majority. The servers need
+ * about 8 s to create a lost stream again.
+ */
+const UNSURE_MS = 20_000;
+
+/**
+ * Follows the replicas of a change until they have arrived.
+ *
+ * @throws JetlabError `member-change-failed` if a move stalls, or if a node that it needs goes down
+ */
+export async function catchUp(run: ChangeRun): Promise<string> {
+  const planned = new Map(run.plan.groups.map((group) => [group.id, group]));
+  const open = (): ReplicaMove[] => run.operation.moves.filter(({ state }) => state !== 'done');
+  let before: Survey | null = null;
+  let progress = { mark: '', at: performance.now() };
+  await run.watch((now) => {
+    const surveys = { now, before: before ?? now, at: Date.now() };
+    before = now;
+    const moves = run.operation.moves.map((move) => {
+      const group = planned.get(move.id);
+      return group ? advance(move, group, surveys) : move;
+    });
+    if (!isDeepStrictEqual(moves, run.operation.moves)) run.update({ moves });
+    const promised = open().filter(({ id }) => planned.get(id)?.outcome === 'moves');
+    requireNodes(run, promised);
+    const mark = markOf(open());
+    if (mark !== progress.mark) progress = { mark, at: performance.now() };
+    const idleMs = performance.now() - progress.at;
+    const [stalled] = promised;
+    if (stalled === undefined) return open().length === 0 || idleMs > UNSURE_MS;
+    if (idleMs < STALL_MS) return false;
+    const members = now.groups.get(stalled.id)?.members.join(', ') ?? 'no running node';
+    const status = ` (${stalled.status?.description ?? `it is on ${members}`})`;
+    throw run.failure(
+      `${stalled.label} has made no progress for ${STALL_MS / 1_000} s${status}`,
+      'See `jetlab groups` and the faults that are set. The servers go on by themselves when they can.',
+    );
+  }, Infinity);
+  const { length: all } = run.operation.moves;
+  return `${all - open().length} of ${formatCountOf(all, 'group')} ${all === 1 ? 'has' : 'have'} settled.`;
+}
+
+/** Throws if a node that a replica is copied from or to has no process. */
+function requireNodes(run: ChangeRun, moves: readonly ReplicaMove[]): void {
+  const states = run.lab.cluster.states();
+  const source = run.plan.isGone ? null : nodeOfChange(run.plan.change);
+  for (const { label, to, id } of moves) {
+    const isOnlyCopy = run.plan.groups.find((group) => group.id === id)?.members.length === 1;
+    const down = [to, isOnlyCopy ? source : null].find((node) => node !== null && states[node]?.at === 'stopped');
+    if (!down) continue;
+    throw run.failure(
+      `${down} went down while ${label} was moving`,
+      `Start it again with \`jetlab start ${down}\`. The servers then go on with the move.`,
+    );
+  }
+}
+
+/** Changes whenever a move gets further. The messages of a replica that keeps up with a load do not count. */
+function markOf(moves: readonly ReplicaMove[]): string {
+  const copiedOf = ({ copied }: ReplicaMove) => (copied && copied.messages < copied.of * 0.99 ? copied.messages : '');
+  return moves.map((move) => [move.id, move.state, move.status?.description, copiedOf(move)].join(' ')).join('\n');
+}

@@ -1,0 +1,157 @@
+import { randomUUID } from 'node:crypto';
+import { isJetlabError, type JetlabError } from '#domain/errors.ts';
+import type { Actor, NodeName } from '#domain/lab/node.ts';
+import { memberError } from '#domain/member/errors.ts';
+import { formatChange } from '#domain/member/format.ts';
+import type { MemberOperation, MemberPlan, MemberRequest, MemberStep } from '#domain/member/member-change.ts';
+import { movesOf } from '#domain/member/progress.ts';
+import type { Survey } from '#domain/member/survey.ts';
+import { portsIn } from '../cluster/cluster-layout.ts';
+import { exchangeStats } from '../cluster/exchange-stats.ts';
+import { askJetStream } from '../jetstream/ask-once.ts';
+import { pollUntil } from '../wait/index.ts';
+import type { MemberLab } from './member-lab.ts';
+import { readSurvey } from './read-survey.ts';
+
+/** An election after a crash takes 4 to 9 s, and the same time again after a split vote. */
+const ELECTION_MS = 30_000;
+const POLL_MS = 100;
+
+export interface RunOptions {
+  by: Actor;
+  /** Ends the change where it is, for example because the lab stops. */
+  signal?: AbortSignal | undefined;
+  /** Called with the new state of the change whenever it has one. */
+  onProgress?: ((operation: MemberOperation) => void) | undefined;
+}
+
+/** The state of one change of members, and what all of its steps use. */
+export class ChangeRun {
+  readonly lab: MemberLab;
+  readonly options: RunOptions;
+  #operation: MemberOperation;
+
+  constructor(lab: MemberLab, plan: MemberPlan, options: RunOptions) {
+    this.lab = lab;
+    this.options = options;
+    this.#operation = {
+      id: randomUUID().slice(0, 8),
+      plan,
+      state: 'running',
+      startedAt: Date.now(),
+      endedAt: null,
+      steps: plan.steps.map((step) => ({ ...step, state: 'waiting', startedAt: null, endedAt: null, evidence: '' })),
+      moves: movesOf(plan.groups),
+      result: null,
+      load: null,
+      error: null,
+    };
+  }
+
+  get operation(): MemberOperation {
+    return this.#operation;
+  }
+
+  get plan(): MemberPlan {
+    return this.#operation.plan;
+  }
+
+  update(change: Partial<MemberOperation>): void {
+    this.#operation = { ...this.#operation, ...change };
+    this.options.onProgress?.(this.#operation);
+  }
+
+  updateStep(id: string, change: Partial<MemberStep>): void {
+    this.update({ steps: this.#operation.steps.map((step) => (step.id === id ? { ...step, ...change } : step)) });
+  }
+
+  /**
+   * Surveys the nodes until `isDone` or the time is over, and returns the last survey.
+   *
+   * @throws JetlabError `member-change-failed` if the change was ended, or if its new node is down
+   */
+  async watch(isDone: (survey: Survey) => boolean, timeoutMs: number): Promise<Survey> {
+    const read = (): Promise<Survey> => {
+      this.#requireGoingOn();
+      return readSurvey(this.lab);
+    };
+    return pollUntil(read, isDone, { timeoutMs, everyMs: POLL_MS });
+  }
+
+  /** Waits for a meta leader. @throws JetlabError `member-change-failed` */
+  async led(): Promise<Survey & { meta: { leader: NodeName } }> {
+    const survey = await this.watch(({ meta }) => meta.leader !== null, ELECTION_MS);
+    const { leader } = survey.meta;
+    if (leader !== null) return { ...survey, meta: { ...survey.meta, leader } };
+    throw this.failure('the meta group has no leader', 'Start the nodes that are down, and try again.');
+  }
+
+  /**
+   * Waits for a meta leader that can place replicas on every connected node, and returns it. One that takes a node for
+   * offline would leave a group short of a replica, although there is a spare.
+   *
+   * @throws JetlabError `member-change-failed`
+   */
+  async placingLeader(): Promise<NodeName> {
+    const { cluster } = this.lab;
+    const read = async () => {
+      const { meta, connected } = await this.led();
+      const { directClient } = portsIn(cluster.layout.block, meta.leader);
+      const hasAll = await exchangeStats(directClient, cluster.logins.system, connected.length).catch(() => false);
+      return { leader: meta.leader, hasAll };
+    };
+    const { leader, hasAll } = await pollUntil(read, (seen) => seen.hasAll, {
+      timeoutMs: ELECTION_MS,
+      everyMs: POLL_MS,
+    });
+    if (hasAll) return leader;
+    throw this.failure(
+      `the meta leader ${leader} does not reach every running node`,
+      'Clear the faults, and try again.',
+    );
+  }
+
+  /** Sends a request to a node. @throws JetlabError */
+  send({ subject, body, account }: MemberRequest, node: NodeName): Promise<unknown> {
+    const { layout, logins } = this.lab.cluster;
+    const login = account === 'system' ? logins.system : logins.account;
+    return askJetStream(portsIn(layout.block, node).directClient, subject, body, { request: subject }, login);
+  }
+
+  /** Sends a request to the meta leader. A new leader ignores requests for a moment, so it is tried three times. */
+  async askMetaLeader(request: MemberRequest): Promise<void> {
+    for (let tries = 1; ; tries += 1) {
+      try {
+        return void (await this.send(request, await this.placingLeader()));
+      } catch (error) {
+        if (tries === 3 || !isUnanswered(error)) throw error;
+      }
+    }
+  }
+
+  failure(reason: string, wayOut: string): JetlabError {
+    return memberError('member-change-failed', { change: `“${formatChange(this.plan.change)}”`, reason, wayOut });
+  }
+
+  #requireGoingOn(): void {
+    if (this.options.signal?.aborted) throw this.failure('the lab was stopped', 'Start the lab, and do it again.');
+    const { newNode, change } = this.plan;
+    const start = this.#operation.steps.find(({ kind }) => kind === 'start');
+    if (newNode === null || start?.state === 'waiting') return;
+    const state = this.lab.cluster.states()[newNode];
+    // Jetlab restarts a crashed node by itself, unless it has given up.
+    if (state?.at !== 'stopped' && !(state?.at === 'crashed' && state.retryAt === null)) return;
+    const isPending = change.kind === 'replace' && this.lab.cluster.layout.nodes.includes(change.node);
+    throw this.failure(
+      `the new node ${newNode} is down`,
+      isPending
+        ? `${change.node} was not removed. \`jetlab node replace ${change.node}\` starts ${newNode} again and goes on.`
+        : `Start it again with \`jetlab start ${newNode}\`, or replace it.`,
+    );
+  }
+}
+
+/** Whether a request got no answer, so that it may have had its effect or not. */
+export function isUnanswered(error: unknown): boolean {
+  return isJetlabError(error) && !('serverCode' in error.details) && error.code !== 'member-change-failed';
+}

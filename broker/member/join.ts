@@ -1,0 +1,59 @@
+import { labError } from '#domain/lab/errors.ts';
+import { withNewMember } from '#domain/lab/lab-members.ts';
+import { membersOf, nodesOf, sitesOf } from '#domain/lab/lab-shape.ts';
+import { protocolsOf } from '#domain/lab/listeners.ts';
+import type { NodeName } from '#domain/lab/node.ts';
+import { portBlock, portsOf } from '#domain/lab/port-block.ts';
+import type { Survey } from '#domain/member/survey.ts';
+import { describeHolder, isPortFree } from '../ports/index.ts';
+import { type ChangeRun } from './change-run.ts';
+
+const JOIN_MS = 60_000;
+
+/** Starts the new node of a change, and resolves when the meta leader can place replicas on it. */
+export async function join(run: ChangeRun, node: NodeName): Promise<string> {
+  const { cluster } = run.lab;
+  if (!cluster.layout.nodes.includes(node)) await addMember(run, node);
+  const { at } = cluster.node(node).state;
+  if (at === 'paused') await cluster.resumeNode(node, run.options.by);
+  if (at === 'stopped' || at === 'crashed') await cluster.startNode(node, run.options.by);
+
+  const hasJoined = ({ meta, connected }: Survey): boolean =>
+    connected.includes(node) && (meta.leader === node || meta.current.includes(node));
+  const survey = await run.watch(hasJoined, JOIN_MS);
+  if (hasJoined(survey)) {
+    await run.placingLeader();
+    return `The meta group has ${survey.meta.members.join(', ')}.`;
+  }
+  throw run.failure(
+    `${node} has not joined the meta group within ${JOIN_MS / 1_000} s`,
+    `Read its log with \`jetlab logs ${node}\`. \`jetlab node remove ${node}\` takes it out again.`,
+  );
+}
+
+/** Opens the links of a node and stores it as a member, before its server has ever run. */
+async function addMember({ lab, plan: { change }, options }: ChangeRun, node: NodeName): Promise<void> {
+  const { cluster } = lab;
+  const before = membersOf(lab.shape());
+  if (before === null) throw new Error('the members of this lab cannot change');
+  const replacing = change.kind === 'replace' ? change.node : undefined;
+  const members = withNewMember(before, replacing);
+
+  const { block } = cluster.layout;
+  const protocols = protocolsOf(cluster.listeners);
+  const used = portsOf(block, protocols);
+  for (const port of portsOf(portBlock(block.base, nodesOf(members), sitesOf(members)), protocols)) {
+    if (used.includes(port) || (await isPortFree(port))) continue;
+    throw labError('port-in-use', { port, holder: await describeHolder(port), node });
+  }
+  await lab.prepare?.(node, replacing);
+  await cluster.useMembers(members, options.by);
+  try {
+    // A lab that was resized or restored can have had a node of this name.
+    await cluster.wipeNode(node);
+    lab.keep(members);
+  } catch (error) {
+    await cluster.useMembers(before, options.by);
+    throw error;
+  }
+}

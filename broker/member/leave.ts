@@ -1,0 +1,87 @@
+import { isJetlabError } from '#domain/errors.ts';
+import { withLeaving, withoutMember, type LabMembers } from '#domain/lab/lab-members.ts';
+import { membersOf } from '#domain/lab/lab-shape.ts';
+import type { NodeName } from '#domain/lab/node.ts';
+import { removeServer, stepDownMeta } from '#domain/member/requests.ts';
+import type { Survey } from '#domain/member/survey.ts';
+import { peerIdOf } from '../cluster/peer-id.ts';
+import { isUnanswered, type ChangeRun } from './change-run.ts';
+
+/** How long to wait for the effect of a request before it is sent again. */
+const EFFECT_MS = 3_000;
+const TRIES = 5;
+/** The server is no member; another change of the members is in progress. */
+const PASSING = new Set([10044, 10202]);
+
+/** Kills a node that is paused or cut off, and cancels the restart of one that has crashed. */
+export async function fence({ lab: { cluster }, options: { by } }: ChangeRun, node: NodeName): Promise<string> {
+  const { state } = cluster.node(node);
+  if ('pid' in state) await cluster.killNode(node, by);
+  else if (state.at === 'crashed') await cluster.stopNode(node, by);
+  return `${node} has no process.`;
+}
+
+/** Makes another node the meta leader. `null` if the node does not lead. */
+export async function handOver(run: ChangeRun, node: NodeName): Promise<string | null> {
+  let { leader } = (await run.led()).meta;
+  if (leader !== node) return null;
+  for (let tries = 0; leader === node && tries < TRIES; tries += 1) {
+    await run.askMetaLeader(stepDownMeta().request);
+    await run.watch(({ meta }) => meta.leader !== null && meta.leader !== node, EFFECT_MS);
+    ({ leader } = (await run.led()).meta);
+  }
+  return `${leader} leads the meta group.`;
+}
+
+/**
+ * Takes a node out of the meta group. The answer proves nothing: there can be none although the node was removed. So
+ * this reads the members of the meta group.
+ */
+export async function takeOut(run: ChangeRun, node: NodeName): Promise<string> {
+  const { lab } = run;
+  const isOut = ({ meta }: Survey): boolean => meta.leader !== null && !meta.members.includes(node);
+  const { request } = removeServer(node);
+  // A meta leader that has restarted since the node went down knows it only by its id.
+  const byId = { ...request, body: { ...request.body, peer_id: peerIdOf(node) } };
+  await run.placingLeader();
+  let survey: Survey = await run.led();
+  lab.keep(withLeaving(membersNow(run), node));
+  for (let tries = 0; !isOut(survey); tries += 1) {
+    if (tries === TRIES) {
+      const wayOut = `Use \`jetlab node remove ${node}\` again. The next start of the lab finishes the removal too.`;
+      throw run.failure(`the meta group still has ${node}`, wayOut);
+    }
+    await run.send(byId, (await run.led()).meta.leader).catch((error: unknown) => {
+      if (
+        isUnanswered(error) ||
+        (isJetlabError(error) && PASSING.has(Number(Reflect.get(error.details, 'serverCode'))))
+      )
+        return;
+      if (tries === 0) lab.keep(withLeaving(membersNow(run), null));
+      throw error;
+    });
+    survey = await run.watch(isOut, EFFECT_MS);
+  }
+  return `The meta group has ${survey.meta.members.join(', ')}.`;
+}
+
+/** Stops a node that the servers have removed, deletes its data, and gives its client ports to another node. */
+export async function retire(run: ChangeRun, node: NodeName): Promise<string> {
+  const { lab, options } = run;
+  const { cluster } = lab;
+  const port = cluster.layout.block.nodes[node]?.client ?? 0;
+  const ready = cluster.layout.nodes.filter((name) => cluster.node(name).state.at === 'ready');
+  const members = withLeaving(withoutMember(membersNow(run), node, ready), null);
+  await cluster.useMembers(members, options.by);
+  lab.keep(members);
+  const [heir] = Object.entries(cluster.layout.block.nodes).flatMap(([name, { client, inherited = [] }]) =>
+    [client, ...inherited].includes(port) ? [name] : [],
+  );
+  return `Its data is deleted.${heir === undefined ? '' : ` Port ${port} now leads to ${heir}.`}`;
+}
+
+function membersNow({ lab }: ChangeRun): LabMembers {
+  const members = membersOf(lab.shape());
+  if (members === null) throw new Error('the members of this lab cannot change');
+  return members;
+}

@@ -1,0 +1,188 @@
+import { JetlabError, type ErrorData } from '#domain/errors.ts';
+import { withLeaving } from '#domain/lab/lab-members.ts';
+import { membersOf, nodesOf } from '#domain/lab/lab-shape.ts';
+import type { NodeName } from '#domain/lab/node.ts';
+import { memberError } from '#domain/member/errors.ts';
+import { formatChange, losesData } from '#domain/member/format.ts';
+import type { MemberChange, MemberOperation, MemberPlan, MemberStep } from '#domain/member/member-change.ts';
+import { nodeOfChange, planChange } from '#domain/member/plan.ts';
+import { movesOf, resultOf } from '#domain/member/progress.ts';
+import { toErrorData } from '#domain/to-error-data.ts';
+import { catchUp } from './catch-up.ts';
+import { ChangeRun, type RunOptions } from './change-run.ts';
+import { join } from './join.ts';
+import { fence, handOver, retire, takeOut } from './leave.ts';
+import type { MemberLab } from './member-lab.ts';
+import { readPlanInput, readSurvey } from './read-survey.ts';
+
+const STEP_DOWN_MS = 5_000;
+/** How often a node is evacuated again because clients have put new streams on it meanwhile. */
+const MAX_ROUNDS = 3;
+
+export interface ChangeOptions extends RunOptions {
+  /** Called with the plan before anything changes. Throw to refuse it. */
+  approve(plan: MemberPlan): void;
+}
+
+/**
+ * Changes the members of a running cluster, one change at a time.
+ *
+ *     add        start
+ *     evacuate           evacuate ─ catch up
+ *     replace    start ─ evacuate ─ catch up ─ step down ─ remove ─ stop               a connected node
+ *     replace    start ─────────────────────────────────── remove ─ stop ─ catch up    a node that is gone
+ *     remove                                   step down ─ remove ─ stop ─ catch up
+ *
+ * No step trusts an answer of the servers: each ends when the monitor ports show its effect.
+ */
+export class MemberChanges {
+  readonly #lab: MemberLab;
+  #running: MemberChange | null = null;
+
+  constructor(lab: MemberLab) {
+    this.#lab = lab;
+  }
+
+  /** Says what a change would do now. Changes nothing. */
+  async preview(change: MemberChange): Promise<MemberPlan> {
+    return planChange(change, await readPlanInput(this.#lab, change));
+  }
+
+  /**
+   * Makes a change, and resolves with what the servers report afterwards.
+   *
+   * @throws JetlabError `member-change-running`, or the refusal of the plan; then nothing has changed. Any other error
+   * leaves the change half done, and `onProgress` has got its result.
+   */
+  async make(change: MemberChange, options: ChangeOptions): Promise<MemberOperation> {
+    if (this.#running) throw memberError('member-change-running', { running: `“${formatChange(this.#running)}”` });
+    this.#running = change;
+    try {
+      const input = await readPlanInput(this.#lab, change);
+      const plan = planChange(change, input);
+      if (plan.refusal) throw JetlabError.fromData(plan.refusal as ErrorData);
+      options.approve(plan);
+      const run = new ChangeRun(this.#lab, plan, options);
+      const failure = await this.#play(run).then(
+        () => null,
+        (error: unknown) => ({ error }),
+      );
+      const isRemoved = run.operation.steps.some(({ kind, state }) => kind === 'remove' && state === 'done');
+      run.update({
+        state: failure ? 'failed' : 'done',
+        steps: run.operation.steps.map(ended),
+        result: resultOf(run.plan.groups, input.survey, await readSurvey(this.#lab), isRemoved),
+        error: failure && toErrorData(failure.error, formatChange(change)),
+        endedAt: Date.now(),
+      });
+      if (failure) throw failure.error;
+      return run.operation;
+    } finally {
+      this.#running = null;
+    }
+  }
+
+  /**
+   * Finishes a removal that an earlier run had begun. Call it while the lab starts without that node. Resolves with the
+   * node, or with `null` if there is none.
+   */
+  async finishRemoval(options: RunOptions): Promise<NodeName | null> {
+    const members = membersOf(this.#lab.shape());
+    const node = members?.leaving;
+    if (!members || node === undefined) return null;
+    const plan = {
+      change: { kind: 'remove', node } as const,
+      newNode: null,
+      isGone: true,
+      confirm: null,
+      refusal: null,
+    };
+    const nothing = { nodesAfter: nodesOf(members), groups: [], steps: [], notes: [] };
+    await takeOut(new ChangeRun(this.#lab, { ...plan, ...nothing }, options), node);
+    this.#lab.keep(withLeaving(members, null));
+    return node;
+  }
+
+  async #play(run: ChangeRun): Promise<void> {
+    for (const step of run.operation.steps) {
+      run.updateStep(step.id, { state: 'running', startedAt: Date.now() });
+      const evidence = await this.#perform(run, step);
+      run.updateStep(step.id, {
+        state: evidence === null ? 'skipped' : 'done',
+        evidence: evidence ?? '',
+        endedAt: Date.now(),
+      });
+    }
+  }
+
+  /** Resolves with what Jetlab observed, or with `null` if the step was not needed. */
+  async #perform(run: ChangeRun, step: MemberStep): Promise<string | null> {
+    const { change, newNode, isGone } = run.plan;
+    const node = nodeOfChange(change) ?? '';
+    switch (step.kind) {
+      case 'start':
+        return join(run, newNode ?? '');
+      case 'evacuate':
+      case 'move':
+        if (step.request) await run.askMetaLeader(step.request);
+        return 'The meta leader has accepted it.';
+      case 'catch-up': {
+        const evidence = await catchUp(run);
+        return change.kind === 'replace' && !isGone ? ((await this.#moveLatecomers(run)) ?? evidence) : evidence;
+      }
+      case 'step-down':
+        return change.kind === 'balance' ? lead(run, step) : handOver(run, node);
+      case 'remove':
+        await this.#requireNoNewLoss(run, node);
+        return takeOut(run, node);
+      case 'stop':
+        return step.id === 'fence' ? fence(run, node) : retire(run, node);
+    }
+  }
+
+  /** An evacuated server is not closed, so streams that are created meanwhile can be placed on it. */
+  async #moveLatecomers(run: ChangeRun): Promise<string | null> {
+    let evidence: string | null = null;
+    for (let round = 0; round < MAX_ROUNDS; round += 1) {
+      const { groups, steps, isGone } = await this.preview(run.plan.change);
+      if (isGone || groups.length === 0) break;
+      const isOther = ({ id }: { id: string }): boolean => !groups.some((group) => group.id === id);
+      run.update({
+        plan: { ...run.plan, groups: [...run.plan.groups.filter(isOther), ...groups] },
+        moves: [...run.operation.moves.filter(isOther), ...movesOf(groups)],
+      });
+      for (const { kind, request } of steps) {
+        if (request && (kind === 'evacuate' || kind === 'move')) await run.askMetaLeader(request);
+      }
+      evidence = await catchUp(run);
+    }
+    return evidence;
+  }
+
+  /** Throws if removing the node now would lose data that the approved plan did not name. */
+  async #requireNoNewLoss(run: ChangeRun, node: NodeName): Promise<void> {
+    await run.led();
+    const { groups, refusal } = await this.preview({ kind: 'remove', node });
+    const wayOut = `${node} was not removed. Do it again to see what is possible now.`;
+    if (refusal) throw run.failure(String(refusal.details['reason'] ?? refusal.message), wayOut);
+    const approved = new Set(run.plan.groups.filter(losesData).map(({ id }) => id));
+    const endangered = groups.find((group) => losesData(group) && !approved.has(group.id));
+    if (endangered) throw run.failure(`${endangered.label} would lose data now`, wayOut);
+  }
+}
+
+/** Hands the leadership of one group over, and says who leads afterwards. */
+async function lead(run: ChangeRun, { id, request }: MemberStep): Promise<string | null> {
+  const to = run.plan.groups.find((group) => group.id === id)?.candidates[0];
+  const from = (await run.watch(() => true, 0)).groups.get(id)?.leader ?? null;
+  if (request === null || from === null || from === to) return null;
+  await run.send(request, from);
+  const hasNewLeader = (leader: NodeName | null = null): boolean => leader !== null && leader !== from;
+  const { groups } = await run.watch((survey) => hasNewLeader(survey.groups.get(id)?.leader), STEP_DOWN_MS);
+  return `${groups.get(id)?.leader ?? 'No node'} leads.`;
+}
+
+function ended(step: MemberStep): MemberStep {
+  if (step.state === 'running') return { ...step, state: 'failed', endedAt: Date.now() };
+  return step.state === 'waiting' ? { ...step, state: 'skipped' } : step;
+}

@@ -1,0 +1,111 @@
+import { compareVersions } from '#domain/config/config-field.ts';
+import { successorOf } from '#domain/lab/lab-members.ts';
+import { membersOf, regionNodes } from '#domain/lab/lab-shape.ts';
+import type { NodeName } from '#domain/lab/node.ts';
+import type { MemberChange } from '#domain/member/member-change.ts';
+import { nodeOfChange, type PlanInput } from '#domain/member/plan.ts';
+import { groupName, surveyOf, type NodeReport, type Survey, type SurveyedGroup } from '#domain/member/survey.ts';
+import { portsIn } from '../cluster/cluster-layout.ts';
+import { peerIdOf } from '../cluster/peer-id.ts';
+import { jetStreamOn } from '../jetstream/ask-once.ts';
+import { MonitorError, NodeMonitor } from '../monitor/index.ts';
+import type { MemberLab } from './member-lab.ts';
+
+/** Long, because a node that is only slow must not be taken for gone. */
+const ANSWER_MS = 10_000;
+
+/** Asks every running node where the groups of all accounts are. `starting` is that of `SurveyOptions`. */
+export async function readSurvey(lab: MemberLab, starting = 0): Promise<Survey> {
+  const { layout, accountId } = lab.cluster;
+  const reports = await askRunning(lab, async (monitor): Promise<NodeReport> => {
+    const [jsz, { routes }] = await Promise.all([monitor.jsz(), monitor.routez()]);
+    const names = routes.flatMap(({ remote_name }) => remote_name ?? []);
+    return { node: monitor.node, jsz, routes: layout.sites.length > 1 ? null : names };
+  });
+  // Includes the names of removed nodes, because a group can still list them.
+  const last = membersOf(lab.shape())?.lastNumber ?? 0;
+  const known = [...layout.nodes, ...Array.from({ length: last }, (_, i) => `n${i + 1}`)];
+  const names = new Map(known.map((node) => [peerIdOf(node), node]));
+  const size = regionNodes(layout.sites).length;
+  return surveyOf(reports, { size, starting, account: accountId, nameOf: (peer) => names.get(peer) });
+}
+
+/** Reads everything that the plan of a change depends on. */
+export async function readPlanInput(lab: MemberLab, change: MemberChange): Promise<PlanInput> {
+  const members = membersOf(lab.shape());
+  // A replacement starts its new node again if that is down, and the majority may depend on it.
+  const spare = members && change.kind === 'replace' ? successorOf(members, change.node)?.name : undefined;
+  const [survey, versions] = await Promise.all([
+    readSurvey(lab, spare === undefined || isRunning(lab, spare) ? 0 : 1),
+    askRunning(lab, async (monitor) => (await monitor.varz()).version),
+  ]);
+  const node = nodeOfChange(change);
+  const isSilent = node !== null && lab.cluster.layout.nodes.includes(node) && !survey.answering.includes(node);
+  const hidden = isSilent ? await groupsOnlyOn(node, lab, survey) : [];
+  return {
+    shape: lab.shape(),
+    states: lab.cluster.states(),
+    survey: { ...survey, groups: new Map([...survey.groups, ...hidden.map((group) => [group.id, group] as const)]) },
+    version: versions.toSorted(compareVersions)[0] ?? '99.0.0',
+    account: lab.cluster.accountId,
+  };
+}
+
+/** The groups of a silent node that no other node reports: those on its disk, and those that were last seen on it. */
+async function groupsOnlyOn(node: NodeName, lab: MemberLab, survey: Survey): Promise<SurveyedGroup[]> {
+  const { cluster } = lab;
+  const seen = lab.lastSeen?.().filter(({ replicas }) => replicas.includes(node)) ?? [];
+  const stored = [
+    ...seen.map(({ name, replicas }) => ({ account: null, stream: name, consumer: null, replicas: replicas.length })),
+    ...(await cluster.storedAssets(node)).map((asset) => ({
+      ...asset,
+      account: asset.account === cluster.accountId ? null : asset.account,
+    })),
+  ];
+  const existing = await streamNames(lab, survey);
+  return stored.flatMap(({ account, stream, consumer, replicas }): SurveyedGroup[] => {
+    const name = groupName(account, stream, consumer);
+    // The node has missed what was deleted since it went down.
+    const isDeleted =
+      (account === null && existing?.includes(stream) === false) ||
+      (consumer !== null && replicas !== 1 && survey.groups.has(groupName(account, stream, null).id));
+    if (isDeleted || survey.groups.has(name.id)) return [];
+    const last = account === null && consumer === null ? seen.find((item) => item.name === stream) : undefined;
+    const { messages = null, bytes = null } = last ?? {};
+    const counts = { first_seq: 0, last_seq: 0, num_subjects: 0, num_deleted: 0, consumer_count: 0 };
+    const state = messages === null ? null : { ...counts, messages, bytes: bytes ?? 0 };
+    const group = { ...name, replicas: replicas || 1, isDurable: true, tags: [], leader: null, current: [] };
+    return [{ ...group, members: [...(last?.replicas ?? [node])], desired: null, copies: new Map([[node, state]]) }];
+  });
+}
+
+/** The streams of the lab's account that the meta leader knows; `null` if it does not tell all of them. */
+async function streamNames({ cluster }: MemberLab, { meta }: Survey): Promise<string[] | null> {
+  if (meta.leader === null) return null;
+  const api = jetStreamOn(portsIn(cluster.layout.block, meta.leader).directClient, cluster.logins.account);
+  const page = await api.streamNames({ request: 'the names of the streams' }).catch(() => null);
+  const names = page?.streams ?? [];
+  return names.length === page?.total ? names : null;
+}
+
+/** A paused node is not asked, because it would accept the request and never answer. */
+async function askRunning<T>(lab: MemberLab, ask: (monitor: NodeMonitor) => Promise<T>): Promise<T[]> {
+  const { sites, block } = lab.cluster.layout;
+  const running = regionNodes(sites).filter((node) => isRunning(lab, node));
+  const answers = running.map(async (node) => {
+    const monitor = new NodeMonitor({ node, monitorPort: portsIn(block, node).monitor, timeoutMs: ANSWER_MS });
+    try {
+      return [await ask(monitor)];
+    } catch (error) {
+      if (error instanceof MonitorError) return [];
+      throw error;
+    } finally {
+      monitor.close();
+    }
+  });
+  return (await Promise.all(answers)).flat();
+}
+
+function isRunning({ cluster }: MemberLab, node: NodeName): boolean {
+  return ['joining', 'ready'].includes(cluster.node(node).state.at);
+}

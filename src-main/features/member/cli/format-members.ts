@@ -1,0 +1,57 @@
+import type { Style } from '#cli/format/style.ts';
+import { facts } from '#cli/format/table.ts';
+import { formatChange, formatLoadVerdict, formatMembers, formatOutcome, isImpaired } from '#domain/member/format.ts';
+import type { MemberOperation, MemberPlan, PlannedGroup, PlannedStep } from '#domain/member/member-change.ts';
+
+/** The most unremarkable groups that are listed. `--json` has all. */
+const MAX_LISTED = 20;
+
+/** The preview of a change: its groups, its notes and its steps. */
+export function formatPlan(plan: MemberPlan, style: Style): string[] {
+  return [
+    style.strong(`${formatChange(plan.change)}: the lab will have ${plan.nodesAfter.join(', ')}.`),
+    ...formatGroups(plan, style),
+    ...plan.notes,
+    ...(plan.steps.length > 0 ? ['', 'Steps:'] : []),
+    ...plan.steps.flatMap((step, i) => formatStep(`${i + 1}.`, step, style)),
+    ...(plan.confirm === null ? [] : ['', style.bad(`This loses data, so it needs --confirm ${plan.confirm}.`)]),
+  ];
+}
+
+/** What a change will do to each group. */
+export function formatGroups({ groups }: MemberPlan, style: Style): string[] {
+  const isPlain = ({ outcome }: PlannedGroup): boolean => ['moves', 'fills', 'leads'].includes(outcome);
+  return listed(groups, isPlain, (group) => (isPlain(group) ? String : style.bad)(formatOutcome(group)));
+}
+
+/** A step with the command that repeats it. */
+export function formatStep(mark: string, { title, command, request }: PlannedStep, style: Style): string[] {
+  const account = request?.account === 'system' ? '  # in the system account' : '';
+  return [`${mark} ${title}`, ...(command === null ? [] : [style.faint(`   ${command}${account}`)])];
+}
+
+/** The members that the servers report after a change, and the verdict on the load. */
+export function formatOperation({ result, load }: MemberOperation, style: Style): string[] {
+  if (result === null) return [];
+  const { leader, members } = result.meta;
+  return [
+    leader === null
+      ? style.bad('The meta group has no leader.')
+      : `The meta group has ${members.join(', ')}, led by ${leader}.`,
+    ...listed(
+      result.groups,
+      (group) => !isImpaired(group),
+      (group) => (isImpaired(group) ? style.bad : String)(formatMembers(group)),
+    ),
+    ...(load === null ? [] : [(load.missing ? style.bad : String)(formatLoadVerdict(load))]),
+  ];
+}
+
+function listed<T extends { label: string }>(groups: T[], isPlain: (group: T) => boolean, words: (group: T) => string) {
+  const hidden = new Set(groups.filter(isPlain).slice(MAX_LISTED));
+  const shown = groups.filter((group) => !hidden.has(group));
+  return [
+    ...facts(shown.map((group) => [`  ${group.label}`, words(group)])),
+    ...(hidden.size > 0 ? [`  and ${hidden.size} more like these`] : []),
+  ];
+}

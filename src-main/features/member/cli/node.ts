@@ -1,0 +1,109 @@
+import type { Command } from 'commander';
+import { explainArguments } from '#cli/arguments.ts';
+import type { Cli } from '#cli/cli.ts';
+import { askYes } from '#cli/confirm-loss.ts';
+import { valueOf, withLab, type Lab } from '#cli/lab.ts';
+import { commandError } from '#domain/command-errors.ts';
+import { JetlabError, type ErrorData } from '#domain/errors.ts';
+import { losesData } from '#domain/member/format.ts';
+import type { MemberChange, MemberOperation, MemberPlan } from '#domain/member/member-change.ts';
+import { NODE_HELP, nodeOf } from '#features/cluster/cli/node-of.ts';
+import { formatGroups, formatOperation, formatPlan, formatStep } from './format-members.ts';
+
+interface Options {
+  dryRun?: boolean;
+  confirm?: string;
+}
+
+const ON_NODE = {
+  evacuate: 'move the replicas of a node to other nodes while clients work; the node stays',
+  remove: 'take a node out of the cluster for good, and delete its data',
+  replace: 'put a new node in the place of a dead or running one; it takes over its replicas and its address',
+} as const;
+
+/** Defines `jetlab node`, whose subcommands change the members of the running lab. */
+export function memberCommand(node: Command, cli: () => Cli): void {
+  const define = (usage: string, does: string): Command =>
+    node.command(usage).description(does).option('--dry-run', 'show what would move or be lost, and change nothing');
+  const run = (options: Options, read: (lab: Lab) => MemberChange | Promise<MemberChange>): Promise<void> =>
+    withLab(cli(), async (lab) => changeMembers(lab, cli(), await read(lab), options));
+
+  define('add', 'start one more node, with links to all others').action((options: Options) =>
+    run(options, () => ({ kind: 'add' })),
+  );
+
+  for (const kind of ['evacuate', 'remove', 'replace'] as const) {
+    const command = explainArguments(define(`${kind} <node>`, ON_NODE[kind]), NODE_HELP);
+    if (kind !== 'evacuate') command.option('--confirm <node>', 'repeat the name of the node; needed if data is lost');
+    command.action((word: string, options: Options) =>
+      run(options, async (lab) => ({ kind, node: await nodeOf(lab, word) })),
+    );
+  }
+
+  define('move <stream>', 'move one replica of a stream, with its consumers, to another node')
+    .requiredOption('--from <node>', 'the node that has the replica, by name or role')
+    .option('--to <node>', 'the node that gets it (default: the servers choose)')
+    .action((stream: string, options: Options & { from: string; to?: string }) =>
+      run(options, async (lab) => ({
+        kind: 'move',
+        stream,
+        from: await nodeOf(lab, options.from),
+        ...(options.to !== undefined && { to: await nodeOf(lab, options.to) }),
+      })),
+    );
+
+  define('balance', 'spread the leaders of streams and consumers evenly over the nodes').action((options: Options) =>
+    run(options, () => ({ kind: 'balance' })),
+  );
+}
+
+async function changeMembers(lab: Lab, cli: Cli, change: MemberChange, options: Options): Promise<void> {
+  const { out } = cli;
+  const plan = await lab.host.call('member.preview', { change });
+  if (plan.refusal) throw JetlabError.fromData(plan.refusal as ErrorData);
+  if (options.dryRun) return out.answer(plan, (style) => formatPlan(plan, style));
+
+  const remark = (lines: readonly string[]): void => lines.forEach((line) => out.isJson || out.remark(line));
+  remark([...formatGroups(plan, out.style), ...plan.notes]);
+  const confirm = options.confirm ?? (await askForLoss(cli, plan));
+  const earlier = await valueOf(lab, 'member.operation', null);
+  const progress = progressLines(cli);
+  const stop = lab.host.watch('member.operation', null, (operation) => {
+    if (operation === null || operation.id === earlier?.id) return;
+    remark(progress(operation));
+    if (operation.state === 'failed') remark(formatOperation(operation, out.style));
+  });
+  const ended = await lab.host.call('member.change', { change, ...(confirm && { confirm }) }).finally(stop);
+  remark(progress(ended));
+  out.answer(ended, (style) => formatOperation(ended, style));
+}
+
+/** Asks a user at a terminal, if the change loses data. A script must give `--confirm`. @throws JetlabError `not-allowed` */
+async function askForLoss(cli: Cli, { confirm, groups }: MemberPlan): Promise<string | null> {
+  if (confirm === null || (await askYes(cli, 'This loses data. You cannot undo it. Continue?'))) return confirm;
+  const [first, ...others] = groups.filter(losesData).map(({ label }) => label);
+  throw commandError('not-allowed', {
+    reason: `it loses data of ${first}${others.length > 0 ? ` and ${others.length} more` : ''}`,
+    wayOut: `Nothing was changed. To accept the loss, add --confirm ${confirm}.`,
+  });
+}
+
+/** Returns a function that gives the lines for whatever is new in the state of a change. */
+function progressLines({ out: { style } }: Cli): (operation: MemberOperation) => string[] {
+  const printed = new Set<string>();
+  const once = (key: string, lines: string[]): string[] => (printed.has(key) ? [] : (printed.add(key), lines));
+  return ({ steps, moves }) =>
+    steps
+      .filter(({ startedAt }) => startedAt !== null)
+      .flatMap((step, i) => [
+        ...once(step.id, formatStep(`${i + 1}.`, step, style)),
+        ...(step.kind === 'catch-up' ? moves.filter(({ kind }) => kind === 'stream') : []).flatMap((move) =>
+          move.statuses.flatMap(({ description }) =>
+            once(`${move.id} ${description}`, [`   ${move.label}: ${description}`]),
+          ),
+        ),
+        ...(step.endedAt === null || step.state === 'failed'
+          ? []
+          : once(`${step.id} ended`, [`   ${step.evidence || 'Not needed.'}`])),
+      ]);
+}

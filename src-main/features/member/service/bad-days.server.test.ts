@@ -1,0 +1,192 @@
+import { expect, test } from 'vitest';
+import { oldServerProgram, until } from '#broker/testing/index.ts';
+import { shapedLab } from '#core/testing/shaped-lab.ts';
+import { TestCore, testWorkspace } from '#core/testing/test-core.ts';
+import { foundingMembers, withLeaving } from '#domain/lab/lab-members.ts';
+import { Workspace } from '#platform/workspace/workspace.ts';
+import { membersAfter, onLab, pinnedTo } from './testing/member-lab.ts';
+
+const quickLab = (options: Parameters<typeof TestCore.ready>[0] = {}) =>
+  TestCore.ready({ elections: 'quick', ...options });
+
+test('without a spare, the preview and the result say two replicas, and a later node fills the place', async () => {
+  await using lab = await quickLab();
+  const on = onLab(lab);
+  await on.addStream('ORDERS', { num_replicas: 3 });
+
+  const plan = await on.preview({ kind: 'evacuate', node: 'n3' });
+  const evacuated = await on.change({ kind: 'evacuate', node: 'n3' });
+  const removed = await on.change({ kind: 'remove', node: 'n3' });
+  const last = await on.preview({ kind: 'remove', node: 'n2' });
+  const added = await on.change({ kind: 'add' });
+
+  expect(plan.groups.map(({ outcome }) => outcome)).toEqual(['too-few', 'too-few']);
+  expect(membersAfter(evacuated)).toEqual({ meta: 'n1 n2 n3', ORDERS: 'n1 n2', 'ORDERS / c': 'n1 n2' });
+  expect(membersAfter(removed)).toEqual({ meta: 'n1 n2' });
+  expect(last.refusal?.message).toContain('a cluster needs two nodes');
+  expect(membersAfter(added)).toEqual({ meta: 'n1 n2 n4', ORDERS: 'n1 n2 n4', 'ORDERS / c': 'n1 n2 n4' });
+  expect(on.snapshot.value.nodes.map(({ ports }) => ports.client - lab.firstPort)).toEqual([0, 1, 2]);
+  expect(await on.messagesOf('ORDERS')).toBe(20);
+});
+
+test('when the spare dies in the middle, the old node stays, and the same command finishes the work', async () => {
+  await using lab = await quickLab();
+  const on = onLab(lab);
+  await on.addStream('ORDERS', { num_replicas: 3 });
+  await on.addStream('ONE', pinnedTo('n3'));
+  const change = { kind: 'replace', node: 'n3' } as const;
+
+  const first = on.change(change).catch((error: unknown) => error);
+  const isMoving = () =>
+    on.operation.value?.steps.some(({ kind, state }) => kind === 'catch-up' && state === 'running');
+  await until('the replicas move', isMoving, { everyMs: 1 });
+  await expect(on.change({ kind: 'add' })).rejects.toMatchObject({ code: 'member-change-running' });
+  await lab.call('node.kill', { node: 'n4' });
+
+  expect(await first).toMatchObject({ code: 'member-change-failed', message: expect.stringContaining('n4') as string });
+  expect(on.operation.value).toMatchObject({ state: 'failed' });
+  expect(on.names()).toEqual(['n1', 'n2', 'n3', 'n4']);
+  expect(membersAfter(await on.change(change))).toMatchObject({ meta: 'n1 n2 n4' });
+  expect([await on.messagesOf('ORDERS'), await on.messagesOf('ONE')]).toEqual([20, 20]);
+});
+
+test('without a quorum nothing changes, and no removal may take the quorum away', async () => {
+  await using lab = await quickLab();
+  const on = onLab(lab);
+
+  await lab.call('node.kill', { node: 'n3' });
+  const living = await on.preview({ kind: 'remove', node: 'n2' });
+  const dead = await on.preview({ kind: 'evacuate', node: 'n3' });
+  await lab.call('node.kill', { node: 'n2' });
+
+  expect(living.refusal?.message).toContain('only 1 of the remaining 2 nodes would run');
+  expect(dead.refusal?.help).toContain('jetlab node replace n3');
+  for (const change of [{ kind: 'add' }, { kind: 'replace', node: 'n3' }, { kind: 'remove', node: 'n3' }] as const) {
+    await expect(on.change(change, 'n3')).rejects.toThrow('the meta group has no majority');
+  }
+  expect(on.names()).toEqual(['n1', 'n2', 'n3']);
+});
+
+test('the meta leader is removed while it runs, and the next one is replaced right after its death', async () => {
+  await using lab = await quickLab();
+  const on = onLab(lab);
+  await on.addStream('ORDERS', { num_replicas: 3 });
+  await on.change({ kind: 'add' });
+
+  const first = await on.leaderOf('meta');
+  const removed = await on.change({ kind: 'remove', node: first });
+  const second = removed.result?.meta.leader ?? '';
+  await lab.call('node.kill', { node: second });
+  const replaced = await on.change({ kind: 'replace', node: second });
+
+  const left = ['n1', 'n2', 'n3', 'n4', 'n5'].filter((node) => node !== first && node !== second).join(' ');
+  expect(removed.steps.find(({ kind }) => kind === 'step-down')?.state).toBe('done');
+  expect(membersAfter(replaced)).toMatchObject({ meta: left, ORDERS: left });
+  expect(await on.messagesOf('ORDERS')).toBe(20);
+  expect(lab.topic('fault.injections', null).value.filter(({ endedAt }) => endedAt === null)).toEqual([]);
+  await lab.waitForLab('the lab is ready', ({ phase }) => phase === 'ready');
+});
+
+test('the only copy on a dead node is named and asked for, also when the meta leader has never met the node', async () => {
+  await using lab = await quickLab();
+  const on = onLab(lab);
+  await on.addStream('ONE', pinnedTo('n3'));
+  await on.addStream('MEMORY', { ...pinnedTo('n3'), storage: 'memory' });
+  await lab.call('lab.lookAgain', null);
+  await lab.call('node.kill', { node: 'n3' });
+  for (const node of ['n1', 'n2']) await lab.call('node.restart', { node });
+  await lab.waitForLab('a meta leader', ({ meta, nodes }) => meta.leader !== null && nodes[1]?.state.at === 'ready');
+  const change = { kind: 'replace', node: 'n3' } as const;
+
+  const plan = await on.preview(change);
+  await expect(on.change(change)).rejects.toMatchObject({ code: 'confirmation-mismatch' });
+  const done = await on.change(change, 'n3');
+
+  expect(plan.groups.map(({ label, outcome }) => `${label} ${outcome}`)).toEqual([
+    'MEMORY lost',
+    'ONE lost',
+    'ONE / c lost',
+  ]);
+  expect(done.result?.groups.find(({ label }) => label === 'ONE')).toMatchObject({ isLost: true, members: ['n4'] });
+  expect(await on.messagesOf('ONE')).toBe(0);
+});
+
+test('a node that is cut off, and one that is paused, count as gone; their faults end with them', async () => {
+  await using lab = await shapedLab(5);
+  const on = onLab(lab);
+  const faults = lab.topic('fault.injections', null);
+  await on.addStream('ORDERS', { num_replicas: 5 });
+
+  await lab.call('fault.inject', { recipe: { kind: 'link.cut', link: { around: { by: 'node', node: 'n2' } } } });
+  await until('the cut is proved', () => faults.value.every(({ proof }) => proof.state === 'proved'));
+  const cut = await on.change({ kind: 'replace', node: 'n2' });
+  await lab.call(process.platform === 'win32' ? 'node.kill' : 'node.pause', { node: 'n4' });
+  const paused = await on.change({ kind: 'replace', node: 'n4' });
+
+  expect([cut.plan.isGone, paused.plan.isGone]).toEqual([true, true]);
+  expect(membersAfter(paused)).toMatchObject({ meta: 'n1 n3 n5 n6 n7', ORDERS: 'n1 n3 n5 n6 n7' });
+  expect(faults.value.filter(({ endedAt }) => endedAt === null)).toEqual([]);
+  await lab.waitForLab('ten routes', ({ links }) => links.filter(({ route }) => route === 'connected').length === 10);
+});
+
+test('a removal that had begun when Jetlab ended is finished by the next start', async () => {
+  const { path, remove } = testWorkspace();
+  using _ = { [Symbol.dispose]: remove };
+  {
+    await using before = await quickLab({ workspace: path });
+    await onLab(before).addStream('ORDERS', { num_replicas: 3 });
+  }
+  const workspace = Workspace.open(path);
+  workspace.setup.write('size', withLeaving(foundingMembers(3), 'n1'));
+  workspace.close();
+
+  await using lab = await quickLab({ workspace: path });
+  const on = onLab(lab);
+
+  expect(on.snapshot.value.notices.map(({ text }) => text)).toEqual([expect.stringContaining('removal of n1')]);
+  expect(membersAfter(await on.change({ kind: 'add' }))).toMatchObject({ meta: 'n2 n3 n4', ORDERS: 'n2 n3 n4' });
+  expect(await on.messagesOf('ORDERS')).toBe(20);
+});
+
+test('the persistent data keeps its nodes while the members of an ephemeral lab change', async () => {
+  await using lab = await quickLab();
+  const on = onLab(lab);
+  await on.addStream('ORDERS', { num_replicas: 3 });
+
+  await lab.call('lab.setPersistence', { persistence: 'ephemeral' });
+  await on.change({ kind: 'replace', node: 'n1' });
+  await lab.call('lab.setPersistence', { persistence: 'persistent' });
+
+  expect(on.names()).toEqual(['n1', 'n2', 'n3']);
+  expect(await on.messagesOf('ORDERS')).toBe(20);
+});
+
+test('a single server is told to become a cluster first', async () => {
+  await using lab = await shapedLab(1);
+
+  await expect(onLab(lab).change({ kind: 'add' })).rejects.toMatchObject({
+    code: 'member-change-impossible',
+    help: expect.stringContaining('jetlab resize 3') as string,
+  });
+});
+
+test('nats-server 2.10 replaces a running and a dead node, and says why it cannot balance', async ({ skip }) => {
+  const old = await oldServerProgram();
+  if ('absent' in old) return skip(old.absent);
+  await using lab = await quickLab({ env: { ...process.env, JETLAB_NATS_SERVER: old.path } });
+  const on = onLab(lab);
+  await on.addStream('ORDERS', { num_replicas: 3 });
+  await on.addStream('ONE', pinnedTo('n1'));
+
+  const alone = await on.preview({ kind: 'evacuate', node: 'n2' });
+  const living = await on.change({ kind: 'replace', node: 'n1' });
+  await lab.call('node.kill', { node: 'n2' });
+  const dead = await on.change({ kind: 'replace', node: 'n2' });
+
+  expect(alone.groups.map(({ outcome }) => outcome)).toEqual(['stays', 'stays']);
+  expect(living.plan.notes.join(' ')).toContain('Jetlab moves each stream by itself');
+  expect(membersAfter(living)).toMatchObject({ meta: 'n2 n3 n4', ONE: 'n4', ORDERS: 'n2 n3 n4' });
+  expect(membersAfter(dead)).toMatchObject({ meta: 'n3 n4 n5', ORDERS: 'n3 n4 n5' });
+  expect([await on.messagesOf('ORDERS'), await on.messagesOf('ONE')]).toEqual([20, 20]);
+  expect((await on.preview({ kind: 'balance' })).refusal?.message).toContain('2.11');
+});

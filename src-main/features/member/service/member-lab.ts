@@ -1,0 +1,33 @@
+import type { MemberLab } from '#broker/member/index.ts';
+import { withoutMember } from '#domain/lab/lab-members.ts';
+import { isChanged } from '#domain/lab/lab-shape.ts';
+import type { LabService } from '#features/cluster/service/lab-service.ts';
+import { requireMemory } from '#features/cluster/service/require-memory.ts';
+import { removeFolder } from '#features/cluster/service/storage.ts';
+import type { SeenStream } from '#platform/workspace/lab-store.ts';
+
+/** The running lab, as a change of members uses it. @throws JetlabError `lab-not-running` */
+export function memberLab(lab: LabService, lastSeen: () => readonly SeenStream[]): MemberLab {
+  const { status, programs } = lab;
+  return {
+    cluster: lab.run.cluster,
+    shape: () => status.shape,
+    keep: (members) => lab.shapes.keepMembers(members),
+    lastSeen,
+    prepare: async (node, replacing) => {
+      requireMemory(status.allNodes.length + 1, 1);
+      // A replacement runs the version of the node that it replaces.
+      if (replacing !== undefined) programs.inherit(node, replacing);
+      await programs.find(programs.wanted(node));
+    },
+  };
+}
+
+/** Before a start: leaves out a node whose removal had begun when Jetlab ended. The servers may have removed it. */
+export async function dropLeaving(lab: LabService): Promise<void> {
+  const { shape, allNodes } = lab.status;
+  if (!isChanged(shape) || shape.leaving === undefined || !allNodes.includes(shape.leaving)) return;
+  const store = lab.storage.storeDir(shape.leaving);
+  await Promise.all([store, `${store}.copy`].map(removeFolder));
+  lab.shapes.use(withoutMember(shape, shape.leaving, allNodes));
+}

@@ -1,0 +1,57 @@
+import { jetstream, jetstreamManager, type StreamConfig } from '@nats-io/jetstream';
+import { connect } from '@nats-io/transport-node';
+import { until } from '#broker/testing/index.ts';
+import type { TestCore } from '#core/testing/test-core.ts';
+import type { MemberChange, MemberOperation } from '#domain/member/member-change.ts';
+
+/** A lab as the tests of changing members use it. Clients connect only to the address that the lab had first. */
+export function onLab(lab: TestCore) {
+  const snapshot = lab.topic('lab.snapshot', null);
+  const groups = lab.topic('raft.groups', null);
+  const operation = lab.topic('member.operation', null);
+  const client = async () => {
+    const connection = await connect({ servers: `127.0.0.1:${snapshot.value.ports.base}` });
+    const [js, manager] = [jetstream(connection), await jetstreamManager(connection, { checkAPI: false })];
+    return { js, manager, server: connection.info?.server_name, [Symbol.asyncDispose]: () => connection.close() };
+  };
+  const group = (id: string) => groups.value.find((item) => item.id === id);
+  return {
+    snapshot,
+    operation,
+    client,
+    names: () => snapshot.value.nodes.map(({ name }) => name),
+    change: (change: MemberChange, confirm?: string): Promise<MemberOperation> =>
+      lab.call('member.change', { change, ...(confirm && { confirm }) }),
+    preview: (change: MemberChange) => lab.call('member.preview', { change }),
+    leaderOf: (id: string) => until(`a leader of ${id}`, () => group(id)?.leader),
+    membersOf: (id: string) => group(id)?.members.map(({ node }) => node),
+
+    /** Creates a stream on the subject of its name, with a durable consumer `c` and some messages. */
+    async addStream(name: string, config: Partial<StreamConfig>, messages = 20, bytes = 16): Promise<void> {
+      await using app = await client();
+      await app.manager.streams.add({ name, subjects: [name], ...config });
+      await app.manager.consumers.add(name, { durable_name: 'c', ack_policy: 'explicit' });
+      for (let i = 0; i < messages; i += 1) await app.js.publish(name, new Uint8Array(bytes));
+      await until(`the list has ${name}`, () => group(`consumer/${name}/c`)?.leader);
+    },
+
+    /** The messages of a stream, as its leader tells an application. */
+    async messagesOf(name: string): Promise<number> {
+      await using app = await client();
+      const read = () => app.manager.streams.info(name).catch(() => null);
+      return (await until(`${name} answers`, async () => read().then((info) => (info?.cluster?.leader ? info : null))))
+        .state.messages;
+    },
+  };
+}
+
+/** The members of each group in the result of a change, by its label. */
+export function membersAfter({ result }: MemberOperation): Record<string, string> {
+  const groups = result?.groups.map(({ label, members }) => [label, members.join(' ')]) ?? [];
+  return Object.fromEntries([['meta', result?.meta.members.join(' ')], ...groups]);
+}
+
+/** The placement that keeps a stream on one node. */
+export function pinnedTo(node: string): Partial<StreamConfig> {
+  return { placement: { cluster: '', tags: [`node:${node}`] } };
+}

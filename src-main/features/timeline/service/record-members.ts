@@ -1,0 +1,75 @@
+import type { Actor } from '#domain/lab/node.ts';
+import { streamGroupId } from '#domain/lab/raft-view.ts';
+import { formatChange, formatLoadVerdict, formatResult, isImpaired } from '#domain/member/format.ts';
+import type { MemberOperation, MemberPlan } from '#domain/member/member-change.ts';
+import { nodeOfChange } from '#domain/member/plan.ts';
+import type { Journal } from '#platform/workspace/journal.ts';
+import { byWords } from '../model/format-actor.ts';
+import type { Recorder } from './recorder.ts';
+
+/** Adds a change of the lab's members to the timeline. Call the returned function when the change has ended. */
+export function recordMemberChange(
+  recorder: Recorder,
+  journal: Journal,
+  { plan, startedAt }: MemberOperation,
+  by: Actor,
+): (ended: MemberOperation) => void {
+  const { change, isGone, newNode, groups } = plan;
+  const attempt = formatChange(change);
+  const started = `${attempt}, started${byWords(by)}.`;
+  const node = nodeOfChange(change);
+  const facts = {
+    // The nodes that give up leaders or clients. One that is gone did so before, for a reason of its own.
+    nodes: isGone ? '' : (node ?? ''),
+    newNode,
+    ...(change.kind === 'balance' && { groups: groups.map(({ id }) => id).join(' ') }),
+  };
+  const { id } = recorder.add({
+    lane: 'actions',
+    kind: `member.${change.kind}`,
+    at: startedAt,
+    open: true,
+    title: attempt,
+    text: started,
+    actor: by,
+    node: node ?? newNode,
+    group: change.kind === 'move' ? streamGroupId(change.stream) : null,
+    facts,
+  });
+  const entry = journal.begin({
+    notice: `Jetlab stopped during “${attempt}”. \`jetlab groups\` shows where the replicas are. To finish it, do it again.`,
+  });
+  return ({ endedAt, result, load, error }) => {
+    entry[Symbol.dispose]();
+    const isLoss = (result?.groups.some(({ isLost }) => isLost) ?? false) || (load?.missing ?? 0) > 0;
+    const isWhole = error === null && !isLoss && !result?.groups.some(isImpaired);
+    recorder.change(id, {
+      open: false,
+      endedAt: endedAt ?? Date.now(),
+      title: error === null ? titleOf(plan) : `${attempt}: not finished`,
+      text: [started, error?.message, result && formatResult(result), load && formatLoadVerdict(load)]
+        .filter(Boolean)
+        .join(' '),
+      // `late` would mark it as a refused action, which causes nothing.
+      severity: isWhole ? 'info' : 'down',
+      facts: { ...facts, members: result?.meta.members.join(' ') ?? '', ...load },
+    });
+  };
+}
+
+function titleOf({ change, newNode }: MemberPlan): string {
+  switch (change.kind) {
+    case 'add':
+      return `${newNode} added`;
+    case 'evacuate':
+      return `${change.node} evacuated`;
+    case 'remove':
+      return `${change.node} removed`;
+    case 'replace':
+      return `${change.node} replaced by ${newNode}`;
+    case 'move':
+      return `${change.stream} moved off ${change.from}`;
+    case 'balance':
+      return 'Leaders balanced';
+  }
+}
