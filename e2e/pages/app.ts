@@ -15,9 +15,9 @@ export type Screen =
   | 'KV'
   | 'Objects'
   | 'Requests'
-  | 'Lab'
+  | 'Learn'
   | 'Monitor'
-  | 'Connections'
+  | 'Connect'
   | 'Settings';
 
 /** The window: everything around the present screen. */

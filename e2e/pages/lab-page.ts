@@ -3,7 +3,7 @@ import { expect, type Locator, type Page } from '@playwright/test';
 /** A run elects, restarts a server, waits for it and reads every replica back. */
 export const VERDICT_TIMEOUT_MS = 180_000;
 
-/** The Lab screen: the files of experiments, the running one, and its verdict. */
+/** The Learn screen: the files of experiments, the running one, and its verdict. */
 export class LabPage {
   readonly #page: Page;
 
@@ -40,10 +40,10 @@ export class LabPage {
     return this.#page.locator('dl[aria-label="Figures of the run"] > div').filter({ hasText: label }).locator('dd');
   }
 
-  /** Opens one of the lists of the Lab from any screen. */
+  /** Opens one of the lists of the Learn screen from any screen. */
   async open(list: 'Lessons' | 'Experiments' | 'Runs'): Promise<void> {
-    await this.#page.getByRole('navigation', { name: 'Screens' }).getByRole('link', { name: 'Lab' }).click();
-    const lists = this.#page.getByRole('navigation', { name: 'Lab' });
+    await this.#page.getByRole('navigation', { name: 'Screens' }).getByRole('link', { name: 'Learn' }).click();
+    const lists = this.#page.getByRole('navigation', { name: 'Learn' });
     await lists.getByRole('link', { name: list }).click();
     await expect(lists.getByRole('link', { name: list })).toHaveAttribute('aria-current', 'page');
   }

@@ -39,7 +39,7 @@ steps:
     id: lose
     title: Lose one publish of each
     text: |
-      Both programs are listed under the stage. In the menu **Trip** of each, choose **Lose the next publish**.
+      Both programs are listed below the nodes. In the menu **Trip** of each, choose **Lose the next publish**.
     point: cluster.programs
     until:
       all:

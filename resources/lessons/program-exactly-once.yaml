@@ -32,7 +32,7 @@ steps:
     id: lose
     title: Lose one ack of each
     text: |
-      Two publishers are listed under the stage. Both retry, and only `careful-publisher` sets `Nats-Msg-Id`. In the menu **Trip** of
+      Two publishers are listed below the nodes. Both retry, and only `careful-publisher` sets `Nats-Msg-Id`. In the menu **Trip** of
       each, choose **Store it, and lose its ack**.
     point: cluster.programs
     until:

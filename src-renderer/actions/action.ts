@@ -84,7 +84,7 @@ export function availability<C>(action: Action<C>, context: C, world: World): tr
     return 'Only the lab has this. Choose Local cluster at the top of the window.';
   }
   if (site?.kind === 'remote' && !site.connection.mayChange && !action.worksInPast && !action.reads) {
-    return `Jetlab may only read from ${site.connection.label}. You can change this on the Connections screen.`;
+    return `Jetlab may only read from ${site.connection.label}. You can change this under Connect > Other clusters.`;
   }
   const version = world.lab?.program?.version;
   if (action.since !== undefined && version !== undefined && compareVersions(version, action.since) < 0) {

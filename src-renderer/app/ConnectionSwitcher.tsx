@@ -41,19 +41,25 @@ export function ConnectionSwitcher() {
           {connection === null ? <LabAddresses /> : <RemoteFacts />}
           {connection === null && <Slot name="lab.more" onDone={close} />}
           <Others />
-          <Button
-            icon="plug"
-            onPress={() => {
-              close();
-              navigate('/connections');
-            }}
-          >
-            {connection === null ? 'Connect an application' : 'All connections'}
-          </Button>
+          <div className="line">
+            {connection === null && (
+              <Button icon="plug" onPress={() => go('/connections', close)}>
+                Connect my program
+              </Button>
+            )}
+            <Button icon="cluster" onPress={() => go('/connections/clusters', close)}>
+              Other clusters
+            </Button>
+          </div>
         </>
       )}
     </Popover>
   );
+}
+
+function go(path: string, close: () => void): void {
+  close();
+  navigate(path);
 }
 
 function LabAddresses() {

@@ -8,7 +8,7 @@ import { BarLinks } from '#renderer/ui/BarLinks.tsx';
 const lists = OPTIONAL_FEATURES.flatMap(({ labLists = [] }) => labLists).toSorted((a, b) => a.order - b.order);
 
 /**
- * The Lab screen: the lists that features contribute, such as lessons at `/lab/lessons`. The first list has `/lab`
+ * The Learn screen: the lists that features contribute, such as lessons at `/lab/lessons`. The first list has `/lab`
  * itself.
  */
 export function LabScreen() {
@@ -19,7 +19,7 @@ export function LabScreen() {
   if (current === undefined) return null;
   const tabs = (
     <BarLinks
-      label="Lab"
+      label="Learn"
       onGo={navigate}
       links={lists.map((list, at) => ({
         to: at === 0 ? '/lab' : `/lab/${list.name}`,

@@ -16,7 +16,7 @@ const hasLists = OPTIONAL_FEATURES.some((app) => app.labLists);
 
 const lab: Screen = {
   path: 'lab',
-  title: 'Lab',
+  title: 'Learn',
   icon: 'lab',
   keys: 'Mod+7',
   at: 'top',
@@ -55,7 +55,7 @@ const all: readonly Screen[] = [
     also: ['new-bucket', 'edit-bucket'],
   },
   { path: 'objects', title: 'Objects', icon: 'objects', keys: 'Mod+6', at: 'top', component: ObjectsScreen },
-  // The Lab screen exists only if a feature contributes a list.
+  // The Learn screen exists only if a feature contributes a list.
   ...(hasLists ? [lab] : []),
   {
     path: 'monitor',
@@ -66,7 +66,7 @@ const all: readonly Screen[] = [
     component: MonitorScreen,
     badge: HealthBadge,
   },
-  { path: 'connections', title: 'Connections', icon: 'plug', keys: 'Mod+9', at: 'foot', component: ConnectionsScreen },
+  { path: 'connections', title: 'Connect', icon: 'plug', keys: 'Mod+9', at: 'foot', component: ConnectionsScreen },
   { path: 'settings', title: 'Settings', icon: 'settings', keys: 'Mod+,', at: 'foot', component: SettingsScreen },
 ];
 

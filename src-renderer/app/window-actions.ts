@@ -107,9 +107,10 @@ export const goToScreens = screens.map((screen) =>
 export const goToLists = (
   [
     ['/monitor/logs', 'monitor', 'Logs of the nodes'],
-    ['/monitor/connections', 'monitor', 'Connections of clients'],
+    ['/monitor/connections', 'monitor', 'Clients and their connections'],
     ['/monitor/configuration', 'monitor', 'Configuration of the nodes'],
     ['/connections/listeners', 'plug', 'Listeners for WebSocket, MQTT, containers and other devices'],
+    ['/connections/clusters', 'plug', 'Connections to other clusters'],
     ['/connections/logins', 'lock', 'Logins, users and permissions of the lab'],
     ...OPTIONAL_FEATURES.flatMap(({ routes = [] }) => routes),
   ] as const

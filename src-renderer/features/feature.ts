@@ -27,7 +27,7 @@ export interface Screen {
 }
 
 /**
- * A list that a feature adds to the Lab screen, such as its lessons. Its path is `/lab/` and its name; the first list
+ * A list that a feature adds to the Learn screen, such as its lessons. Its path is `/lab/` and its name; the first list
  * is also shown at `/lab`.
  */
 export interface LabList {

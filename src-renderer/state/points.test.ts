@@ -7,7 +7,7 @@ const sources = Object.values(files).join('\n');
 const hasDesigner = Object.keys(files).some((path) => path.startsWith('../features/design/'));
 const names = Object.keys(POINTS).filter((name) => hasDesigner || !name.startsWith('designer.'));
 
-/** Marks that contain a name: a list of the Lab, a screen, a tab of a stream, a node, a link. */
+/** Marks that contain a name: a list of the Learn screen, a screen, a tab of a stream, a node, a link. */
 const MADE = [/^lab\./, /^rail\./, /^stream\.(overview|messages|consumers|config)$/, /^link\./, /^node\./];
 
 test('every point exists on a screen', () => {

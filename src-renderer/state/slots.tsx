@@ -23,6 +23,8 @@ export interface SlotProps {
    */
   'steps.more': object;
   'failover.more': object;
+  /** The button of the first step "Draw a system". Without it, that step is not offered. */
+  'steps.draw': { onDone: () => void };
   /** A row below every screen. */
   'screen.below': object;
   /** After the name of the lab, at the top of the window. */
@@ -61,6 +63,10 @@ export function fillSlots(slots: Partial<Slots>): void {
 export function Slot<K extends keyof SlotProps>({ name, ...props }: { name: K } & SlotProps[K]) {
   const part = filled[name] as ComponentType<object> | undefined;
   return part === undefined ? null : createElement(part, props);
+}
+
+export function isSlotFilled(name: keyof SlotProps): boolean {
+  return name in filled;
 }
 
 export async function completionsOfApps(host: HostClient, typed: string): Promise<Completion[]> {

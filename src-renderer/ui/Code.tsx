@@ -26,9 +26,9 @@ export function Code({ label, text, wrap = false }: CodeProps) {
   );
 }
 
-/** Keeps each word on one line: browsers would break an option after its hyphens. */
+/** Keeps each word, and each URL of a list, on one line: browsers would break an option after its hyphens. */
 function words(text: string) {
-  return text.split(/(\s+)/).map((part, index) =>
+  return text.split(/(?<=[\s,])(?=\S)|(?<=\S)(?=\s)/).map((part, index) =>
     part.trim() === '' ? (
       part
     ) : (

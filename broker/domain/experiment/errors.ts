@@ -30,7 +30,7 @@ const catalogue = {
       d.needs === 'tls'
         ? 'The experiment needs a lab that encrypts connections.'
         : 'The experiment changes a password, and the users of this lab have credentials files.',
-    help: `Change the lab under Connections > Logins, or with \`jetlab access mode users${d.needs === 'tls' ? ' --encryption tls' : ''}\`.`,
+    help: `Change the lab under Connect > Logins, or with \`jetlab access mode users${d.needs === 'tls' ? ' --encryption tls' : ''}\`.`,
   }),
   'report-unreadable': (d: { name: string; reason: string }) => ({
     message: `Jetlab cannot verify ${d.name}: ${d.reason}.`,

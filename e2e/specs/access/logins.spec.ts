@@ -9,7 +9,7 @@ test('a user edits logins as a table, asks what they allow, and connects with a 
 }, info) => {
   const { page } = app;
   await app.ready();
-  await app.open('Connections');
+  await app.open('Connect');
   await page.getByRole('link', { name: 'Logins' }).click();
 
   await test.step('by keys: a new row has the focus, and a removed one takes its permissions with it', async () => {

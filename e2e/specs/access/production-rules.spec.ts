@@ -34,7 +34,7 @@ test('a user sets limits, meets them in the wizard, and reads why a login was re
   });
 
   await test.step('a callout without a service refuses a login, and says so', async () => {
-    await app.open('Connections');
+    await app.open('Connect');
     await page.getByRole('link', { name: 'Logins' }).click();
     await page.getByRole('switch', { name: 'Ask my service' }).press('Space');
     await page.getByRole('button', { name: 'Save logins' }).click();

@@ -9,9 +9,9 @@ const SCREENS: Screen[] = [
   'KV',
   'Objects',
   'Requests',
-  'Lab',
+  'Learn',
   'Monitor',
-  'Connections',
+  'Connect',
   'Settings',
 ];
 /** Colours do not change with the size: one theme is enough for the second. */

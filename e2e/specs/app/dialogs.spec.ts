@@ -54,7 +54,7 @@ async function visit(page: Page, path: string): Promise<void> {
 
 /** Connects a NATS client to the address that the window shows. */
 async function connectTo(app: App) {
-  await app.open('Connections');
+  await app.open('Connect');
   const address = /nats:\/\/127\.0\.0\.1:\d+/;
   const shown = await app.page.getByText(address).first().innerText();
   return connect({ servers: address.exec(shown)?.[0] ?? '' });
@@ -131,7 +131,7 @@ test('Enter does what the main button says, and a menu closes by Esc after its o
   await page.keyboard.type('connect');
   await expect(app.palette.getByRole('option').first()).toHaveAccessibleName(/^Connect an application/);
   await page.keyboard.press('Enter');
-  await expect(page.getByRole('main', { name: 'Connections' })).toBeVisible();
+  await expect(page.getByRole('main', { name: 'Connect' })).toBeVisible();
 
   // Typing replaces a name that is proposed.
   await app.command('new design');

@@ -7,7 +7,7 @@ test('a lecture is edited by keys alone, and does not replace another one that h
   const button = (name: string) => page.getByRole('main').getByRole('button', { name, exact: true });
   const open = page.getByRole('navigation', { name: 'Lectures' }).locator('[aria-current]');
   const fileOf = (id: string) => readFile(join(lab.workspace, 'lectures', `${id}.yaml`), 'utf8');
-  await app.open('Lab');
+  await app.open('Learn');
   await page.getByRole('link', { name: /^Lectures/ }).press('Enter');
   for (const title of ['My lecture', 'My lecture (2)']) {
     await button('New lecture').press('Enter');

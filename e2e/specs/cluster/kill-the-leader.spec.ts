@@ -53,7 +53,7 @@ test('a user kills the leader of a stream under load and sees the election and t
   await app.page.getByRole('button', { name: 'Save for a slide' }).click();
   await app.page.getByRole('menuitem', { name: /GIF/ }).click();
   expect((await readFile(await (await clip).path())).subarray(0, 6).toString()).toBe('GIF89a');
-  await app.page.getByRole('link', { name: 'Stage', exact: true }).click();
+  await app.page.getByRole('link', { name: 'Topology', exact: true }).click();
 
   await app.open('Streams');
   await app.page.getByRole('row', { name: /ORDERS/ }).press('Enter');

@@ -79,7 +79,7 @@ test('a user opens a context of the nats command line, and copies a stream into 
   });
 
   await test.step('an address makes a connection, which is tested before it is saved', async () => {
-    await app.open('Connections');
+    await app.open('Connect');
     await page.getByRole('button', { name: 'New connection' }).click();
     await page.getByLabel('Address').fill(`nats://ann:s3cret@127.0.0.1:${server.clientPort}`);
     await page.getByLabel('Name', { exact: true }).fill('My shop');
@@ -91,7 +91,7 @@ test('a user opens a context of the nats command line, and copies a stream into 
   });
 
   await test.step('a read-only connection refuses changes and says why', async () => {
-    await app.open('Connections');
+    await app.open('Connect');
     await expect(page.getByText('Jetlab cannot read /gone.creds: the file does not exist.')).toBeVisible();
     await page.getByRole('button', { name: 'Make shop read-only' }).click();
     await expect(page.getByRole('button', { name: 'Allow changes on shop' })).toBeVisible();

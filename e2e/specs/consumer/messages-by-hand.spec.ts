@@ -8,7 +8,7 @@ import { meetsAA } from '../../pages/meets-aa.ts';
 
 /** Connects a client, like an application, to the address that Jetlab shows. */
 async function applicationOf(app: App): Promise<NatsConnection> {
-  await app.open('Connections');
+  await app.open('Connect');
   const address = await app.page
     .getByText(/nats:\/\/127\.0\.0\.1:\d+/)
     .first()

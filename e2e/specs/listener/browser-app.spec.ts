@@ -13,7 +13,7 @@ test('a user opens WebSocket, and the sample runs in a page of an allowed origin
 }, info) => {
   const { page } = app;
   await app.ready();
-  await app.open('Connections');
+  await app.open('Connect');
   await page.getByRole('link', { name: 'Browsers and devices' }).click();
   const section = page.getByRole('region', { name: 'WebSocket', exact: true });
   await section.getByRole('heading').click();

@@ -5,7 +5,7 @@ import { expect, test } from '../../fixtures.ts';
 test('a user types a JSON payload, sends it with Ctrl Enter, and finds the draft again @everyday', async ({ app }) => {
   await app.ready();
   const { page } = app;
-  await app.open('Connections');
+  await app.open('Connect');
   const address = /nats:\/\/127\.0\.0\.1:\d+/.exec(
     await page
       .getByText(/nats:\/\/127\.0\.0\.1:\d+/)

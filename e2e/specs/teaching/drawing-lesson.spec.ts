@@ -13,7 +13,7 @@ test('a learner draws, plays and breaks a system by hand, as the lesson says', a
     await expect(lesson.step(title)).toBeVisible();
   };
   await app.ready();
-  await app.open('Lab');
+  await app.open('Learn');
   await lesson.row(TITLE).click();
   await lesson.begin.click();
   await expect(lesson.step('Draw a publisher')).toBeVisible();

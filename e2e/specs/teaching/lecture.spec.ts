@@ -30,7 +30,7 @@ test('a lecture runs by a clicker alone, and the class guesses on a page of its 
   const { page } = app;
   const lecture = new LecturePage(page);
   await app.ready();
-  await app.open('Lab');
+  await app.open('Learn');
   await page.getByRole('link', { name: /^Lectures/ }).click();
   // The list of lessons has a button of the same name.
   await expect(page.getByRole('link', { name: /^Lectures/ })).toHaveAttribute('aria-current', 'page');
@@ -71,7 +71,7 @@ test('a lecture runs by a clicker alone, and the class guesses on a page of its 
     })
     .toBe(true);
   await page.keyboard.press('ControlOrMeta+Shift+p');
-  await app.open('Lab');
+  await app.open('Learn');
   await lecture.open('Two scenes');
   await page.getByRole('button', { name: 'Show the presenter panel' }).click();
   await lecture.canPress('Ask the question');

@@ -11,7 +11,7 @@ for (const title of ['What happens when a broker dies', 'Delivery guarantees by 
     await app.ready();
     for (let time = 1; time <= TIMES; time += 1) {
       const startedAt = Date.now();
-      await app.open('Lab');
+      await app.open('Learn');
       await lecture.open(title);
       await lecture.begin(title);
 

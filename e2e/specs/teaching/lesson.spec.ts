@@ -47,7 +47,7 @@ test('a user leaves and finishes a lesson with a wrong prediction, and the lab i
   test.slow();
   const { lesson, page } = app;
   await app.ready();
-  await app.open('Lab');
+  await app.open('Learn');
 
   // Jetlab refuses a file with an error, names the line and the reason, and imports nothing.
   await lesson.import('counts.yaml', LESSON.replace('stream: LAB_COUNT, atLeast', 'stream: ORDERS, atLeast'));
@@ -78,7 +78,7 @@ test('a user leaves and finishes a lesson with a wrong prediction, and the lab i
   await expect(lesson.step('Publish once')).toBeFocused();
   await lesson.leave();
   await expect(app.streams.row('LAB_COUNT')).toHaveCount(0);
-  await app.open('Lab');
+  await app.open('Learn');
   await expect(lesson.row(TITLE)).toContainText('Step 2 of');
   await lesson.row(TITLE).focus();
   await page.keyboard.press('Enter');

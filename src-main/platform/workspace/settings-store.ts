@@ -14,6 +14,8 @@ const defaults: Settings = {
   notes: '',
   looksForReleases: false,
   alerts: 'critical',
+  firstStepsDone: [],
+  sampleLanguage: 'TypeScript',
 };
 
 /**

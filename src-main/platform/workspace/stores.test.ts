@@ -51,6 +51,8 @@ test('settings begin with their defaults and keep changed values', () => {
     notes: '',
     looksForReleases: false,
     alerts: 'critical',
+    firstStepsDone: [],
+    sampleLanguage: 'TypeScript',
   });
 
   expect(settings.update({ theme: 'dark' })).toMatchObject({ theme: 'dark', projector: false });

@@ -40,7 +40,7 @@ export function ClusterBar({ cluster }: { cluster: Cluster }) {
           label="Cluster view"
           onGo={navigate}
           links={[
-            { to: '/cluster', label: 'Stage', isCurrent: path !== RAFT_LOGS && !path.startsWith(ELECTION) },
+            { to: '/cluster', label: 'Topology', isCurrent: path !== RAFT_LOGS && !path.startsWith(ELECTION) },
             { to: ELECTION, label: 'Election', isCurrent: path.startsWith(ELECTION) },
             { to: RAFT_LOGS, label: 'Raft logs', isCurrent: path === RAFT_LOGS },
           ]}

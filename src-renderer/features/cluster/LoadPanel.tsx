@@ -3,6 +3,7 @@ import { ActionButton, runAction, useAvailability, useToolsNow, type Action } fr
 import { showLabStates } from '#renderer/features/lab-state/index.ts';
 import { pauseLoad, resumeLoad, startLoad, stopLoad } from '#renderer/features/load/index.ts';
 import { useTopic } from '#renderer/host/index.ts';
+import { useFirstSteps } from '#renderer/state/first-steps.ts';
 import { useShownMoment } from '#renderer/state/now.ts';
 import { NEW_STREAM_FOR_TOPOLOGY } from '#renderer/state/paths.ts';
 import { pointMark } from '#renderer/state/points.ts';
@@ -30,6 +31,7 @@ interface LoadPanelProps {
 export function LoadPanel({ box, stream, cluster: { isLive, hasFigures } }: LoadPanelProps) {
   const load = useTopic(hasFigures ? 'load.status' : null, null);
   const streams = useTopic(hasFigures ? 'stream.list' : null, null);
+  const isFailoverOffered = useFirstSteps().includes('failover');
   // Update four times a second only while a load runs, because the length of a publish gap is shown in tenths of a
   // second.
   const now = useShownMoment(load?.at === 'running' ? 250 : 1_000);
@@ -46,7 +48,7 @@ export function LoadPanel({ box, stream, cluster: { isLive, hasFigures } }: Load
             <h2>Publish load</h2>
           </header>
           <p className={styles.idle}>{formatIdle(isLive, hasFigures, streams?.length)}</p>
-          {isLive && streams?.length === 0 && <FirstSteps />}
+          {isLive && streams?.length === 0 && <EmptyLab withFailover={!isFailoverOffered} />}
           {isLive && (streams?.length ?? 0) > 0 && (
             <div className="chips">
               <ActionButton
@@ -54,7 +56,7 @@ export function LoadPanel({ box, stream, cluster: { isLive, hasFigures } }: Load
                 context={{ stream: stream !== null && takesLoad(stream) ? stream : null }}
                 size="sm"
               />
-              <ActionButton action={showFailover} context={null} size="sm" />
+              {!isFailoverOffered && <ActionButton action={showFailover} context={null} size="sm" />}
             </div>
           )}
         </>
@@ -71,11 +73,11 @@ export function LoadPanel({ box, stream, cluster: { isLive, hasFigures } }: Load
   );
 }
 
-/** First steps for a newcomer, shown while the lab is empty. */
-function FirstSteps() {
+/** What one can do in a lab without streams. */
+function EmptyLab({ withFailover }: { withFailover: boolean }) {
   return (
     <>
-      <ActionButton action={showFailover} context={null} variant="primary" words="label" />
+      {withFailover && <ActionButton action={showFailover} context={null} variant="primary" words="label" />}
       <div className={styles.others}>
         <Button variant="quiet" size="sm" onPress={() => navigate(NEW_STREAM_FOR_TOPOLOGY)}>
           Create a stream

@@ -14,7 +14,7 @@ const views: { tab: NodeTab; label: string; icon: IconName }[] = [
   { tab: 'faults', label: 'Faults', icon: 'bolt' },
   { tab: 'log', label: 'Log', icon: 'terminal' },
   { tab: 'config', label: 'Config', icon: 'file' },
-  { tab: 'connections', label: 'Connections', icon: 'plug' },
+  { tab: 'connections', label: 'Clients', icon: 'plug' },
 ];
 
 /** More actions for a node. None of them deletes or kills anything. */

@@ -9,6 +9,7 @@ import { SafeText } from '#renderer/ui/SafeText.tsx';
 import { ClusterBar } from './ClusterBar.tsx';
 import { ClusterNotices } from './ClusterNotices.tsx';
 import { FailoverGuide } from './failover/index.ts';
+import { FirstStepsStrip } from './first-steps/index.ts';
 import { ClusterInspector } from './inspector/ClusterInspector.tsx';
 import room from './Room.module.css';
 import { Topology } from './topology/Topology.tsx';
@@ -41,6 +42,7 @@ export function TopologyScreen({ lab, isFromEvents = false }: TopologyScreenProp
         <ClusterBar cluster={cluster} />
         <ClusterNotices cluster={cluster} />
         <WhenLoaded>{cluster.isLive && <FailoverGuide />}</WhenLoaded>
+        {cluster.isLive && <FirstStepsStrip lab={lab} />}
         <Topology cluster={cluster} />
         {cluster.isLive && (isSlide ? <ProjectorPrograms /> : <ProgramLanes />)}
       </div>

@@ -23,15 +23,15 @@ export function ClusterList() {
   return (
     <section className={styles.block} aria-labelledby="clusters">
       <header className={styles.head}>
-        <h2 id="clusters">Your clusters</h2>
+        <h2 id="clusters">Other clusters</h2>
         <Button icon="plus" onPress={() => openConnectionDialog(null)}>
           New connection
         </Button>
       </header>
       <p>
-        Your own connections, and the contexts of the nats command line on this computer, which Jetlab reads and never
-        changes. On servers elsewhere it only reads until you allow more. With Watch, it keeps their history and
-        notifies you of findings also while no window is open there.
+        Open staging or production in Jetlab. It only reads there until you allow changes. The contexts of the nats
+        command line are listed too; Jetlab never edits them. Watch keeps a cluster’s history and notifies you of
+        findings, also while no window shows it.
       </p>
       {connections?.length === 0 && (
         <Note kind="plain" title="There are no connections yet">

@@ -1,5 +1,5 @@
-import { useState } from 'react';
 import type { Snippet } from '#features/codegen/model/connection-snippets.ts';
+import { useSampleLanguage } from '#renderer/state/first-steps.ts';
 import { Code } from '#renderer/ui/Code.tsx';
 import { TabBar, TabPanel, Tabs } from '#renderer/ui/Tabs.tsx';
 import styles from './Snippets.module.css';
@@ -10,13 +10,13 @@ interface SnippetsProps {
 
 /** Complete small programs, one tab for each language. */
 export function Snippets({ snippets }: SnippetsProps) {
-  const [language, setLanguage] = useState(snippets[0]?.language ?? '');
+  const [language, setLanguage] = useSampleLanguage();
   return (
     <Tabs selected={language} onSelect={setLanguage} className={styles.tabs}>
       <TabBar label="Language" tabs={snippets.map((snippet) => ({ id: snippet.language, label: snippet.language }))} />
       {snippets.map((snippet) => (
         <TabPanel key={snippet.language} id={snippet.language}>
-          <Code label={`${snippet.language} program, ${snippet.fileName}`} text={snippet.code} />
+          <Code label={`${snippet.language} program, ${snippet.fileName}`} text={snippet.code} wrap />
         </TabPanel>
       ))}
     </Tabs>

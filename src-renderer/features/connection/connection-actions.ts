@@ -7,7 +7,7 @@ const connectApplication = defineAction({
   id: 'connection.application',
   icon: 'plug',
   kind: 'plain',
-  title: () => 'Connect an application',
+  title: () => 'Connect my program',
   detail: () => 'addresses, and programs that use them',
   run: () => navigate('/connections'),
 });
@@ -35,7 +35,10 @@ export function connectionOffers(world: World): Offer[] {
     ({ id, problem }) => problem === null && id !== currentTarget(),
   );
   return [
-    ...offer(connectApplication, null, world, { words: 'client url address login code', onlyWhenSought: true }),
+    ...offer(connectApplication, null, world, {
+      words: 'application client url address login code',
+      onlyWhenSought: true,
+    }),
     ...offer(newConnection, null, world, { words: 'new connection context remote servers', onlyWhenSought: true }),
     ...others.flatMap(({ id, label, urls }) =>
       offer(openConnection, { id, label, urls }, world, {

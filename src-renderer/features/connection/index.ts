@@ -1,6 +1,6 @@
 import { lazyPart } from '#renderer/ui/lazy-part.tsx';
 
-/** The Connections screen, which is loaded when it is first shown. */
+/** The Connect screen, which is loaded when it is first shown. */
 export const ConnectionsScreen = lazyPart(async () => (await import('./ConnectionsScreen.tsx')).ConnectionsScreen);
 export { TargetDot } from './TargetDot.tsx';
 export { UnlockedChip } from './UnlockedChip.tsx';

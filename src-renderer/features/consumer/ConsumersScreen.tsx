@@ -1,10 +1,18 @@
 import type { ReactNode } from 'react';
+import { ActionButton } from '#renderer/actions/index.ts';
 import { useTopic } from '#renderer/host/index.ts';
 import { navigate } from '#renderer/state/route.ts';
 import { Button } from '#renderer/ui/Button.tsx';
-import { EmptyState } from '#renderer/ui/EmptyState.tsx';
+import { EmptyScreen } from '#renderer/ui/EmptyScreen.tsx';
+import { newConsumer } from './consumer-actions.tsx';
 import { ConsumersSkeleton } from './list/ConsumersSkeleton.tsx';
 import { ConsumerTable } from './list/ConsumerTable.tsx';
+
+const PREVIEW = [
+  ['Consumer', 'Stream', 'Pending', 'In flight', 'Redelivered', 'Last ack'],
+  ['mailer', 'EMAILS', '17', '4', '0', '1 s ago'],
+  ['bookkeeping', 'INVOICES', '2,310', '100', '12', '4 min ago'],
+];
 
 /** Consumers of all streams, worst first, below the bar of their screen. */
 export function ConsumersScreen({ bar }: { bar: ReactNode }) {
@@ -14,18 +22,18 @@ export function ConsumersScreen({ bar }: { bar: ReactNode }) {
       {bar}
       {!consumers && <ConsumersSkeleton />}
       {consumers?.length === 0 && (
-        <div className="alone grow">
-          <EmptyState
-            icon="users"
-            title="This cluster has no consumers"
-            actions={<Button onPress={() => navigate('/streams')}>Show streams</Button>}
-          >
-            A consumer delivers the messages of one stream and remembers its position. Open a stream to create a
-            consumer.
-          </EmptyState>
-        </div>
+        <EmptyScreen icon="users" title="This cluster has no consumers" preview={PREVIEW} actions={<FirstConsumer />}>
+          A consumer delivers the messages of one stream and remembers its position.
+        </EmptyScreen>
       )}
       {consumers && consumers.length > 0 && <ConsumerTable label="Consumers" consumers={consumers} withStream />}
     </div>
   );
+}
+
+/** Offers a consumer on one of the streams, or leads to the streams if there is none. */
+function FirstConsumer() {
+  const stream = useTopic('stream.list', null)?.find(({ name }) => !/^(KV|OBJ)_/.test(name))?.name;
+  if (stream === undefined) return <Button onPress={() => navigate('/streams')}>Create a stream first</Button>;
+  return <ActionButton action={newConsumer} context={{ stream }} variant="primary" withIcon={false} />;
 }

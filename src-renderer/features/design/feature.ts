@@ -2,6 +2,7 @@ import type { WindowFeature } from '#renderer/features/feature.ts';
 import { lazyPart } from '#renderer/ui/lazy-part.tsx';
 import { designerOffers } from './designer-offers.tsx';
 import { plannedSubjects } from './planned-subjects.ts';
+import { DrawButton } from './start/DrawButton.tsx';
 import { FromDesign } from './start/FromDesign.tsx';
 import { ShowOnCanvas } from './start/ShowOnCanvas.tsx';
 
@@ -39,5 +40,10 @@ export const design: WindowFeature = {
       await openGivenFile(host, new File([text], name));
     },
   },
-  slots: { 'streams.more': ShowOnCanvas, 'config.begin': FromDesign, 'subject.complete': plannedSubjects },
+  slots: {
+    'steps.draw': DrawButton,
+    'streams.more': ShowOnCanvas,
+    'config.begin': FromDesign,
+    'subject.complete': plannedSubjects,
+  },
 };

@@ -28,13 +28,15 @@ export function ElectionReplay({ group, isLive }: { group: RaftGroup | null; isL
   if (elections === undefined && isLive) return null;
   const name = group?.label ?? 'the group';
   return (
-    <EmptyState icon="leader" title={`No election of ${name} was heard${isLive ? ' yet' : ' before this moment'}`}>
-      {group !== null && group.replicas < 2
-        ? `${name} has one replica. Its only server leads it, without an election.`
-        : isLive
-          ? `Kill the leader of ${name} on the stage. After 4 to 9 s, this page shows who asked for votes, and who gave them.`
-          : 'Go to a moment after an election. Recordings contain those of the meta group and of the first 12 others.'}
-    </EmptyState>
+    <div className="alone">
+      <EmptyState icon="leader" title={`No election of ${name} was heard${isLive ? ' yet' : ' before this moment'}`}>
+        {group !== null && group.replicas < 2
+          ? `${name} has one replica. Its only server leads it, without an election.`
+          : isLive
+            ? `Kill the leader of ${name} under Topology. After 4 to 9 s, this page shows who asked for votes, and who gave them.`
+            : 'Go to a moment after an election. Recordings contain those of the meta group and of the first 12 others.'}
+      </EmptyState>
+    </div>
   );
 }
 

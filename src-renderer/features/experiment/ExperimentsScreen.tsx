@@ -7,7 +7,7 @@ import { CompareScreen } from './run/CompareScreen.tsx';
 import { RunScreen } from './run/RunScreen.tsx';
 
 /**
- * The Experiments tab of the Lab screen. Depending on the path, it shows the experiment files, a running experiment, or
+ * The Experiments tab of the Learn screen. Depending on the path, it shows the experiment files, a running experiment, or
  * earlier runs and their comparison.
  */
 export function ExperimentsScreen({ tabs }: { tabs: ReactNode }) {

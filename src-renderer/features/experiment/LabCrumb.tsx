@@ -13,7 +13,7 @@ export function LabCrumb() {
           navigate(LIST_PATH);
         }}
       >
-        Lab
+        Learn
       </a>
       <Icon name="chevron-right" size={12} />
     </>

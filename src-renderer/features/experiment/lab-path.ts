@@ -2,7 +2,7 @@ import type { ExperimentEntry } from '#domain/experiment/experiment.ts';
 
 export type OneFile = Pick<ExperimentEntry, 'file' | 'from'>;
 
-/** The current route on the Lab screen. */
+/** The current route on the Learn screen. */
 export type LabRoute =
   /** The list of files. `open` is the file that is open, if any. */
   | { at: 'files'; open: OneFile | null }

@@ -38,7 +38,7 @@ export function signalsOf({ streams, consumers, groups, nodes }: Lists): Signal[
     {
       label: 'Redelivered',
       title: 'Messages that a consumer delivered again and that still have no ack',
-      ...ofConsumers(consumers, 'num_redelivered', 'Nothing waits for an ack again'),
+      ...ofConsumers(consumers, 'num_redelivered', 'No redelivered message waits for an ack'),
     },
     {
       label: 'Replica lag',

@@ -18,7 +18,7 @@ import styles from './MonitorScreen.module.css';
 const tabs = [
   { id: 'health', label: 'Health' },
   { id: 'logs', label: 'Logs', ...pointMark('monitor.logs') },
-  { id: 'connections', label: 'Connections', ...pointMark('monitor.connections') },
+  { id: 'connections', label: 'Clients', ...pointMark('monitor.connections') },
   { id: 'configuration', label: 'Configuration' },
   { id: 'history', label: 'History' },
 ] as const;

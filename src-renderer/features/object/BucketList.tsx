@@ -8,7 +8,7 @@ import { pointMark } from '#renderer/state/points.ts';
 import { navigate } from '#renderer/state/route.ts';
 import { Chip } from '#renderer/ui/Chip.tsx';
 import { DataTable, figureColumn, type Column, type Sort } from '#renderer/ui/DataTable.tsx';
-import { EmptyState } from '#renderer/ui/EmptyState.tsx';
+import { EmptyScreen } from '#renderer/ui/EmptyScreen.tsx';
 import { bytes, counted, limitBytes } from '#renderer/ui/figures.ts';
 import { FilterInput } from '#renderer/ui/FilterInput.tsx';
 import { IconButton } from '#renderer/ui/IconButton.tsx';
@@ -19,10 +19,16 @@ import { Skeleton } from '#renderer/ui/Skeleton.tsx';
 import { formatStorage } from '#renderer/ui/storage-word.ts';
 import { lasting } from '#renderer/ui/times.ts';
 import { bucketMenu } from './bucket-menu.tsx';
-import { newObjectBucket } from './object-actions.tsx';
+import { createDocuments, newObjectBucket } from './object-actions.tsx';
 import { bucketPath, objectPath } from './object-path.ts';
 import styles from './ObjectsScreen.module.css';
 import { Transfers } from './Transfers.tsx';
+
+const PREVIEW = [
+  ['Bucket', 'Objects', 'Size', 'Max age'],
+  ['releases', '12', '418 MB', 'none'],
+  ['thumbnails', '3,406', '77 MB', '30 d'],
+];
 
 const byName = (a: ObjectBucketSummary, b: ObjectBucketSummary) => (a.config.bucket < b.config.bucket ? -1 : 1);
 
@@ -124,17 +130,19 @@ export function BucketList() {
         </div>
       )}
       {buckets?.length === 0 && !isUnreadable && (
-        <div className="alone">
-          <EmptyState
-            icon="objects"
-            title="This cluster has no object buckets"
-            actions={
+        <EmptyScreen
+          icon="objects"
+          title="This cluster has no object buckets"
+          preview={PREVIEW}
+          actions={
+            <>
               <ActionButton action={newObjectBucket} context={null} variant="primary" words="label" withIcon={false} />
-            }
-          >
-            A bucket stores files of any size. It splits each file into chunks and stores them as messages of a stream.
-          </EmptyState>
-        </div>
+              <ActionButton action={createDocuments} context={null} words="label" withIcon={false} />
+            </>
+          }
+        >
+          A bucket stores files of any size. It splits each file into chunks and stores them as messages of a stream.
+        </EmptyScreen>
       )}
       {buckets && buckets.length > 0 && (
         <DataTable

@@ -26,6 +26,29 @@ export const newObjectBucket = defineAction({
   },
 });
 
+export const createDocuments = defineAction({
+  id: 'object.example',
+  icon: 'objects',
+  kind: 'plain',
+  label: 'Create documents example',
+  title: () => 'Create documents example',
+  detail: () => 'an object bucket with one text file',
+  available: (_, world) => world.lab?.phase === 'ready' || 'This needs a lab whose nodes are all running.',
+  async run(_, { host, world }) {
+    const [{ newObjectBucketDraft }, { enqueue }] = await Promise.all([
+      import('#features/object/model/object-bucket.ts'),
+      import('./upload-queue.ts'),
+    ]);
+    const num_replicas = Math.min(3, world.lab?.nodes.length ?? 1);
+    const draft = { ...newObjectBucketDraft(), bucket: 'documents', num_replicas };
+    const { bucket } = await host.call('object.createBucket', draft);
+    const file = new File(['Drop your own files on this list to upload them.\n'], 'welcome.txt');
+    const options = { chunkSize: null, metadata: {}, headers: {}, description: '' };
+    enqueue(host, bucket, [{ name: file.name, file, replaces: 0 }], options);
+    navigate(bucketPath(bucket));
+  },
+});
+
 const showBucket = defineAction<OnBucket>({
   id: 'object.showBucket',
   icon: 'objects',

@@ -45,7 +45,7 @@ export function useEnvironment(environments: Environments, path: string) {
         role="status"
         title={`${name} works on the connection ${context}, and this computer has none of that name`}
         actions={
-          <Button size="sm" onPress={() => navigate('/connections')}>
+          <Button size="sm" onPress={() => navigate('/connections/clusters')}>
             Add a connection
           </Button>
         }

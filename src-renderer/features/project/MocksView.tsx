@@ -3,7 +3,7 @@ import type { MockEntry, RunningMock } from '#features/project/model/mock/mock.t
 import { useCall, useTopic } from '#renderer/host/index.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';
 import { Button } from '#renderer/ui/Button.tsx';
-import { EmptyState } from '#renderer/ui/EmptyState.tsx';
+import { EmptyScreen } from '#renderer/ui/EmptyScreen.tsx';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
 import { counted } from '#renderer/ui/figures.ts';
 import { SafeText } from '#renderer/ui/SafeText.tsx';
@@ -14,6 +14,12 @@ import { useMockDrafts } from './drafts.ts';
 import { MockDialog } from './MockDialog.tsx';
 import styles from './MocksView.module.css';
 import { newMock } from './new-request.ts';
+
+const PREVIEW = [
+  ['Mock', 'Subject', 'Answers with'],
+  ['Tax rates', 'tax.rate', '{"percent":19}'],
+  ['Fraud check', 'fraud.check', 'an error, after 2 s'],
+];
 
 /** The mocks of services. Each mock has a file and an on/off switch. */
 export function MocksView({ tabs }: { tabs: ReactNode }) {
@@ -45,12 +51,21 @@ export function MocksView({ tabs }: { tabs: ReactNode }) {
       >
         {tabs}
       </ScreenBar>
-      <div className="scrolls padded">
+      <div className="scrolls padded stack">
         {found && entries.length === 0 && (
-          <EmptyState icon="users" title="No mocks yet">
+          <EmptyScreen
+            icon="users"
+            title="No mocks yet"
+            actions={
+              <Button variant="primary" onPress={create}>
+                Start from an example
+              </Button>
+            }
+            preview={PREVIEW}
+          >
             A mock answers in place of a service that is not there. It is a YAML file in <code>{found.folder}</code>{' '}
             that begins with <code>jetlab: mock</code>.
-          </EmptyState>
+          </EmptyScreen>
         )}
         <ul className={styles.list}>
           {entries.map((entry) => (

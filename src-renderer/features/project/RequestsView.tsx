@@ -8,7 +8,7 @@ import { useAnswer, useHost, useTopic } from '#renderer/host/index.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';
 import { currentTarget, navigate } from '#renderer/state/route.ts';
 import { Button } from '#renderer/ui/Button.tsx';
-import { EmptyState } from '#renderer/ui/EmptyState.tsx';
+import { EmptyScreen } from '#renderer/ui/EmptyScreen.tsx';
 import { FilterInput } from '#renderer/ui/FilterInput.tsx';
 import { IconButton } from '#renderer/ui/IconButton.tsx';
 import { Menu } from '#renderer/ui/Menu.tsx';
@@ -26,6 +26,12 @@ import { RequestDetail } from './RequestDetail.tsx';
 import styles from './RequestsView.module.css';
 import { RequestTree } from './RequestTree.tsx';
 import { SendFolderDialog } from './SendFolderDialog.tsx';
+
+const PREVIEW = [
+  ['Request', 'Subject', 'Expects'],
+  ['Send an invoice', 'invoices.eu.sent', 'stored in INVOICES'],
+  ['Ask for a price', 'prices.get', 'an answer within 1 s'],
+];
 
 /** The tab that lists the request files, and shows the one that is open. */
 export function RequestsView({ tabs, open }: { tabs: ReactNode; open: string | null }) {
@@ -160,22 +166,21 @@ function ArrivalNote({ arrival }: { arrival: NonNullable<ProjectView['arrival']>
 function NoRequests({ folder, onCreate }: { folder: string; onCreate: () => void }) {
   const templates = useAnswer('request.templates', null).answer?.count ?? 0;
   return (
-    <div className="padded">
-      <EmptyState
-        icon="send"
-        title="No requests yet"
-        actions={
-          <>
-            <Button variant="primary" icon="plus" onPress={onCreate}>
-              New request
-            </Button>
-            {templates > 0 && <ActionButton action={adoptTemplates} context={null} />}
-          </>
-        }
-      >
-        A request is a file: a message, and what it should lead to. The files are in <code>{folder}</code>, so that a
-        team can share them.
-      </EmptyState>
-    </div>
+    <EmptyScreen
+      icon="send"
+      title="No requests yet"
+      preview={PREVIEW}
+      actions={
+        <>
+          <Button variant="primary" onPress={onCreate}>
+            Start from an example
+          </Button>
+          {templates > 0 && <ActionButton action={adoptTemplates} context={null} />}
+        </>
+      }
+    >
+      A request is a file: a message, and what it should lead to. The files are in <code>{folder}</code>, so that a team
+      can share them.
+    </EmptyScreen>
   );
 }

@@ -13,7 +13,7 @@ import { openDialog } from '#renderer/state/dialogs.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { Chip } from '#renderer/ui/Chip.tsx';
 import { DataTable, figureColumn, type Column, type Sort } from '#renderer/ui/DataTable.tsx';
-import { EmptyState } from '#renderer/ui/EmptyState.tsx';
+import { EmptyScreen } from '#renderer/ui/EmptyScreen.tsx';
 import { Facts } from '#renderer/ui/Facts.tsx';
 import { count, counted } from '#renderer/ui/figures.ts';
 import { Inspector, Section } from '#renderer/ui/Inspector.tsx';
@@ -24,6 +24,12 @@ import { clock } from '#renderer/ui/times.ts';
 import { CallDialog } from './CallDialog.tsx';
 import shared from './project.module.css';
 import { TimesChart } from './TimesChart.tsx';
+
+const PREVIEW = [
+  ['Service', 'Version', 'Instances', 'Requests', 'Errors'],
+  ['pricing', '1.4.0', '2', '18,204', '3'],
+  ['geocoder', '0.9.2', '1', '611', '0'],
+];
 
 const text = (of: (row: ServiceView) => string) => (a: ServiceView, b: ServiceView) => of(a).localeCompare(of(b));
 const sum = (service: ServiceView, of: 'requests' | 'errors'): number =>
@@ -98,11 +104,9 @@ export function ServicesView({ tabs }: { tabs: ReactNode }) {
         </div>
       )}
       {found && found.lookedAt !== null && found.services.length === 0 ? (
-        <div className="padded">
-          <EmptyState icon="plug" title="No service answers">
-            Jetlab finds services that use the service API of the NATS clients. They appear here as soon as they run.
-          </EmptyState>
-        </div>
+        <EmptyScreen icon="plug" title="No service answers" preview={PREVIEW}>
+          Jetlab finds services that use the service API of the NATS clients. They appear here as soon as they run.
+        </EmptyScreen>
       ) : (
         <div className="fill-row">
           <div className="fill-column">

@@ -65,9 +65,15 @@ export function factsOf(event: TimelineEvent): [name: string, value: string][] {
       .filter(([name, value]) => value !== null && value !== '' && !SHOWN_ELSEWHERE.has(name))
       // Leave out the length of an event that still lasts. Its title shows the running time.
       .filter(([name]) => !(event.open && name === 'lengthMs'))
-      .map(([name, value]) => [spaced(name), typeof value === 'number' ? factNumber(name, value) : String(value)])
+      .map(([name, value]) => [
+        FACT_LABELS[name] ?? spaced(name),
+        typeof value === 'number' ? factNumber(name, value) : String(value),
+      ])
   );
 }
+
+/** Labels of facts whose stored names do not read well. */
+const FACT_LABELS: Record<string, string> = { toldBy: 'source' };
 
 function factNumber(name: string, value: number): string {
   if (name.endsWith('Ms')) return exactLength(value);

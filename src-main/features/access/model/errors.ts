@@ -3,7 +3,7 @@ import { defineErrors } from '#domain/errors.ts';
 const catalogue = {
   'login-unknown': (d: { user: string }) => ({
     message: `The lab has no user ${d.user}.`,
-    help: '`jetlab access` and the page Connections list the users.',
+    help: '`jetlab access` and Connect > Logins list the users.',
   }),
   'callout-off': (_: object) => ({
     message: 'The lab has no auth callout.',
@@ -11,7 +11,7 @@ const catalogue = {
   }),
   'tls-with-network': (_: object) => ({
     message: 'The lab cannot use TLS while it is open to the network: its certificate names only this computer.',
-    help: 'Close the network listener first, under Connections or with `jetlab listeners close network`.',
+    help: 'Close the network listener first, under Connect > Browsers and devices or with `jetlab listeners close network`.',
   }),
   'keyboard-missing': (d: { user: string }) => ({
     message: `Jetlab cannot ask for the password of ${d.user}: it gets no keys here, as always in the Windows package.`,

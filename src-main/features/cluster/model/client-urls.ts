@@ -12,3 +12,9 @@ export function clientUrls(lab: LabSnapshot, site: LabSite | undefined = lab.sit
     .sort((a, b) => a - b)
     .map((port) => `nats://127.0.0.1:${port}`);
 }
+
+/** The URL of the first node that runs, else of the first node. A client learns the others from the one that it reaches. */
+export function reachableUrl(lab: LabSnapshot): string {
+  const running = clientUrls({ ...lab, nodes: lab.nodes.filter(({ state }) => state.at === 'ready') });
+  return running[0] ?? clientUrls(lab)[0] ?? '';
+}

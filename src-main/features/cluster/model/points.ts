@@ -53,20 +53,20 @@ const PLAIN = {
   'rail.live': { words: 'Live in the rail', at: WINDOW },
   'rail.kv': { words: 'KV in the rail', at: WINDOW },
   'rail.objects': { words: 'Objects in the rail', at: WINDOW },
-  'rail.lab': { words: 'Lab in the rail', at: WINDOW },
+  'rail.lab': { words: 'Learn in the rail', at: WINDOW },
   'rail.monitor': { words: 'Monitor in the rail', at: WINDOW },
-  'rail.connections': { words: 'Connections in the rail', at: WINDOW },
+  'rail.connections': { words: 'Connect in the rail', at: WINDOW },
   'rail.settings': { words: 'Settings in the rail', at: WINDOW },
   'top.health': { words: 'the health of the cluster in the top bar', at: WINDOW },
   'top.search': { words: 'the search in the top bar', at: WINDOW },
   timeline: { words: 'the timeline', at: WINDOW },
   'faults.clearAll': { words: 'the button Clear all in the bar of the screen', at: WINDOW },
 
-  stage: { words: 'the stage with the three nodes', at: on('/cluster') },
+  stage: { words: 'the nodes and their links', at: on('/cluster') },
   'cluster.group': { words: 'the choice Show roles for', at: on('/cluster') },
   'cluster.raft': { words: 'the table of Raft groups by node', at: on('/cluster') },
   'cluster.load': { words: 'the panel Publish load', at: on('/cluster') },
-  'cluster.programs': { words: 'the list Your programs under the stage', at: on('/cluster') },
+  'cluster.programs': { words: 'the list Your programs below the nodes', at: on('/cluster') },
   'cluster.startLoad': { words: 'the button Load', at: on('/cluster') },
   'cluster.split': { words: 'the menu Split', at: on('/cluster') },
 
@@ -104,7 +104,7 @@ const PLAIN = {
   'objects.new': { words: 'the button New bucket of objects', at: on('/objects') },
   'monitor.connections': { words: 'the connections of the nodes', at: on('/monitor/connections') },
   'monitor.logs': { words: 'the logs of the nodes', at: on('/monitor/logs') },
-  'lab.experiments': { words: 'the tab Experiments of the Lab', at: on('/lab/experiments') },
+  'lab.experiments': { words: 'the tab Experiments of the Learn screen', at: on('/lab/experiments') },
 } as const satisfies Record<string, Point>;
 
 type NodeName = (typeof NODES)[number] | NodeRole;

@@ -43,13 +43,13 @@ export function connectionHelp(urls: readonly string[], login: LoginHelp = NO_LO
         .join('\n'),
     },
     snippets: [
-      { language: 'CLI', fileName: 'orders.sh', code: cli(context) },
       { language: 'TypeScript', fileName: 'orders.ts', code: typescript(urls, login) },
       { language: 'Go', fileName: 'main.go', code: go(urls, login) },
       { language: 'Python', fileName: 'orders.py', code: python(urls, login) },
       { language: 'Java', fileName: 'Orders.java', code: java(urls, login) },
       { language: 'C#', fileName: 'Program.cs', code: csharp(urls, login) },
       { language: 'Rust', fileName: 'main.rs', code: rust(urls, login) },
+      { language: 'CLI', fileName: 'orders.sh', code: cli(context) },
     ],
   };
 }

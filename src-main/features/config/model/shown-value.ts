@@ -22,5 +22,7 @@ export function shownValue(field: { name: string; unit: FieldUnit; unlimited?: n
       .join(', ');
   if (Array.isArray(value) && value.every((item) => typeof item === 'string'))
     return value.length === 0 ? 'none' : value.join('  ');
-  return typeof value === 'string' ? value : JSON.stringify(value);
+  if (typeof value === 'string') return value;
+  const json = JSON.stringify(value);
+  return json === '{}' ? 'none' : json;
 }

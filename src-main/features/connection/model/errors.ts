@@ -30,11 +30,11 @@ const catalogue = {
   }),
   'connection-unknown': (d: { id: string }) => ({
     message: `There is no connection ${d.id}.`,
-    help: 'Open Connections, or run `jetlab connection list`. Both list every connection.',
+    help: 'Open Connect > Other clusters, or run `jetlab connection list`. Both list every connection.',
   }),
   'read-only': (d: { connection: string }) => ({
     message: `Jetlab may only read from ${d.connection}.`,
-    help: 'To allow changes, open Connections and type the name of the connection.',
+    help: 'To allow changes, open Connect > Other clusters and type the name of the connection.',
   }),
   'address-invalid': (d: { what: string; reason: string }) => ({
     message: `${d.what} is not valid: ${d.reason}.`,

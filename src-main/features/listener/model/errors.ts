@@ -3,7 +3,7 @@ import { defineErrors } from '#domain/errors.ts';
 const catalogue = {
   'listener-closed': (d: { name: string }) => ({
     message: `The ${d.name} listener is closed.`,
-    help: `Open it under Connections, or with \`jetlab listeners open ${d.name}\`.`,
+    help: `Open it under Connect > Browsers and devices, or with \`jetlab listeners open ${d.name}\`.`,
   }),
   'listener-in-own-lines': (d: { key: string; line: number }) => ({
     message: `Line ${d.line} of your server configuration has its own ${d.key} block.`,
@@ -19,7 +19,7 @@ const catalogue = {
   }),
   'listener-needs-password': (d: { user: string; name: string }) => ({
     message: `For the ${d.name} listener, ${d.user} needs a password${d.name === 'network' ? ' other than its name' : ''}.`,
-    help: 'Give it one under Connections > Logins, or choose another user.',
+    help: 'Give it one under Connect > Logins, or choose another user.',
   }),
   'listener-needs-bearer': (d: { user: string; name: string }) => ({
     message: `In operator mode the ${d.name} listener takes a bearer JWT, and Jetlab has none for ${d.user}.`,
@@ -27,7 +27,7 @@ const catalogue = {
   }),
   'network-with-tls': (_: Record<never, never>) => ({
     message: 'The lab cannot serve the network while it uses TLS: its certificate names only this computer.',
-    help: 'Turn encryption off under Connections > Logins first.',
+    help: 'Turn encryption off under Connect > Logins first.',
   }),
 };
 

@@ -67,7 +67,7 @@ const catalogue = {
   }),
   'environment-without-connection': (d: { name: string; context: string }) => ({
     message: `The environment ${d.name} works on the connection ${d.context}, and this computer has none of that name.`,
-    help: `Make it with \`nats context add ${d.context}\`, or on the screen Connections. Nothing was sent.`,
+    help: `Make it with \`nats context add ${d.context}\`, or under Connect > Other clusters. Nothing was sent.`,
   }),
   'keychain-missing': (d: { name: string }) => ({
     message: 'The keychain of this computer does not answer.',

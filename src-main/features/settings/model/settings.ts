@@ -1,6 +1,10 @@
 import { z } from 'zod';
 import { AlertLevel } from '#features/health/model/alert.ts';
 
+/** What the first screen offers a newcomer: connect a program, draw a system, see a failover. */
+export const FirstStep = z.enum(['connect', 'draw', 'failover']);
+export type FirstStep = z.infer<typeof FirstStep>;
+
 export const Settings = z.object({
   theme: z.enum(['system', 'light', 'dark']),
   projector: z.boolean(),
@@ -10,7 +14,7 @@ export const Settings = z.object({
   startWithApp: z.boolean(),
   /** What happens to the cluster when the last window of the desktop app closes. */
   lastWindow: z.enum(['ask', 'keep', 'stop']),
-  /** Whether the timeline is open on the screens Cluster and Lab. */
+  /** Whether the timeline is open on the screens Cluster and Learn. */
   timelineOpen: z.boolean(),
   /** Whether the timeline is open on all other screens. */
   timelineOpenElsewhere: z.boolean(),
@@ -22,6 +26,10 @@ export const Settings = z.object({
   looksForReleases: z.boolean(),
   /** The lowest severity of a finding that causes a notification while no window shows it. */
   alerts: AlertLevel,
+  /** The first steps that the user has taken or hidden. The first screen no longer offers them. */
+  firstStepsDone: z.array(FirstStep).max(FirstStep.options.length),
+  /** The language of the sample programs, by its name on screen. */
+  sampleLanguage: z.string().max(40),
 });
 export type Settings = z.infer<typeof Settings>;
 

@@ -19,7 +19,7 @@ const catalogue = {
   }),
   'lesson-not-open': (_: Record<never, never>) => ({
     message: 'No lesson is open.',
-    help: 'Start one on the Lab screen, or with `jetlab lesson run`.',
+    help: 'Start one on the Learn screen, or with `jetlab lesson run`.',
   }),
   'lesson-needs-whole': (d: { reason: string; what?: 'lesson' | 'lecture' }) => ({
     message: `The ${d.what ?? 'lesson'} cannot start: ${d.reason}.`,
@@ -63,7 +63,7 @@ const catalogue = {
   }),
   'lecture-not-open': (_: Record<never, never>) => ({
     message: 'No lecture is open.',
-    help: 'Start one on the Lab screen.',
+    help: 'Start one on the Learn screen.',
   }),
   'lecture-busy': (d: { reason: string }) => ({
     message: `The lecture cannot go on yet: ${d.reason.charAt(0).toLowerCase()}${d.reason.slice(1)}.`,

@@ -28,6 +28,8 @@ export const initialSettings: Settings = {
   notes: '',
   looksForReleases: false,
   alerts: 'critical',
+  firstStepsDone: [],
+  sampleLanguage: 'TypeScript',
 };
 
 export const logLine = (seq: number, text = 'Server is ready'): LogLine => ({

@@ -5,6 +5,7 @@ import { startAll } from '#renderer/actions/lab/index.ts';
 import { ordersExample } from '#renderer/features/stream/index.ts';
 import type { HostClient } from '#renderer/host/index.ts';
 import { useClusterView } from '#renderer/state/cluster-view.ts';
+import { finishFirstSteps } from '#renderer/state/first-steps.ts';
 import { isLoadActive } from '#renderer/state/load.ts';
 import { navigate } from '#renderer/state/route.ts';
 import { worldOf, type World } from '#renderer/state/world.ts';
@@ -48,6 +49,7 @@ export const showFailover = defineAction({
     if (availability(startAll, null, world) === true) await startNodes(host);
     const stream = loadedStream(world) ?? (await startLoad(host, worldOf(host).current()));
     useFailover.setState({ begun: { at: Date.now(), stream } });
+    finishFirstSteps(host, ['failover']);
     useClusterView.getState().chooseGroup(`stream/${stream}`);
   },
 });

@@ -59,7 +59,7 @@ export function NodeFacts({ node, cluster }: NodeFactsProps) {
               <CopyValue key="m" value={`http://127.0.0.1:${ports.monitor}`} label={`monitor URL of ${node.name}`} />,
             ],
             vitals && ['CPU, memory', `${percent(vitals.cpuPercent)}, ${bytes(vitals.memoryBytes)}`],
-            vitals && ['Clients', count(vitals.connections)],
+            vitals && ['Connections', `${count(vitals.connections)}, with Jetlab’s own`],
             vitals && vitals.slowConsumers > 0 && ['Slow consumers', count(vitals.slowConsumers)],
             vitals && ['Stored', bytes(vitals.storedBytes)],
             [

@@ -60,7 +60,7 @@ export function NodeInspector({ node, cluster, onClose }: NodeInspectorProps) {
             { id: 'faults', label: 'Faults', count: faults.length > 0 ? faults.length : undefined },
             { id: 'log', label: 'Log' },
             { id: 'config', label: 'Config' },
-            { id: 'connections', label: 'Connections', count: connections?.length },
+            { id: 'connections', label: 'Clients', count: connections?.length },
           ]}
         />
         <TabPanel id="node" className={styles.panel}>

@@ -61,11 +61,6 @@ export function DeadLettersScreen({ links }: { links: ReactNode }) {
           }
         >
           {links}
-          {capture?.at === 'captured' && (
-            <span className="text-3 fs-12" role="status">
-              {counted(capture.messages, 'notice')} in {capture.stream}
-            </span>
-          )}
         </ScreenBar>
         {capture?.at === 'missing' && <CreateCapture />}
         {capture?.at === 'unknown' && (
@@ -103,6 +98,11 @@ export function DeadLettersScreen({ links }: { links: ReactNode }) {
             onSelect={setSelected}
             onMore={letters.hasMore ? letters.more : null}
           />
+        )}
+        {capture?.at === 'captured' && (
+          <p className="band text-3 fs-12" role="status">
+            {counted(capture.messages, 'notice')} in {capture.stream}
+          </p>
         )}
       </div>
       {shown && (

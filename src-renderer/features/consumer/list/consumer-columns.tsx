@@ -29,7 +29,7 @@ export function consumerColumns(options: {
     {
       id: 'trouble',
       title: 'State',
-      width: 'minmax(112px, 1.1fr)',
+      width: 'minmax(150px, 1.3fr)',
       compare: byNumber((row) => options.order.get(consumerKey(row)) ?? 0),
       cell: (row) => <Trouble row={row} />,
     },
@@ -50,7 +50,7 @@ export function consumerColumns(options: {
     {
       id: 'kind',
       title: 'Kind',
-      width: '80px',
+      width: '76px',
       compare: byText((row) => `${row.kind} ${row.durable}`),
       cell: (row) => (row.untold ? '–' : `${row.kind === 'pull' ? 'Pull' : 'Push'}${row.durable ? '' : ', eph.'}`),
     },
@@ -93,7 +93,7 @@ function Trouble({ row }: { row: ConsumerSummary }) {
   return (
     <>
       <HealthMark about={about} />
-      <Chip kind={kind} icon={isMarked ? null : icon} title={text}>
+      <Chip kind={kind} icon={isMarked ? null : icon} title={text} className="shrinks">
         <span className="ellipsis">{text}</span>
       </Chip>
     </>

@@ -7,7 +7,6 @@ import { BarLinks } from '#renderer/ui/BarLinks.tsx';
 import { Button } from '#renderer/ui/Button.tsx';
 import { Chip } from '#renderer/ui/Chip.tsx';
 import { DataTable, figureColumn, type Column, type Sort } from '#renderer/ui/DataTable.tsx';
-import { EmptyState } from '#renderer/ui/EmptyState.tsx';
 import { bytes, counted } from '#renderer/ui/figures.ts';
 import { ScreenBar } from '#renderer/ui/ScreenBar.tsx';
 import { dateAndClock } from '#renderer/ui/times.ts';
@@ -18,6 +17,8 @@ import { openFile } from '../imports/open-file.tsx';
 import { usePastedFiles } from '../imports/use-pasted-files.ts';
 import { tabLinks } from '../namespace/tabs.ts';
 import { removeDesign } from './design-files.ts';
+import styles from './DesignStarts.module.css';
+import { DesignStarts } from './DesignStarts.tsx';
 import { NewDesignDialog } from './NewDesignDialog.tsx';
 
 const columnsFor = (played: string | null): Column<DesignFile>[] => [
@@ -82,22 +83,12 @@ export function DesignList() {
         )}
       </ScreenBar>
       {files?.length === 0 && (
-        <div className="alone">
-          <EmptyState
-            icon="designer"
-            title="No designs yet"
-            actions={
-              <Button variant="primary" onPress={create}>
-                New design
-              </Button>
-            }
-          >
-            In a design you plan subjects, streams and permissions. Jetlab checks the plan and can apply it to the
-            cluster. Create an empty design, or start from a template, a sample or the running cluster. You can also
-            drop or paste what you have: a table, a server configuration, topics of Kafka and much more.
-          </EmptyState>
-        </div>
+        <p className={styles.hint}>
+          No designs yet. Begin with one of these, or bring what you have: drop or paste a table, a server
+          configuration, Terraform, AsyncAPI or the topics of Kafka.
+        </p>
       )}
+      {files && <DesignStarts isLarge={files.length === 0} />}
       {files && files.length > 0 && (
         <DataTable
           label="Designs"
@@ -106,7 +97,7 @@ export function DesignList() {
           keyOf={(file) => file.id}
           selected={selected}
           onSelect={setSelected}
-          onOpen={(id) => navigate(pathOfDesign(id, id === played ? 'system' : 'map'))}
+          onOpen={(id) => navigate(pathOfDesign(id, 'system'))}
           sort={sort}
           onSort={setSort}
           rowActions={(file) => (

@@ -4,9 +4,8 @@ import { ChoiceCards } from '#renderer/ui/ChoiceCards.tsx';
 import { Dialog } from '#renderer/ui/Dialog.tsx';
 import { Field } from '#renderer/ui/Field.tsx';
 import { Input } from '#renderer/ui/Input.tsx';
-import { requestCanvasFocus } from '../canvas/initial-focus.ts';
 import { FormFoot } from '../parts/FormFoot.tsx';
-import { newDesign } from './design-files.ts';
+import { startDesign } from './design-files.ts';
 import { startOf, STARTS } from './starts.ts';
 
 interface NewDesignDialogProps {
@@ -22,8 +21,7 @@ export function NewDesignDialog({ host, onClose }: NewDesignDialogProps) {
   const title = typed ?? chosen.name;
   const create = () => {
     onClose();
-    requestCanvasFocus();
-    void newDesign(host, title.trim() || chosen.name, chosen.design(), 'system');
+    void startDesign(host, chosen, title.trim() || chosen.name);
   };
   return (
     <Dialog onClose={onClose} title="New design" size="lg">

@@ -7,10 +7,12 @@ import { navigate } from '#renderer/state/route.ts';
 import { announce } from '#renderer/ui/announcer.ts';
 import { saveText } from '#renderer/ui/save-text.ts';
 import { toast } from '#renderer/ui/toasts.ts';
+import { requestCanvasFocus } from '../canvas/initial-focus.ts';
 import { DESIGNS_PATH, pathOfDesign, type View } from '../designer-path.ts';
 import { freeId, idOf } from './design-id.ts';
 import { saver } from './design-saver.ts';
 import { currentText, useDesign } from './design-state.ts';
+import type { Start } from './starts.ts';
 import { editsBetween } from './text-edit.ts';
 
 /** Saves the text as a new design under an unused name, and opens it. If the host refuses, shows the error. */
@@ -28,6 +30,12 @@ export async function createDesign(host: HostClient, title: string, text: string
 
 export async function newDesign(host: HostClient, title: string, from?: Design, view?: View): Promise<void> {
   await createDesign(host, title, printDesign({ ...(from ?? emptyDesign(title)), name: title }), view);
+}
+
+/** Makes a design from a template or sample, and opens it on the canvas. */
+export async function startDesign(host: HostClient, start: Start, title = start.name): Promise<void> {
+  requestCanvasFocus();
+  await newDesign(host, title, start.design(), 'system');
 }
 
 /** Saves the open design as a file. */

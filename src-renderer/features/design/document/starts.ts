@@ -47,14 +47,15 @@ const regionStreams = (region.values ?? []).map((value) => ({
   max_age: nanos({ days: 7 }),
 }));
 
-export const STARTS: readonly Start[] = [
-  {
-    id: 'blank',
-    title: 'Empty design',
-    about: 'Draw services, subjects and streams, or type them.',
-    name: 'my-design',
-    design: () => emptyDesign('my-design'),
-  },
+export const BLANK: Start = {
+  id: 'blank',
+  title: 'Empty design',
+  about: 'Draw services, subjects and streams, or type them.',
+  name: 'my-design',
+  design: () => emptyDesign('my-design'),
+};
+
+const TEMPLATES: readonly Start[] = [
   {
     id: 'canonical',
     title: '<domain>.<entity>.<action>.<qualifier>',
@@ -96,6 +97,9 @@ export const STARTS: readonly Start[] = [
       regionStreams,
     ),
   },
+];
+
+export const SAMPLES: readonly Start[] = [
   {
     id: 'shop',
     title: 'Sample: shop',
@@ -119,10 +123,10 @@ export const STARTS: readonly Start[] = [
   },
 ];
 
+export const STARTS: readonly Start[] = [BLANK, ...TEMPLATES, ...SAMPLES];
+
 export function startOf(wanted: string): Start {
-  const start = STARTS.find((start) => start.id === wanted) ?? STARTS[0];
-  if (!start) throw new Error('there is no template');
-  return start;
+  return STARTS.find((start) => start.id === wanted) ?? BLANK;
 }
 
 function sample(name: string, text: string): Design {

@@ -81,7 +81,7 @@ export function Comparison({ plan }: { plan: Plan | null }) {
         </div>
         <p className="text-3 fs-12">
           {all.length === 1
-            ? 'There is no other connection yet. Add one under Connections.'
+            ? 'There is no other connection yet. Add one under Connect > Other clusters.'
             : 'Choose two to ten. Comparing changes nothing.'}
         </p>
       </Panel>

@@ -56,8 +56,14 @@ export function DesignMap(props: DesignMapProps) {
   const { top, height, width } = useScroll(scroller);
   // Memoize the column sizes, because a new object would render all rows again.
   const measures = useMemo(
-    () => measuresOf(layout, lanes.length, width, props.showsRate),
-    [layout, lanes.length, width, props.showsRate],
+    () =>
+      measuresOf(
+        layout,
+        lanes.map(({ stream }) => stream),
+        width,
+        props.showsRate,
+      ),
+    [layout, lanes, width, props.showsRate],
   );
   const view = { top, bottom: top + Math.max(rowHeight, height - measures.head) };
   const first = Math.max(0, Math.floor(view.top / rowHeight) - OVERSCAN);

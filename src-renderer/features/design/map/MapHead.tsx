@@ -2,7 +2,7 @@ import { memo } from 'react';
 import { cx } from '#renderer/ui/cx.ts';
 import styles from './DesignMap.module.css';
 import type { Lane } from './map-facts.ts';
-import type { MapMeasures } from './map-measures.ts';
+import { MAX_LANE_NAME, type MapMeasures } from './map-measures.ts';
 
 interface MapHeadProps {
   lanes: readonly Lane[];
@@ -36,7 +36,7 @@ export const MapHead = memo(function MapHead({ lanes, measures, showsRate }: Map
               title={lane.stream}
               data-stream={lane.stream}
             >
-              {lane.stream.length > 11 ? `${lane.stream.slice(0, 10)}…` : lane.stream}
+              {lane.stream.length > MAX_LANE_NAME ? `${lane.stream.slice(0, MAX_LANE_NAME - 1)}…` : lane.stream}
             </i>
           ))}
         </span>

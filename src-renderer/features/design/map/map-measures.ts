@@ -13,7 +13,14 @@ export interface MapMeasures {
   total: number;
 }
 
-const HEAD = 66;
+/** The most characters of a stream's name that its column shows. */
+export const MAX_LANE_NAME = 22;
+
+const MIN_HEAD = 44;
+/** How far the slanted name of a stream rises with each character. */
+const RISE = 4.5;
+/** The space after the last stream's column, which its slanted name crosses. */
+const AFTER_LANES = 26;
 const DECLARED = 84;
 const CAPTURED = 100;
 const CONSUMERS = 122;
@@ -26,19 +33,22 @@ const MIN_TREE = 440;
  */
 export function measuresOf(
   layout: MapLayout,
-  laneCount: number,
+  streamNames: readonly string[],
   availableWidth: number,
   showsRate: boolean,
 ): MapMeasures {
+  const laneCount = streamNames.length;
+  const longest = Math.min(MAX_LANE_NAME, Math.max(0, ...streamNames.map((name) => name.length)));
+  const head = Math.max(MIN_HEAD, Math.ceil(18 + longest * RISE));
   const lane = laneCount <= 8 ? 30 : laneCount <= 24 ? 22 : 14;
-  const rest = DECLARED + CAPTURED + Math.max(2, laneCount) * lane + 14 + CONSUMERS + (showsRate ? RATE : 0);
+  const rest = DECLARED + CAPTURED + Math.max(2, laneCount) * lane + AFTER_LANES + CONSUMERS + (showsRate ? RATE : 0);
   const tree = Math.max(layout.width, Math.min(MIN_TREE, availableWidth - rest));
   const declared = tree + 10;
   const captured = declared + DECLARED;
   const lanes = captured + CAPTURED;
-  const afterLanes = lanes + Math.max(2, laneCount) * lane + 14;
+  const afterLanes = lanes + Math.max(2, laneCount) * lane + AFTER_LANES;
   const spare = Math.max(0, availableWidth - (afterLanes + CONSUMERS + (showsRate ? RATE : 0)));
   const consumers = afterLanes;
   const rate = consumers + CONSUMERS + spare;
-  return { head: HEAD, declared, captured, lanes, lane, consumers, rate, total: showsRate ? rate + RATE : rate };
+  return { head, declared, captured, lanes, lane, consumers, rate, total: showsRate ? rate + RATE : rate };
 }

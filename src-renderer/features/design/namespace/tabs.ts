@@ -5,7 +5,7 @@ import { DESIGNS_PATH } from '../designer-path.ts';
 export const TABS = [
   { id: 'traffic', label: 'Traffic' },
   { id: 'rename', label: 'Rename' },
-  { id: 'history', label: 'History' },
+  { id: 'history', label: 'Applied' },
   { id: 'environments', label: 'Environments' },
 ] as const;
 export type NamespaceTab = (typeof TABS)[number]['id'];

@@ -36,11 +36,11 @@ export const DesignerBar = memo(function DesignerBar({ id, view, model }: Design
           )}
           {!(isPlayed && view === 'system') && <PlanMenu model={model} />}
           <Button
-            aria-label="Compare with cluster"
+            aria-label={view === 'compare' ? undefined : 'Compare with cluster'}
             variant={view === 'compare' || hasPlay ? 'outline' : 'primary'}
-            onPress={() => navigate(pathOfDesign(id, view === 'compare' ? 'map' : 'compare'))}
+            onPress={() => navigate(pathOfDesign(id, view === 'compare' ? 'system' : 'compare'))}
           >
-            {view === 'compare' ? 'Back to map' : 'Compare'}
+            {view === 'compare' ? 'Back to the drawing' : 'Compare'}
           </Button>
           {hasPlay && <PlayButton id={id} />}
           <MoreMenu id={id} model={model} />

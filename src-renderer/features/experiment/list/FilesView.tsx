@@ -27,7 +27,7 @@ export function FilesView({ open, tabs }: { open: OneFile | null; tabs: ReactNod
   const shown = opened ?? (open === null ? (groups[0]?.entries[0] ?? null) : null);
   return (
     <div className={styles.screen}>
-      <ScreenBar title="Lab" actions={shown && <FileActions entry={shown} entries={entries ?? []} />}>
+      <ScreenBar title="Learn" actions={shown && <FileActions entry={shown} entries={entries ?? []} />}>
         {tabs}
         <ActiveRunLink />
       </ScreenBar>
@@ -47,7 +47,7 @@ export function FilesView({ open, tabs }: { open: OneFile | null; tabs: ReactNod
                 <Input
                   type="search"
                   aria-label="Filter experiments by name or explanation"
-                  placeholder="Name or explanation"
+                  placeholder="Filter"
                   icon="filter"
                   value={filter}
                   onChange={setFilter}

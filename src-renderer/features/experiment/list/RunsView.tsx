@@ -51,7 +51,7 @@ export function RunsView({ tabs }: { tabs: ReactNode }) {
   const chosen = runs?.find((run) => run.runId === selected);
   return (
     <div className={styles.screen}>
-      <ScreenBar title="Lab">{tabs}</ScreenBar>
+      <ScreenBar title="Learn">{tabs}</ScreenBar>
       {!runs && <Waiting what="the list of runs" />}
       {runs?.length === 0 && (
         <div className="padded">

@@ -10,7 +10,7 @@ import { navigate } from '#renderer/state/route.ts';
 import { Chip } from '#renderer/ui/Chip.tsx';
 import { cx } from '#renderer/ui/cx.ts';
 import { DataTable, figureColumn, type Column, type Sort } from '#renderer/ui/DataTable.tsx';
-import { EmptyState } from '#renderer/ui/EmptyState.tsx';
+import { EmptyScreen } from '#renderer/ui/EmptyScreen.tsx';
 import { bytes, counted } from '#renderer/ui/figures.ts';
 import { FilterInput } from '#renderer/ui/FilterInput.tsx';
 import { OldCounts } from '#renderer/ui/OldCounts.tsx';
@@ -23,6 +23,13 @@ import { formatTtl } from '../format.ts';
 import { createFleet, newBucket } from '../kv-actions.tsx';
 import styles from './BucketList.module.css';
 import { BucketMenu } from './BucketMenu.tsx';
+
+const PREVIEW = [
+  ['Bucket', 'Keys', 'Size', 'History', 'TTL'],
+  ['feature-flags', '24', '6 kB', '10', 'none'],
+  ['sessions', '1,830', '940 kB', '1', '30 min'],
+  ['leases', '3', '1 kB', '1', '15 s'],
+];
 
 /** All key-value buckets. */
 export function BucketList() {
@@ -72,21 +79,20 @@ export function BucketList() {
         </div>
       )}
       {buckets?.length === 0 && !isUnreadable && (
-        <div className="alone">
-          <EmptyState
-            icon="kv"
-            title="This cluster has no key-value buckets"
-            actions={
-              <>
-                <ActionButton action={newBucket} context={null} variant="primary" words="label" withIcon={false} />
-                <ActionButton action={createFleet} context={null} words="label" withIcon={false} />
-              </>
-            }
-          >
-            A bucket stores the newest value of each key, and as many older revisions as you choose. Create one, or
-            start with the example.
-          </EmptyState>
-        </div>
+        <EmptyScreen
+          icon="kv"
+          title="This cluster has no key-value buckets"
+          preview={PREVIEW}
+          actions={
+            <>
+              <ActionButton action={newBucket} context={null} variant="primary" words="label" withIcon={false} />
+              <ActionButton action={createFleet} context={null} words="label" withIcon={false} />
+            </>
+          }
+        >
+          A bucket stores the newest value of each key, and as many older revisions as you choose. Create one, or start
+          with the example.
+        </EmptyScreen>
       )}
       {buckets && buckets.length > 0 && (
         <DataTable
@@ -145,7 +151,7 @@ const columns: readonly Column<KvBucketSummary>[] = [
   {
     id: 'replicas',
     title: 'Replicas',
-    width: 'minmax(130px, 1fr)',
+    width: 'minmax(150px, 1fr)',
     cell: (row) => <ReplicaPlates nodes={row.nodes} leader={row.leader} />,
   },
 ];

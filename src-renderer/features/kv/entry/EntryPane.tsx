@@ -215,9 +215,7 @@ function Troubles({ entry, keyName, isGone }: { entry: EntryState; keyName: stri
           >
             {source.short}
           </Chip>
-          <span className="ellipsis" title={source.long}>
-            {source.long}
-          </span>
+          <span>{source.long}</span>
         </p>
       )}
       {isGone && (

@@ -2,10 +2,17 @@ import { useState } from 'react';
 import { toErrorData } from '#domain/to-error-data.ts';
 import type { LiveSource } from '#features/message/model/live.ts';
 import { Button } from '#renderer/ui/Button.tsx';
-import { EmptyState } from '#renderer/ui/EmptyState.tsx';
+import { EmptyScreen } from '#renderer/ui/EmptyScreen.tsx';
 import { Note } from '#renderer/ui/Note.tsx';
 import { useLive } from './live-store.ts';
 import styles from './LiveScreen.module.css';
+
+const PREVIEW = [
+  ['Time', 'Subject', 'Size', 'Payload'],
+  ['09:30:01.204', 'invoices.eu.sent', '38 B', '{"id":4711,"total":12.5}'],
+  ['09:30:01.219', 'emails.send', '52 B', '{"template":"invoice"}'],
+  ['09:30:02.007', 'invoices.us.paid', '21 B', '{"id":4698}'],
+];
 
 interface LiveEmptyProps {
   onTail: (source: LiveSource) => Promise<void>;
@@ -32,9 +39,10 @@ export function LiveEmpty({ onTail, ended, isUp }: LiveEmptyProps) {
     <div className={styles.empty}>
       {ended !== null && <Note kind="late" title={ended} role="status" />}
       {refusal !== null && <Note kind="down" title={refusal} role="alert" />}
-      <EmptyState
+      <EmptyScreen
         icon="live"
         title="No subscriptions"
+        preview={PREVIEW}
         actions={
           <>
             {ended !== null && sources.length > 0 && (
@@ -51,7 +59,7 @@ export function LiveEmpty({ onTail, ended, isUp }: LiveEmptyProps) {
         {isUp
           ? 'Enter a subject to see its new messages, stored or not. Jetlab keeps the newest 200,000 while this page is open.'
           : 'The cluster is stopped, so there are no messages. Start it on the Cluster screen.'}
-      </EmptyState>
+      </EmptyScreen>
     </div>
   );
 }

@@ -67,7 +67,7 @@ function Details({ stream, groups }: { stream: StreamSummary; groups: readonly R
             withIcon={false}
           />
           <LoadButton stream={stream.name} />
-          <ActionButton action={deleteStream} context={{ stream: stream.name }} words="label" className={styles.end} />
+          <ActionButton action={deleteStream} context={{ stream: stream.name }} words="label" />
         </div>
       </Section>
       <Section title="Contents">

@@ -10,7 +10,7 @@ import { Slot } from '#renderer/state/slots.tsx';
 import { useView } from '#renderer/state/view.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { DataTable, type Sort } from '#renderer/ui/DataTable.tsx';
-import { EmptyState } from '#renderer/ui/EmptyState.tsx';
+import { EmptyScreen } from '#renderer/ui/EmptyScreen.tsx';
 import { counted } from '#renderer/ui/figures.ts';
 import { FilterInput } from '#renderer/ui/FilterInput.tsx';
 import { OldCounts } from '#renderer/ui/OldCounts.tsx';
@@ -22,6 +22,13 @@ import { streamColumns } from './stream-columns.tsx';
 import { StreamInspector } from './StreamInspector.tsx';
 import styles from './StreamList.module.css';
 import { StreamListSkeleton } from './StreamListSkeleton.tsx';
+
+const PREVIEW = [
+  ['Name', 'Subjects', 'Messages', 'Size', 'Leader', 'Retention'],
+  ['INVOICES', 'invoices.>', '48,210', '31 MB', 'n2', 'limits'],
+  ['EMAILS', 'emails.send', '17', '9 kB', 'n1', 'work queue'],
+  ['AUDIT', 'audit.>', '1,204,377', '612 MB', 'n3', 'limits'],
+];
 
 interface StreamListProps {
   selected: string | null;
@@ -86,11 +93,7 @@ export function StreamList({ selected }: StreamListProps) {
         )}
         {!streams && !isNotRead && <StreamListSkeleton />}
         {isNotRead && <LastKnownStreams phase={phase} />}
-        {streams?.length === 0 && isReadable(phase) && (
-          <div className="alone">
-            <NoStreams />
-          </div>
-        )}
+        {streams?.length === 0 && isReadable(phase) && <NoStreams />}
         {streams && streams.length > 0 && !isNotRead && (
           <DataTable
             label="Streams"
@@ -139,9 +142,10 @@ export function StreamList({ selected }: StreamListProps) {
 
 function NoStreams() {
   return (
-    <EmptyState
+    <EmptyScreen
       icon="streams"
       title="This cluster has no streams"
+      preview={PREVIEW}
       actions={
         <>
           <ActionButton action={newStream} context={null} variant="primary" words="label" withIcon={false} />
@@ -151,6 +155,6 @@ function NoStreams() {
     >
       Without a stream, only current subscribers receive a message; nothing stores it. The example stream stores
       orders.&gt;.
-    </EmptyState>
+    </EmptyScreen>
   );
 }

@@ -1,7 +1,7 @@
 import { lazyPart } from '#renderer/ui/lazy-part.tsx';
 
 /**
- * Entry of the feature: its part of the Lab screen, the speaker's panel, and the audience's card beside the topology
+ * Entry of the feature: its part of the Learn screen, the speaker's panel, and the audience's card beside the topology
  * view.
  */
 export { lectureOffers } from './lecture-actions.ts';

@@ -40,7 +40,7 @@ export function PresenterPanel({ audience }: { audience: number }) {
       </div>
       {lecture && !lecture.isTrial ? <LecturePanel run={lecture} /> : <LessonSteps />}
       <p className="text-2 fs-12">
-        Clicker keys, in every window: Page Down to go on, Page Up to go back, B to blank the stage, F5 to return to
+        Clicker keys, in every window: Page Down to go on, Page Up to go back, B to blank the screen, F5 to return to
         live, Esc twice to end a lecture.
       </p>
       <StateNotes />

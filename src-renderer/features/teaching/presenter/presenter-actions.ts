@@ -49,7 +49,7 @@ export const toggleSpotlight = defineAction({
   available: () =>
     usePresenter.getState().spotlight ||
     useClusterView.getState().selection.at === 'node' ||
-    'No node is selected. Select one on the stage.',
+    'No node is selected. Select one on the Cluster screen.',
   run() {
     const { spotlight, setSpotlight } = usePresenter.getState();
     setSpotlight(!spotlight);
@@ -61,7 +61,7 @@ export const toggleBlank = defineAction({
   icon: 'eye',
   kind: 'plain',
   worksInPast: true,
-  title: () => (usePresenter.getState().blank ? 'Show the stage again' : 'Blank the stage'),
+  title: () => (usePresenter.getState().blank ? 'Show the screen again' : 'Blank the screen'),
   detail: () => 'B while presenting',
   run() {
     const { blank, setBlank } = usePresenter.getState();

@@ -84,7 +84,7 @@ export function importDesign(
 ): ImportResult {
   const fault = (sentence: string): ImportResult => ({ imported: null, fault: sentence });
   if (text.trim() === '') return fault('It is empty.');
-  if (isLabFile(text)) return fault('It is an experiment or a lesson. Open it under Lab.');
+  if (isLabFile(text)) return fault('It is an experiment or a lesson. Open it on the Learn screen.');
   if (text.length > MAX_IMPORTED && !isPlainlyDesign(text))
     return fault(`It is longer than ${MAX_IMPORTED / 1e6} million characters.`);
   const source = new ImportSource(text, name, only, columns);

@@ -23,7 +23,7 @@ const AWAITED = [
 ];
 
 interface LecturesScreenProps {
-  /** The links to the other lists of the Lab. */
+  /** The links to the other lists of the Learn screen. */
   tabs: ReactNode;
   selected: string | null;
 }
@@ -42,7 +42,7 @@ export function LecturesScreen({ tabs, selected }: LecturesScreenProps) {
   return (
     <div className={styles.screen}>
       <ScreenBar
-        title="Lab"
+        title="Learn"
         actions={
           <>
             <ImportButton imports={imports} />

@@ -24,7 +24,7 @@ export function SceneTable({ lecture, run, trial }: SceneTableProps) {
   return (
     <div className={styles.scroll}>
       <table className={styles.scenes}>
-        <TableHead titles={['Scene', 'Planned', 'The lab needs here', 'Back to its beginning']} hasActions />
+        <TableHead titles={['Scene', 'Planned', 'Measured', 'Set-up alone']} hasActions />
         <tbody>
           {scenes.map((scene, index) => {
             const failure = trial?.scenes.find(({ id }) => id === scene.id)?.failure ?? null;

@@ -19,7 +19,7 @@ import styles from './LessonsScreen.module.css';
 const AWAITED = [148, 112, 164, 128, 140].map((title) => [title, title + 120, 48]);
 
 interface LessonsScreenProps {
-  /** The links to the other lists of the Lab. */
+  /** The links to the other lists of the Learn screen. */
   tabs: ReactNode;
   selected: string | null;
 }
@@ -55,7 +55,7 @@ export function LessonsScreen({ tabs, selected }: LessonsScreenProps) {
         onDrop={onDrop}
       >
         <ScreenBar
-          title="Lab"
+          title="Learn"
           actions={
             <LessonsBar
               lessons={lessons}

@@ -1,0 +1,7 @@
+import { lazyPart } from '#renderer/ui/lazy-part.tsx';
+
+/** What the first screen offers a newcomer. */
+export { FirstStepsStrip } from './FirstStepsStrip.tsx';
+
+/** Loaded only while a step is offered, because it brings the sample programs. */
+export const FirstSteps = lazyPart(async () => (await import('./FirstSteps.tsx')).FirstSteps);

@@ -1,0 +1,17 @@
+import { navigate } from '#renderer/state/route.ts';
+import type { SlotProps } from '#renderer/state/slots.tsx';
+import { Button } from '#renderer/ui/Button.tsx';
+import { DESIGNS_PATH } from '../designer-path.ts';
+
+/** Leads a newcomer to the Designer, which offers an empty canvas and the samples. */
+export function DrawButton({ onDone }: SlotProps['steps.draw']) {
+  const draw = () => {
+    onDone();
+    navigate(DESIGNS_PATH);
+  };
+  return (
+    <Button icon="designer" onPress={draw}>
+      Draw a system
+    </Button>
+  );
+}

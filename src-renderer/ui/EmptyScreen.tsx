@@ -1,0 +1,46 @@
+import type { ReactNode } from 'react';
+import styles from './EmptyScreen.module.css';
+import { Icon, type IconName } from './Icon.tsx';
+
+interface EmptyScreenProps {
+  icon: IconName;
+  title: string;
+  /** What the missing things are for. */
+  children: ReactNode;
+  /** At most one primary button and one example. */
+  actions?: ReactNode;
+  /** A made-up table like the one that the screen will show: the column titles, then a few rows. */
+  preview: readonly (readonly string[])[];
+}
+
+/** Fills a screen that has nothing to list yet: what is missing, the next step, and what will be there. */
+export function EmptyScreen({ icon, title, children, actions, preview: [titles = [], ...rows] }: EmptyScreenProps) {
+  return (
+    <section className={styles.screen}>
+      <Icon name={icon} size={20} className="text-3" />
+      <h2>{title}</h2>
+      <p>{children}</p>
+      {actions && <div className={styles.actions}>{actions}</div>}
+      {/* Hidden from screen readers, which would read the made-up rows as data. */}
+      <table className={styles.preview} aria-hidden>
+        <caption>An example of what you will see here</caption>
+        <thead>
+          <tr>
+            {titles.map((text) => (
+              <th key={text}>{text}</th>
+            ))}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map((row) => (
+            <tr key={row.join()}>
+              {row.map((text, column) => (
+                <td key={titles[column]}>{text}</td>
+              ))}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </section>
+  );
+}
