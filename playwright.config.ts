@@ -20,6 +20,8 @@ const DESKTOP = '**/specs/desktop/*.spec.ts';
 const ACCESSIBILITY = '**/{accessibility,dialogs}.spec.ts';
 /** These specs play whole lectures several times, which takes minutes. */
 const LECTURES = '**/{lecture,lectures,presenter}.spec.ts';
+/** These specs write the pictures of the manual. */
+const PICTURES = '**/pictures.spec.ts';
 
 export default defineConfig({
   testDir: 'e2e/specs',
@@ -47,9 +49,13 @@ export default defineConfig({
   },
   projects: [
     { name: 'everyday', grep: EVERYDAY },
-    { name: 'extended', grepInvert: EVERYDAY, testIgnore: [DESKTOP, ACCESSIBILITY, LECTURES] },
-    { name: 'desktop', ...(hasElectron ? { testIgnore: [ACCESSIBILITY, LECTURES] } : { testMatch: DESKTOP }) },
+    { name: 'extended', grepInvert: EVERYDAY, testIgnore: [DESKTOP, ACCESSIBILITY, LECTURES, PICTURES] },
+    {
+      name: 'desktop',
+      ...(hasElectron ? { testIgnore: [ACCESSIBILITY, LECTURES, PICTURES] } : { testMatch: DESKTOP }),
+    },
     { name: 'accessibility', testMatch: ACCESSIBILITY },
     { name: 'lectures', testMatch: LECTURES, timeout: 2_400_000 },
+    { name: 'pictures', testMatch: PICTURES },
   ],
 });

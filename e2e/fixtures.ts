@@ -11,6 +11,8 @@ import { App } from './pages/app.ts';
 interface Fixtures {
   /** Set it with `test.use` if the lab opens its WebSocket or MQTT listener, which needs more ports. */
   opensListeners: boolean;
+  /** Set it with `test.use` for a lab on these ports. Without it, each lab gets a free block. */
+  firstPort: number | null;
   /** A fresh workspace with its ports, and the web host on it; in the desktop project the host does not run. */
   lab: Lab;
   /** A window on a starting lab, in the web host or the desktop app. */
@@ -22,11 +24,12 @@ interface Fixtures {
 /** The same user tasks run on both hosts. The name of the Playwright project selects the host. */
 export const test = base.extend<Fixtures>({
   opensListeners: [false, { option: true }],
-  lab: async ({ opensListeners }, provide, info) => {
+  firstPort: [null, { option: true }],
+  lab: async ({ opensListeners, firstPort: wantedPort }, provide, info) => {
     const workspace = await mkdtemp(join(tmpdir(), 'jetlab-e2e-'));
-    const firstPort = opensListeners
-      ? await findFirstPortForListeners()
-      : (await findTestBlock(['n1', 'n2', 'n3'])).base;
+    const firstPort =
+      wantedPort ??
+      (opensListeners ? await findFirstPortForListeners() : (await findTestBlock(['n1', 'n2', 'n3'])).base);
     const lab = new Lab({ workspace, firstPort });
     if (info.project.name !== 'desktop') await lab.start();
     await provide(lab);

@@ -64,6 +64,7 @@ const ABOUT_THE_WHOLE = [
   'e2e',
   'scripts/bench',
   'src-main/cli/docs.test.ts',
+  'src-main/cli/readme.server.test.ts',
   'src-main/cli/released.test.ts',
   'src-main/core/testing/public-names.ts',
 ];

@@ -18,7 +18,7 @@ export function selectRuns(root: string, [first, ...rest]: readonly string[]): R
 }
 
 export const USAGE = `npm test                        ${EVERYDAY.join(', ')}
-npm run test:all                every suite but installers
+npm run test:all                every suite but installers and pictures
 npm test -- --feature kv        the tests of one feature, without its long ones
 npm test -- SUITE [ARGUMENT…]   one suite; its runner gets the arguments: npm test -- unit broker/config
 

@@ -33,6 +33,7 @@ export const SUITES = {
     projects: ['long'],
   },
   installers: { tests: '.deb, .rpm and image; needs root on Debian', runner: 'vitest', projects: ['installers'] },
+  pictures: { tests: 'makes the pictures of the manual again', runner: 'playwright', projects: ['pictures'] },
 } as const satisfies Record<string, Suite>;
 
 export type SuiteName = keyof typeof SUITES;
@@ -47,4 +48,4 @@ export const EVERYDAY: readonly SuiteName[] = ['unit', 'server', 'e2e'];
 /** What `npm run test:all` runs. */
 export const ALL: readonly SuiteName[] = Object.keys(SUITES)
   .filter(isSuiteName)
-  .filter((name) => name !== 'installers');
+  .filter((name) => name !== 'installers' && name !== 'pictures');

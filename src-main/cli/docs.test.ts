@@ -12,9 +12,12 @@ const ROOT = join(import.meta.dirname, '../..');
 const BEGIN =
   '<!-- The rest is written from the program: npx vitest run --project unit --update=true src-main/cli/docs -->';
 
-const pages = globSync('{README.md,docs/*.md,{broker,src-main,src-renderer,resources}/**/README.md}', {
-  cwd: ROOT,
-}).map((path) => ({ path: path.replaceAll('\\', '/'), text: readFileSync(join(ROOT, path), 'utf8') }));
+const pages = globSync(
+  '{README.md,CONTRIBUTING.md,SECURITY.md,docs/*.md,{broker,src-main,src-renderer,resources}/**/README.md}',
+  {
+    cwd: ROOT,
+  },
+).map((path) => ({ path: path.replaceAll('\\', '/'), text: readFileSync(join(ROOT, path), 'utf8') }));
 
 /** After a change of a command or a lint rule: `npx vitest run --project unit --update=true src-main/cli/docs`. */
 test.each([
@@ -72,6 +75,8 @@ test('every source file that a documentation page names exists', () => {
   const files = globSync(patterns, { cwd: ROOT }).map((file) => `/${file.replaceAll('\\', '/')}`);
   const missing = pages.flatMap(({ path, text }) =>
     [...text.matchAll(/(?<![\w<>*/.-])[a-z][\w./-]*\.(?:tsx?|mjs)\b/g)]
+      // The tutorial tells its reader to create a file.
+      .filter(([name]) => !text.includes(`Save this as \`${name}\``))
       .filter(([name]) => !files.some((file) => file.endsWith(`/${name}`)))
       .map(([name]) => `${path}: ${name}`),
   );

@@ -1,0 +1,105 @@
+import { execFile, spawn } from 'node:child_process';
+import { readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { expect, test } from '../../fixtures.ts';
+import { CanvasPage } from '../../pages/canvas-page.ts';
+
+const ROOT = join(import.meta.dirname, '../../..');
+const TUTORIAL = readFileSync(join(ROOT, 'docs/tutorial.md'), 'utf8');
+
+const blocksOf = (language: string): string[] =>
+  Array.from(TUTORIAL.matchAll(new RegExp(`^\`\`\`${language}\n(.*?)^\`\`\``, 'gms')), ([, text = '']) => text);
+
+test('the tutorial works as it is written', async ({ app, lab }) => {
+  const { page } = app;
+  const canvas = new CanvasPage(page);
+  const labels = Array.from(TUTORIAL.matchAll(/\*\*(.+?)\*\*/g), ([, label = '']) => label);
+  /** The next control that the tutorial names. The test fails if the page and these steps differ. */
+  const next = (label: string): string => {
+    expect(labels.shift()).toBe(label);
+    return label;
+  };
+  const press = (name: string | RegExp) => page.getByRole('button', { name, exact: true }).click();
+  const [start, runProgram = '', ...jetlabCommands] = blocksOf('sh').join('').trim().split('\n');
+
+  // The fixture has started the app. first-start.spec.ts runs this command in a fresh clone.
+  expect(start).toBe('npm start');
+  await app.ready();
+  const url = `nats://127.0.0.1:${lab.firstPort}`;
+  await expect(page.getByRole('region', { name: 'address for programs' })).toHaveText(url);
+
+  const [, file = ''] = runProgram.split(' ');
+  expect(TUTORIAL).toContain(`Save this as \`${file}\``);
+  symlinkSync(join(ROOT, 'node_modules'), join(lab.workspace, 'node_modules'), 'junction');
+  writeFileSync(join(lab.workspace, file), blocksOf('js').join('').replace('nats://127.0.0.1:4222', url));
+  const program = spawn(process.execPath, [file], { cwd: lab.workspace });
+  using _ = { [Symbol.dispose]: () => void program.kill() };
+  let printed = '';
+  program.stdout.on('data', (text: Buffer) => (printed += text.toString()));
+  await expect(page.getByRole('status', { name: 'Your program' })).toContainText(/checkout is connected to n\d/);
+  await expect.poll(() => printed).toContain('order 1: failed (jetstream is not enabled)');
+
+  await test.step('draws', async () => {
+    await press(next('Draw a system'));
+    await press(new RegExp(`^${next('Empty design')}`));
+    next('+ Service');
+    await press('New service');
+    await canvas.name('checkout');
+    await canvas.draw('checkout', 'subjects');
+    await canvas.name('orders.created');
+    await canvas.draw('orders.created', 'stores');
+    await canvas.name('ORDERS');
+    await canvas.draw('ORDERS', 'readers');
+    await canvas.name('billing');
+  });
+
+  await test.step('plays', async () => {
+    await press(next('Play'));
+    await expect.poll(async () => (await canvas.figuresOf('billing')).handled).toBeGreaterThan(0);
+    await canvas.click(canvas.box('Service billing'));
+    await press(next('Stop billing'));
+    await expect.poll(async () => (await canvas.figuresOf('billing')).waiting).toBeGreaterThan(5);
+    await press(next('Stop'));
+    await expect(canvas.balance).toContainText('Final balance');
+    expect(await canvas.figuresOf('billing')).toMatchObject({ lost: 0 });
+    expect(printed).not.toContain('stored');
+  });
+
+  await press(`${next('Compare')} with cluster`);
+  await press(new RegExp(`^${next('Apply')}`));
+  await expect.poll(() => printed).toMatch(/stored as 1\n/);
+
+  await page
+    .getByRole('navigation', { name: 'Screens' })
+    .getByRole('link', { name: next('Cluster') })
+    .click();
+  const leader = await app.cluster.leaderName('ORDERS');
+  next('Kill −9');
+  await app.cluster.kill(leader);
+  printed = '';
+  await expect.poll(() => printed).toMatch(/failed.*stored/s);
+
+  await test.step('reads what happened', async () => {
+    await expect(page.getByRole('region', { name: 'Your programs' })).toContainText(/had no ack for/);
+    await app.timeline.choose(/Gap of checkout/);
+    await expect(page.getByRole('complementary', { name: 'Event' })).toContainText(/Caused by/);
+    await page.keyboard.press('Escape');
+    await page.getByRole('link', { name: next('Election'), exact: true }).click();
+    await expect(page.getByRole('main')).toContainText(/n\d becomes leader of ORDERS/);
+    const outputs = jetlabCommands.map((line) => {
+      const args = [join(ROOT, 'bin/jetlab.mjs'), ...line.replace('npx jetlab ', '').split(' ')];
+      return promisify(execFile)(process.execPath, args, { env: { ...process.env, JETLAB_WORKSPACE: lab.workspace } });
+    });
+    expect(await Promise.all(outputs)).toMatchObject([
+      { stdout: expect.stringContaining('ORDERS') },
+      { stdout: expect.stringContaining('{"id":') },
+    ]);
+  });
+
+  await page.getByRole('link', { name: 'Topology', exact: true }).click();
+  next('Start');
+  await app.cluster.start(leader);
+  await app.ready();
+  expect(labels).toEqual([]);
+});
