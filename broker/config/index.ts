@@ -6,3 +6,4 @@ export { maskSecrets } from './mask-secrets.ts';
 export { renderServerConfig } from './render.ts';
 export { SYSTEM_ACCOUNT, SYSTEM_USER, type LabSecrets } from './server-config.ts';
 export { findOwnListener } from './listeners.ts';
+export { outsideReadsOf, type OutsideReads } from './outside-reads.ts';

@@ -2,10 +2,14 @@ import type { Cli } from '#cli/cli.ts';
 import type { UpOptions } from './cluster/cli/up/up-options.ts';
 import type { Host } from './contracts.ts';
 import { checkProject } from './project/cli/check-project.ts';
+import { renewServerSettings } from './project/cli/renew-server-settings.ts';
 import { setUpProject } from './project/cli/set-up-project.ts';
 
 /** The checks that features run before `jetlab up` starts a lab. If one throws, nothing is started. */
 export const BEFORE_UP: readonly ((cli: Cli) => Promise<void>)[] = [checkProject];
+
+/** What features try after a server has not started. `jetlab up` starts once more if one returns `true`. */
+export const AFTER_FAILED_UP: readonly ((cli: Cli) => Promise<boolean>)[] = [renewServerSettings];
 
 /** The hooks that features run when `jetlab up` has a ready lab. */
 export const AFTER_UP: readonly ((cli: Cli, host: Host, options: UpOptions) => Promise<void>)[] = [setUpProject];

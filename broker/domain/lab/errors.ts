@@ -53,7 +53,7 @@ const catalogue = {
     fatal: string | null;
   }) => ({
     message: `${d.node} stopped while it was starting${d.fatal ? `: ${d.fatal}` : ` (${formatExit(d)}).`}`,
-    help: 'Open the log of the node. The line marked FTL gives the cause.',
+    help: 'The last lines in the log of the node give the cause. If it is a line that you have added, replace your lines with `jetlab config FILE`.',
   }),
   'node-start-timeout': (d: { node: string; seconds: number; lastSeen: string }) => ({
     message: `${d.node} did not start within ${d.seconds} s. Last state: ${d.lastSeen}.`,

@@ -19,6 +19,7 @@ beforeAll(async () => {
     await lab.json('stream', 'add', name, '--subjects', `${name}.>`, ...options);
     await lab.json('pub', `${name}.a`, 'mine', '--count', '3');
   }
+  await lab.json('consumer', 'add', 'SCANS', 'pushed', '--deliver-subject', 'worker');
 });
 afterAll(() => lab[Symbol.asyncDispose]());
 
@@ -41,6 +42,8 @@ test('what cannot be undone asks the user, and a no changes nothing', async () =
   const calls: [string, object][] = [
     ...changes.map((change): [string, object] => ['configure', { stream: { name: 'SCANS', ...change } }]),
     ['configure', { stream: { name: 'COPY', sources: [{ name: 'JOBS' }] } }],
+    ['configure', { consumer: { stream: 'JOBS', name: 'drain', deliver_subject: 'sink' } }],
+    ['configure', { consumer: { stream: 'SCANS', name: 'pushed', deliver_subject: 'sink' } }],
     ['publish', { subject: 'FULL.b' }],
     ['publish', { subject: 'LAST.a' }],
     ['publish', { subject: 'SCANS.a', headers: { 'Nats-Schedule': '@every 1h' } }],

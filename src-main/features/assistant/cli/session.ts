@@ -69,7 +69,7 @@ export class Session implements AsyncDisposable {
    * Starts the lab with `jetlab up --detach`, so it keeps running after the session. Calls that arrive meanwhile wait
    * for the same start.
    *
-   * @returns sentences about what the set-up of the project did not create
+   * @returns the notices of the start, and sentences about what the set-up of the project did not create
    */
   startLab(): Promise<string[]> {
     // Collect the errors of the project's set-up. The lab runs in spite of them, so the assistant gets them as notes.
@@ -80,7 +80,7 @@ export class Session implements AsyncDisposable {
       .then(
         (printed) => {
           this.hasStartedLab = true;
-          return [...failures, ...differencesIn(printed)];
+          return [...failures, ...noticesIn(printed), ...differencesIn(printed)];
         },
         // A failed start is no error if the lab runs anyway: another assistant may have started it first.
         (error: unknown) => withLab(this.cli, async () => []).catch(() => Promise.reject(error)),
@@ -162,6 +162,12 @@ export class Session implements AsyncDisposable {
 
 function formatSetUpFailure({ message }: ErrorData): string {
   return `The set-up of the project failed, so streams, keys or first messages can be missing. ${message} Once that is corrected, \`jetlab up\` finishes the set-up.`;
+}
+
+/** Returns the notices of the start, such as that about a port which other machines can reach. */
+function noticesIn(printed: string): string[] {
+  const line = printed.split('\n').find((item) => item.startsWith('{"ready":'));
+  return line === undefined ? [] : (JSON.parse(line) as { ready: { notices: string[] } }).ready.notices;
 }
 
 /**

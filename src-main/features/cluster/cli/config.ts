@@ -4,6 +4,7 @@ import type { Cli } from '#cli/cli.ts';
 import { CONFIRM_STOP, confirmStop } from '#cli/confirm-stop.ts';
 import { valueOf, withLab } from '#cli/lab.ts';
 import { readTextFile } from '#cli/text-file.ts';
+import { isJetlabError } from '#domain/errors.ts';
 import { fileTooLarge, type FileLimit } from '#domain/text/file-limit.ts';
 import { nodeOf } from './node-of.ts';
 
@@ -28,18 +29,18 @@ export function configCommand(config: Command, cli: () => Cli): void {
             code: 'commander.conflictingOption',
           });
         }
+        const text = file === undefined ? null : readLines(file);
         return withLab(cli(), async (lab) => {
           if (word !== undefined) {
             const whole = await lab.host.call('node.config', { node: await nodeOf(lab, word) });
             cli().out.answer(whole, () => whole.text.trimEnd());
             return;
           }
-          if (file === undefined) {
-            const text = await valueOf(lab, 'lab.ownConfig', null);
-            cli().out.answer({ text }, () => text.trimEnd() || 'You have added nothing.');
+          if (text === null) {
+            const own = await valueOf(lab, 'lab.ownConfig', null);
+            cli().out.answer({ text: own }, () => own.trimEnd() || 'You have added nothing.');
             return;
           }
-          const text = readLines(file);
           const cause = 'If the servers cannot reload a line, each node restarts';
           await confirmStop(lab, cli(), { cause, stops: 'in-turn' }, confirm);
           const done = await lab.host.call('lab.writeOwnConfig', { text });
@@ -51,6 +52,11 @@ export function configCommand(config: Command, cli: () => Cli): void {
             words[done.how],
             ...(done.exposed === null ? [] : [style.late(done.exposed)]),
           ]);
+        }).catch(async (error: unknown) => {
+          if (text === null || !isJetlabError(error, 'lab-not-running')) throw error;
+          await (await import('./write-stopped-config.ts')).writeStoppedConfig(cli(), text);
+          const saved = 'No lab is running. The lines are saved, and nats-server checks them at the next start.';
+          cli().out.answer({ how: 'saved', exposed: null }, () => saved);
         });
       },
     );

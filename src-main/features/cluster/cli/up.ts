@@ -47,7 +47,7 @@ export function upCommand(up: Command, cli: () => Cli): void {
       // With an IPC channel, this process is the child of `up --detach`. It only starts the lab, because the parent
       // sets up the project.
       else if (cli().project === null || process.send !== undefined) await upAnew(cli(), options);
-      else await upProject(cli(), options);
+      else await upProject(cli(), options).catch((error: unknown) => upAgain(cli(), options, error));
     });
 }
 
@@ -65,6 +65,15 @@ async function upProject(cli: Cli, options: UpOptions): Promise<void> {
     const { pollUntil } = await import('#broker/wait/index.ts');
     if (!(await pollUntil(() => upRunning(cli, options), Boolean, { timeoutMs: HOST_MS, everyMs: 100 }))) throw error;
   }
+}
+
+/** Starts the lab of a project once more, if a feature has removed a possible cause of the failed start. */
+async function upAgain(cli: Cli, options: UpOptions, error: unknown): Promise<void> {
+  if (!isJetlabError(error, 'node-exited-at-start')) throw error;
+  for (const mend of (await import('#features/after-up.ts')).AFTER_FAILED_UP) {
+    if (await mend(cli)) return upProject(cli, options);
+  }
+  throw error;
 }
 
 async function upAnew(cli: Cli, options: UpOptions): Promise<void> {

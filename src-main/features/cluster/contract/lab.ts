@@ -33,7 +33,7 @@ export const lab = {
     input: z.object({ text: z.string().max(100_000) }),
     output: z.object({
       how: z.enum(['reloaded', 'restarted']),
-      /** A warning that names the ports that other machines can reach; `null` if all are on loopback. */
+      /** Names the ports that other machines can reach, and the variables and files that are read; `null` if none. */
       exposed: z.string().nullable(),
     }),
   }),

@@ -1,3 +1,4 @@
+import type { OutsideReads } from '#broker/config/index.ts';
 import type { Leftovers } from '#broker/index.ts';
 import type { LabSnapshot } from '#domain/lab/lab.ts';
 import type { NodeName } from '#domain/lab/node.ts';
@@ -41,6 +42,19 @@ export function notifyExposed(notices: Notices, exposed: readonly Listener[], is
     `Other machines can reach the lab, because your server lines name a host: ${formatListeners(exposed)}. ` +
     `${isOpen ? 'The lab asks for no login. ' : ''}Without the host, these ports are on 127.0.0.1.`;
   notices.post('exposed', text);
+  return text;
+}
+
+/** Tells the user which variables and files the servers read because of the user's lines. */
+export function notifyOutsideReads(notices: Notices, { variables, files }: OutsideReads): string | null {
+  notices.dismiss('outside-reads');
+  const read = [
+    ...variables.map((name) => `the environment variable ${name}`),
+    ...files.map((path) => `the file ${path}`),
+  ];
+  if (read.length === 0) return null;
+  const text = `Your server lines read ${new Intl.ListFormat('en').format(read)}.`;
+  notices.post('outside-reads', text);
   return text;
 }
 

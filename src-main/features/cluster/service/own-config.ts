@@ -1,10 +1,11 @@
 import { checkConfig } from '#broker/config/check-config.ts';
-import { checkAdditions, findOwnListener, type AdditionProblem } from '#broker/config/index.ts';
+import { checkAdditions, findOwnListener, outsideReadsOf, type AdditionProblem } from '#broker/config/index.ts';
+import { commandError } from '#domain/command-errors.ts';
 import { isJetlabError } from '#domain/errors.ts';
 import type { Actor } from '#domain/lab/node.ts';
-import { natsError } from '#domain/nats-errors.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import type { LabSetupStore } from '#platform/workspace/lab-setup.ts';
+import { invalidLines } from '../model/invalid-lines.ts';
 import type { LabService } from './lab-service.ts';
 import { reloadConfig } from './reload-config.ts';
 import { restartInTurn } from './restart-in-turn.ts';
@@ -30,13 +31,7 @@ export class OwnConfig {
   async write(text: string, by: Actor): Promise<'reloaded' | 'restarted'> {
     const problem =
       checkAdditions(text) ?? findOwnListener(text, this.#lab.run.cluster.listeners) ?? (await this.#check(text));
-    if (problem !== null) {
-      throw natsError('invalid-config', {
-        field: problem.line === null ? null : `Line ${problem.line}`,
-        reason: problem.reason,
-        advice: 'Correct the line and try again. The servers have not changed.',
-      });
-    }
+    if (problem !== null) throw invalidLines(problem);
     const how = await reloadConfig(this.#lab, { additions: text }).then(
       () => 'reloaded' as const,
       async (error: unknown) => {
@@ -48,6 +43,20 @@ export class OwnConfig {
     this.#store.write('own-config', text);
     this.text.set(text);
     return how;
+  }
+
+  /**
+   * Refuses a start by an assistant if the lines read the environment, which would then be the assistant's.
+   *
+   * @throws JetlabError `not-allowed`
+   */
+  requireStartable(by: Actor): void {
+    const { variables } = outsideReadsOf(this.text.value);
+    if (by !== 'assistant' || variables.length === 0) return;
+    throw commandError('not-allowed', {
+      reason: `the server lines of the lab read ${variables.map((name) => `$${name}`).join(', ')} from the environment`,
+      wayOut: 'The user must start this lab, with `jetlab up --detach`.',
+    });
   }
 
   /** The problem with the text; `null` if every server version in the lab accepts it. */

@@ -1,12 +1,14 @@
+import { outsideReadsOf } from '#broker/config/index.ts';
 import { exposedListeners } from '#features/monitor/model/listeners.ts';
 import type { LabRun } from './lab-run.ts';
 import type { LabStatus } from './lab-status.ts';
-import { notifyExposed } from './notice-texts.ts';
+import { notifyExposed, notifyOutsideReads } from './notice-texts.ts';
 
 /**
- * Checks which of the servers' ports other machines can reach, and shows a notice about them.
+ * Shows notices about what the user's configuration lines reach: the ports that they open to other machines, and the
+ * variables and files that they read.
  *
- * @returns the notice; `null` if there are none
+ * @returns the text of the notices; `null` if there are none
  */
 export async function reportExposed(run: LabRun, status: LabStatus): Promise<string | null> {
   // Only the user's additions can expose a port: Jetlab's own configuration listens on loopback only.
@@ -20,7 +22,10 @@ export async function reportExposed(run: LabRun, status: LabStatus): Promise<str
     ),
   );
   const exposed = answers.flatMap((varz) => (varz ? exposedListeners(varz) : []));
-  const notice = notifyExposed(status.notices, exposed, run.cluster.access.mode === 'open');
+  const notices = [
+    notifyExposed(status.notices, exposed, run.cluster.access.mode === 'open'),
+    notifyOutsideReads(status.notices, outsideReadsOf(run.cluster.additions)),
+  ];
   status.publish();
-  return notice;
+  return notices.filter((text) => text !== null).join(' ') || null;
 }

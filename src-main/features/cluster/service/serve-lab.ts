@@ -98,7 +98,10 @@ export function serveLab({
     ...serve(labPart, {
       'lab.snapshot': () => lab.status.snapshot,
       'lab.summary': () => summary,
-      'lab.start': (_, { actor }) => withTimeline(listener, { kind: 'lab.start', by: actor }, () => lab.start(actor)),
+      'lab.start': async (_, { actor }) => {
+        ownConfig.requireStartable(actor);
+        await withTimeline(listener, { kind: 'lab.start', by: actor }, () => lab.start(actor));
+      },
       'lab.stop': (_, { actor }) => withTimeline(listener, { kind: 'lab.stop', by: actor }, () => lab.stop(actor)),
       'lab.reset': async ({ confirm }, { actor }) => {
         requireConfirmed(confirm, 'reset');

@@ -52,9 +52,16 @@ export async function consumerPlan({ stream, name, pause_for: pauseMs, ...fields
   if (changes?.some(({ field, to }) => field === 'inactive_threshold' && Number(to) > 0))
     harm.push('The server deletes the consumer when no client uses it for that time.');
   const [limit, limitBefore] = [config.max_deliver ?? -1, now?.config.max_deliver ?? -1];
+  const { retention = 'limits' } = of.config;
   const isOwnConsumer = now === null || call.session.owns(`${stream}/${name}`, now.created);
   if (!isOwnConsumer && limit > 0 && (limitBefore <= 0 || limit < limitBefore) && now.figures.num_ack_pending > 0)
     harm.push('The consumer gives up its unacked messages that have reached the lower max_deliver.');
+  if (config.deliver_subject && config.deliver_subject !== now?.config.deliver_subject) {
+    // A stream that listens on the subject counts as a client, so the server pushes at once.
+    if (!isOwnConsumer) harm.push(`Its messages go to ${config.deliver_subject}, and no longer to its clients.`);
+    if (retention !== 'limits')
+      harm.push(`${stream} has ${retention} retention, and can delete the messages that ${name} pushes.`);
+  }
   // Checks the deliver subject for losses too, because a stream that listens on it stores what the consumer pushes.
   const entries = config.deliver_subject && changes?.length !== 0 ? [{ subject: config.deliver_subject }] : [];
   const displaced = await lossesByLimits(call, { entries, ...UNLIMITED });

@@ -68,7 +68,7 @@ export async function variablesOf(
   for (const name of fieldNamesIn(text, 'env')) {
     const value = secrets.env[name];
     if (typeof value === 'string') variables[`env.${name}`] = value;
-    else problems.push(`There is no environment variable ${name}.`);
+    else problems.push(`The environment variable ${name} is not set, or this run may not read it.`);
   }
   for (const name of fieldNamesIn(text, 'secret')) {
     const value = await secrets.read(name);

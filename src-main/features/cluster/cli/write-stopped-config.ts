@@ -1,0 +1,36 @@
+import { checkAdditions } from '#broker/config/index.ts';
+import { requireNodeForLabs, type Cli } from '#cli/cli.ts';
+import { valueOf, withLab } from '#cli/lab.ts';
+import { isJetlabError } from '#domain/errors.ts';
+import { invalidLines } from '../model/invalid-lines.ts';
+
+/**
+ * Replaces the user's configuration lines of a lab that does not run, because its present lines may be what keeps it
+ * from starting. Without a host, nats-server sees the lines only at the next start.
+ *
+ * @returns whether the lab had other lines
+ * @throws JetlabError `invalid-config`
+ */
+export async function writeStoppedConfig(cli: Cli, text: string): Promise<boolean> {
+  try {
+    return await withLab(cli, async (lab) => {
+      if ((await valueOf(lab, 'lab.ownConfig', null)) === text) return false;
+      await lab.host.call('lab.writeOwnConfig', { text });
+      return true;
+    });
+  } catch (error) {
+    if (!isJetlabError(error, 'lab-not-running')) throw error;
+  }
+  const problem = checkAdditions(text);
+  if (problem !== null) throw invalidLines(problem);
+  requireNodeForLabs();
+  const workspace = (await import('#platform/workspace/workspace.ts')).Workspace.open(cli.workspaceDir);
+  try {
+    for (const notice of workspace.notices) cli.out.remark(notice);
+    if ((workspace.setup.read('own-config') ?? '') === text) return false;
+    workspace.setup.write('own-config', text);
+    return true;
+  } finally {
+    workspace.close();
+  }
+}

@@ -1,0 +1,26 @@
+import { join } from 'node:path';
+import type { Cli } from '#cli/cli.ts';
+
+/**
+ * After a server has not started: gives the lab the server settings that the project has now, if it had others. The
+ * set-up would do that only once the lab runs.
+ *
+ * @returns whether another start is worth a try
+ */
+export async function renewServerSettings(cli: Cli): Promise<boolean> {
+  if (cli.project === null || cli.actor !== 'cli') return false;
+  const [{ readProject }, { readText }, { SetUpRecord }, { writeStoppedConfig }] = await Promise.all([
+    import('../service/read-project.ts'),
+    import('../service/read-file.ts'),
+    import('../service/set-up/record.ts'),
+    import('#features/cluster/cli/write-stopped-config.ts'),
+  ]);
+  // Without this item, the lines are the user's own, and no file has a copy of them.
+  if (!new SetUpRecord(cli.workspaceDir, { isReadOnly: true }).items.includes('config')) return false;
+  const { folder, lab } = readProject(cli.project);
+  if (!(await writeStoppedConfig(cli, lab.config === undefined ? '' : readText(join(folder, lab.config)))))
+    return false;
+  const now = lab.config === undefined ? 'without them' : `with those of ${lab.config}`;
+  cli.out.remark(`The lab did not start with its earlier server settings. Jetlab starts it again, ${now}.`);
+  return true;
+}
