@@ -14,7 +14,7 @@ test('the URL list, the nats context and the environment variable name every nod
 });
 
 test('has a sample program for each of the seven languages', () => {
-  const languages = ['CLI', 'TypeScript', 'Go', 'Python', 'Java', 'C#', 'Rust'];
+  const languages = ['TypeScript', 'Go', 'Python', 'Java', 'C#', 'Rust', 'CLI'];
 
   expect(help.snippets.map((snippet) => snippet.language)).toEqual(languages);
 });

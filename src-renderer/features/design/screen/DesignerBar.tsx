@@ -36,7 +36,7 @@ export const DesignerBar = memo(function DesignerBar({ id, view, model }: Design
           )}
           {!(isPlayed && view === 'system') && <PlanMenu model={model} />}
           <Button
-            aria-label={view === 'compare' ? undefined : 'Compare with cluster'}
+            aria-label={view === 'compare' ? 'Back to the drawing' : 'Compare with cluster'}
             variant={view === 'compare' || hasPlay ? 'outline' : 'primary'}
             onPress={() => navigate(pathOfDesign(id, view === 'compare' ? 'system' : 'compare'))}
           >
