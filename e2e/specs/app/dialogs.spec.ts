@@ -18,7 +18,7 @@ const DIALOGS: Record<string, Way> = {
   'Diagnostics for a bug report': { at: '/', by: 'diagnostics' },
   'Version of nats-server on n1': { at: '/', by: ['More for n1', 'Another nats-server'] },
   'Diagnosis of n1': { at: '/', by: ['More for n1', 'Diagnose n1'] },
-  'New connection': { at: '/connections', by: 'connect to another cluster' },
+  'New connection': { at: '/connections/clusters', by: 'connect to another cluster' },
   'New design': { at: '/designer', by: 'new design' },
   'Create a design from the cluster': { at: '/designer', by: 'create a design from the cluster' },
   'Import a design': { at: '/designer', by: 'import a design' },
@@ -129,7 +129,7 @@ test('Enter does what the main button says, and a menu closes by Esc after its o
 
   await page.keyboard.press('ControlOrMeta+k');
   await page.keyboard.type('connect');
-  await expect(app.palette.getByRole('option').first()).toHaveAccessibleName(/^Connect an application/);
+  await expect(app.palette.getByRole('option').first()).toHaveAccessibleName(/^Connect my program/);
   await page.keyboard.press('Enter');
   await expect(page.getByRole('main', { name: 'Connect' })).toBeVisible();
 

@@ -108,7 +108,7 @@ test('a user watches traffic, compares environments, renames live subjects, and 
 
   await test.step('takes the last phase back', async () => {
     await app.open('Designer');
-    await page.getByRole('link', { name: 'History' }).click();
+    await page.getByRole('link', { name: 'Applied' }).click();
     await meetsAA(page, 'history');
     await page.getByRole('button', { name: 'Take back' }).first().click();
     const dialog = page.getByRole('dialog', { name: 'Take back this apply' });

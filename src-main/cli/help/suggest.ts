@@ -30,7 +30,7 @@ const OTHER_WORDS = ['open', '--version'];
 const MAX_SUGGESTIONS = 3;
 
 /**
- * The commands that somebody probably meant who wrote `word` after `parent`: a misspelling, a synonym, the beginning of
+ * Suggests commands for an unknown `word` after `parent`. The word can be a misspelling, a synonym, the beginning of
  * a name, or a command that stands at another level. The first kind of match that finds something decides.
  */
 export function suggestCommands(parent: Command, word: string): string[] {
