@@ -35,7 +35,8 @@ const catalogue = {
     help: 'Stop a program that uses these ports, or choose another first port in Settings.',
   }),
   'lab-already-running': (d: { pid: number; workspace: string }) => ({
-    message: `A lab is already running for ${d.workspace} (pid ${d.pid}).`,
+    // The pid is 0 while the other process has not yet written its run file.
+    message: `A lab is already running for ${d.workspace}${d.pid === 0 ? '' : ` (pid ${d.pid})`}.`,
     help: 'Use that lab (`jetlab status`), stop it with `jetlab down`, or choose another workspace with --workspace.',
   }),
   'lab-not-running': (d: { workspace: string }) => ({

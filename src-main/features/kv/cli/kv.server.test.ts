@@ -48,6 +48,10 @@ test('keys are put, read, watched, deleted, imported and exported from a termina
   expect(JSON.parse(job.out) as KvJob).toMatchObject({ stored: 2, failed: 1 });
   expect((await lab.run('kv', 'ls', 'fleet')).out).toBe('bad/key\ndb.host\n');
   expect((await lab.run('kv', 'ls')).out).toMatch(/^BUCKET +KEYS/);
+  const table = join(lab.workspace, 'keys.csv');
+  writeFileSync(table, 'key, value\na, 1\n');
+  expect(await lab.run('kv', 'import', 'fleet', table, '--dry-run')).toMatchObject({ code: 0 });
+  expect(await lab.run('kv', 'import', 'fleet', table, '--dry-run', '--strict')).toMatchObject({ code: 10 });
   for (const act of ['ls', 'watch', 'export']) {
     const wrong = await lab.run('kv', act, 'fleet', '001*');
     expect(wrong, act).toMatchObject({ code: 1, err: expect.stringContaining('001* is not a wildcard') as string });

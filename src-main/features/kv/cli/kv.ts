@@ -5,7 +5,7 @@ import { confirmLoss, confirmOption } from '#cli/confirm-loss.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { problemHandler, followUntil } from '#cli/follow-until.ts';
 import { refreshLists, valueOf, withLab, type Lab } from '#cli/lab.ts';
-import { readBytes, readSavedFile, writeTextFile } from '#cli/text-file.ts';
+import { readBytes } from '#cli/text-file.ts';
 import { JetlabError } from '#domain/errors.ts';
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { parseDuration } from '#domain/text/duration.ts';
@@ -16,26 +16,18 @@ import { remarkMisfit } from '#features/message/cli/remark-misfit.ts';
 import { subjectOfKey } from '#features/message/model/format-schema.ts';
 import { PAYLOAD_FILE } from '#features/message/model/payload-limit.ts';
 import { REPLICAS, usualReplicas } from '#features/stream/cli/replicas.ts';
-import { putValue, uploadText } from '#platform/protocol/upload.ts';
-import { jobOver } from '../contract/job-over.ts';
+import { putValue } from '#platform/protocol/upload.ts';
 import { kvError } from '../model/errors.ts';
-import {
-  EXPORT_FORMATS,
-  IMPORT_FORMATS,
-  importFormatOf,
-  importLimit,
-  requireImportSize,
-} from '../model/import-format.ts';
-import type { KvExisting, KvExportFormat, KvImportFormat } from '../model/kv-bulk.ts';
 import type { KvExpect } from '../model/kv-entry.ts';
 import { kvStreamName } from '../model/kv-key.ts';
 import { ttlHeader, ttlMillis, ttlText } from '../model/kv-ttl.ts';
-import { bucketLines, historyLines, jobLines, keyLine, nameLines, planLines, type KeyLine } from './format.ts';
+import { bucketLines, historyLines, keyLine, type KeyLine } from './format.ts';
 import { addKvCompactCommand } from './kv-compact.ts';
 import { withKeyCounts } from './kv-counts.ts';
 import { addKvDiffCommand } from './kv-diff.ts';
+import { addKvExportCommand } from './kv-export.ts';
+import { addKvImportCommand } from './kv-import.ts';
 
-const EXISTING: KvExisting[] = ['overwrite', 'keep', 'fail'];
 const ONLY_REVISION = [
   '--revision <n>',
   'only if this is still the newest revision of the key',
@@ -183,53 +175,9 @@ export function kvCommand(kv: Command, cli: () => Cli): void {
       withLab(cli(), (lab) => watch(lab, cli(), bucket, pattern ?? '>', options.all === true)),
     );
 
-  kv.command('import <bucket> <file>')
-    .description('import keys from a file; - means standard input')
-    .addOption(
-      new Option('--format <format>', 'the format of the file (default: from its name and text)').choices(
-        IMPORT_FORMATS,
-      ),
-    )
-    .addOption(
-      new Option('--existing <what>', 'what to do with keys that already exist').choices(EXISTING).default('overwrite'),
-    )
-    .option('--prefix <text>', 'text to add before each key', '')
-    .option('--replace-names', 'use a similar valid key for each name that a key cannot have')
-    .option('--profile <name>', 'the profile to import from a Spring file with several; default for none')
-    .option('--dry-run', 'show the keys and values, but write nothing')
-    .option(...confirmOption('bucket'))
-    .action((bucket: string, file: string, options: ImportOptions) =>
-      withLab(cli(), (lab) => importFile(lab, cli(), bucket, file, options)),
-    );
-
+  addKvImportCommand(kv, cli);
   addKvDiffCommand(kv, cli);
-
-  kv.command('export <bucket> [pattern]')
-    .description('export keys and values to standard output or to a file')
-    .addOption(
-      new Option('--format <format>', 'the format; ndjson and json keep everything')
-        .choices(EXPORT_FORMATS)
-        .default('ndjson'),
-    )
-    .option('--history', 'all revisions and delete markers (ndjson)')
-    .option('-o, --output <file>', 'write to a file')
-    .action(
-      (
-        bucket: string,
-        pattern: string | undefined,
-        options: { format: KvExportFormat; history?: boolean; output?: string },
-      ) => withLab(cli(), (lab) => exportKeys(lab, cli(), bucket, pattern ?? '>', options)),
-    );
-}
-
-interface ImportOptions {
-  format?: KvImportFormat;
-  existing: KvExisting;
-  prefix: string;
-  replaceNames?: boolean;
-  profile?: string;
-  dryRun?: boolean;
-  confirm?: string;
+  addKvExportCommand(kv, cli);
 }
 
 async function listBuckets(lab: Lab, cli: Cli): Promise<void> {
@@ -296,51 +244,6 @@ async function watch(lab: Lab, cli: Cli, bucket: string, pattern: string, all: b
   } finally {
     stop();
   }
-}
-
-async function importFile(lab: Lab, cli: Cli, bucket: string, file: string, options: ImportOptions): Promise<void> {
-  const { text, remark } = readSavedFile(file, importLimit(file, options.format));
-  const format = options.format ?? importFormatOf(file, text);
-  if (format === null) throw kvError('format-unknown', { name: file, formats: [...IMPORT_FORMATS] });
-  requireImportSize(format, text.length);
-  const upload = await uploadText(lab.host, text);
-  const { existing, prefix, profile } = options;
-  const oddNames = options.replaceNames ? 'replace' : 'refuse';
-  const plan = await lab.host.call('kv.planImport', { upload, bucket, format, existing, prefix, profile, oddNames });
-  if (remark !== null) plan.remarks.unshift(remark);
-  if (options.dryRun) {
-    await lab.host.call('kv.uploadForget', { upload });
-    cli.out.answer(plan, (style) => planLines(plan, style));
-    if (plan.counts.refused > 0) process.exitCode = EXIT.refused;
-    return;
-  }
-  for (const remark of plan.remarks) cli.out.remark(remark);
-  if (plan.loss !== undefined) await confirmLoss(cli, { name: bucket, effect: plan.loss }, options.confirm);
-  const { job } = await lab.host.call('kv.import', { upload });
-  const done = await Promise.race([jobOver(lab.host, job), lab.lost]);
-  cli.out.answer(done, (style) => [...jobLines(done, style), ...nameLines(plan)]);
-  if (done.stored + done.skipped < done.total) process.exitCode = EXIT.refused;
-}
-
-async function exportKeys(
-  lab: Lab,
-  cli: Cli,
-  bucket: string,
-  pattern: string,
-  options: { format: KvExportFormat; history?: boolean; output?: string },
-): Promise<void> {
-  const parts: string[] = [];
-  const write = (text: string) =>
-    options.output === undefined ? void process.stdout.write(text) : void parts.push(text);
-  const history = options.history === true && options.format === 'ndjson';
-  const last = await followUntil(lab, 'kv.export', { bucket, pattern, format: options.format, history }, (part) => {
-    write(part.text);
-    if (part.error) throw JetlabError.fromData(part.error as never);
-    return part.done;
-  });
-  if (options.output !== undefined) writeTextFile(options.output, parts);
-  for (const { key, reason } of last.leftOut) cli.out.remark(`Left out ${key}: ${reason}.`);
-  if (options.output !== undefined) cli.out.remark(`Wrote ${formatCountOf(last.keys, 'record')} to ${options.output}.`);
 }
 
 /** The TTL of the current value; empty if there is none, or if it is unknown. */

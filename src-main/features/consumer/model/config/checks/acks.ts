@@ -207,7 +207,8 @@ function checkGivingUp(config: CompleteConsumerConfig, context: ConsumerCheckCon
     context.stream.retention === 'workqueue'
       ? ` Such messages stay in the work queue ${keptWithoutAck(context.stream)}, and no client gets them.`
       : '';
-  const text = `After ${config.max_deliver} deliveries the server stops delivering a message. It reports this only once, in an advisory. No stream keeps these advisories.${stays}`;
+  const record = context.deadLetters ? 'No stream keeps these advisories.' : 'It is gone unless a stream stores it.';
+  const text = `After ${config.max_deliver} deliveries the server stops delivering a message. It reports this only once, in an advisory. ${record}${stays}`;
   const problem = advised('max_deliver', 'no-dead-letters', text, [
     { label: 'Deliver for ever', patch: { max_deliver: -1 } },
     keep('Accept it'),

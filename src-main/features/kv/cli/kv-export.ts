@@ -1,0 +1,50 @@
+import { Option, type Command } from 'commander';
+import type { Cli } from '#cli/cli.ts';
+import { followUntil } from '#cli/follow-until.ts';
+import { withLab, type Lab } from '#cli/lab.ts';
+import { writeTextFile } from '#cli/text-file.ts';
+import { JetlabError } from '#domain/errors.ts';
+import { formatCountOf } from '#domain/text/count.ts';
+import { EXPORT_FORMATS } from '../model/import-format.ts';
+import type { KvExportFormat } from '../model/kv-bulk.ts';
+
+/** Defines the command `jetlab kv export`. */
+export function addKvExportCommand(kv: Command, cli: () => Cli): void {
+  kv.command('export <bucket> [pattern]')
+    .description('export keys and values to standard output or to a file')
+    .addOption(
+      new Option('--format <format>', 'the format; ndjson and json keep everything')
+        .choices(EXPORT_FORMATS)
+        .default('ndjson'),
+    )
+    .option('--history', 'all revisions and delete markers (ndjson)')
+    .option('-o, --output <file>', 'write to a file')
+    .action(
+      (
+        bucket: string,
+        pattern: string | undefined,
+        options: { format: KvExportFormat; history?: boolean; output?: string },
+      ) => withLab(cli(), (lab) => exportKeys(lab, cli(), bucket, pattern ?? '>', options)),
+    );
+}
+
+async function exportKeys(
+  lab: Lab,
+  cli: Cli,
+  bucket: string,
+  pattern: string,
+  options: { format: KvExportFormat; history?: boolean; output?: string },
+): Promise<void> {
+  const parts: string[] = [];
+  const write = (text: string) =>
+    options.output === undefined ? void process.stdout.write(text) : void parts.push(text);
+  const history = options.history === true && options.format === 'ndjson';
+  const last = await followUntil(lab, 'kv.export', { bucket, pattern, format: options.format, history }, (part) => {
+    write(part.text);
+    if (part.error) throw JetlabError.fromData(part.error as never);
+    return part.done;
+  });
+  if (options.output !== undefined) writeTextFile(options.output, parts);
+  for (const { key, reason } of last.leftOut) cli.out.remark(`Left out ${key}: ${reason}.`);
+  if (options.output !== undefined) cli.out.remark(`Wrote ${formatCountOf(last.keys, 'record')} to ${options.output}.`);
+}
