@@ -3,10 +3,9 @@ import type { ConfMap } from './conf-text.ts';
 import type { ServerConfig } from './server-config.ts';
 
 /**
- * The limits that the account LAB has on one server. An edge has its own JetStream, which gets none.
- *
- * A single server reserves the account's storage limits on top of its streams, and refuses the account if they do not
- * fit. So it gets no limit above half of its own storage.
+ * The limits of the account LAB on one server. An edge gets none, because it has its own JetStream. In a lab of one
+ * node, a storage limit above half of the server's storage is left out: a single server reserves such a limit in
+ * addition to its streams, and refuses the account if both do not fit.
  */
 export function accountLimitsOn({ access, cluster, joined, limits: store }: ServerConfig): Limits {
   if (joined?.leafDials !== undefined) return {};
@@ -45,7 +44,10 @@ export function jwtJetStream(limits: Limits): ConfMap {
   });
 }
 
-/** The limits of the server: those at the top of the configuration, and those in its `jetstream` block. */
+/**
+ * The limits of the server, split by where they stand in its configuration: at the top level, or in the `jetstream`
+ * block.
+ */
 export function serverLimits({ access }: ServerConfig): { top: ConfMap; jetstream: ConfMap } {
   const { max_payload, sync_interval: sync } = access?.limits?.values ?? {};
   return {

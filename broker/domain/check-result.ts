@@ -34,7 +34,10 @@ export type Found = z.infer<typeof Found>;
 export const CheckResult = z.discriminatedUnion('result', [Found, RuledOut, NotChecked]);
 export type CheckResult = z.infer<typeof CheckResult>;
 
-/** Figures by their labels. A value cannot be `null` or `undefined`, so a figure that was not read cannot be given. */
+/**
+ * Figures by their labels. The type excludes `null` and `undefined`, so a figure that was not read cannot serve as
+ * evidence.
+ */
 export type Figures = Readonly<Record<string, string | number | boolean>>;
 
 export function toFigures(figures: Figures): Figure[] {
@@ -45,7 +48,10 @@ export function found(text: string, figures: Figures = {}): Found {
   return { result: 'found', text, evidence: toFigures(figures) };
 }
 
-/** Rules a problem out. An empty object of figures does not compile, and throws if it is only empty at run time. */
+/**
+ * Returns the result "ruled out". It needs at least one figure: an empty object literal does not compile, and an object
+ * that is empty at run time throws.
+ */
 export function ruledOut<F extends Figures>(text: string, figures: keyof F extends never ? never : F): RuledOut {
   const [first, ...more] = toFigures(figures);
   if (first === undefined) throw new Error(`No figure shows this: ${text}`);

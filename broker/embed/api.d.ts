@@ -192,7 +192,7 @@ export interface HandlerAnswer {
   subject: string;
   /** 1 for the first delivery. */
   delivery: number;
-  /** `null` while there is none. */
+  /** The handler's answer; `null` while it has not answered. */
   answer: 'ack' | 'nak' | 'term' | null;
   /** The delay that a nak asks for, which can be 0. `null` for any other answer. */
   delayMs: number | null;

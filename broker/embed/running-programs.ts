@@ -95,7 +95,10 @@ export async function watchOf(program: string, { programs, directPort, call }: P
   };
 }
 
-/** Reads with a new connection, because the node of the last one may be gone. An open one would keep the test alive. */
+/**
+ * Reads the verdict over a new connection, which it closes again. An earlier connection's node may be gone, and an open
+ * connection would keep the test process alive.
+ */
 async function readVerdict(question: Question, { programs, directPort }: Pick<Parts, 'programs' | 'directPort'>) {
   const connection = await connect({ servers: `127.0.0.1:${directPort()}`, reconnect: false });
   try {

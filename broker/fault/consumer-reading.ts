@@ -42,7 +42,7 @@ export interface ConsumerReading {
   isPaused: boolean;
   /** Whether a push consumer has a client, or a client of a pull consumer waits for messages. */
   hasClients: boolean;
-  /** `num_ack_pending`. */
+  /** The number of delivered messages that wait for an ack: `num_ack_pending`. */
   inFlight: number;
   /** `num_redelivered`: messages in flight that the server delivered more than once. */
   redelivered: number;

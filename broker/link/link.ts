@@ -120,7 +120,10 @@ export class Link {
     }
   }
 
-  /** Resets all connections, also new ones, while blocked. It is not a mode, so that healing a fault does not end it. */
+  /**
+   * While blocked, the link resets all connections, also new ones. Blocking is separate from the link's mode, so that
+   * healing a fault does not unblock it.
+   */
   setBlocked(isBlocked: boolean): void {
     this.#isBlocked = isBlocked;
     if (isBlocked) for (const connection of this.#connections.keys()) connection.reset();

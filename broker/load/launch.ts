@@ -42,7 +42,7 @@ export interface LoadHandle {
   /** Stops creating messages, but still retries those in flight. */
   pause(): void;
   resume(): void;
-  /** The newest acks; `null` if the load has ended. */
+  /** The newest acks that the load has received; `null` if the load has ended. */
   recentAcks(): Promise<Ack[] | null>;
   /** Stops publishing, waits up to 5 s for messages in flight, and resolves with the final figures. */
   stop(): Promise<LoadEnd>;

@@ -15,7 +15,7 @@ export class RecentAcks {
     this.#max = Math.min(MAX_ACKS, Math.floor(MAX_BYTES / Math.max(1, size)));
   }
 
-  /** Oldest first. */
+  /** The kept acks, oldest first. */
   get all(): Ack[] {
     return this.#acks.slice(-this.#max);
   }

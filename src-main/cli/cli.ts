@@ -34,9 +34,12 @@ export interface Cli {
   interrupt: Interrupt;
   /** Whether `jetlab` has this command. It can be missing if an optional feature was left out of the build. */
   hasCommand(name: string): boolean;
-  /** The commands that these arguments lead to, with their options. For the help and for completion. */
+  /**
+   * Builds the Commander program for other arguments, with the options of their command. The help and the completion
+   * inspect it.
+   */
   programFor(args: readonly string[]): Promise<Command>;
-  /** What a command with these options of `jetlab` would receive. */
+  /** Returns a `Cli` like this one for other global options, such as another workspace. */
   withOptions(options: GlobalOptions): Cli;
 }
 

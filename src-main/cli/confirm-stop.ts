@@ -32,7 +32,7 @@ export async function confirmStop(lab: Lab, cli: Cli, stop: Stop, confirm: strin
   const snapshot = await valueOf(lab, 'lab.snapshot', null);
   const streams = await valueOf(lab, 'stream.list', null);
   for (const drained of stops === 'move' ? streams.filter(isDrained) : []) {
-    // The move itself reports a stream that does not answer.
+    // Ignores the error, because the move itself reports a stream that does not answer.
     const stream = await lab.host.call('stream.get', { name: drained.name }).catch(() => null);
     if (stream !== null && losesSourcePositions(stream)) cli.out.remark(describeLostPositions(drained.name));
   }

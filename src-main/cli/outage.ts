@@ -18,10 +18,9 @@ export class Outage {
   }
 
   /**
-   * Takes the error of a failed attempt.
+   * Handles the error of a failed attempt: reports it once if it is temporary, and throws it otherwise.
    *
-   * @param isExpected whether the caller knows that this error can end, too
-   * @throws the error, unless it ends when the servers are back
+   * @param isExpected whether the caller knows that this error is temporary too
    */
   note(error: unknown, isExpected = false): void {
     if (!(error instanceof JetlabError)) throw error;

@@ -22,7 +22,7 @@ export function ownUser(account: string): string {
 /**
  * The access settings of a server: encryption, accounts and users.
  *
- * @param limits those of the account LAB
+ * @param limits the JetStream limits of the account LAB
  */
 export function accessMap(c: Pick<ServerConfig, 'secrets' | 'account' | 'access'>, limits: Limits): ConfMap {
   const access = c.access ?? OPEN_ACCESS;

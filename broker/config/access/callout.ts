@@ -5,7 +5,7 @@ import type { LabAccess } from '#domain/access/lab-access.ts';
 import type { ConfMap } from '../conf-text.ts';
 import { keyOf, type KeyPair } from './keys.ts';
 
-/** The files of a callout in the access folder. The file of a user never has an `@` in its name. */
+/** The names of the callout service's files in the access folder. The `@` keeps them apart from the files of users. */
 export const CALLOUT_FILES = {
   password: 'callout@service.password',
   creds: 'callout@service.creds',
@@ -13,7 +13,7 @@ export const CALLOUT_FILES = {
   sentinel: 'callout@client.creds',
 };
 
-/** The key with which the service signs, unless the user has named another. */
+/** The key pair with which the callout service signs its answers, unless the user has named another issuer. */
 export function ownIssuer(access: LabAccess): KeyPair {
   return keyOf(access.root, 'account', 'callout/issuer');
 }
@@ -35,7 +35,8 @@ export function calloutMaps(access: LabAccess): { accounts: ConfMap; top: ConfMa
   const callout = {
     issuer: calloutIssuer(access),
     account: CALLOUT_ACCOUNT,
-    // The servers ask about every leaf connection whose user is not listed here, and edges log in as "lab".
+    // "lab" is exempt because edges log in with it: the servers send every leaf connection to the callout unless its
+    // user is listed here.
     auth_users: [CALLOUT_USER, LAB_USER],
     // With only the service's own account here, the servers ask just about logins that the configuration does not
     // accept. So Jetlab gets in while the service is down, and users can change without a restart.

@@ -23,7 +23,7 @@ const LIMITS = { ...UNLIMITED, imports: -1, exports: -1, wildcards: true, conn: 
 /**
  * The accounts as JWTs that one operator has signed.
  *
- * @param limits those of the account LAB
+ * @param limits the JetStream limits of the account LAB
  */
 export function operatorMap(extras: AccountExtras, access: LabAccess, limits: Limits): ConfMap {
   const issuers = access.callout ? [calloutIssuer(access)] : [];

@@ -15,7 +15,9 @@ export const Callout = z.strictObject({
 });
 export type Callout = z.infer<typeof Callout>;
 
-/** The account in which the servers ask the service. A user cannot give an account this name. */
+/**
+ * The account in which the servers send their requests to the callout service. A user cannot give an account this name.
+ */
 export const CALLOUT_ACCOUNT = 'jetlab@auth';
 /** The user of the service. Jetlab also listens for refused logins as this user. */
 export const CALLOUT_USER = 'jetlab@callout';

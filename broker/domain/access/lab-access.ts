@@ -43,7 +43,10 @@ export const LabAccess = z.object({
   certificates: Certificates.nullable(),
   /** Set if the servers ask the user's service about the logins that they do not know. */
   callout: Callout.optional(),
-  /** The limits are stored here so that a saved state brings back those that its streams fit. */
+  /**
+   * The limits are stored with the access settings, so that restoring a saved state also restores the limits under
+   * which its streams were created.
+   */
   limits: LabLimits.optional(),
 });
 export type LabAccess = z.infer<typeof LabAccess>;

@@ -2,7 +2,7 @@ import { JetlabError } from '#domain/errors.ts';
 import { describeLimit, describeLimitChange } from './limit-text.ts';
 import type { LabLimits, LimitName } from './limits.ts';
 
-/** The limits that can be the cause of each error code of the server. */
+/** Maps each error code of the server to the limits that can cause that error. */
 const CAUSES: Record<number, readonly LimitName[]> = {
   10002: ['max_storage', 'max_memory'],
   10026: ['max_consumers'],
@@ -15,8 +15,8 @@ const CAUSES: Record<number, readonly LimitName[]> = {
 };
 
 /**
- * Adds the lab's limit, and where it was set, to a refusal that the limit can cause. Returns any other error, and one
- * that names the limit already, unchanged.
+ * Extends a server's refusal with the lab limit that can have caused it, and with where that limit was set. Any other
+ * error is returned unchanged, and so is one that names the limit already.
  */
 export function explainLimit(error: JetlabError, limits: LabLimits | undefined): JetlabError {
   if (limits === undefined) return error;

@@ -66,7 +66,7 @@ export function formatLimits(limits: Limits): string {
   return setLimits(limits).map(format).join(', ') || 'none';
 }
 
-/** "set in jetlab.yaml", "copied from prod". */
+/** Says where a limit came from: "set in jetlab.yaml", "copied from prod". */
 export function formatOrigin(origin: LimitOrigin | undefined): string {
   if (origin?.from === 'connection') return `copied from ${origin.connection}`;
   return origin?.from === 'project' ? 'set in jetlab.yaml' : 'set by hand';
@@ -85,7 +85,10 @@ export function describeLimitChange({ origins }: LabLimits, name: LimitName): st
     : `To remove the limit, run \`jetlab limits remove ${name}\`, or open Settings.`;
 }
 
-/** Reads limits. An empty text, `none` and -1 leave a limit out. Returns the problems of the others. */
+/**
+ * Parses written limits. An empty text, `none` and -1 mean that a limit is not set. A value that cannot be parsed is
+ * returned as a problem.
+ */
 export function parseLimits(written: WrittenLimits): { limits: Limits; problems: { name: LimitName; text: string }[] } {
   const limits: Record<string, unknown> = {};
   const problems: { name: LimitName; text: string }[] = [];

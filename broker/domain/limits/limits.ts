@@ -12,10 +12,12 @@ export const Limits = z
   .object({
     max_bytes_required: z.literal(true),
     max_streams: count,
-    /** For each stream. */
+    /** The most consumers that one stream may have. */
     max_consumers: count,
     max_ack_pending: count,
-    /** Each replica counts. 0 allows no stream of this kind. */
+    /**
+     * The storage of all streams of the account, counting each replica. 0 allows no stream with this kind of storage.
+     */
     max_storage: bytes,
     max_memory: bytes,
     storage_max_stream_bytes: bytes.min(1),

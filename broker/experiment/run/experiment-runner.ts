@@ -111,7 +111,7 @@ export class ExperimentRunner {
       );
   }
 
-  /** Asks the stream to elect this node. If it does not, the run goes on with the leader that it has. */
+  /** Asks the stream to elect this node as its leader. If another node is elected, the run continues with that one. */
   async #moveLeader(node: NodeName): Promise<void> {
     const { context, file } = this.#options;
     const leader = { by: 'leader', group: `stream/${file.stream.name}` } as const;

@@ -204,7 +204,9 @@ completion zsh
   .trim()
   .split('\n');
 
-/** The examples of a command. For one with subcommands, the first example of each of the most common ones. */
+/**
+ * The examples of a command. A command with subcommands gets the first example of each of its most common subcommands.
+ */
 export function examplesOf(command: Command): string[] {
   if (command.commands.length === 0) return EXAMPLES.filter((line) => `${line} `.startsWith(`${pathOf(command)} `));
   const firsts = new Set(command.commands.map((subcommand) => examplesOf(subcommand as Command)[0]));

@@ -41,7 +41,8 @@ export function suggestCommands(parent: Command, word: string): string[] {
   const paths = (names: readonly (string | null)[]): string[] => names.flatMap((name) => own.get(name ?? '') ?? []);
 
   const synonyms = SYNONYMS.find((words) => words.includes(typed)) ?? [typed];
-  // Below `jetlab`, the other level is that of the subcommands. Below a command, it is that of `jetlab`.
+  // At the top level, also search the subcommands: `backup` finds `stream backup`. Inside a command, also search the
+  // top level.
   const otherLevel = isRoot
     ? parent.commands.flatMap(({ commands }) => commands.map((command) => pathOf(command as Command)))
     : [...MODULES.keys()];

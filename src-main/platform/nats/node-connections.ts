@@ -29,7 +29,7 @@ export interface SessionOptions {
    * accounts.
    */
   about?: string;
-  /** Can add to a refusal what only the owner of the session knows, such as where a limit was set. */
+  /** Extends a refusal with facts that only the owner of the session knows, such as where a limit was set. */
   explain?: (refusal: JetlabError) => JetlabError;
 }
 

@@ -13,7 +13,7 @@ export interface CoreEntries {
   standIns: string;
   /** The entry file of the sample programs of lessons. */
   sample: string;
-  /** The entry file of the command line, which runs the trials of the window. */
+  /** The entry file of the command line. The host starts it to run `jetlab try` for the window. */
   cli: string;
   /** The file of the thread that decodes payloads. */
   payloadWorker: string;

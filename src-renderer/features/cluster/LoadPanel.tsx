@@ -73,7 +73,7 @@ export function LoadPanel({ box, stream, cluster: { isLive, hasFigures } }: Load
   );
 }
 
-/** What one can do in a lab without streams. */
+/** The links that the load panel shows in a lab without streams. */
 function EmptyLab({ withFailover }: { withFailover: boolean }) {
   return (
     <>

@@ -18,7 +18,7 @@ const TABS = [
 
 /**
  * The Connect screen: how programs reach the lab, and how Jetlab reaches other clusters. A window on another cluster
- * has only the second.
+ * shows only the other clusters.
  */
 export function ConnectionsScreen() {
   const [, part] = partsOf(usePath());

@@ -67,7 +67,7 @@ export function addCalloutCommand(access: Command, cli: () => Cli): void {
         const text = calloutSample(help);
         if (file === undefined) return cli().out.answer({ text }, () => text.trimEnd());
         const path = resolve(file);
-        // The user edits the sample, so only an equal file is replaced.
+        // Replaces a file only if it is the unchanged sample, because the user may have edited it.
         requireReplaceable(path, 'this sample', (old) => old === text);
         writeTextFile(path, text);
         cli().out.answer({ file: path }, () => `Wrote ${path}. Its first lines say how to run it.`);
@@ -75,7 +75,11 @@ export function addCalloutCommand(access: Command, cli: () => Cli): void {
     );
 }
 
-/** The error does not repeat the value, which could be a seed. @throws JetlabError `invalid-config` */
+/**
+ * Validates the public keys. The error does not repeat the value, which could be a seed.
+ *
+ * @throws JetlabError `invalid-config`
+ */
 function parseKeys(keys: Callout): Callout {
   const read = Callout.safeParse(keys);
   if (read.success) return read.data;

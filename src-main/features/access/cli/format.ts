@@ -77,7 +77,10 @@ function describeLogin({ login, expires }: AccessUser, mode: AccessState['mode']
   return expires === null ? 'credentials file' : `credentials file until ${expires.slice(0, 10)}`;
 }
 
-/** @param mayReply the user has `allow_responses`, with which the server allows only replies unless a list allows more */
+/**
+ * @param mayReply whether the user has `allow_responses`. The server then allows only replies, unless a list allows
+ * more
+ */
 function formatList(lists: AccessUser['publish'], mayReply = false): string {
   const { allow = [], deny = [] } = lists ?? {};
   if (mayReply && allow.length === 0) return 'only replies';

@@ -46,7 +46,10 @@ export function listBuckets<T extends BucketNodes>(
   });
 }
 
-/** What remote servers list of a stream whose own servers are down: its configuration, or only its name. */
+/**
+ * Returns the details that remote servers list for a stream whose replicas are all down: its configuration, or only its
+ * name.
+ */
 function untoldDetail(answers: readonly NodeAnswer[], name: string): StreamDetail | undefined {
   const outside = answers.find(({ isOfLeaders }) => isOfLeaders === true);
   if (outside === undefined) return undefined;

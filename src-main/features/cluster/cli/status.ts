@@ -9,7 +9,7 @@ export function statusCommand(command: Command, cli: () => Cli): void {
       const { context, out, workspaceDir } = cli();
       if (context === null) {
         const snapshot = await valueOf(lab, 'lab.snapshot', null);
-        // A lab that an older version of Jetlab started refuses the topic of the limits.
+        // Ignores errors, because a lab that an older version of Jetlab started does not have the topic `limits.state`.
         const [limits, access] = await Promise.all([
           valueOf(lab, 'limits.state', null),
           valueOf(lab, 'access.state', null),

@@ -192,12 +192,15 @@ export class LabService {
     );
   }
 
-  /** Whether `withoutClients` is at work. */
+  /** Whether clients are shut out now by `withoutClients`. */
   get areClientsBlocked(): boolean {
     return this.#areClientsBlocked;
   }
 
-  /** Registers a step that ends Jetlab's own traffic, which passes no link, before the work of `withoutClients`. */
+  /**
+   * Registers a step that runs before the work of `withoutClients`. It stops Jetlab's own traffic, which passes no link
+   * and so cannot be blocked.
+   */
   beforeBlock(step: () => Promise<void>): void {
     this.#beforeBlock.push(step);
   }

@@ -85,7 +85,7 @@ export type SyncSource = z.infer<typeof SyncSource>;
 export const SyncPlan = z.object({
   changes: z.array(AssetChange),
   declared: Declared,
-  /** What earlier versions of the design declared and an undo has brought back, and the time of the newest undo. */
+  /** The assets that an undo has restored from earlier versions of the design, and the time of the newest undo. */
   undone: z.object({ declared: Declared, until: z.number() }),
   /** The streams of the design that did not answer, so that Jetlab could not compare them. */
   silent: z.array(z.string()),

@@ -45,7 +45,7 @@ export const AppliedRecord = Applied.extend({
   /** The text of the design; `null` if there was none. */
   text: z.string().nullable(),
   touched: z.object({ before: Assets, after: Assets, created: z.array(z.string()) }),
-  /** For the set-up of a project: what its design had declared for the changed assets before. */
+  /** Set only for the set-up of a project: what the design had declared for the changed assets before this apply. */
   declared: Declared.optional(),
   /** Snapshots of streams that lost messages, by stream. */
   snapshots: z.record(z.string(), z.string()),
@@ -61,7 +61,7 @@ export const TakeBackPlan = z.object({
   steps: z.array(DesignStep),
   /** Sentences about data that cannot be restored, and about changes that others have made since. */
   remarks: z.array(z.string()),
-  /** The streams of which the undo deletes stored messages. The user must confirm each. */
+  /** The streams in which the undo would delete stored messages. The user must confirm each. */
   questions: z.array(z.object({ name: z.string(), text: z.string() })),
 });
 export type TakeBackPlan = z.infer<typeof TakeBackPlan>;

@@ -41,7 +41,7 @@ export async function withConsumerLosses(steps: readonly ApplyStep[], account: A
   );
 }
 
-/** Whether the step deletes a consumer that has delivered messages, or that does not tell. */
+/** Whether the step deletes a consumer that has delivered messages, or whose state cannot be read. */
 async function hasPosition({ request }: ApplyStep, account: AccountSession): Promise<boolean> {
   if (request.do !== 'delete-consumer') return false;
   const { stream, consumer } = request;

@@ -13,7 +13,10 @@ export interface StreamSnapshots {
   undoFor(stream: string): Promise<Undo>;
   /** Takes a snapshot and returns its id; `null` if there is nothing to save, or if Jetlab cannot save it. */
   takeBefore(stream: string, before: string): Promise<string | null>;
-  /** Restores a deleted stream. It never replaces one, which may have acked messages that the snapshot lacks. */
+  /**
+   * Restores a deleted stream. It never replaces an existing stream, which may have acked messages that the snapshot
+   * lacks.
+   */
   putBack(id: string, stream: string): Promise<void>;
   /** Whether a snapshot is still there. */
   has(id: string): boolean;
@@ -21,7 +24,10 @@ export interface StreamSnapshots {
 
 /** The data saved before a step deleted it, in case a later step fails. */
 export type Kept =
-  /** `messages` is 0 if the step deletes none. `removed` counts the messages that were gone before the step. */
+  /**
+   * `messages` is 0 if the step deletes no messages. `removed` counts the messages that the stream had already deleted
+   * before the step.
+   */
   | { of: 'stream'; stream: string; id: string | null; messages: number; removed: number }
   | { of: 'consumer'; ackFloor: number; retention: string }
   | null;

@@ -37,10 +37,10 @@ export async function rollBack(
 }
 
 /**
- * Takes the subjects from a stream that the step has created, so that no message is acked between this check and the
- * deletion. Streams without subjects hold only copies.
+ * Removes the subjects of a stream that the step has created, so that it acks no message between this check and its
+ * deletion. A stream without subjects needs no check, because it holds only copies.
  *
- * @throws JetlabError `design-stream-in-use` if a message has arrived. The stream then has its subjects
+ * @throws JetlabError `design-stream-in-use` if a message has arrived. The stream then keeps its subjects
  */
 async function closeIfUnused(parts: RequestParts, { request, name }: ApplyStep): Promise<void> {
   if (request.do !== 'put-stream' || !request.isNew) return;

@@ -29,7 +29,7 @@ interface SyncParts {
   renames: KeptRenames;
 }
 
-/** Why a rollback leaves a wanted change in effect. The sync can go on after these. */
+/** The error codes with which a rollback deliberately leaves a change in effect. The sync can continue after them. */
 const KEPT_ON_PURPOSE = new Set<unknown>(['design-stream-in-use', 'design-messages-gone']);
 
 /** Serves the commands with which a project keeps its lab in step with its design. */

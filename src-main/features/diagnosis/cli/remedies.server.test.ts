@@ -184,7 +184,7 @@ test('the lists keep what was only on a dead node', async () => {
   const bucket = 'solo';
   const { cluster } = await manager.streams.add({ name: 'KV_solo', subjects: ['$KV.solo.>'], max_msgs_per_subject: 1 });
   const node = cluster?.leader ?? '';
-  // The servers draw lots for the node of a consumer.
+  // Repeats, because the servers choose the node of a consumer at random.
   await until(`a consumer on ${node}`, async () => {
     const made = await manager.consumers.add('ORDERS', {
       durable_name: 'ship',

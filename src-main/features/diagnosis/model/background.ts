@@ -28,9 +28,12 @@ const NewestMessages = z.object({
 });
 export type NewestMessages = z.infer<typeof NewestMessages>;
 
-/** What an expert would look at beside the counters. A part that Jetlab could not read is `null`. */
+/**
+ * The context that a diagnosis shows beside the counters: recent changes, other readers, and remarks of the servers. A
+ * part that Jetlab could not read is `null`.
+ */
 export const Background = z.object({
-  /** Newest first. */
+  /** Recent changes of the stream or consumer, newest first. */
   changes: z.array(RecentChange).nullable(),
   /** The other consumers that take the same subjects. */
   consumers: z
@@ -86,7 +89,7 @@ function describeNewest({ count, withId, copies }: NewestMessages): string {
   return `${formatCountOf(count, 'message')} read: ${withId === 0 ? 'none' : withId} with a Nats-Msg-Id${same}`;
 }
 
-/** The parts of the background that this login or this moment could not see. */
+/** Returns a "not checked" result for each part of the background that Jetlab could not read. */
 export function backgroundGaps({ changes, consumers, subscribers }: Background): Verdict['checks'] {
   const gap = (code: string, text: string, because: string) => [{ code, ...notChecked(text, because) }];
   return [

@@ -41,7 +41,7 @@ export const Verdict = z.object({
   about: z.string(),
   /** When the figures were read, in milliseconds since the epoch. */
   at: z.number(),
-  /** What came in, what is there and what went, by the servers' counters alone. Empty for a node or a publish. */
+  /** The messages received, stored and removed, from the servers' counters alone. Empty for a node or a publish. */
   balance: z.array(Figure),
   findings: z.array(Finding),
   /** What else may matter: settings, recent changes, other readers, and errors in the servers' answers. */

@@ -4,8 +4,8 @@ import type { Remedy } from './finding.ts';
 import { advice } from './format.ts';
 
 /**
- * What a finding adds if the value that it reports is a limit of the lab: a sentence for its cause, with a leading
- * space, and how to change the limit. Both are empty otherwise.
+ * If a value in a finding is a limit of the lab, returns a sentence to append to the cause (with a leading space) and
+ * how to change the limit. Otherwise both are empty.
  */
 export function labLimit(
   limits: LabLimits | undefined,

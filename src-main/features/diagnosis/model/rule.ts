@@ -18,7 +18,10 @@ export interface Rule<Case> {
 /** What a list of rules has found, ruled out and not checked. */
 export type Judged = Pick<Verdict, 'findings' | 'checks'>;
 
-/** Runs the rules in order. After the first cause only side findings follow, because other rules would see its effects. */
+/**
+ * Runs the rules in order. After the first cause is found, only rules with `isAside` run, because the others would
+ * report that cause's effects.
+ */
 export function judgeBy<Case>(rules: readonly Rule<Case>[], context: Case): Judged & { isExplained: boolean } {
   const judged: Judged = { findings: [], checks: [] };
   let isExplained = false;

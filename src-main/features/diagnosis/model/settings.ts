@@ -11,8 +11,8 @@ const LABELS = new Set(['name', 'durable_name', 'description', 'metadata']);
 type Notes = Readonly<Record<string, string | false>>;
 
 /**
- * The settings of a stream that differ from the defaults, and the two defaults that surprise most. One that does not
- * act as it reads has a note.
+ * The settings of a stream that differ from the defaults, and the two defaults that surprise most. A setting whose
+ * effect differs from what its name suggests gets a note.
  */
 export function streamSettings(config: StreamConfig): string {
   const replacesOldest =
@@ -34,7 +34,7 @@ export function streamSettings(config: StreamConfig): string {
   return isUnlimited && isBucketStream(config.name) ? `${settings}; no TTL and no size limit` : settings;
 }
 
-/** The settings of a consumer that differ from the defaults, and always those of its acks. */
+/** The settings of a consumer that differ from the defaults. The ack settings are always included. */
 export function consumerSettings(config: ConsumerConfig): string {
   const { ack_policy: acks = 'none', backoff, durable_name: durable = '' } = config;
   const hasBackoff = (backoff ?? []).length > 0;

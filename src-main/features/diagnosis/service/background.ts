@@ -56,7 +56,8 @@ export async function readConsumers(account: AccountSession, stream: string): Pr
 }
 
 /**
- * Reads what surrounds a stream, or one of its consumers.
+ * Reads the `Background` of a stream, or of one of its consumers: recent changes, other readers and the newest
+ * messages.
  *
  * @param consumers all consumers of the stream, as `readConsumers` returns them
  */

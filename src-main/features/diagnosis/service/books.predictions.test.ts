@@ -44,7 +44,10 @@ function bookedConsumer(seed: number): RandomConsumer {
 
 interface Truth {
   repeats: number;
-  /** Messages that are gone and were never delivered: all of them, and those that came after the consumer. */
+  /**
+   * The numbers of messages that are gone and were never delivered: in total, and among those published after the
+   * consumer was created.
+   */
   unread: number;
   lost: number;
 }
@@ -61,7 +64,7 @@ async function truthOf(name: string, { deliveries, lastSeqAtCreation }: Books): 
   return { repeats: deliveries.length - delivered.size, unread: unread.length, lost };
 }
 
-/** Returns what the verdict says against the books. */
+/** Returns the statements of the verdict that contradict the clients' own records. */
 function contradictions({ balance, findings, checks }: Verdict, truth: Truth): string[] {
   const row = (label: string) => balance.find((figure) => figure.label === label)?.value;
   const least = (label: string) => Number(/^at least (\d+)/.exec(row(label) ?? '')?.[1] ?? 0);
@@ -80,7 +83,7 @@ function contradictions({ balance, findings, checks }: Verdict, truth: Truth): s
   ].filter((problem) => problem !== false);
 }
 
-/** The same case as a login with fewer rights, or a busier moment, would give it. */
+/** Returns variants of the case with fewer facts, as a login with fewer rights or a timeout would give them. */
 function withLess(facts: DiagnosisCase): DiagnosisCase[] {
   if (facts.kind !== 'consumer') return [];
   const parts = ['listeners', 'cut', 'denied', 'pulls', 'held', 'isOffered', 'firstNewSeq', 'everMatching'] as const;
@@ -103,7 +106,8 @@ test(
         // The server refuses some random configurations.
         if ((await playRandom(lab.connection, users, { name, of, books }).catch(() => null)) === null) continue;
         const facts = await lab.core.call('doctor.case', { stream: name, consumer: 'c', watchMs: 300 });
-        // A client that the machine has held up can have left before its message came. Its books are then not whole.
+        // On a busy machine, a client can leave before its message arrives. Skip the case then, because the client's
+        // record lacks a delivery.
         if (facts.kind !== 'consumer' || facts.second.delivered.consumer_seq !== books.deliveries.length) continue;
         const truth = await truthOf(name, books);
         const verdict = judgeCase(facts);

@@ -97,7 +97,8 @@ export async function heldMessages(target: Target, consumer: ConsumerDetail): Pr
       : undefined;
     const wait = waitForAck(deliveries, config.ack_wait ?? 0, config.backoff ?? []) / 1e6;
     const held = { seq, deliveries, ...(message === null && { isGone: true }) };
-    // For a delivery, the server writes the time of the message into the file, and keeps the true time in memory.
+    // For a delivery, the server writes the message's own timestamp into the file, and keeps the time of the delivery
+    // only in memory.
     const mayBeOfMessage = !message || Math.abs(Date.parse(message.time) - at) < SECOND_MS;
     if (!mayBeOfMessage || lastDelivery < at + 2 * SECOND_MS) return { ...held, due: at + SECOND_MS + wait };
     const isKnown = lastDelivery + wait < Date.now() || (Boolean(message) && isLastDelivery(seq, deliveries, figures));

@@ -7,7 +7,7 @@ import type { RecentChange } from '../model/background.ts';
 
 /** What Jetlab has recorded about some servers. */
 export interface Past {
-  /** `null` if there is no history of them. */
+  /** The recorded changes in this period; `null` if Jetlab has no history of these servers. */
   changes(range: Range & { things: string[] }): Promise<ChangeReport | null>;
   events(range: Range): Promise<TimelineEvent[]>;
 }
@@ -50,7 +50,8 @@ export async function recentChanges(
     if (kind === 'node.wipe')
       return isSinceCreation && severity !== 'late' && nodes.includes(node) ? 'wipe' : undefined;
     if (kind === 'leader.elected') return groups.includes(group ?? '') && facts['from'] ? 'other' : undefined;
-    // A stream that keeps messages for its consumers loses them with a consumer.
+    // The deletion of a consumer matters in an interest stream, which deletes the messages that only this consumer
+    // needed.
     const isOfReader = facts['advisory'] === 'consumer-deleted' && detail?.config.retention === 'interest';
     if (isOfReader && facts['stream'] === stream) return 'other';
     const isOwn = facts['stream'] === stream && (facts['consumer'] ?? consumer) === consumer;

@@ -19,7 +19,7 @@ export interface StreamSample {
   at: number;
 }
 
-/** Joins two samples of a stream. Leaves out the description and the metadata, because a case is passed on. */
+/** Joins two samples of a stream. Leaves out the description and the metadata, because users share case files. */
 export function flowOf(first: StreamSample, second: StreamSample): StreamFlow {
   const { description: _, metadata: __, ...config } = second.detail.config;
   const created = timeOf(second.detail.created);

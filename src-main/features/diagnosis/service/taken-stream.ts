@@ -45,7 +45,7 @@ export async function takenBy(
   });
   if (info === null) return silentStream(options, name, await listedInfo(options, name, subject));
   const { state, config, cluster } = streamDetail(info);
-  // A replica answers for a stream that has no leader.
+  // Even without a leader, a replica can answer for the stream.
   const isLeaderless = cluster.leader === null && cluster.replicas.length > 0;
   if (isLeaderless || isCutOff(options.target, streamGroupId(name), cluster.leader))
     return silentStream(options, name, isLeaderless ? info : null);
@@ -100,7 +100,8 @@ async function listedInfo({ target, account }: StreamSources, name: string, subj
 /**
  * What is known about a stream whose leader does not answer.
  *
- * @param info an answer of another server, whose times of last contact are not those of a leader
+ * @param info the answer of another server. Its times of last contact are not reliable, because only a leader tracks
+ * them
  */
 function silentStream({ target, streams }: StreamSources, name: string, info: unknown): Taken {
   const members = membersOf(target, streamGroupId(name));

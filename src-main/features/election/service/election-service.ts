@@ -84,7 +84,7 @@ export class ElectionService {
   /** Updates the set of groups that the sniffer listens to. */
   #listen(): void {
     const run = this.#lab.runOrNull;
-    // The servers are others after a restart of the lab, and after a node has joined or left.
+    // The list of servers is replaced when the lab restarts, and when a node has joined or left.
     if (this.#open && this.#open.servers !== run?.servers) void this.#close();
     const groups = run === null ? [] : this.#wantedGroups();
     if (run === null || groups.length === 0) return void this.#close();

@@ -46,7 +46,10 @@ function passedLines(checks: ShownReport['checks'], style: Style): string[] {
   return passed.length === 0 ? [] : ['Found nothing, by these figures:', ...lines];
 }
 
-/** Formats the remedies that have a command. Advice is shown only if there is none; `jetlab why` and the report have all. */
+/**
+ * Formats the remedies that have a command. Advice is shown only if no remedy has one; `jetlab why` and the report show
+ * all.
+ */
 function commandLines({ severity, about, code, ways }: ShownReport['findings'][number], style: Style): string[] {
   const commands = ways.filter(({ command, nats }) => command !== null || nats !== null);
   const lines = (commands.length > 0 ? commands : ways).flatMap(remedyLines);

@@ -46,13 +46,16 @@ export function passes<F extends Figures>(figures: keyof F extends never ? never
   return ruledOut<F>('Nothing found.', figures);
 }
 
-/** The check could not be made, because a report is missing. An earlier finding may still hold. `because` is a clause. */
+/**
+ * The result when a report is missing, so that the check could not be made. An earlier finding stays in force.
+ * `because` is a clause.
+ */
 export const unchecked = (because: string): NotChecked => notChecked('Not checked', because);
 
-/** The servers have reported, and their figures neither show the problem nor rule it out. An earlier finding ends. */
+/** The result when the servers' figures neither show the problem nor rule it out. An earlier finding is withdrawn. */
 export const inconclusive = (because: string): Judgement => ({ ...unchecked(because), isReported: true });
 
-/** A report that a server's monitoring endpoints would have given is missing. */
+/** The result when a report of a server's monitoring endpoints is missing. */
 export function unreported({ nodes }: View, what: string): NotChecked {
   return unchecked(
     nodes.some(({ isOfLeaders }) => isOfLeaders)
@@ -88,7 +91,7 @@ export function ofCluster(judge: (view: View) => Judgement): Check['judge'] {
   return (view) => [[CLUSTER, judge(view)]];
 }
 
-/** Servers outside the lab that are members of the cluster, and did not answer at all. */
+/** Returns a result for each remote server that is a member of the cluster and did not answer at all. */
 export function absentNodes({ silent, nodes }: View): Judged[] {
   const absent = silent.filter((node) => !nodes.some(({ name }) => name === node));
   return absent.map((node) => [{ kind: 'node', node }, unchecked('a server did not answer')]);
@@ -112,7 +115,10 @@ export function ofServers(
   return ofNodes((node, view) => (node.varz === null ? unreported(view, '/varz') : judge(node.varz, node, view)));
 }
 
-/** Says why the view may lack streams or consumers. If it is complete and has none, that is the check's result. */
+/**
+ * Returns results that say why the view may lack streams or consumers. If the view is complete and has none, it returns
+ * that fact as the check's result.
+ */
 export function coverage(view: View, kind: 'streams' | 'consumers'): Judged[] {
   if (view.isBlind) return [[CLUSTER, unchecked('no server reported its streams')]];
   if (view.silent.length > 0)

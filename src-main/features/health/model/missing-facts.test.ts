@@ -9,7 +9,7 @@ import { judgeHealth } from './judge-health.ts';
 const NAMES = ['s1', 's2', 's3'];
 const troubles = fc.subarray(['cpu', 'storage', 'stream', 'given-up', 'health', 'pending', 'version', 'source']);
 
-/** A server of three, with a stream and a consumer that only it has. */
+/** One server of a cluster of three, with a stream and a consumer that no other server has. */
 function nodeOf(name: string, has: readonly string[]): NodeSnapshot {
   const when = <T>(trouble: string, bad: T, good: T): T => (has.includes(trouble) ? bad : good);
   const cluster = { leader: name };

@@ -146,7 +146,8 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
       const kept = formatCountOf(held, 'message');
       const asked = holding.length > 0 ? holding.slice(0, 1) : consumers.slice(0, MAX_ASKED);
       return {
-        // A queue whose consumers work always has some messages, also between the readings of the two.
+        // A work queue with active consumers always has some messages, also between the reading of the stream and that
+        // of its consumers.
         severity: (holding.length > 0 ? holding.every(isActive) : consumers.some(isActive)) ? 'info' : 'warning',
         cause:
           holding.length === 0

@@ -16,8 +16,8 @@ export const HealthFinding = Finding.extend({
 export type HealthFinding = z.infer<typeof HealthFinding>;
 
 /**
- * Prepares a check's finding for a diagnosis. There `since` is when the problem began, and a check knows only when
- * Jetlab first saw it.
+ * Prepares a check's finding for a diagnosis, and removes `since`. In a diagnosis that field means when the problem
+ * began, but a check knows only when Jetlab first saw it.
  */
 export function withoutBeginning({ since, ...finding }: HealthFinding, at: number): Finding {
   const seen = at - since < 1_000 ? [] : [{ label: 'First seen by Jetlab', value: ago(since, at) }];

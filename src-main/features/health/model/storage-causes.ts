@@ -5,7 +5,10 @@ import type { Rule } from '#features/diagnosis/model/rule.ts';
 import { NEAR } from './share.ts';
 import { lower, type StreamCase } from './stream-case.ts';
 
-/** Limits outside the stream, at which it refuses messages all the same. */
+/**
+ * Rules about the storage limits of the account and the server, which make a stream refuse messages below its own
+ * limits.
+ */
 export const STORAGE_RULES: readonly Rule<StreamCase>[] = [
   {
     code: 'stream.account-full',

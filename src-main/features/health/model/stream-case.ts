@@ -20,7 +20,7 @@ export interface StreamReader extends Pick<ConsumerDetail, 'name' | 'config' | '
 export interface StreamCase {
   /** The asset's name in sentences: "ORDERS", or "The bucket settings". */
   who: string;
-  /** The second sample. */
+  /** The second sample of the stream. */
   stream: StreamDetail;
   flow: StreamFlow;
   background: Background;
@@ -56,7 +56,7 @@ export interface StreamCase {
   now: number;
 }
 
-/** The name of the asset inside a sentence. */
+/** Lowers the first letter of an asset's name, for use inside a sentence. */
 export function lower(who: string): string {
   return who.replace(/^The /, 'the ');
 }

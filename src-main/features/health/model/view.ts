@@ -122,7 +122,10 @@ export function streamIn({ streams }: View, account: string | undefined, name: s
   return streams.find((stream) => stream.name === name && stream.account === account);
 }
 
-/** The lab remembers what its nodes have, and an ordinary account gets a list of all its streams. */
+/**
+ * The remote servers that reported nothing. The lab has none, because it remembers its nodes' assets; nor has an
+ * ordinary account, which gets a list of all its streams.
+ */
 function silentIn({ nodes, groups }: ClusterSnapshot): string[] {
   if (nodes.some(({ process, isOfLeaders }) => process !== null || isOfLeaders)) return [];
   const members = groups.flatMap(({ kind, members }) => (kind === 'meta' ? members.map(({ node }) => node) : []));

@@ -82,7 +82,7 @@ export class HealthService {
         if (!isOutside(target)) return diagnose();
         const onServer = async (name: string) => diagnoseServer(await this.#audit(name), name);
         const verdict = await orServer(asset, diagnose, onServer);
-        // The verdict about a consumer is fitted already.
+        // A consumer's verdict has already been fitted to the login.
         return asset.kind === 'stream' ? fitToLogin(target, verdict) : verdict;
       },
     });

@@ -30,7 +30,9 @@ import type { StreamCase } from '../model/stream-case.ts';
 const MAX_SUBJECTS = 100_000;
 const INFO_TIMEOUT_MS = 3_000;
 
-/** Samples a stream twice, and reads what surrounds it in between. Its consumers are read with the second sample. */
+/**
+ * Takes two samples of a stream, and reads its `Background` in between. Its consumers are read with the second sample.
+ */
 export async function readStreamCase(
   sources: Pick<Sources, 'target' | 'past'>,
   name: string,

@@ -10,11 +10,11 @@ export interface Candidates {
 }
 
 /**
- * What an argument or an option's value names. The pattern is matched against the command and the argument's name or
- * the option's flag: `stream info <name>`, `stepdown --prefer`. The first row that matches decides.
+ * Which kinds of names complete an argument or an option's value. The pattern is matched against the command with the
+ * argument's name or the option's flag: `stream info <name>`, `stepdown --prefer`. The first matching row is used.
  */
 const NAMED: readonly [place: RegExp, kinds: NameKind[], words?: string[]][] = [
-  // These name something new.
+  // These arguments name something new, so existing names are not offered.
   [/^(stream add <name>|consumer add <name>|(kv|obj) add <bucket>)$/, []],
   [/ --(context|of)$/, ['connection']],
   [/ (<nodes?>|--node|--prefer|--kill)$|^fault add <target>$/, ['node']],
@@ -27,7 +27,10 @@ const NAMED: readonly [place: RegExp, kinds: NameKind[], words?: string[]][] = [
   [/^stream \w+ <name>$| (<stream>|--stream|--expected-stream)$/, ['stream']],
 ];
 
-/** The candidates for the word at the cursor, of which `typed` is written so far. None means a file name. */
+/**
+ * The candidates for the word at the cursor. `typed` is the part that is written so far. Without candidates, the shell
+ * completes file names.
+ */
 export function candidatesAt({ command, args, option, isAfterDashes }: Cursor, typed: string): Candidates {
   if (isAfterDashes) return { words: [], kinds: [] };
   if (option !== null) return valuesOf(command, option.long ?? '', option.argChoices);

@@ -10,7 +10,7 @@ import { candidatesAt } from './candidates.ts';
 import { findCursor, type Cursor } from './cursor.ts';
 import { namesOf, type NameKind } from './names.ts';
 
-/** The shell is blocked while it waits for the candidates. */
+/** How long to wait for names. It is short, because the shell is blocked meanwhile. */
 const NAMES_TIMEOUT_MS = 3_000;
 
 const HELP = `
@@ -38,7 +38,10 @@ async function complete(cli: Cli, words: readonly string[]): Promise<string[]> {
   return [...new Set([...fixed, ...names.flat()])].filter((word) => word.startsWith(typed));
 }
 
-/** Without a lab, or without an answer in time, there are no names. An error would only spoil the prompt. */
+/**
+ * Lists names of one kind. Returns none without a lab or after the timeout, because an error would only spoil the
+ * prompt.
+ */
 async function namesInTime(cli: Cli, { values, args }: Cursor, kind: NameKind): Promise<string[]> {
   // The shell has not expanded `~` in a line that is still being typed.
   const workspace = values.get('--workspace')?.replace(/^~(?=\/|$)/, homedir());

@@ -49,7 +49,8 @@ export async function moveStreams(
     const accounts = [LAB_ACCOUNT, ...(before.access?.tenants ?? []).map(({ name }) => name)];
     const moves = accounts.map((account) => ({ account, move: parts.use(new StreamMove(join(dir, account), work)) }));
     await lab.start(by);
-    // What a client publishes or acks after a stream's snapshot would be missing in the restored stream.
+    // Clients are shut out, because anything that they publish or ack after a stream's snapshot would be missing in the
+    // restored stream.
     const kept = await lab.withoutClients(async () => {
       for (const { account, move } of moves) await inAccount(lab.run, account, (at) => move.pack(at, signal));
       return replaceData(context, action, {

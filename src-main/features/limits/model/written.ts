@@ -1,4 +1,4 @@
-/** What the user reads after a change of the limits, by how the lab took it. */
+/** The sentence that the user sees after a change of the limits, for each way in which the lab can apply it. */
 export const WRITTEN = {
   kept: 'The change applies from the next start of the lab.',
   reloaded: 'The running nodes have reloaded their limits.',

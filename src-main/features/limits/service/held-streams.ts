@@ -7,7 +7,10 @@ import { parseJson } from '#platform/workspace/state-rows.ts';
 import type { HeldStream } from '../model/conflicts.ts';
 import { limitsError } from '../model/errors.ts';
 
-/** Longer than the 4 s for which the meta leader waits for streams and consumers without a leader. */
+/**
+ * The timeout of a list request. It is longer than the 4 s for which the meta leader waits for streams and consumers
+ * without a leader.
+ */
 const LIST_TIMEOUT_MS = 8_000;
 
 const number = z.number().optional();
@@ -49,7 +52,7 @@ export async function listedStreams(account: AccountSession): Promise<HeldStream
   return held;
 }
 
-/** Reads the streams in files of one account, with their consumers, from the stores of the nodes. */
+/** Reads one account's file-based streams, with their consumers, from the stores of the nodes. */
 export async function storedStreams(stores: readonly string[], accountId: string): Promise<HeldStream[]> {
   const streams = new Map<string, z.infer<typeof Stream>>();
   const consumers = new Map<string, HeldStream['consumers'][number] & { stream: string }>();

@@ -88,7 +88,10 @@ export function messagesCommand(command: Command, cli: () => Cli): void {
     );
 }
 
-/** Refuses a range that ends before it begins, because its empty result would look like a fact about the stream. */
+/**
+ * Refuses a range that ends before it begins. Its empty result would wrongly suggest that the stream has no such
+ * messages.
+ */
 function requireOrdered(command: Command): void {
   const { from = 0, to = Infinity, since = -Infinity, until = Infinity } = command.opts<Options>();
   const refuse = (text: string) => command.error(`error: ${text}`, { code: 'commander.conflictingOption' });
@@ -96,7 +99,7 @@ function requireOrdered(command: Command): void {
   if (since > until) refuse('the time of --since is after the time of --until');
 }
 
-/** Names the times with their dates, because a time of day that is later than now means yesterday. */
+/** Prints the parsed times with their dates, because a time of day that is later than now means yesterday. */
 function remarkTimes({ out }: Cli, { since, until }: Options): void {
   const times = Object.entries({ since, until }).flatMap(([name, time]) =>
     time === undefined ? [] : `${name} ${formatDateAndClock(time)}`,

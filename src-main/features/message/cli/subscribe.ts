@@ -94,7 +94,7 @@ async function printNext(
 /** Prints the subject and the payload's first line together, then its other lines and the headers. */
 function printMessage({ out }: Cli, { row, headers, payload }: OutputOf<'live.message'>): void {
   const text = textOf(payload);
-  // The field `headers` is their number, which scripts rely on.
+  // The field `headers` stays the number of headers, because scripts rely on that. The list is `headerList`.
   out.item({ ...row, headerList: headers, payload, text }, (style) => {
     const [start = '  ', ...rest] =
       text === null ? [`  ${row.size} bytes`] : contentLines({ headers: [], payload }, style);

@@ -1,7 +1,10 @@
 import { z } from 'zod';
 import { formatCountOf } from '#domain/text/count.ts';
 
-/** The chunks of an object store that belong to none of its objects, beside what its objects have. */
+/**
+ * The chunks of an object store that belong to none of its objects, and the number and size of its objects for
+ * comparison.
+ */
 export const UnusedChunks = z.object({
   chunks: z.number(),
   /** The number of uploads that wrote these chunks. */
@@ -14,7 +17,7 @@ export const UnusedChunks = z.object({
 });
 export type UnusedChunks = z.infer<typeof UnusedChunks>;
 
-/** "8 chunks of 3 uploads that belong to no object". */
+/** Describes unused chunks: "8 chunks of 3 uploads that belong to no object". */
 export function describeUnusedChunks({ chunks, uploads }: Pick<UnusedChunks, 'chunks' | 'uploads'>): string {
   return `${formatCountOf(chunks, 'chunk')} of ${formatCountOf(uploads, 'upload')} that ${chunks === 1 ? 'belongs' : 'belong'} to no object`;
 }
@@ -22,6 +25,6 @@ export function describeUnusedChunks({ chunks, uploads }: Pick<UnusedChunks, 'ch
 /** Chunks of a bucket that was written this recently may be those of a running upload. */
 export const UPLOAD_MS = 3_000;
 
-/** The advice for such chunks. */
+/** The advice on how to remove unused chunks. */
 export const REMOVE_CHUNKS =
   'When no upload is running, remove them in the window: “Look for leftover chunks” in the menu of the bucket. The objects stay';

@@ -66,7 +66,7 @@ export async function duringExperiment(
 
 /** Moves the leaders of the streams to one node, as far as they have a replica there. Returns where each one is then. */
 async function gatherLeaders({ host }: Lab, used: readonly StreamSummary[]) {
-  // The stream with the fewest replicas has the least choice.
+  // Chooses the leader of the stream with the fewest replicas, because that stream can move to the fewest nodes.
   const leader = used.toSorted((a, b) => a.num_replicas - b.num_replicas)[0]?.leader ?? undefined;
   const moved = used.map(async ({ name, replicas, leader: own }) => {
     if (leader === undefined || own === leader || !replicas.includes(leader)) return { name, leader: own };

@@ -93,7 +93,7 @@ export function requestCommand(request: Command, cli: () => Cli): void {
       const { out } = cli();
       const known = readProjectForUser(cli());
       const others = paths.length > 0 || known === null ? [] : othersOf(known);
-      // With its folder, each `bodyFile` is checked too.
+      // Passes each request's folder, so that its `bodyFile` is checked too.
       const requests = requestsAt(pathsOr(paths, known), cli()).map(({ path, text }) => ({
         path,
         read: parseRequest(text, dirname(path)),

@@ -23,7 +23,11 @@ export const mock = {
   'mock.check': command({ effect: 'local', input: z.object({ text }), output: Checked }),
   /** Gives a running mock a new text. With a mistake in it, the mock answers as before and has a `problem`. */
   'mock.reload': command({ effect: 'write', input: z.object({ id: z.string(), text }), output: z.null() }),
-  /** Starts a mock: a text, or a file of `mock.files`, whose changes it follows. @throws `project-file-invalid` */
+  /**
+   * Starts a mock from a text, or from a file of `mock.files`. A mock from a file is reloaded when the file changes.
+   *
+   * @throws `project-file-invalid`
+   */
   'mock.start': command({
     effect: 'write',
     input: z.object({ name: z.string().max(1_000), text: text.optional() }),

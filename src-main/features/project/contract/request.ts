@@ -85,8 +85,9 @@ export const request = {
     output: RequestOutcome,
   }),
   /**
-   * Sends the saved requests of a folder, such as `orders/`, or all for an empty one. Later files get the values that
-   * earlier ones keep. `others` are its YAML files that are not requests. Sends nothing if a file has a mistake.
+   * Sends the saved requests of a folder, such as `orders/`; an empty name means all folders. Later files get the
+   * values that earlier ones keep. `others` lists the folder's YAML files that are not requests. Sends nothing if a
+   * file has a mistake.
    */
   'request.runFolder': command({
     effect: 'write',

@@ -7,7 +7,7 @@ import { isOfKind, topFields } from './file-kind.ts';
 import { readText, readTextIf } from './read-file.ts';
 import { readRequestText, requireSmall, yamlFilesIn } from './request/request-files.ts';
 
-/** A file with `subject` or `steps`, and with one of these fields, is meant to be of the kind. */
+/** The fields that mark a YAML file as a request or a mock, if it also has `subject` or `steps`. */
 const SIGNS = { request: ['steps', 'expect', 'how', 'body', 'bodyFile', 'headers'], mock: ['answers'] };
 
 export interface FilesOfKind {
@@ -17,8 +17,8 @@ export interface FilesOfKind {
 }
 
 /**
- * Sorts the YAML files of a folder. One that looks like a request or a mock and does not say so is among `texts` too,
- * so that reading it reports the missing line.
+ * Sorts the YAML files of a folder into those of the kind and the others. A file that looks like a request or a mock
+ * but lacks the line `jetlab:` counts as of the kind, so that reading it reports the missing line.
  *
  * @throws JetlabError `file-unreadable`, `file-too-large`, `file-not-text`
  */

@@ -30,7 +30,10 @@ export function watchFolders(folders: () => readonly string[], changed: () => vo
   return stop;
 }
 
-/** `jetlab.yaml` and the paths that a set-up reads, with what their folders hold, as far as the host may read them. */
+/**
+ * The paths that a set-up reads: `jetlab.yaml`, the files that it names, and the contents of its folders, as far as the
+ * host may read them.
+ */
 export function setUpPaths(workspace: string, file: string): string[] {
   const project = projectOf(workspace);
   if (project === null) return [file];
@@ -43,7 +46,7 @@ export function setUpPaths(workspace: string, file: string): string[] {
   ];
 }
 
-/** The folders in which a change of these paths shows: their parents, and those that are folders themselves. */
+/** The folders to watch for changes of these paths: their parents, and the paths that are folders themselves. */
 export function foldersOf(paths: readonly string[]): string[] {
   return [...paths.map(dirname), ...paths.filter((path) => existsSync(path) && statSync(path).isDirectory())];
 }

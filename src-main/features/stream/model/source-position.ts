@@ -16,7 +16,7 @@ export function losesSourcePositions(stream: {
   return (stream.config.sources ?? []).length > 0 && isDrained(stream.state);
 }
 
-/** The warning for such a stream, before and after it is moved. */
+/** The warning for a stream that loses its source positions, shown before and after it is moved. */
 export function describeLostPositions(stream: string): string {
   return `A move makes ${stream} copy what its sources hold again, because an empty stream cannot take their positions along.`;
 }

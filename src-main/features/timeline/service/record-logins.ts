@@ -2,7 +2,7 @@ import { formatRefusedClient, type RefusedLogin } from '#features/access/model/c
 import { storedReason } from '#features/access/model/refusal-reason.ts';
 import type { Recorder } from './recorder.ts';
 
-/** More than the refused logins of which repeats are counted. */
+/** How many refused logins are remembered. It exceeds the number for which the callout service counts repeats. */
 const MAX_REMEMBERED = 200;
 
 /** Returns a function that adds refused logins to the timeline. A repeat changes the count of the first event. */

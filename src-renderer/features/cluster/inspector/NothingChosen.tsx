@@ -15,7 +15,8 @@ export function NothingChosen({ cluster, onClose }: { cluster: Cluster; onClose:
   const host = useHost();
   const select = useClusterView((state) => state.select);
   const left = useFirstSteps();
-  // The step stays for this visit after a program has connected, because it shows that moment.
+  // Keeps the step "connect" on screen after a program has connected, until the user leaves, so that they see its
+  // confirmation.
   const [keepsConnect, setKeepsConnect] = useState(false);
   if (left.includes('connect') && !keepsConnect) setKeepsConnect(true);
   const steps = cluster.isLive ? [...new Set([...(keepsConnect ? (['connect'] as const) : []), ...left])] : [];

@@ -50,7 +50,10 @@ export class CalloutService {
     });
   }
 
-  /** Listens until the lab stops or has other nodes. Turning the callout on or off restarts the lab. */
+  /**
+   * Starts to listen for refused logins, until the lab stops or its nodes change. That is enough, because turning the
+   * callout on or off restarts the lab.
+   */
   #listen(): void {
     const { run, status } = this.#options.lab;
     void this.#watch?.close();
@@ -76,7 +79,10 @@ export class CalloutService {
     this.#options.onRefused(refused);
   }
 
-  /** An old server does not start with a callout, and a lab that does not start cannot be changed in a terminal. */
+  /**
+   * Turns the callout off if the servers are too old for it. They would not start, and a terminal cannot change a lab
+   * that does not start.
+   */
   #turnOffIfTooOld(): void {
     const { lab, workspace } = this.#options;
     const access = workspace.setup.read('access');

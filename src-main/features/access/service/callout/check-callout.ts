@@ -10,7 +10,7 @@ const SINCE = '2.11.0';
 /**
  * Refuses a callout with which the servers would not start.
  *
- * @param version that of the oldest server; `undefined` if it is not known
+ * @param version the version of the oldest server; `undefined` if it is not known
  * @throws JetlabError `invalid-config`, `server-too-old`
  */
 export function requireUsableCallout(access: LabAccess, version: string | undefined): void {

@@ -13,7 +13,10 @@ import type { RefusedLogin } from '../../model/callout.ts';
 import { reasonOfRefusal } from '../../model/refusal-reason.ts';
 import { maskQuoted, readSecrets } from './login-secrets.ts';
 
-/** How long to wait for the other of the two events of one refusal. */
+/**
+ * A refused login can cause two events, one in the system account and one in the service's account. This is how long to
+ * wait for the second.
+ */
 const PAIR_MS = 400;
 /** Older servers report a client's token as its user. */
 const HIDES_TOKENS_SINCE = '2.11.4';
@@ -90,7 +93,7 @@ export class RefusalWatch {
     connection.subscribe(subject, {
       callback: (error, message) => {
         const event = error ? null : parseJson(AuthError, message.string());
-        // Each connection also gets the events of the other nodes.
+        // Skips the events of other nodes, which each connection also gets.
         if (event?.server.name !== node) return;
         const key = `${event.server.id} ${event.client.id}`;
         const earlier = this.#pending.get(key);
@@ -154,7 +157,7 @@ export async function isServed(run: LabRun, edge: string | null): Promise<boolea
   return known.length === 0 ? null : known.flat().some(({ subject }) => subject !== OWN_SUBJECT);
 }
 
-/** A text that a client or a service chose, made fit for the timeline: one short line without keys or passwords. */
+/** Prepares a text from a client or a service for the timeline: one short line, with keys and passwords masked. */
 function safeText(text: string | undefined): string | null {
   return text
     ? maskSecrets(text)

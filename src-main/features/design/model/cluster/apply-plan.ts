@@ -16,7 +16,7 @@ import { withoutServerFields, type LiveAssets } from './live.ts';
 
 type Config = Record<string, unknown>;
 
-/** All that Jetlab knows about an asset without an answer: its nodes may be down, or in an election. */
+/** The text for an asset that does not answer. Jetlab knows no more: its nodes may be down, or in an election. */
 export const SILENT = 'no leader answers for it';
 
 /** One step from the present cluster to the plan. `undo` reverses it if a later step fails. */

@@ -11,8 +11,8 @@ import type { LiveAssets } from './live.ts';
 const REFUSALS: ReadonlySet<LintRuleId> = new Set(['config-refused', 'name-refused', 'overlap', 'work-queue-filters']);
 
 /**
- * Marks the steps as refused for which lint knows that the server would refuse them, so that no other step has to be
- * rolled back for them. A design can lower the severity of such a rule to let the server decide.
+ * Marks each step as refused that lint predicts the server to refuse, so that no earlier step has to be rolled back
+ * because of it. A design can lower the severity of such a rule to let the server decide.
  */
 export function withLintRefusals(steps: readonly ApplyStep[], { streams, consumers, lint }: Design): ApplyStep[] {
   if (steps.length === 0) return [];
@@ -20,7 +20,7 @@ export function withLintRefusals(steps: readonly ApplyStep[], { streams, consume
   const errors = lintDesign({ ...emptyDesign('assets'), streams, consumers, lint }).filter(
     ({ rule, severity }) => severity === 'error' && REFUSALS.has(rule),
   );
-  // Of two streams that overlap, refuse one that changes.
+  // If two streams overlap, assign the error to one of them that this apply changes.
   const byStep = Map.groupBy(errors, ({ target, also }) => [target, ...also].map(idOf).find((id) => changed.has(id)));
   return steps.map((step) => {
     const texts = byStep.get(step.id)?.map(({ text }) => text.replace(/\.$/, ''));

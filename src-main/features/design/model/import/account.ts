@@ -5,12 +5,15 @@ import type { Remark } from './remark.ts';
 /** The kinds of entries, the gravest first. */
 const KINDS = ['assumed', 'left out', 'changed', 'taken'] as const;
 
-/** One entry of the account that every import gives. */
+/**
+ * One entry of an import's report of what it did with its input. That report is called its account; it is no NATS
+ * account.
+ */
 export type AccountEntry = Omit<Remark, 'kind'> & { kind: (typeof KINDS)[number] };
 
 /** The account of an import: what was assumed, left out, changed and taken, in this order. */
 export function accountOf({ lines, remarks }: Pick<ImportedDesign, 'lines' | 'remarks'>): AccountEntry[] {
-  // A setting that a stream has lost matters more than a line that gave nothing.
+  // Lists the remarks on kept lines before the dropped lines, because a setting that a stream has lost matters more.
   const [dropped, kept] = [lines.filter(({ is }) => is === 'left out'), lines.filter(({ is }) => is !== 'left out')];
   const all = [...kept.flatMap(entriesOf), ...remarks, ...dropped.flatMap(entriesOf)];
   const unique = new Map(all.map((entry) => [JSON.stringify(entry), entry]));
@@ -30,7 +33,7 @@ export function hasGaps(account: readonly AccountEntry[]): boolean {
   return account.some(({ kind }) => kind === 'assumed' || kind === 'left out');
 }
 
-/** "3 items taken, 1 assumed, 2 left out". */
+/** Counts the entries by kind: "3 items taken, 1 assumed, 2 left out". */
 export function countAccount(account: readonly AccountEntry[]): string {
   const count = (kind: AccountEntry['kind']): number => account.filter((entry) => entry.kind === kind).length;
   const others = KINDS.filter((kind) => kind !== 'taken' && count(kind) > 0);
@@ -38,7 +41,7 @@ export function countAccount(account: readonly AccountEntry[]): string {
   return [`${formatCountOf(count('taken'), 'item')} taken`, ...parts].join(', ');
 }
 
-/** "Left out, line 2: stream PARCELS: replicas …". */
+/** Formats one entry: "Left out, line 2: stream PARCELS: replicas …". */
 export function describeEntry({ kind, part, line, text }: AccountEntry): string {
   const label = kind.charAt(0).toUpperCase() + kind.slice(1);
   return `${[label, part, line === null ? '' : `line ${line}`].filter(Boolean).join(', ')}: ${text}`;

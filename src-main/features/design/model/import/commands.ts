@@ -242,7 +242,7 @@ function settingsIn(words: readonly string[]): Fields {
   return fields(Object.fromEntries(words.filter((word) => /^[\w.]+=/.test(word)).map((word) => word.split('=', 2))));
 }
 
-/** The options and settings of a command that creates topics, for which a design has no field. */
+/** Returns the options and settings of a topic-creating command that a design has no field for. */
 function otherOptions(words: readonly string[]): string[] {
   const options = words.flatMap((word) => /^--[\w-]+/.exec(word)?.[0] ?? []);
   const isRead = /^--(?:create|topic|config|topic-config|if-not-exists|bootstrap-server|zookeeper|brokers)$/;

@@ -42,7 +42,7 @@ export interface ReadLine {
   became: string;
   /** Why the entry was left out, or how it was changed; empty if neither happened. */
   why: string;
-  /** What `why` reports about an entry that was kept; by default that a part of it was left out. */
+  /** The kind of remark that `why` is, for an entry that was kept. The default is `left out`. */
   whyIs?: Remark['kind'];
 }
 

@@ -224,7 +224,7 @@ function wireOf(field: KnownField, value: unknown): unknown {
         : undefined;
   }
   if (unit === 'choice') {
-    // Try each run of first words, because people add others: `limits-based (default)`.
+    // Tries ever longer runs of the first words, because people add words of their own: `limits-based (default)`.
     const words = (text ?? '').split(/[^a-z0-9]+/i);
     const starts = words.map((_, at) => plainName(words.slice(0, at + 1).join('')).replace(/(?:policy|storage)$/, ''));
     return field.choices?.find((choice) =>

@@ -8,7 +8,10 @@ export const USUAL_LIMITS = { max_payload: 1_048_576, min_tokens: 2, max_tokens:
 
 export type LimitName = keyof typeof USUAL_LIMITS;
 
-/** @param labPayload the max_payload of the lab. If it is above the usual one, it applies to a design without its own */
+/**
+ * @param labPayload the lab's max_payload. If it is above the usual value, it applies to a design that sets no limit
+ * itself
+ */
 export function limitsOf({ limits }: Pick<Design, 'limits'>, labPayload = 0): typeof USUAL_LIMITS {
   return {
     max_payload: limits?.max_payload ?? Math.max(USUAL_LIMITS.max_payload, labPayload),

@@ -33,7 +33,10 @@ export function startOf({ first_seq: first = 0, mirror }: Partial<StreamConfig> 
   return Math.max(1, first, mirror?.opt_start_seq ?? 0);
 }
 
-/** How many sequences the stream has used, and how many of them are gone: before its first message, and after it. */
+/**
+ * Counts the sequences that the stream has used, and those that are gone: before its first stored message, and between
+ * stored messages.
+ */
 export function countSequences({ first_seq: first, last_seq: last, messages }: Sequences, start: number) {
   const came = Math.max(messages, last - start + 1);
   const between = messages === 0 ? 0 : last - first + 1 - messages;
@@ -77,7 +80,7 @@ export function removersOf(flow: StreamFlow, now: number): string[] {
   return [...limitsAtWork(flow, now), ...others.filter((remover) => remover !== false)];
 }
 
-/** The balance of a stream: what came in, what is there, what went, and the same between the two samples. */
+/** The balance of a stream: messages received, stored and removed, in total and between the two samples. */
 export function streamBalance(flow: StreamFlow, now: number): Figure[] {
   const { config, first, second, apartMs } = flow;
   const start = startOf(config);

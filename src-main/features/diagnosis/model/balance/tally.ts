@@ -36,9 +36,12 @@ export interface Tally {
   repeats: number;
   /** Whether `repeats` is exact, because nothing is gone and the consumer's start is known. */
   isExact: boolean;
-  /** Messages that are in none of the deliveries and are gone. They may have gone before the consumer was created. */
+  /**
+   * The number of messages that are gone from the stream and were never delivered. They may have gone before the
+   * consumer was created.
+   */
   unread: number;
-  /** Those of `unread` that went while the consumer existed. */
+  /** The part of `unread` that the stream removed while the consumer existed. */
   lost: number;
 }
 
@@ -75,7 +78,7 @@ function startOf(config: ConsumerConfig, stream: TallyInput['stream'], firstNewS
     case 'by_start_sequence':
       return Math.max(stream.start, config.opt_start_seq ?? 0);
     case 'new': {
-      // The first newer message was the first for the consumer only if no message before it is gone.
+      // The consumer began at `firstNewSeq` only if no message before that sequence is gone.
       const { gone, between } = countSequences(stream, stream.start);
       const isKnown = firstNewSeq !== null && (gone === 0 || (between === 0 && firstNewSeq > stream.first_seq));
       return isKnown ? firstNewSeq : null;
@@ -85,7 +88,10 @@ function startOf(config: ConsumerConfig, stream: TallyInput['stream'], firstNewS
   }
 }
 
-/** A lower bound from the messages that are not acked yet, which holds for any filter and start. */
+/**
+ * A lower bound of the repeated deliveries, computed from the messages above the ack floor. It holds for any filter and
+ * start.
+ */
 function repeatsAboveFloor(config: ConsumerConfig, figures: ConsumerFigures): number {
   const { delivered, ack_floor: floor, num_redelivered: redelivered } = figures;
   if (config.ack_policy === 'none' || config.max_deliver === 1) return 0;

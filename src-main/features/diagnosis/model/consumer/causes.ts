@@ -129,7 +129,10 @@ export function diagnoseConsumer(context: ConsumerCase): Verdict {
   });
 }
 
-/** With other clients at work, a new one competes for the messages, and what holds it back can end at any moment. */
+/**
+ * Predicts the next delivery to a new client. If other clients are active, they compete for the messages, and any
+ * obstacle can end at any moment.
+ */
 function forecast(context: ConsumerCase): NextDelivery {
   const next = nextOf(context);
   const hasRivals = next.gets === 'messages' && (context.second.num_waiting > 0 || !standsStill(context));

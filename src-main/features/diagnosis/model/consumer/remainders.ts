@@ -15,17 +15,23 @@ import { pullers } from './facts.ts';
 
 /** The share of repeated deliveries above which the wasted work matters. */
 const MANY = 0.1;
-/** A deployment repeats the few messages that its clients held. So few repeats matter only at a higher share. */
+/**
+ * A deployment redelivers the few messages that its clients held. Fewer than `repeats` redeliveries therefore matter
+ * only above `share`.
+ */
 const FEW = { repeats: 10, share: 0.4 };
-/** A consumer that was created this soon after its stream has hardly missed messages before its creation. */
+/** A consumer that was created this soon after its stream is unlikely to have missed messages before its creation. */
 const CREATED_TOGETHER_MS = 60_000;
 
-/** How grave it is that deliveries were repeated. A few old ones are what redelivery is for. */
+/** The severity of repeated deliveries. A few old redeliveries are normal. */
 export function severityOfRepeats({ repeats }: Tally, deliveries: number): Finding['severity'] {
   return repeats > 1 && repeats >= deliveries * (repeats < FEW.repeats ? FEW.share : MANY) ? 'warning' : 'info';
 }
 
-/** How grave it is that messages are gone unread. It is a warning only if they hardly went before the consumer came. */
+/**
+ * The severity of messages that are gone without a delivery. It is a warning only if they probably went while the
+ * consumer existed.
+ */
 export function severityOfUnread(
   { lost }: Tally,
   { flow, background, created, now }: { flow?: StreamFlow | undefined; background?: Background | undefined } & Times,

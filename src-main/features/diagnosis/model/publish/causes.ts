@@ -69,7 +69,7 @@ export function diagnosePublish(context: PublishCase): Verdict {
   });
 }
 
-/** Adds to the prediction that a message is stored what could still prevent it, because a figure is missing. */
+/** Extends the prediction "stored" with the obstacles that could not be checked because a figure is missing. */
 function withCaveats({ outcome, stream, account, mapped }: TakenCase): PublishOutcome {
   if (outcome.at !== 'stored') return outcome;
   const unless = [

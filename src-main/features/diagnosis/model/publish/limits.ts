@@ -206,7 +206,10 @@ function subjectRemedies({ stream }: TakenCase, subject: string): Remedy[] {
   ];
 }
 
-/** Remedies for a full stream, besides a higher limit. A queue holds only work that is not done, so none deletes from it. */
+/**
+ * Remedies for a full stream, besides a higher limit. None of them deletes from a work queue, because all its messages
+ * are unfinished work.
+ */
 function streamRemedies(stream: Taken): Remedy[] {
   const { name, retention = 'limits', discard_new_per_subject: isPerSubject } = stream.config;
   if (retention !== 'limits') return [command('Each ack makes room. Find out what keeps its messages', 'why', name)];

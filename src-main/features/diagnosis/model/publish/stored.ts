@@ -34,7 +34,7 @@ export const transformed: Rule<TakenCase> = {
 
 /** The server allows a stream on these subjects only with `no_ack`. */
 const RESERVED = ['$JS.>', '$JSC.>', '$NRG.>', '$SYS.>'];
-/** The parts of those that a stream with acks may capture. */
+/** The exceptions within `RESERVED` that a stream with acks may capture. */
 const EVENTS = ['$JS.EVENT.>', '$SYS.ACCOUNT.>'];
 
 /** How to get acks from a stream with `no_ack`. The server refuses that while its subjects overlap with the API. */

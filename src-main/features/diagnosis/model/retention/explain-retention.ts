@@ -18,7 +18,9 @@ export interface RetentionCase {
    */
   onSubject: { messages: number; older: number } | null;
   readers: readonly Reader[];
-  /** Which consumers are missing from `readers`, as a clause; `null` if none is. */
+  /**
+   * A clause that names the consumers that did not answer and so are missing from `readers`; `null` if all answered.
+   */
   unanswered: string | null;
   now: number;
 }

@@ -21,7 +21,7 @@ export interface PublishTo {
   /** Why the stream that captures the subject did not respond; `null` if no known stream captures it. */
   whySilent(subject: string): JetlabError | null;
   nodeOf(connection: NatsConnection): NodeName | null;
-  /** Adds the limit of the lab that causes a refusal. */
+  /** Extends a refusal with the lab limit that causes it. */
   explain(refusal: JetlabError): JetlabError;
 }
 

@@ -25,7 +25,10 @@ export interface ComposeTexts {
   env?: string | undefined;
 }
 
-/** The services by name, with the override merged and the variables filled in. A variable without a value stays. */
+/**
+ * The services by name, with the override merged and the variables filled in. A variable without a value is left as it
+ * is written.
+ */
 export function servicesOf({ main, override = '', env = '' }: ComposeTexts): [string, Service][] {
   const variables = new Map(
     Array.from(

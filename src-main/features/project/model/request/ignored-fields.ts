@@ -13,7 +13,7 @@ interface Unknown {
 interface Section {
   name: string;
   fields: readonly string[];
-  /** What other tools call it. */
+  /** The names that other tools use for this field. */
   synonyms: readonly string[];
 }
 

@@ -1,7 +1,10 @@
 import { z } from 'zod';
 import { isExactNumber, parseExactJson } from '#domain/text/exact-json.ts';
 
-/** A JSON value. A number that a double would change is an object here, for which `isExactNumber` is true. */
+/**
+ * A JSON value. A number that a double cannot hold exactly is represented by an object, for which `isExactNumber` is
+ * true.
+ */
 export type Json = string | number | boolean | null | Json[] | { [key: string]: Json };
 
 /** Any value of a YAML file. `z.json()` would copy an exact number as if it were an ordinary object. */

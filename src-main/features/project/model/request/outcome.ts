@@ -5,13 +5,16 @@ import { PublishResult } from '#features/message/model/publish.ts';
 
 /** The result of one expectation of a request. */
 export const RequestCheck = z.object({
-  /** What is true, as a sentence: "ORDERS stores the message", or "ORDERS did not store the message". */
+  /** The outcome as a sentence: "ORDERS stores the message", or "ORDERS did not store the message". */
   text: z.string(),
   /** `false` if the expectation has failed. */
   isMet: z.boolean(),
   /** What Jetlab saw, or why it did not look. */
   found: z.string().nullable(),
-  /** `found`: it failed. `ruled-out`: it held. Missing in stored runs of older versions, whose `text` is the expectation. */
+  /**
+   * `found` means that the expectation failed, `ruled-out` that it held. Stored runs of older versions lack this field,
+   * and their `text` is the expectation.
+   */
   result: z.enum(['found', 'ruled-out', 'not-checked']).optional(),
 });
 export type RequestCheck = z.infer<typeof RequestCheck>;
@@ -48,7 +51,7 @@ export const RequestOutcome = z.object({
   tookMs: z.number(),
   /** The outcomes of the steps, up to the first one that is not as expected. */
   steps: z.array(StepOutcome),
-  /** The names of the steps after that one, which were not sent. */
+  /** The names of the steps that were not sent, because an earlier step failed. */
   unsent: z.array(z.string()).optional(),
   isMet: z.boolean(),
   /** Missing if the request was sent without an environment. */
@@ -56,7 +59,9 @@ export const RequestOutcome = z.object({
 });
 export type RequestOutcome = z.infer<typeof RequestOutcome>;
 
-/** A check as one line. A failure cannot be read as a success, also without an icon beside it. */
+/**
+ * Formats a check as one line. The words alone show whether it failed, because JUnit reports and cases have no icons.
+ */
 export function describeCheck({ text, isMet, found: seen, result }: RequestCheck): string {
   if (isMet && result !== 'not-checked') return text;
   const prefix = result === undefined ? 'Not true: ' : result === 'not-checked' ? 'Not checked: ' : '';

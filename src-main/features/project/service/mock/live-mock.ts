@@ -14,7 +14,7 @@ import { runMock } from './run-mock.ts';
 const MAX_CALLS = 50;
 const RETRY_MS = 250;
 
-/** A mock that is switched on. It keeps its id and its calls over a new text, and over a restart of the lab. */
+/** A running mock. It keeps its id and its recorded calls when its text changes, and when the lab restarts. */
 export class LiveMock {
   state: RunningMock;
   readonly #target: Target;

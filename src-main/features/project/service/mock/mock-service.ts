@@ -82,7 +82,10 @@ export class MockService {
     return { folder, files: files.filter((file) => file !== null) };
   }
 
-  /** Starts the given text, or else the file of this path, whose changes it then follows. */
+  /**
+   * Starts a mock from the given text. Without a text, starts it from the file at this path, and reloads it when the
+   * file changes.
+   */
   async #start(path: string, given: string | undefined): Promise<string> {
     if (given === undefined && !this.#poll().files.some((file) => file.path === path))
       throw projectError('mock-missing', { path });
@@ -102,7 +105,7 @@ export class MockService {
       const entry = files.find((file) => file.path === path);
       if (!entry?.version || entry.version === version) return;
       ({ version } = entry);
-      // The file can be gone again. The mock then answers as before.
+      // Ignores errors: if the file is gone again, the mock answers as before.
       void reload().catch(() => undefined);
     });
   }

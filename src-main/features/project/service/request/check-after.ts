@@ -37,7 +37,7 @@ export async function checksAfter(host: Host, expect: Expectation, before: Posit
   const { stored, keys, consumers, eventually } = expect;
   const once = (check: () => Promise<RequestCheck>) =>
     pollUntil(check, ({ isMet }) => isMet, { timeoutMs: eventually, everyMs: POLL_MS });
-  // That nothing happens is known only at the end of the time.
+  // An expectation that nothing happens must be polled until the time is over.
   const throughout = (check: () => Promise<RequestCheck>) =>
     pollUntil(check, ({ isMet }) => !isMet, { timeoutMs: eventually, everyMs: POLL_MS });
   return Promise.all([

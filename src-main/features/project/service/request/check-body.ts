@@ -15,7 +15,7 @@ const LARGE_BYTES = 600_000;
  */
 export async function schemaChecks(host: Host, subject: string, base64: string): Promise<RequestCheck[]> {
   const isLarge = Buffer.byteLength(base64, 'base64') > LARGE_BYTES;
-  // An empty body still shows whether the subject has a schema.
+  // Sends an empty body in place of a large one, which still shows whether the subject has a schema.
   const verdict = await host.call('payload.check', {
     subject,
     source: { at: 'inline', base64: isLarge ? '' : base64 },

@@ -6,7 +6,7 @@ import type { Secrets } from './secrets.ts';
 
 const SOURCES = { env: 'the environment variable ', secret: 'the secret ' };
 
-/** What the files of one run pass on to the later ones. */
+/** The values that the request files of one run keep for the later files. */
 export class KeptValues {
   readonly values: Variables = {};
   /** The secrets that earlier files have read, by their source. A kept value can contain one. */

@@ -85,7 +85,7 @@ async function runStep(
     // Skips the schema check for a step that expects a refusal, which may send an invalid body on purpose.
     if (!expect?.refused && expect?.error === undefined)
       outcome.checks.push(...(await schemaChecks(options.host, subject, draft.body)));
-    // A field that only the answer will fill in stays as it is here.
+    // A template field whose value comes from the answer is left unfilled at this point.
     const early = expect && filled(new Filler({ ...variables, ...kept }, sources), afterOf(expect));
     const before = expect && (await positionsOf(options.host, { ...expect, ...early }));
     recordOutsideValues(draft, options);

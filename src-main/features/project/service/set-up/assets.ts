@@ -51,7 +51,7 @@ export async function setUpAssets(context: SetUpContext, buckets: readonly Wante
       }),
     );
     const admitted = new Map([...open].filter(([, change]) => run.admits(change)));
-    // The consumers of a stream that is not created wait for it.
+    // If a stream is not created, its consumers are postponed too.
     const isLacking = (id: string): boolean => open.get(id)?.does === 'create' && !admitted.has(id);
     for (const id of admitted.keys()) if (isLacking(streamOf(id))) admitted.delete(id);
     for (const id of await apply(context, source, admitted)) open.delete(id);

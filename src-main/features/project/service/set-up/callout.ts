@@ -15,7 +15,8 @@ export async function setUpCallout(context: SetUpContext): Promise<void> {
   const callout = declared === true ? {} : declared || null;
   const [from, to] = [formatCallout(access.callout), formatCallout(callout)];
   if (from !== to) {
-    // Only a lab without streams and without a callout gets one at once, because a service can let new clients in.
+    // Without `apply`, only a lab without streams and without a callout gets one, because a callout service can let new
+    // clients in.
     const does = streams.size === 0 && !access.callout ? 'create' : 'update';
     const change = plainChange(
       { kind: 'setting', name: 'callout', does, ...project.sourceOf('lab', 'callout') },

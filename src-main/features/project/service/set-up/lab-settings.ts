@@ -12,7 +12,8 @@ import { plainChange } from './set-up-run.ts';
 export async function setUpShape(context: SetUpContext): Promise<void> {
   const { host, project, run, settings } = context;
   const [size, { shape }] = [project.lab.shape ?? project.lab.nodes ?? DEFAULT_SIZE, settings()];
-  // Nodes that the user has added or replaced since stay.
+  // Compares with the shape that the lab was founded with, so that nodes which the user has added or replaced since are
+  // kept.
   if (isDeepStrictEqual(size, isChanged(shape) ? shape.founded : shape)) return;
   const field = project.lab.shape ? 'shape' : 'nodes';
   const fields = [{ field, from: formatShape(shape), to: formatShape(size) }];

@@ -7,10 +7,10 @@ import { memoryLoss } from './memory-loss.ts';
 import { plainChange } from './set-up-run.ts';
 
 /**
- * Brings the limits to the project's. If the project has never had any, the user's limits are kept.
- *
- * A new stream can need a higher limit first, and a lower limit can need a changed stream first. So this sets what the
- * lab fits now, and returns the step that sets the rest. Call that step after the streams are set up.
+ * Sets the lab's limits to those of the project. If the project has never had any, the user's limits are kept. It works
+ * in two phases, because a new stream can need a higher limit first, and a lower limit can need a changed stream first.
+ * This call sets the limits that the lab fits now. It returns the step that sets the rest; call that after the streams
+ * are set up.
  */
 export async function setUpLimits(context: SetUpContext): Promise<() => Promise<void>> {
   const { host, project, run, streams, record } = context;

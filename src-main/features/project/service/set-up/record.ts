@@ -52,7 +52,10 @@ export class SetUpRecord {
     return this.#stored.undoneUntil ?? 0;
   }
 
-  /** Adds what undone set-ups had removed. Each undo counts once, because a program may use the same names later. */
+  /**
+   * Adds the assets that an undo has restored. Each undo is added only once, because a program may create assets with
+   * the same names later.
+   */
   addUndone({ declared, until }: SyncPlan['undone']): void {
     this.#update({ design: mergeDeclared(this.#stored.design, declared), undoneUntil: until });
   }

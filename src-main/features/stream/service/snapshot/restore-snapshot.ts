@@ -96,7 +96,8 @@ async function upload(
   if ((await streamNames(account)).includes(name)) {
     throw natsError('stream-exists', { stream: name, serverCode: 10130, description: 'it exists' });
   }
-  // The server judges an archive that Jetlab cannot read: it may be damaged, or have a newer format.
+  // If Jetlab cannot read the archive, it leaves the decision to the server: the archive may be damaged, or have a
+  // newer format.
   const consumers = await lastingConsumers(folder).catch(() => []);
   const connection = account.pick(request);
   const own = as === null ? file.config.subjects : await freeSubjects(account, file.config);

@@ -12,11 +12,13 @@ export interface Misfit {
 }
 
 const JSON_NUMBER = /^-?(0|[1-9]\d*)(\.\d+)?([eE][-+]?\d+)?$/;
-/** `.5` and `5.` are no JSON, but nobody means a text by them. */
+/** `.5` and `5.` are not valid JSON, but people mean them as numbers. */
 const SHORT_DECIMAL = /^-?(\.\d+|[1-9]\d*\.)$/;
 const WRONG_KIND = new Set(['invalid_type', 'invalid_union', 'invalid_value']);
 
-/** A scalar that the schema can take in several ways. The first reading that fits is used. */
+/**
+ * The possible interpretations of a scalar, such as a number and a text. The first one that fits the schema is used.
+ */
 class Readings {
   readonly all: readonly unknown[];
 
@@ -71,8 +73,8 @@ function freeValueOf(value: number | boolean, source: string): unknown {
 }
 
 /**
- * Replaces each scalar by the reading whose turn it is, and notes those that can be tried again. After the last
- * reading comes YAML's own value once more, so that the error names what the user wrote.
+ * Replaces each scalar by its current interpretation, and records the scalars that have further ones to try. After the
+ * last interpretation, YAML's own value is used again, so that the error names what the user wrote.
  */
 function choose(
   value: unknown,

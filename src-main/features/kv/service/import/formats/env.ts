@@ -71,8 +71,8 @@ function withoutComment(raw: string): string {
 }
 
 /**
- * The position of the quote that ends a value: the first one after which only a comment follows. Without such a one it
- * is the last, so that JSON in quotes stays whole, as dotenv reads it.
+ * The position of the quote that ends a value: the first quote after which only a comment follows. If there is none, it
+ * is the last quote, so that JSON in quotes stays whole, as with dotenv.
  */
 function closingQuote(text: string, quote: string): number {
   const plain = quote === '"' ? text.replaceAll(/\\./gs, '__') : text;
