@@ -73,6 +73,8 @@ function translate([command, ...rest]: Words): Words[] | null {
       return [['sub', first]];
     case 'stepdown':
       return first === 'meta' ? [['server', 'cluster', 'step-down']] : null;
+    case 'node':
+      return first === 'remove' ? [['server', 'cluster', 'peer-remove', second]] : null;
     case 'why':
       if (first === 'publish') return [['stream', 'ls', `--subject=${second}`]];
       if (first === 'message') return [['stream', 'get', second, third]];

@@ -122,6 +122,11 @@ export function streamIn({ streams }: View, account: string | undefined, name: s
   return streams.find((stream) => stream.name === name && stream.account === account);
 }
 
+/** The reported groups of which a node is a member. */
+export function groupsOn({ groups }: View, node: string): Group[] {
+  return groups.filter(({ members }) => members.some((member) => member.node === node));
+}
+
 /**
  * The remote servers that reported nothing. The lab has none, because it remembers its nodes' assets; nor has an
  * ordinary account, which gets a list of all its streams.

@@ -122,6 +122,7 @@ const REAL = [
   ['JETLAB_CONSUMER_DELIVERIES', 'DATA/poison', 'warning', () => made],
   ['JETLAB_CONSUMER_GIVEN_UP', 'DATA/lost', 'warning', () => made],
   ['META_001', 'n2', 'info', () => broken],
+  ['JETLAB_MEMBER_GONE', 'n2', 'info', () => ({ ...broken, at: broken.at + 300_000 })],
   ['META_006', 'the cluster', 'critical', () => broken],
   ['JETSTREAM_008', 'DATA', 'critical', () => broken],
   ['CONSUMER_003', 'DATA/own', 'critical', () => broken],

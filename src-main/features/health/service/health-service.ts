@@ -16,6 +16,7 @@ import { serve, type Served } from '#platform/rpc/serve.ts';
 import { nextTurn } from '#platform/rpc/turns.ts';
 import { health as healthPart } from '../contract/health.ts';
 import type { Earlier, ClusterSnapshot, Standing } from '../model/cluster-snapshot.ts';
+import { findingsAbout } from '../model/findings-about.ts';
 import { earlierOf, judgeHealth } from '../model/judge-health.ts';
 import { keyOf, withoutBeginning, type HealthReport } from '../model/report.ts';
 import { LASTING_MS } from '../model/share.ts';
@@ -229,7 +230,6 @@ export class HealthService {
   }
 
   async #findingsAbout(asset: Asset): Promise<Finding[]> {
-    const key = keyOf({ code: '', about: asset });
     if (!isOutside(this.#target)) await this.#askMore();
     const snapshot = this.#snapshot();
     // Poll the asset's stream now if the snapshot lacks it. Remote servers are polled only while a window subscribes,
@@ -238,9 +238,7 @@ export class HealthService {
       isOutside(this.#target) && 'stream' in asset && !snapshot.groups.some(({ stream }) => stream === asset.stream);
     const polled = isUnseen ? await pollAsset(this.#target, asset.stream).catch(() => null) : null;
     const { findings, at } = polled === null ? this.#judge(snapshot) : judgeHealth({ ...snapshot, ...polled }).report;
-    return findings
-      .filter(({ about, account }) => account === undefined && keyOf({ code: '', about }) === key)
-      .map((finding) => withoutBeginning(finding, at));
+    return findingsAbout(asset, findings, { ...snapshot, ...polled }).map((finding) => withoutBeginning(finding, at));
   }
 }
 

@@ -11,6 +11,7 @@ import { consumerPending } from './consumer-pending.ts';
 import { consumerRedelivery } from './consumer-redelivery.ts';
 import { consumerWindow } from './consumer-window.ts';
 import { labListeners } from './lab-listeners.ts';
+import { memberGone } from './member-gone.ts';
 import { metaLeaders } from './meta-leaders.ts';
 import { metaOffline } from './meta-offline.ts';
 import { metaPending } from './meta-pending.ts';
@@ -55,6 +56,7 @@ export const CHECKS: readonly Check[] = [
   clusterName,
   leafNames,
   metaOffline,
+  memberGone,
   metaLeaders,
   metaQuorum,
   metaPending,

@@ -2,7 +2,7 @@ import type { NodeState } from '#domain/lab/node.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import { passes, unchecked, unreported, type Check, type Judged, type Judgement, type Trouble } from '../check.ts';
 import type { NodeSnapshot } from '../cluster-snapshot.ts';
-import type { View } from '../view.ts';
+import { groupsOn, type View } from '../view.ts';
 
 /** The finding's text and remedy for each state of a node's process. Used only for nodes that Jetlab runs. */
 const WORDS: {
@@ -54,8 +54,7 @@ function ownNode({ name, process, jsz }: NodeSnapshot, view: View): Judgement {
 }
 
 function offline(node: string, view: View, words: Pick<Trouble, 'severity' | 'cause' | 'ways'>): Trouble {
-  const on = (kind: string): number =>
-    view.groups.filter((group) => group.kind === kind && group.members.some((member) => member.node === node)).length;
+  const on = (kind: string): number => groupsOn(view, node).filter((group) => group.kind === kind).length;
   const effect = `${formatCountOf(on('stream'), 'stream has', 'streams have')} one replica less.`;
   const isUnlisted = view.silent.includes(node);
   return {

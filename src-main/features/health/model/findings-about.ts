@@ -1,0 +1,21 @@
+import type { Asset } from '#features/diagnosis/model/asset.ts';
+import { memberGone } from './checks/member-gone.ts';
+import type { ClusterSnapshot } from './cluster-snapshot.ts';
+import { assetKey, type HealthFinding } from './report.ts';
+import { foreignAccount } from './view.ts';
+
+/**
+ * The findings that belong in the diagnosis of an asset: its own, and for a stream or a consumer those about a member
+ * of the stream that has been gone for long.
+ */
+export function findingsAbout(asset: Asset, all: readonly HealthFinding[], snapshot: ClusterSnapshot): HealthFinding[] {
+  const members = snapshot.groups
+    .filter(({ kind, stream }) => kind === 'stream' && 'stream' in asset && stream === asset.stream)
+    .filter(({ account }) => foreignAccount(snapshot, account) === undefined)
+    .flatMap((group) => group.members.map(({ node }) => node));
+  return all.filter(
+    ({ code, about, account }) =>
+      (account === undefined && assetKey(about) === assetKey(asset)) ||
+      (code === memberGone.code && about.kind === 'node' && members.includes(about.node)),
+  );
+}

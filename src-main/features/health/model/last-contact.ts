@@ -1,0 +1,37 @@
+import type { View } from './view.ts';
+
+/** How long ago the leaders last heard from a server. */
+export interface Contact {
+  agoMs: number;
+  /** No leader has heard from it since its election, so the last contact is at least this old. */
+  isLowerBound: boolean;
+  /** The id by which the Raft groups know the server. */
+  peer: string;
+}
+
+/**
+ * The newest contact of any leader with a server; `null` if no leader reports a time. Only a leader knows `active`, and
+ * a new leader begins with 0 for a member from which it has not heard.
+ */
+export function lastContact(node: string, { nodes, streams }: View): Contact | null {
+  const reports = [
+    ...nodes.flatMap(({ name, jsz }) =>
+      jsz?.meta_cluster?.leader === name ? { replicas: jsz.meta_cluster.replicas, ledMs: Number.NaN } : [],
+    ),
+    ...streams.flatMap(({ detail, reportedAt }) =>
+      detail?.cluster
+        ? { replicas: detail.cluster.replicas, ledMs: reportedAt - Date.parse(detail.cluster.leader_since ?? '') }
+        : [],
+    ),
+  ];
+  const contacts = reports.flatMap(({ replicas, ledMs }) =>
+    replicas
+      .filter(({ name }) => name === node)
+      .map(({ active, current, peer }): Contact => {
+        const isLowerBound = active <= 0 && !current;
+        return { agoMs: isLowerBound ? ledMs : active / 1e6, isLowerBound, peer };
+      }),
+  );
+  const byAge = contacts.filter(({ agoMs }) => !Number.isNaN(agoMs)).toSorted((a, b) => a.agoMs - b.agoMs);
+  return byAge.find(({ isLowerBound }) => !isLowerBound) ?? byAge.at(-1) ?? null;
+}

@@ -1,0 +1,57 @@
+import { removeServer } from '#domain/member/requests.ts';
+import { formatFew } from '#domain/text/count.ts';
+import { natsFor } from '#features/codegen/model/nats-command.ts';
+import type { Remedy } from '#features/diagnosis/model/finding.ts';
+import { action, advice, command } from '#features/diagnosis/model/format.ts';
+import { groupsOn, type View } from './view.ts';
+
+const NO_META_LEADER = advice('To remove a member, the meta group needs a leader. Start enough of the others first');
+/** What the servers call a member that has not run since they started themselves. */
+const NAMELESS = /^Server name unknown/;
+
+/** What to do about a node of the lab that has been down for long. */
+export function labRemedies(node: string, view: View): Remedy[] {
+  const start = action('node.start', { node }, command(`Start ${node}`, 'start', node));
+  const meta = view.groups.find(({ kind }) => kind === 'meta');
+  const isOneCluster =
+    meta !== undefined &&
+    meta.members.length > 1 &&
+    view.nodes.every(({ name, varz }) => !varz?.gateway?.name && meta.members.some((member) => member.node === name));
+  if (!isOneCluster) return [start];
+  if (meta.leader === null) return [start, NO_META_LEADER];
+  const only = onlyOn(node, view);
+  const deletes = `That deletes the storage of ${node}${only.length === 0 ? '' : `, with the only copy of ${formatFew(only)}`}`;
+  const change = (verb: string, text: string) =>
+    action(
+      `member.${verb}`,
+      { node },
+      command(text, 'node', verb, node, ...(only.length > 0 ? ['--confirm', node] : [])),
+    );
+  return [
+    start,
+    change('replace', `If it will not come back, replace it by a new node. ${deletes}`),
+    change('remove', `Or remove it, which leaves a group one replica short if no other node can take it. ${deletes}`),
+  ];
+}
+
+/** What to do about a server outside the lab that has been gone for long. */
+export function remoteRemedies(node: string, peer: string, view: View): Remedy[] {
+  const start = advice('Start it, if its storage still exists');
+  if (view.groups.some(({ kind, leader }) => kind === 'meta' && leader === null)) return [start, NO_META_LEADER];
+  const isNameless = NAMELESS.test(node);
+  const { subject, body } = removeServer(node).request;
+  const only = onlyOn(node, view);
+  const text = [
+    'If it will not come back, add a server under a new name, and then remove this one.',
+    `With a login of the system account, send ${JSON.stringify(isNameless ? { peer_id: peer } : body)} to ${subject}.`,
+    `That gives up all that it stored: a stream with its only replica there comes back empty${only.length === 0 ? '' : `, as ${formatFew(only)} will`}`,
+  ].join(' ');
+  return [start, { text, command: null, nats: natsFor(['node', 'remove', isNameless ? peer : node]) }];
+}
+
+/** The streams and consumers whose only replica is on this node. */
+function onlyOn(node: string, view: View): string[] {
+  return groupsOn(view, node).flatMap(({ stream, consumer, replicas }) =>
+    stream === null || replicas > 1 ? [] : consumer === null ? stream : `${stream}/${consumer}`,
+  );
+}
