@@ -61,7 +61,7 @@ for (const id of LESSONS) {
       if (!(await goThere.isVisible())) return run?.step.doneBy ? [] : ['the step is not shown yet'];
       await goThere.dispatchEvent('click');
       const point = await page.locator('[data-lesson-ring]').getAttribute('data-lesson-ring');
-      const wanted = new RegExp(`^${run?.step.point?.replace(/\.(?:leader|follower|named|down)\b/, '.n\\d')}$`);
+      const wanted = new RegExp(`^${run?.step.point?.replace(/\.(?:leader|follower|named|down)\b/, '.n\\d+')}$`);
       if (point === null || !wanted.test(point)) return [`the ring is at ${point}`];
       return whatCovers(page, `[data-point="${point}"]${point === 'stage' ? `, ${NODES}` : ''}`);
     };

@@ -40,6 +40,7 @@ const NODE_PARTS = {
   isolate: 'Isolate',
   start: 'Start',
   wipe: 'Wipe storage',
+  menu: 'More',
 } as const;
 
 const WINDOW = { on: 'window' } as const;
@@ -68,6 +69,7 @@ const PLAIN = {
   'cluster.load': { words: 'the panel Publish load', at: on('/cluster') },
   'cluster.programs': { words: 'the list Your programs below the nodes', at: on('/cluster') },
   'cluster.startLoad': { words: 'the button Load', at: on('/cluster') },
+  'cluster.menu': { words: 'the menu Cluster', at: on('/cluster') },
   'cluster.split': { words: 'the menu Split', at: on('/cluster') },
 
   'designer.canvas': { words: 'the canvas of the lesson’s design', at: on('/designer/lab-drawing/system') },

@@ -154,6 +154,8 @@ export const LessonAction = z.discriminatedUnion('do', [
     do: z.literal('bucket.create'),
     bucket: LabBucket,
     history: z.number().int().min(1).max(64).default(5),
+    /** The server removes a value that is older. */
+    ttl: Duration.optional(),
     replicas,
   }),
   z.strictObject({
@@ -200,10 +202,12 @@ export const LessonAction = z.discriminatedUnion('do', [
   z.strictObject({ do: z.literal('faults.clear') }),
   /**
    * Starts a sample program that comes with Jetlab. It uses the streams LAB_ORDERS and LAB_INVOICES, and the consumer
-   * `billing`.
+   * `billing`. The two holders use the buckets LAB_locks and LAB_prices.
    */
   z.strictObject({ do: z.literal('program.start'), program: SampleName }),
   z.strictObject({ do: z.literal('program.kill'), program: SampleName }),
+  /** Ends the pause of `holder-a`, which freezes in the middle of a job from `lab.price.slow`. */
+  z.strictObject({ do: z.literal('program.resume'), program: z.literal('holder-a') }),
   /**
    * Makes one thing go wrong for one message of a sample program, such as a lost ack, as `jetlab try` does. The lesson
    * continues when a message has been hit.

@@ -2,6 +2,7 @@ import type { Injection } from '#domain/lab/fault.ts';
 import type { LabSnapshot } from '#domain/lab/lab.ts';
 import type { LoadStatus } from '#domain/lab/load.ts';
 import type { RaftGroup } from '#domain/lab/raft.ts';
+import type { MemberOperation } from '#domain/member/member-change.ts';
 import type { Program } from '#domain/program/program.ts';
 import type { ProgramVerdict } from '#domain/program/verdict.ts';
 import type { ConsumerSummary } from '#features/consumer/model/consumer.ts';
@@ -108,6 +109,8 @@ export interface Facts {
   streams: readonly StreamSummary[];
   consumers: readonly ConsumerSummary[];
   copies: readonly RegionCopy[];
+  /** The running change of members, else the last one. */
+  operation: MemberOperation | null;
   load: LoadStatus;
   injections: readonly Injection[];
   /** The events of the timeline since the lesson began, oldest first. */

@@ -52,7 +52,7 @@ export function describeAction(action: LessonAction): string {
     case 'load.stop':
       return 'Stop the publish load';
     case 'bucket.create':
-      return `Create bucket ${action.bucket}, history ${action.history}`;
+      return `Create bucket ${action.bucket}, history ${action.history}${action.ttl === undefined ? '' : `, TTL ${formatExactLength(action.ttl)}`}`;
     case 'key.put':
       return `Write ${action.key} = ${action.value}${action.only === undefined ? '' : action.only === 'absent' ? ', only if the key does not exist' : ', only if nobody has changed it'}`;
     case 'key.delete':
@@ -105,6 +105,8 @@ export function describeAction(action: LessonAction): string {
       return `Start the program ${action.program}`;
     case 'program.kill':
       return `Kill the program ${action.program}`;
+    case 'program.resume':
+      return `Let the program ${action.program} continue`;
     case 'situation':
       return `${action.program}: ${SITUATIONS[action.situation].title}`;
     case 'experiment.run':

@@ -17,3 +17,7 @@ test('has points for the nodes, the leader and a follower, and for their buttons
     at: { on: 'path', path: '/cluster' },
   });
 });
+
+test('describes the button of a node that has joined later', () => {
+  expect(pointOf('node.n12.kill' as never).at).toEqual({ on: 'path', path: '/cluster' });
+});

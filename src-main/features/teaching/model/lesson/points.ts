@@ -12,6 +12,7 @@ export function roleIn(name: PointName): NodeRole | null {
   return group === 'node' && node in NODE_ROLES ? (node as NodeRole) : null;
 }
 
+/** Describes a point. A role can resolve to any node, such as n7, which is then described as `named`. */
 export function pointOf(name: PointName): (typeof POINTS)[PointName] {
-  return POINTS[name];
+  return POINTS[name in POINTS ? name : (name.replace(/^node\.n\d+/, 'node.named') as PointName)];
 }

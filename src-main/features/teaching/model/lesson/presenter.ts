@@ -13,6 +13,7 @@ export const PresenterView = z.object({
     z.object({ at: z.literal('nothing') }),
     z.object({ at: z.literal('node'), node: short }),
     z.object({ at: z.literal('link'), link: short }),
+    z.object({ at: z.literal('change') }),
   ]),
   /** Id of the Raft group whose roles are shown; `null` if none is selected. */
   group: short.nullable(),

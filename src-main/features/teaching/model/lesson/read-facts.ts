@@ -71,6 +71,19 @@ const READERS: { [K in ReadingName]: Reader<K> } = {
     const took = electionsOf(group, facts).at(-1)?.facts['withoutLeaderMs'];
     return typeof took === 'number' ? took : null;
   },
+  members: ({ group }, facts) => groupOf(group, facts)?.members.length ?? null,
+  member: ({ group, node }, facts) => {
+    const name = nodeMeant(node, facts);
+    return name === null ? null : (groupOf(group, facts)?.members.some((member) => member.node === name) ?? null);
+  },
+  'node.replicas': ({ node }, facts) => {
+    const name = nodeMeant(node, facts);
+    if (name === null) return null;
+    return facts.groups.filter(({ kind, members }) => kind !== 'meta' && members.some((member) => member.node === name))
+      .length;
+  },
+  'change.done': ({ change }, { operation, stepAt }) =>
+    operation?.plan.change.kind === change && operation.startedAt >= stepAt && operation.state === 'done',
   'site.joined': ({ site }, { lab }) => {
     const join = lab?.joins?.find(({ from }) => from === site);
     return join === undefined || join.route === 'unknown' ? null : join.route === 'connected';

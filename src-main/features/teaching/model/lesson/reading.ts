@@ -56,6 +56,17 @@ export const READINGS = {
   elections: { of: ofGroup, unit: 'times' },
   /** Time from the exit of the old leader's process to the last election since the step began. */
   'election.took': { of: ofGroup, unit: 'ms' },
+  /** The number of members of a group, including those that are down. */
+  members: { of: ofGroup, unit: 'members' },
+  /** Whether the node is a member of the group. */
+  member: { of: { ...ofGroup, ...ofNode }, unit: 'yes-no' },
+  /** The number of streams and consumers of the lab that have a replica on this node. */
+  'node.replicas': { of: ofNode, unit: 'replicas' },
+  /** Whether a change of this kind, such as `evacuate`, was started since the step began, and has been finished. */
+  'change.done': {
+    of: { change: z.enum(['add', 'evacuate', 'remove', 'replace', 'move', 'balance']) },
+    unit: 'yes-no',
+  },
   /** Whether the servers report connections between this site and the first region. */
   'site.joined': { of: { site: SiteName }, unit: 'yes-no' },
   /**

@@ -1,6 +1,9 @@
 import { z } from 'zod';
 
-/** The programs that lessons can run, by their names in `docs/examples/programs`. */
+/**
+ * The programs that lessons can run: six by their names in `docs/examples/programs`, and two instances of a program
+ * that holds a lease (`service/sample/lease-holder.ts`).
+ */
 export const SampleName = z.enum([
   'careful-publisher',
   'ignores-refusals',
@@ -8,5 +11,7 @@ export const SampleName = z.enum([
   'careful-worker',
   'ack-before-work',
   'works-twice',
+  'holder-a',
+  'holder-b',
 ]);
 export type SampleName = z.infer<typeof SampleName>;

@@ -1,10 +1,10 @@
 import type { AnsweredCall } from '#platform/rpc/create-host.ts';
 import { beginOf, type LectureFile, type Scene } from '../../model/lecture/lecture-file.ts';
 import type { LessonAction } from '../../model/lesson/action.ts';
-import { leavesOf } from '../../model/lesson/condition.ts';
 import type { Facts } from '../../model/lesson/facts.ts';
 import { describeAction } from '../../model/lesson/format-action.ts';
 import { judge } from '../../model/lesson/judge.ts';
+import { keysIn } from '../../model/lesson/keys-in.ts';
 import { readFact } from '../../model/lesson/read-facts.ts';
 import type { Value } from '../../model/lesson/reading.ts';
 import { LabFacts, type FactSources } from '../lesson/facts/lab-facts.ts';
@@ -57,7 +57,9 @@ export class ScenePlayer {
     this.#ackOps = new AckOps(host);
     this.#listeners = new Listeners(host);
     for (const { name } of parts.scene.measure) parts.values.delete(name);
-    const keys = keysIn(parts.scene);
+    const { act, figures, measure } = parts.scene;
+    const actions = [...beginOf(parts.lecture, parts.scene).lab, ...(act?.do ?? [])];
+    const keys = keysIn({ until: act?.until, readings: [...figures, ...measure], actions });
     this.#asking = setInterval(() => void this.#facts.askKeys(keys), KEYS_MS);
   }
 
@@ -169,12 +171,6 @@ export class ScenePlayer {
       owns: this.#parts.lecture.changes,
     };
   }
-}
-
-/** The KV keys that the scene reads. No topic has them, so they are polled. */
-function keysIn({ act, figures, measure }: Scene): { bucket: string; key: string }[] {
-  const readings = [...(act?.until ? leavesOf(act.until) : []), ...figures, ...measure];
-  return readings.flatMap((reading) => ('key' in reading ? [{ bucket: reading.bucket, key: reading.key }] : []));
 }
 
 function formatLabState(state: string | null, nodes: number | null): string {

@@ -24,10 +24,12 @@ export function serveSamples(lab: CoreServices['lab'], entry: string): Served<ty
         });
       }
       const env = { NATS_URL: clientUrls(lab.status.snapshot.value)[0] };
-      const child = forkNode(entry, [name], { env, stdio: ['ignore', 'ignore', 'ignore', 'ipc'] });
+      const child = forkNode(entry, [name], { env, stdio: ['pipe', 'ignore', 'ignore', 'ipc'] });
       const forget = () => running.get(name) === child && running.delete(name);
+      child.stdin?.on('error', () => undefined);
       running.set(name, child.once('exit', forget).on('error', forget));
     },
+    'sample.resume': ({ name }) => void running.get(name)?.stdin?.write('\n'),
     'sample.kill': ({ name }) => kill(name),
   });
 }

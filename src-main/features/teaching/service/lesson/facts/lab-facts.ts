@@ -29,6 +29,7 @@ const WATCHED = [
   'fault.injections',
   'kv.buckets',
   'recovery.copies',
+  'member.operation',
 ] as const satisfies readonly TopicName[];
 type PlaygroundAnswer = { id: string; delivery: number; answer: Answer };
 type Watched = { [K in (typeof WATCHED)[number]]?: ValueOf<K> };
@@ -101,6 +102,7 @@ export class LabFacts {
       streams: watched['stream.list'] ?? [],
       consumers: watched['consumer.list'] ?? [],
       copies: watched['recovery.copies'] ?? [],
+      operation: watched['member.operation'] ?? null,
       load: watched['load.status'] ?? { at: 'idle' },
       injections: watched['fault.injections'] ?? [],
       events: [...this.#events.values()],

@@ -3,10 +3,10 @@ import type { AnsweredCall } from '#platform/rpc/create-host.ts';
 import type { LearnerRecord, Profile } from '#platform/workspace/learner-store.ts';
 import { teachingError } from '../../../model/errors.ts';
 import type { LessonAction } from '../../../model/lesson/action.ts';
-import { leavesOf } from '../../../model/lesson/condition.ts';
 import type { Facts } from '../../../model/lesson/facts.ts';
 import { describeAction } from '../../../model/lesson/format-action.ts';
 import { judge } from '../../../model/lesson/judge.ts';
+import { keysIn } from '../../../model/lesson/keys-in.ts';
 import type { LessonFile } from '../../../model/lesson/lesson-file.ts';
 import type { LessonRun } from '../../../model/lesson/lesson.ts';
 import { LabFacts, type FactSources } from '../facts/lab-facts.ts';
@@ -255,9 +255,10 @@ export class OpenLesson {
   async #askKeys(): Promise<void> {
     const step = stepOf(this.#state);
     if (step === null) return;
-    const until = 'until' in step && step.until !== undefined ? leavesOf(step.until) : [];
-    const named = [...until, ...step.figures, ...step.measure];
-    await this.#facts.askKeys(named.flatMap((item) => ('key' in item ? [{ bucket: item.bucket, key: item.key }] : [])));
+    const until = 'until' in step ? step.until : undefined;
+    const preparing = this.#state.at === 'preparing' ? [...this.#state.file.setUp, ...(step.enter ?? [])] : [];
+    const actions = [...preparing, ...(step.kind === 'do' ? step.forMe : [])];
+    await this.#facts.askKeys(keysIn({ until, readings: [...step.figures, ...step.measure], actions }));
   }
 
   #factsNow(): Facts {

@@ -13,8 +13,8 @@ export function pointTargetsOf(file: LessonFile, step: LessonStep | null, facts:
   const named = step === null ? [] : namedIn(step);
   const streams = [...named.flatMap((item) => item.stream ?? []), ...file.changes.streams];
   const stream = streams.find((name) => facts.streams.some((stream) => stream.name === name)) ?? null;
-  const bucket =
-    facts.buckets.find(({ config }) => file.changes.buckets.includes(config.bucket))?.config.bucket ?? null;
+  const buckets = [...named.flatMap((item) => item.bucket ?? []), ...file.changes.buckets];
+  const bucket = buckets.find((name) => facts.buckets.some(({ config }) => config.bucket === name)) ?? null;
   const led = stream ?? (bucket === null ? null : `KV_${bucket}`);
   const node = named.find((item) => item.node !== undefined)?.node;
   const isUp = (at: string) => at !== 'stopped' && at !== 'crashed';
@@ -43,6 +43,7 @@ interface Named {
   see?: string;
   stream?: string | undefined;
   consumer?: string | undefined;
+  bucket?: string | undefined;
   key?: string | undefined;
   node?: string | undefined;
 }

@@ -7,7 +7,7 @@ import { nodeMeant } from '../../../model/lesson/read-facts.ts';
 import type { Value } from '../../../model/lesson/reading.ts';
 import type { LessonContext, Performers } from './context.ts';
 import { mapSubjects } from './map-subjects.ts';
-import { notOwned, owned } from './on-streams.ts';
+import { nanos, notOwned, owned } from './on-streams.ts';
 
 const LOAD_MS = 15_000;
 const PROPAGATION_TIMEOUT_MS = 5_000;
@@ -68,9 +68,10 @@ export const onMessages = {
     await context.waiter.until('The first acks of the load', () => acks() > 0, LOAD_MS);
   },
   'load.stop': (_, context) => stopLoad(context),
-  'bucket.create': async ({ bucket, history, replicas }, context) => {
+  'bucket.create': async ({ bucket, history, replicas, ttl = 0 }, context) => {
     const isThere = context.facts().buckets.some((candidate) => candidate.config.bucket === bucket);
-    if (!isThere) await context.host.call('kv.createBucket', { bucket: owned(bucket, context), history, replicas });
+    const draft = { bucket: owned(bucket, context), history, replicas, ttl: nanos(ttl) };
+    if (!isThere) await context.host.call('kv.createBucket', draft);
     const listed = (): boolean =>
       context.facts().buckets.some((candidate) => candidate.config.bucket === bucket && candidate.leader !== null);
     await context.waiter.until(`The election of a leader for ${bucket}`, listed, LOAD_MS);

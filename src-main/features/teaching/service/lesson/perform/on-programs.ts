@@ -5,9 +5,12 @@ import { onMessages } from './on-messages.ts';
 const TIMEOUT_MS = 30_000;
 
 /** The actions of a lesson on its sample programs. */
-export const onPrograms: Pick<Performers, 'program.start' | 'program.kill' | 'situation'> = {
+export const onPrograms: Pick<Performers, 'program.start' | 'program.kill' | 'program.resume' | 'situation'> = {
   'program.start': ({ program }, context) => start(program, context),
   'program.kill': ({ program }, context) => kill(program, context),
+  'program.resume': async ({ program }, { host }) => {
+    await host.call('sample.resume', { name: program });
+  },
   situation: async ({ situation: id, program, publish }, context) => {
     const { host, facts, waiter } = context;
     const situation: Situation = SITUATIONS[id];

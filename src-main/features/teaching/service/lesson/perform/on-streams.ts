@@ -3,7 +3,8 @@ import type { Host } from '#features/contracts.ts';
 import { teachingError } from '../../../model/errors.ts';
 import type { LessonContext, Performers } from './context.ts';
 
-const nanos = (ms: number): number => ms * 1_000_000;
+/** Converts milliseconds to the nanoseconds of a configuration. */
+export const nanos = (ms: number): number => ms * 1_000_000;
 const LEADER_MS = 20_000;
 const PAUSE_MS = 60 * 60_000;
 
