@@ -68,6 +68,7 @@ export function actionNamed(id: string): Action<Record<string, string>> | undefi
 /** The id prefixes of actions that only the lab has: they control its processes, or need its recording. */
 const OF_LAB = new Set(
   ['experiment', 'failover', 'fault', 'lab', 'labState', 'lecture', 'lesson', 'load'].concat(
+    'member',
     'node',
     'presenter',
     'raft',

@@ -18,4 +18,5 @@ export {
   type OfferSource,
 } from './registry.ts';
 export { runAction } from './run-action.ts';
+export { toastRefusal } from './toast-refusal.ts';
 export { menuEntry, useActionTools, useAvailability, useToolsNow } from './use-action.ts';

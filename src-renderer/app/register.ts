@@ -11,6 +11,7 @@ import { clearAllFaults, faultOffers } from '#renderer/features/fault/index.ts';
 import { kvOffers } from '#renderer/features/kv/index.ts';
 import { labStateOffers } from '#renderer/features/lab-state/index.ts';
 import { loadOffers } from '#renderer/features/load/index.ts';
+import { memberOffers } from '#renderer/features/member/index.ts';
 import { messageOffers } from '#renderer/features/message/index.ts';
 import { liveOffers } from '#renderer/features/message/live/index.ts';
 import { publishMessage, publishOffers } from '#renderer/features/message/publish/index.ts';
@@ -57,6 +58,7 @@ export function registerActions(): void {
   registerOffers(labOffers);
   registerOffers(labStateOffers);
   registerOffers(versionOffers);
+  registerOffers(memberOffers);
   registerOffers(clusterOffers);
   for (const { offers = [] } of OPTIONAL_FEATURES) offers.forEach(registerOffers);
   registerOffers(failoverOffers);

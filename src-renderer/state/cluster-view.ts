@@ -2,7 +2,12 @@ import { create } from 'zustand';
 import { useView } from './view.ts';
 
 /** The selection in the topology view of the Cluster screen, which the inspector shows. */
-export type Selection = { at: 'nothing' } | { at: 'node'; node: string } | { at: 'link'; link: string };
+export type Selection =
+  | { at: 'nothing' }
+  | { at: 'node'; node: string }
+  | { at: 'link'; link: string }
+  /** The running or the last change of the cluster's members. */
+  | { at: 'change' };
 
 export type NodeTab = 'node' | 'faults' | 'log' | 'config' | 'connections';
 

@@ -10,7 +10,7 @@ export function pointMark(name: PointName): PointMark {
   return { 'data-point': name };
 }
 
-/** Like `pointMark`, for the card of a node or for one of its buttons. No lesson highlights a node beyond the third. */
+/** Like `pointMark`, for the card of a node or for one of its buttons. */
 export function nodeMark(node: string, part?: string): PointMark {
   return { 'data-point': `node.${node}${part === undefined ? '' : `.${part}`}` };
 }

@@ -13,8 +13,9 @@ interface ConfirmDialogProps {
   icon?: IconName;
   /** What is lost, and what stays. */
   children: ReactNode;
-  /** The name or word that must be typed. */
-  word: string;
+  size?: 'md' | 'lg';
+  /** The name or word that must be typed; `null` if it has turned out that no data is lost. */
+  word: string | null;
   /** A verb with its object: "Wipe n1". */
   confirmLabel: string;
   /** Where the action takes effect. The default is this window's target, if that is not the lab. */
@@ -32,6 +33,7 @@ interface ConfirmDialogProps {
 export function ConfirmDialog({
   title,
   icon = 'trash',
+  size = 'md',
   children,
   word,
   confirmLabel,
@@ -60,6 +62,7 @@ export function ConfirmDialog({
       onClose={onClose}
       title={title}
       icon={icon}
+      size={size}
       tone="down"
       role="alertdialog"
       footer={
@@ -68,7 +71,7 @@ export function ConfirmDialog({
           variant="danger"
           icon={icon}
           busy={isBusy}
-          isDisabled={typed !== word || !isReady}
+          isDisabled={(word !== null && typed !== word) || !isReady}
           onPress={() => void confirm()}
         >
           {confirmLabel}
@@ -77,15 +80,17 @@ export function ConfirmDialog({
       }
     >
       {children}
-      <Field
-        label={
-          <>
-            Type <span className="mono">{word}</span> to confirm
-          </>
-        }
-      >
-        {(ids) => <Input {...ids} size="lg" mono value={typed} onChange={setTyped} autoFocus />}
-      </Field>
+      {word !== null && (
+        <Field
+          label={
+            <>
+              Type <span className="mono">{word}</span> to confirm
+            </>
+          }
+        >
+          {(ids) => <Input {...ids} size="lg" mono value={typed} onChange={setTyped} autoFocus />}
+        </Field>
+      )}
       {error && <ErrorNote error={error} />}
     </Dialog>
   );

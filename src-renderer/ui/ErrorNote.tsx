@@ -1,10 +1,10 @@
 import type { ReactNode } from 'react';
-import type { ErrorData } from '#domain/errors.ts';
+import type { ErrorValue } from '#domain/error-value.ts';
 import styles from './ErrorNote.module.css';
 import { Note } from './Note.tsx';
 
 interface ErrorNoteProps {
-  error: ErrorData;
+  error: ErrorValue;
   /** The heading above `cause`. */
   causeTitle?: string;
   actions?: ReactNode;

@@ -162,6 +162,8 @@ export const iconShapes = {
       <path d="M8 1v4M8 11v4M1 8h4M11 8h4" />
     </>
   ),
+  replace: <path d="M2.5 5h11M10.8 2.3 13.5 5l-2.7 2.7M13.5 11h-11M5.2 8.3 2.5 11l2.7 2.7" />,
+  evacuate: <path d="M2.5 9.5v4h11v-4M8 10.5v-8M5.2 5.3 8 2.5l2.8 2.8" />,
   arrow: <path d="M2.5 8h11M9.8 4.3 13.5 8l-3.7 3.7" />,
   lock: <path d="M3.5 7h9v6.8h-9zM5.3 7V5a2.7 2.7 0 0 1 5.4 0v2" />,
   split: <path d="M2 8h4l3.5-4H14M6 8l3.5 4H14" />,

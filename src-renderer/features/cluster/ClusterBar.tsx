@@ -4,6 +4,7 @@ import { SplitMenu } from '#renderer/features/fault/index.ts';
 import { saveLabState, showLabStates } from '#renderer/features/lab-state/index.ts';
 import { RulesInForce } from '#renderer/features/limits/index.ts';
 import { startLoad } from '#renderer/features/load/index.ts';
+import { addNode, balanceLeaders, showChange } from '#renderer/features/member/index.ts';
 import { ELECTION, RAFT_LOGS } from '#renderer/state/paths.ts';
 import { pointMark } from '#renderer/state/points.ts';
 import { navigate, usePath } from '#renderer/state/route.ts';
@@ -66,6 +67,7 @@ function ClusterMenu({ cluster }: { cluster: Cluster }) {
       groups={(tools) => [
         { entries: [entry(startAll, tools), entry(stopAll, tools)] },
         { entries: [entry(showFailover, tools)] },
+        { entries: [entry(addNode, tools), entry(balanceLeaders, tools), entry(showChange, tools)] },
         { entries: [entry(saveLabState, tools), entry(showLabStates, tools)] },
         { entries: [entry(copyUrls, tools), entry(runElsewhere, tools), entry(other, tools)] },
         {
@@ -83,7 +85,9 @@ function ClusterMenu({ cluster }: { cluster: Cluster }) {
         },
       ]}
     >
-      <Button icon="more">Cluster</Button>
+      <Button icon="more" {...pointMark('cluster.menu')}>
+        Cluster
+      </Button>
     </ActionMenu>
   );
 }

@@ -13,13 +13,16 @@ interface LinkLabelProps {
   link: { id: string; from: string; to: string };
   at: Point;
   view: LinkView;
+  /** Among many links, one that no fault affects shows only its icon. */
+  isBrief: boolean;
   isSelected: boolean;
   isTabStop: boolean;
 }
 
 /** The button on a link's line: shows the state of the link, and selects it. */
-export function LinkLabel({ ref, link: { id, from, to }, at, view, isSelected, isTabStop }: LinkLabelProps) {
+export function LinkLabel({ ref, link: { id, from, to }, at, view, isBrief, isSelected, isTabStop }: LinkLabelProps) {
   const select = useClusterView((state) => state.select);
+  const isIcon = isBrief && view.tone !== 'cut' && view.tone !== 'fault';
   return (
     <li className={styles.place} style={{ left: Math.round(at.x), top: Math.round(at.y) }}>
       <button
@@ -27,17 +30,18 @@ export function LinkLabel({ ref, link: { id, from, to }, at, view, isSelected, i
         type="button"
         tabIndex={isTabStop ? 0 : -1}
         aria-label={`Link ${from} to ${to}: ${view.sentence}`}
+        title={isIcon ? `${from} to ${to}: ${view.label}` : undefined}
         aria-pressed={isSelected}
         aria-keyshortcuts={LINK_SHORTCUTS}
         data-point={`link.${id}`}
-        className={cx(styles.label, styles[view.tone], isSelected && styles.selected)}
+        className={cx(styles.label, styles[view.tone], isIcon && styles.brief, isSelected && styles.selected)}
         onClick={() => {
           select({ at: 'link', link: id });
           inspectChoice();
         }}
       >
         <Icon name={view.icon} size={14} className={styles.icon} />
-        <span className={view.figure ? 'mono' : undefined}>{view.label}</span>
+        {!isIcon && <span className={view.figure ? 'mono' : undefined}>{view.label}</span>}
       </button>
     </li>
   );

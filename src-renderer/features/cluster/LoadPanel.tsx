@@ -1,3 +1,4 @@
+import type { CSSProperties } from 'react';
 import { takesLoad } from '#features/load/model/takes-load.ts';
 import { ActionButton, runAction, useAvailability, useToolsNow, type Action } from '#renderer/actions/index.ts';
 import { showLabStates } from '#renderer/features/lab-state/index.ts';
@@ -38,7 +39,7 @@ export function LoadPanel({ box, stream, cluster: { isLive, hasFigures } }: Load
   return (
     <section
       className={styles.corner}
-      style={{ left: box.x, top: box.y, width: box.width }}
+      style={{ left: box.x, top: box.y, width: box.width, '--corner-height': `${box.height}px` } as CSSProperties}
       aria-label="Publish load"
       {...pointMark('cluster.load')}
     >

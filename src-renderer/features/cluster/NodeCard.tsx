@@ -18,7 +18,7 @@ import { projectorLabel } from './projector-view.ts';
 import { ProjectorFace } from './ProjectorFace.tsx';
 import { formatMember } from './raft-view.ts';
 import type { ShownNode } from './shown-cluster.ts';
-import type { Box } from './topology/boxes.ts';
+import { LOW_CARD_HEIGHT, type Box } from './topology/boxes.ts';
 import { NODE_SHORTCUTS } from './topology/shortcuts.ts';
 import type { Cluster } from './use-cluster.ts';
 
@@ -69,6 +69,7 @@ export function NodeCard({ ref, node, box, cluster, history, isRoom, isSelected,
           isRoom && styles.room,
           isSelected && styles.selected,
         )}
+        style={isRoom ? { height: box.height } : undefined}
         {...nodeMark(node.name)}
         onClick={choose}
         onKeyDown={(event) => {
@@ -78,11 +79,16 @@ export function NodeCard({ ref, node, box, cluster, history, isRoom, isSelected,
         }}
       >
         {isRoom ? (
-          <ProjectorFace
-            name={node.name}
-            word={projectorLabel(view, marks, member)}
-            isLeader={plateRole(view, member?.role) === 'leader'}
-          />
+          <>
+            <ProjectorFace
+              name={node.name}
+              word={projectorLabel(view, marks, member)}
+              isLeader={plateRole(view, member?.role) === 'leader'}
+            />
+            <span className={styles.corner}>
+              <NodeMenu node={node.name} />
+            </span>
+          </>
         ) : (
           <>
             <header className={styles.head}>
@@ -106,7 +112,7 @@ export function NodeCard({ ref, node, box, cluster, history, isRoom, isSelected,
               <NodeMenu node={node.name} />
             </header>
             <NodeRoles node={node} view={view} cluster={cluster} />
-            <NodeMetrics node={node} history={history} isGone={isGone} />
+            {box.height > LOW_CARD_HEIGHT && <NodeMetrics node={node} history={history} isGone={isGone} />}
           </>
         )}
         <NodeStrip

@@ -3,7 +3,9 @@ import { ActionMenu, menuEntry, type ActionTools } from '#renderer/actions/index
 import { restartNode, startNode } from '#renderer/actions/lab/index.ts';
 import { diagnose } from '#renderer/features/diagnosis/index.ts';
 import { blackHoleNode, isolateNode, rejoinNode } from '#renderer/features/fault/index.ts';
+import { addNode, evacuateNode, removeNode, replaceNode } from '#renderer/features/member/index.ts';
 import { useClusterView, type NodeTab } from '#renderer/state/cluster-view.ts';
+import { nodeMark } from '#renderer/state/points.ts';
 import type { IconName } from '#renderer/ui/Icon.tsx';
 import { IconButton } from '#renderer/ui/IconButton.tsx';
 import type { MenuEntry, MenuGroup } from '#renderer/ui/Menu.tsx';
@@ -17,13 +19,14 @@ const views: { tab: NodeTab; label: string; icon: IconName }[] = [
   { tab: 'connections', label: 'Clients', icon: 'plug' },
 ];
 
-/** More actions for a node. None of them deletes or kills anything. */
+/** More actions for a node. Those that delete something open a dialog first. */
 export const NodeMenu = memo(function NodeMenu({ node }: { node: string }) {
+  const mark = (part: string) => nodeMark(node, part);
   return (
     // Keep a press on the menu from also selecting the card.
     <span className="press-only" onClick={(event) => event.stopPropagation()} role="presentation">
       <ActionMenu label={`More for ${node}`} groups={(tools) => groupsOf(node, tools)} placement="bottom end">
-        <IconButton icon="more" label={`More for ${node}`} size="sm" iconSize={14} />
+        <IconButton icon="more" label={`More for ${node}`} size="sm" iconSize={14} {...mark('menu')} />
       </ActionMenu>
     </span>
   );
@@ -42,5 +45,16 @@ function groupsOf(node: string, tools: ActionTools): MenuGroup[] {
   );
   const version = menuEntry(changeVersion, { node }, tools);
   const faults = [isolateNode, blackHoleNode, rejoinNode].map((action) => menuEntry(action, { node }, tools));
-  return [{ entries: [...viewEntries, doctor] }, { entries: [...actionEntries, version] }, { entries: faults }];
+  const members = [
+    menuEntry(addNode, null, tools),
+    menuEntry(evacuateNode, { node }, tools),
+    menuEntry(replaceNode, { node }, tools),
+    { ...menuEntry(removeNode, { node }, tools), danger: true },
+  ];
+  return [
+    { entries: [...viewEntries, doctor] },
+    { entries: [...actionEntries, version] },
+    { entries: faults },
+    { heading: 'Members', entries: members },
+  ];
 }

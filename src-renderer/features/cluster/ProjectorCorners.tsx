@@ -1,3 +1,5 @@
+import { formatChange } from '#domain/member/format.ts';
+import type { MemberOperation } from '#domain/member/member-change.ts';
 import { ActionButton } from '#renderer/actions/index.ts';
 import { stopLoad } from '#renderer/features/load/index.ts';
 import { useTopic } from '#renderer/host/index.ts';
@@ -10,14 +12,22 @@ import styles from './Room.module.css';
 import type { Box } from './topology/boxes.ts';
 import type { Cluster } from './use-cluster.ts';
 
-/** Projector mode: the name of the shown group replaces the Raft table. */
-export function ProjectorGroup({ cluster: { group }, box }: { cluster: Cluster; box: Box }) {
-  if (group === null || group.kind === 'meta') return null;
-  const { text, isDown } = describeGroup(group);
+interface ProjectorGroupProps {
+  cluster: Cluster;
+  operation: MemberOperation | null;
+  box: Box;
+}
+
+/** Projector mode: the name of the shown group replaces the Raft table. A running change of members is named below it. */
+export function ProjectorGroup({ cluster: { group }, operation, box }: ProjectorGroupProps) {
+  const shown = group === null || group.kind === 'meta' ? null : { label: group.label, ...describeGroup(group) };
+  const change = operation?.state === 'running' ? formatChange(operation.plan.change) : null;
+  if (shown === null && change === null) return null;
   return (
     <section className={styles.corner} style={{ left: box.x, top: box.y, width: box.width }} aria-label="Group">
-      <h2>{group.label}</h2>
-      <p className={cx(isDown && 'text-down fw-semi')}>{text}</p>
+      {shown && <h2>{shown.label}</h2>}
+      {shown && <p className={cx(shown.isDown && 'text-down fw-semi')}>{shown.text}</p>}
+      {change && <b className="text-accent fw-semi">{change}</b>}
     </section>
   );
 }

@@ -1,6 +1,7 @@
 import type { RaftGroup, RaftMember } from '#domain/lab/raft.ts';
 import { ActionMenu, menuEntry, type ActionTools } from '#renderer/actions/index.ts';
 import { stepDown } from '#renderer/actions/lab/index.ts';
+import { moveReplica } from '#renderer/features/member/index.ts';
 import { cx } from '#renderer/ui/cx.ts';
 import { Icon, type IconName } from '#renderer/ui/Icon.tsx';
 import { IconButton } from '#renderer/ui/IconButton.tsx';
@@ -52,18 +53,24 @@ export function RaftRow({ group, index, nodes, cutOff, isChosen, onChoose }: Raf
 }
 
 function RowMenu({ group }: { group: RaftGroup }) {
-  if (group.replicas < 2) return null;
-  const entries = (tools: ActionTools) => [
+  const stream = group.kind === 'stream' ? group.stream : null;
+  if (group.replicas < 2 && stream === null) return null;
+  const leaders = (tools: ActionTools) => [
     menuEntry({ ...stepDown, kind: 'plain' }, { group: group.id }, tools),
     ...successors(group).map((preferred) => ({
       ...menuEntry({ ...stepDown, kind: 'plain' }, { group: group.id, preferred }, tools),
       id: `stepDown ${preferred}`,
     })),
   ];
+  const groups = (tools: ActionTools) => [
+    { entries: group.replicas < 2 ? [] : leaders(tools) },
+    { entries: stream === null ? [] : [menuEntry(moveReplica, { stream }, tools)] },
+  ];
+  const label = group.replicas < 2 ? `Move the replica of ${group.label}` : `Move the leader of ${group.label}`;
   return (
     <span className={styles.more} onClick={(event) => event.stopPropagation()} role="presentation">
-      <ActionMenu label={`Leader of ${group.label}`} groups={(tools) => [{ entries: entries(tools) }]}>
-        <IconButton icon="more" label={`Move the leader of ${group.label}`} size="sm" iconSize={14} />
+      <ActionMenu label={`Leader of ${group.label}`} groups={groups}>
+        <IconButton icon="more" label={label} size="sm" iconSize={14} />
       </ActionMenu>
     </span>
   );

@@ -56,9 +56,10 @@ export function projectorFigure(
 }
 
 /** The state of the group in a few words. */
-export function describeGroup({ quorum, leader, replicas }: RaftGroup): { text: string; isDown: boolean } {
+export function describeGroup({ quorum, leader, replicas, members }: RaftGroup): { text: string; isDown: boolean } {
   if (!quorum.held) return { text: 'No quorum', isDown: true };
   if (leader === null) return { text: 'No leader', isDown: true };
+  if (members.length < replicas) return { text: `${members.length} of ${replicas} replicas`, isDown: true };
   return { text: replicas === 1 ? '1 replica' : `${replicas} replicas`, isDown: false };
 }
 

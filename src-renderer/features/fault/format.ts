@@ -119,7 +119,7 @@ function aimsOfLink(link: LinkAim): NodeAim[] {
 }
 
 const MAX_LINKS = 6;
-const PAIR = /^(n\d)-(n\d)$/;
+const PAIR = /^(n\d+)-(n\d+)$/;
 
 /**
  * Describes what a fault was aimed at, and which nodes or links that turned out to be: "the leader of ORDERS: n3–n1,

@@ -163,6 +163,6 @@ function startOfTarget(target: Exclude<LinkTarget, SiteTarget>): NodeName | null
 function centreOf(injection: Injection): NodeName | null {
   const { recipe, resolved } = injection;
   if ('link' in recipe && 'around' in recipe.link && recipe.link.around.by === 'node') return recipe.link.around.node;
-  const [first = [], ...rest] = resolved.filter((name) => /^n\d-n\d$/.test(name)).map((name) => name.split('-'));
+  const [first = [], ...rest] = resolved.filter((name) => /^n\d+-n\d+$/.test(name)).map((name) => name.split('-'));
   return first.find((end) => rest.every((ends) => ends.includes(end))) ?? null;
 }

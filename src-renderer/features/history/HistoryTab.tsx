@@ -21,7 +21,7 @@ const RANGES: { id: Exclude<Range, object>; label: string }[] = [
   { id: 'start', label: 'This start' },
 ];
 
-const FIRST_NODE = { kind: 'node' as const, stream: null, consumer: null, node: 'n1', label: 'n1' };
+const NO_ASSET = { kind: 'node' as const, stream: null, consumer: null };
 
 /**
  * The History tab, at paths such as `/monitor/history/node%2Fn1`. It charts the figures of one stream, consumer or node
@@ -39,8 +39,9 @@ export function HistoryTab() {
   const [moment, setMoment] = useState<number | null>(null);
   const { answer: things } = useAnswer('history.things', null, { again: Math.floor(now / 30_000) });
   const first = things?.find(({ thing, goneAt }) => goneAt === null && thing.startsWith('stream/'));
-  const id = wanted ?? first?.thing ?? nodeAsset('n1');
-  const asset = useMemo(() => ({ ...(parseAssetId(id) ?? FIRST_NODE), id }), [id]);
+  const node = lab?.nodes[0]?.name ?? 'n1';
+  const id = wanted ?? first?.thing ?? nodeAsset(node);
+  const asset = useMemo(() => ({ ...(parseAssetId(id) ?? { ...NO_ASSET, node, label: node }), id }), [id, node]);
   const span = spanOf(range, { now, startedAt });
   if (isRemote && things?.length === 0) {
     return (

@@ -19,9 +19,12 @@ export const SHAPES: readonly ShapeChoice[] = [
   { name: 'edge', label: 'a centre and an edge', shape: NAMED_SHAPES.edge },
 ];
 
-/** Returns the predefined topology that the lab has now; `null` if it has a custom one from a file. */
+/** Returns the predefined topology that the lab has now; `null` if it has a custom one from a file, or members of its own. */
 export function shapeNow(lab: LabSnapshot | null | undefined): ShapeChoice | null {
   const sites = lab?.sites;
-  if (!sites) return SHAPES.find(({ shape }) => shape === lab?.nodes.length) ?? null;
+  if (!sites) {
+    const isNumbered = lab?.nodes.every(({ name }, i) => name === `n${i + 1}`);
+    return (isNumbered && SHAPES.find(({ shape }) => shape === lab?.nodes.length)) || null;
+  }
   return SHAPES.find(({ shape }) => JSON.stringify(sitesOf(shape)) === JSON.stringify(sites)) ?? null;
 }

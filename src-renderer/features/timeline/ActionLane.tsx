@@ -10,7 +10,7 @@ interface ActionLaneProps {
 }
 
 /**
- * The timeline's lane for the user's actions. Faults are hatched bars as long as they last; other actions are ticks.
+ * The timeline's lane for the user's actions. Faults and changes of the members are bars as long as they last; other actions are ticks.
  */
 export function ActionLane({ marks, overflow, selected }: ActionLaneProps) {
   return (
@@ -23,6 +23,7 @@ export function ActionLane({ marks, overflow, selected }: ActionLaneProps) {
             <span
               className={cx(
                 mark.variant === 'act' ? styles.act : styles.bar,
+                mark.variant === 'change' && styles.change,
                 mark.isOpen && styles.open,
                 isSelected && styles.selected,
               )}
@@ -32,7 +33,11 @@ export function ActionLane({ marks, overflow, selected }: ActionLaneProps) {
             </span>
             {(mark.labelAt === 'right' || mark.labelAt === 'left') && (
               <span
-                className={cx(styles.barLabel, mark.variant === 'act' && 'text-2')}
+                className={cx(
+                  styles.barLabel,
+                  mark.variant === 'act' && 'text-2',
+                  mark.variant === 'change' && styles.changeLabel,
+                )}
                 style={mark.labelAt === 'right' ? { left: mark.width + 5 } : { right: 'calc(100% + 5px)' }}
               >
                 {mark.label}

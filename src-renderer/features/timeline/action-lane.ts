@@ -4,8 +4,11 @@ import { isSpan, mostImportant, textWidth, type Placed } from './plot.ts';
 /** A bar or a mark of the Actions lane, with its label. */
 export interface ActionMark {
   id: number;
-  /** `bar`: a hatched bar for a fault that lasts. `fault`: a hatched mark for an instant fault. `act`: a plain tick. */
-  variant: 'bar' | 'fault' | 'act';
+  /**
+   * `bar`: a hatched bar for a fault that lasts. `fault`: a hatched mark for an instant fault. `change`: a plain bar for
+   * a change of the members. `act`: a plain tick.
+   */
+  variant: 'bar' | 'fault' | 'change' | 'act';
   isOpen: boolean;
   row: 0 | 1;
   left: number;
@@ -84,7 +87,7 @@ function markOf(group: Placed[], width: number, limit: number): Draft {
   const wide = span ? Math.max(MARK_WIDTH, end - left) : MARK_WIDTH;
   return {
     id: event.id,
-    variant: span && isFault(event.kind) ? 'bar' : isFault(event.kind) ? 'fault' : 'act',
+    variant: isFault(event.kind) ? (span ? 'bar' : 'fault') : event.kind.startsWith('member.') ? 'change' : 'act',
     isOpen: event.open,
     left: Math.min(left, width - MARK_WIDTH),
     width: wide,
@@ -105,7 +108,7 @@ function labelPosition(
   const end = Math.ceil(mark.left + mark.width);
   const text = textWidth(mark.label);
   const isBare = counts.every(([from, to]) => to <= start || start + text + 12 <= from);
-  if (mark.variant === 'bar' && mark.width >= text + 12 && isBare) return 'inside';
+  if ((mark.variant === 'bar' || mark.variant === 'change') && mark.width >= text + 12 && isBare) return 'inside';
   const right: Extent = [end, end + GAP + text];
   if (right[1] <= Math.min(width, Math.max(limit, end)) && row.isFree(right)) {
     row.take(right);

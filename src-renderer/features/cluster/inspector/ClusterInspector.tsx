@@ -1,6 +1,10 @@
+import { ChangeInspector, isRecent } from '#renderer/features/member/index.ts';
+import { useTopic } from '#renderer/host/index.ts';
 import { useClusterView } from '#renderer/state/cluster-view.ts';
 import { useView } from '#renderer/state/view.ts';
+import { WhenLoaded } from '#renderer/ui/lazy-part.tsx';
 import type { Cluster } from '../use-cluster.ts';
+import styles from './inspector.module.css';
 import { JoinInspector } from './JoinInspector.tsx';
 import { LinkInspector } from './LinkInspector.tsx';
 import { NodeInspector } from './NodeInspector.tsx';
@@ -11,6 +15,21 @@ export function ClusterInspector({ cluster }: { cluster: Cluster }) {
   const selection = useClusterView((state) => state.selection);
   const showInspector = useView((state) => state.showInspector);
   const close = () => showInspector(false);
+  const operation = useTopic(cluster.hasFigures ? 'member.operation' : null, null);
+  const isGone = selection.at === 'node' && !cluster.nodes.some(({ name }) => name === selection.node);
+  // A change takes the empty panel while it is new, also one from the command line or a lesson.
+  if (
+    operation &&
+    (selection.at === 'change' || isGone || (selection.at === 'nothing' && isRecent(operation, cluster.now)))
+  ) {
+    return (
+      <div className={selection.at === 'change' ? styles.asked : styles.besideOnly}>
+        <WhenLoaded>
+          <ChangeInspector operation={operation} now={cluster.now} onClose={close} />
+        </WhenLoaded>
+      </div>
+    );
+  }
   if (selection.at === 'node') {
     const node = cluster.nodes.find((n) => n.name === selection.node);
     if (node) return <NodeInspector node={node} cluster={cluster} onClose={close} />;

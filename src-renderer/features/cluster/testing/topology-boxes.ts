@@ -19,7 +19,3 @@ export function boxesOf(geometry: TopologyGeometry): NamedBox[] {
   const rest = Object.entries({ raft, load, callout, progress }).map(([name, box]) => ({ ...box, name }));
   return [...cards, ...labels, ...rest];
 }
-
-export function overlap(a: Box, b: Box): boolean {
-  return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
-}

@@ -2,11 +2,14 @@ import { useMemo, useRef, type KeyboardEvent } from 'react';
 import { useToolsNow } from '#renderer/actions/index.ts';
 import { ElectionLayer } from '#renderer/features/election/index.ts';
 import { markLink } from '#renderer/features/fault/index.ts';
+import { ChangeStatus, isRecent, MoveLayer } from '#renderer/features/member/index.ts';
 import { useTopic } from '#renderer/host/index.ts';
 import { useClusterView } from '#renderer/state/cluster-view.ts';
 import { pointMark } from '#renderer/state/points.ts';
 import { cx } from '#renderer/ui/cx.ts';
+import { WhenLoaded } from '#renderer/ui/lazy-part.tsx';
 import { useSize, type Size } from '#renderer/ui/use-size.ts';
+import { viewCatchUp } from '../catch-up.ts';
 import { CatchUpProgress } from '../CatchUpProgress.tsx';
 import { CutPreview } from '../CutPreview.tsx';
 import { ElectionCallout } from '../ElectionCallout.tsx';
@@ -45,7 +48,13 @@ export function Topology({ cluster }: { cluster: Cluster }) {
   const selection = useClusterView((state) => state.selection);
   const { nodes, links, joins, lab } = cluster;
   const { sites } = lab;
-  const names = nodes.map((n) => n.name).join(' ');
+  // A replacement gets the client port of the old node, so this order also gives it the old node's place.
+  const names = nodes
+    .toSorted((a, b) => a.ports.client - b.ports.client)
+    .map((n) => n.name)
+    .join(' ');
+  const operation = useTopic(cluster.hasFigures ? 'member.operation' : null, null) ?? null;
+  const change = isRecent(operation, cluster.now) ? operation : null;
   const pointed = usePointed((state) => state.point);
   const isProjected = useIsProjected();
   // Projector mode has no Raft table, so use the normal layout while a lesson highlights that table.
@@ -57,7 +66,7 @@ export function Topology({ cluster }: { cluster: Cluster }) {
       sites
         ? layoutSites(available, sites, links, joins)
         : layoutTopology(available, names.split(' '), links, isProjectorLayout);
-    const normalFit = sites ? sitesFit(size, sites) : topologyFit(size, names.split(' '), 0.9);
+    const normalFit = sites ? sitesFit(size, sites) : topologyFit(size, 0.9);
     const scale = isWhole
       ? wholeFit(size, layout({ width: 0, height: 0 }), isProjectorLayout ? Infinity : 1) || 1
       : normalFit;
@@ -92,6 +101,8 @@ export function Topology({ cluster }: { cluster: Cluster }) {
     stops.current.get(nextStop(focusStops, from, direction))?.focus();
   };
   const inset = sites ? 16 : geometry.raft.x;
+  // The result of a change gives its place to newer events.
+  const isCalm = cluster.faults.length === 0 && viewCatchUp(cluster.group) === null;
   const isMeasured = size.width > 0;
   return (
     <div ref={ref} className={cx(styles.stage, isWhole && styles.whole)} {...pointMark('stage')}>
@@ -141,6 +152,7 @@ export function Topology({ cluster }: { cluster: Cluster }) {
                     link={link}
                     at={line.label}
                     view={view}
+                    isBrief={!sites && nodes.length > 3}
                     isSelected={selected === line.id}
                     isTabStop={tabStop === line.id}
                   />
@@ -157,9 +169,14 @@ export function Topology({ cluster }: { cluster: Cluster }) {
             height={geometry.height}
             isTight={sites !== undefined}
           />
+          {change?.state === 'running' && (
+            <WhenLoaded>
+              <MoveLayer operation={change} groups={cluster.groups} links={links} geometry={geometry} />
+            </WhenLoaded>
+          )}
           {isProjectorLayout ? (
             <>
-              <ProjectorGroup cluster={cluster} box={geometry.raft} />
+              <ProjectorGroup cluster={cluster} operation={change} box={geometry.raft} />
               <ProjectorFigure cluster={cluster} box={geometry.load} />
             </>
           ) : (
@@ -170,8 +187,16 @@ export function Topology({ cluster }: { cluster: Cluster }) {
               />
               <LoadPanel box={geometry.load} stream={cluster.group?.stream ?? null} cluster={cluster} />
               <ElectionCallout cluster={cluster} box={geometry.callout} />
-              <CatchUpProgress cluster={cluster} box={geometry.progress} />
-              <SplitCaption cluster={cluster} box={geometry.progress} />
+              {change && (change.state === 'running' || isCalm) ? (
+                <WhenLoaded>
+                  <ChangeStatus operation={change} box={geometry.progress} />
+                </WhenLoaded>
+              ) : (
+                <>
+                  <CatchUpProgress cluster={cluster} box={geometry.progress} />
+                  <SplitCaption cluster={cluster} box={geometry.progress} />
+                </>
+              )}
               {cluster.isLive && lab.phase === 'no-quorum' ? (
                 <QuorumLine cluster={cluster} inset={inset} />
               ) : (

@@ -12,7 +12,7 @@ export interface Box extends Point {
 
 export interface LinkLine {
   id: string;
-  /** The ends of the line lie inside the cards, which cover them. */
+  /** The ends of the line lie on the edges of the cards, or inside the cards, which cover them. */
   from: Point;
   to: Point;
   /** The centre of the label, which is the middle of the line's visible part. */
@@ -40,6 +40,13 @@ export interface TopologyGeometry {
 }
 
 export const CARD = { width: 312, height: 172 };
+/** The height of a card without its charts. */
+export const LOW_CARD_HEIGHT = 112;
 export const LABEL_HEIGHT = 24;
 /** How far a link's line extends under the card at each end. */
 export const TUCK = 20;
+
+/** Whether two boxes have an area in common. */
+export function overlap(a: Box, b: Box): boolean {
+  return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
+}

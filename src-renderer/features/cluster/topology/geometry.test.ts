@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest';
-import { ringLinks } from '#domain/lab/port-block.ts';
-import { boxesOf, overlap } from '../testing/topology-boxes.ts';
-import { CARD } from './boxes.ts';
+import { boxesOf } from '../testing/topology-boxes.ts';
+import { CARD, overlap } from './boxes.ts';
 import { layoutTopology, topologyFit } from './geometry.ts';
 
 const NODES = ['n1', 'n2', 'n3'];
@@ -17,6 +16,8 @@ const LINKS = [
 const SIZES: [string, number, number][] = [
   ['1440x900 with inspector', 1016, 672],
   ['1440x900 without inspector', 1364, 672],
+  ['1280x720 with inspector, at its scale', 944, 542],
+  ['1280x720 without inspector', 1204, 492],
   ['1024x700', 948, 472],
   ['1024x700, timeline collapsed', 972, 578],
   ['1920x1080', 1496, 852],
@@ -24,11 +25,14 @@ const SIZES: [string, number, number][] = [
   ['200% zoom of 1024x700', 436, 122],
 ];
 
-const FIVE = ['n1', 'n2', 'n3', 'n4', 'n5'];
-const LABS = SIZES.flatMap(([size, width, height]) => [
-  { size, width, height, nodes: NODES, links: LINKS },
-  { size, width, height, nodes: FIVE, links: ringLinks(FIVE) },
-]);
+const NAMES = ['n7', 'n2', 'n4', 'n9', 'n5'];
+const pairsOf = (nodes: string[]) =>
+  nodes.flatMap((from, i) => nodes.slice(i + 1).map((to) => ({ id: `${from}-${to}`, from, to })));
+const LABS = SIZES.flatMap(([size, width, height]) =>
+  [2, 3, 4, 5]
+    .map((count) => NAMES.slice(0, count))
+    .map((nodes) => ({ size, width, height, nodes, links: pairsOf(nodes) })),
+);
 
 describe.each(LABS)('a stage of $size with $nodes.length nodes', ({ width, height, nodes, links }) => {
   const stage = layoutTopology({ width, height }, nodes, links);
@@ -93,11 +97,21 @@ test('draws no link to a node that does not exist', () => {
 
 test('shrinks to fit beside a lesson, but not below the smallest allowed scale', () => {
   const size = { width: 772, height: 520 };
-  const fit = topologyFit(size, NODES, 0.8);
+  const fit = topologyFit(size, 0.8);
 
   expect(layoutTopology({ width: size.width / fit, height: size.height / fit }, NODES, LINKS).width * fit).toBeCloseTo(
     772,
   );
-  expect(topologyFit({ width: 1016, height: 672 }, NODES, 0.8)).toBe(1);
-  expect(topologyFit({ width: 400, height: 300 }, NODES, 0.8)).toBe(0.8);
+  expect(topologyFit({ width: 1016, height: 672 }, 0.8)).toBe(1);
+  expect(topologyFit({ width: 400, height: 300 }, 0.8)).toBe(0.8);
+});
+
+test.each([4, 5])('%i nodes need no scrolling at 1280 x 720, with or without the inspector', (count) => {
+  const nodes = NAMES.slice(0, count);
+
+  for (const size of [
+    { width: 944, height: 542 },
+    { width: 1204, height: 492 },
+  ])
+    expect(layoutTopology(size, nodes, pairsOf(nodes))).toMatchObject(size);
 });

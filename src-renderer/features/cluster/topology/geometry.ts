@@ -1,6 +1,6 @@
 import type { Size } from '#renderer/ui/use-size.ts';
 import { CARD, LABEL_HEIGHT, TUCK, type Box, type LinkLine, type TopologyGeometry } from './boxes.ts';
-import { FIVE_HEIGHT, layoutFive } from './layout-five.ts';
+import { layoutRing, ringHeight } from './layout-ring.ts';
 
 const LEGEND_HEIGHT = 40;
 const CORNER_WIDTH = 296;
@@ -27,8 +27,8 @@ interface LinkEnds {
  * The scale factor at which the topology view does not need to scroll sideways: 1 if there is enough space, and never
  * below `min`.
  */
-export function topologyFit(size: Size, nodes: string[], min: number): number {
-  return Math.max(min, Math.min(1, size.width / leastWidth(nodes, 16)));
+export function topologyFit(size: Size, min: number): number {
+  return Math.max(min, Math.min(1, size.width / leastWidth(16)));
 }
 
 /** The scale factor at which a topology view of the minimum size fits in both directions; at most `max`. */
@@ -57,26 +57,19 @@ export function layoutTopology(
   const roomy = !isProjectorLayout && size.height >= 600 && size.width >= 1000;
   const pad = roomy ? 28 : 16;
   const top = roomy ? 20 : 16;
-  const width = Math.max(size.width, isProjectorLayout ? PROJECTOR_WIDTH : leastWidth(nodes, pad));
+  const width = Math.max(size.width, isProjectorLayout ? PROJECTOR_WIDTH : leastWidth(pad));
   const foot = isProjectorLayout ? top : LEGEND_HEIGHT + 4;
-  const isFive = nodes.length === 5;
-  const rows = isFive ? FIVE_HEIGHT : 2 * CARD.height + MIN_ROW_GAP;
-  const height = Math.max(size.height, top + rows + foot);
   const content = Math.min(width, MAX_CONTENT);
   const left = (width - content) / 2;
-
   const centre = width / 2;
   const cornerWidth = Math.min(CORNER_WIDTH, (content - CARD.width) / 2 - pad - 20);
-  const corner = (cornerHeight: number) => ({
-    raft: { x: left + pad, y: top, width: cornerWidth, height: cornerHeight },
-    load: { x: left + content - pad - cornerWidth, y: top, width: cornerWidth, height: cornerHeight },
-  });
-  if (isFive) {
-    const frame = { left: left + pad, right: left + content - pad, top, centre, bottom: height - foot };
-    const { cornerHeight, ...five } = layoutFive(nodes, links, frame);
-    return { width, height, sites: [], ...five, ...corner(cornerHeight) };
+  if (nodes.length > 3) {
+    const frame = { left: left + pad, right: left + content - pad, top, cornerWidth, isProjectorLayout };
+    const height = Math.max(size.height, top + ringHeight(nodes.length, frame) + foot);
+    return { width, height, sites: [], ...layoutRing(nodes, links, { ...frame, bottom: height - foot }) };
   }
 
+  const height = Math.max(size.height, top + 2 * CARD.height + MIN_ROW_GAP + foot);
   const bottomGap = Math.min(80, Math.max(foot, isProjectorLayout ? 0 : height * 0.119));
   const bottomTop = Math.max(top + CARD.height + MIN_ROW_GAP, height - bottomGap - CARD.height);
   const cards = placeCards(nodes, { left: left + pad, width: content - 2 * pad, top, bottomTop, centre });
@@ -97,7 +90,8 @@ export function layoutTopology(
     cards,
     links: lines,
     sites: [],
-    ...corner(cornerHeight),
+    raft: { x: left + pad, y: top, width: cornerWidth, height: cornerHeight },
+    load: { x: left + content - pad - cornerWidth, y: top, width: cornerWidth, height: cornerHeight },
     callout: {
       x: centre - calloutWidth / 2,
       y: middle - calloutHeight / 2,
@@ -109,9 +103,8 @@ export function layoutTopology(
   };
 }
 
-function leastWidth(nodes: string[], pad: number): number {
-  const below = nodes.length === 5 ? 2 : Math.max(1, nodes.length - 1);
-  return Math.max(CARD.width * 3 - 24, below * (CARD.width + pad) + 140) + 2 * pad;
+function leastWidth(pad: number): number {
+  return CARD.width * 3 - 24 + 2 * pad;
 }
 
 interface Rows {
@@ -122,15 +115,14 @@ interface Rows {
   centre: number;
 }
 
-/** The first node is at the top. The others share the lower row from edge to edge. */
+/** The corners of the triangle. A single node is at the top, and two nodes share the lower row. */
 function placeCards(nodes: string[], rows: Rows): TopologyGeometry['cards'] {
-  const lower = nodes.length - 1;
-  const step = lower > 1 ? (rows.width - CARD.width) / (lower - 1) : 0;
-  return nodes.map((node, i) => {
-    if (i === 0) return { node, x: rows.centre - CARD.width / 2, y: rows.top, ...CARD };
-    const x = lower === 1 ? rows.centre - CARD.width / 2 : rows.left + (i - 1) * step;
-    return { node, x, y: rows.bottomTop, ...CARD };
-  });
+  const corners = [
+    { x: rows.centre - CARD.width / 2, y: rows.top },
+    { x: rows.left, y: rows.bottomTop },
+    { x: rows.left + rows.width - CARD.width, y: rows.bottomTop },
+  ].slice(nodes.length === 2 ? 1 : 0);
+  return nodes.flatMap((node, i) => (corners[i] ? { node, ...corners[i], ...CARD } : []));
 }
 
 function drawLink(link: LinkEnds, cards: TopologyGeometry['cards'], centre: number): LinkLine[] {

@@ -1,7 +1,8 @@
 import { describe, expect, test } from 'vitest';
 import { NAMED_SHAPES, sitesOf, type JoinedShape } from '#domain/lab/lab-shape.ts';
 import { routeLinksOf } from '#domain/lab/port-block.ts';
-import { boxesOf, overlap } from '../testing/topology-boxes.ts';
+import { boxesOf } from '../testing/topology-boxes.ts';
+import { overlap } from './boxes.ts';
 import { layoutSites } from './layout-sites.ts';
 
 const SHAPES: [string, JoinedShape][] = [

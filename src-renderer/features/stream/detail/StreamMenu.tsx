@@ -7,6 +7,7 @@ import { copyToLab } from '#renderer/features/connection/index.ts';
 import { newConsumer } from '#renderer/features/consumer/index.ts';
 import { diagnose } from '#renderer/features/diagnosis/index.ts';
 import { LoadButton, startLoad } from '#renderer/features/load/index.ts';
+import { moveReplica } from '#renderer/features/member/index.ts';
 import { tailSource } from '#renderer/features/message/live/index.ts';
 import { publishMessage } from '#renderer/features/message/publish/index.ts';
 import { exportMessages, importMessages } from '#renderer/features/message/transfer/index.ts';
@@ -70,6 +71,7 @@ export function StreamMenu({ stream }: { stream: StreamSummary }) {
                     })),
                   ],
           },
+          { entries: isRemote ? [] : [menuEntry(moveReplica, context, tools)] },
           {
             heading: 'Purge and seal',
             entries: [danger(menuEntry(openPurge, context, tools)), danger(menuEntry(openSeal, context, tools))],

@@ -1,0 +1,141 @@
+import type { Page } from '@playwright/test';
+import { expect, test } from '../../fixtures.ts';
+import type { Lab } from '../../lab.ts';
+import type { App } from '../../pages/app.ts';
+import { whatCovers } from '../../pages/covered.ts';
+import { HostLine } from '../../pages/host-line.ts';
+import { meetsAA } from '../../pages/meets-aa.ts';
+
+/** Starts a load on the stream ORDERS of three replicas, and returns its leader. */
+async function underLoad(app: App, lab: Lab): Promise<string> {
+  await app.ready();
+  const host = await HostLine.open(lab.url);
+  await host.call('stream.create', { name: 'ORDERS', subjects: ['orders'], num_replicas: 3 });
+  await host.call('load.start', { stream: 'ORDERS', subjects: ['orders'], rate: 50, size: 128 });
+  host.close();
+  await expect(app.cluster.load).toContainText('acked msg/s');
+  return app.cluster.leaderName('ORDERS');
+}
+
+async function chooseFor(page: Page, node: string, entry: string): Promise<void> {
+  await page.getByRole('button', { name: `More for ${node}` }).click();
+  await page.getByRole('menuitem', { name: entry }).click();
+}
+
+const rowOf = (page: Page, group: string) =>
+  page.getByRole('region', { name: 'Affected groups' }).getByRole('row', { name: new RegExp(`^${group} `) });
+
+test('replaces the leader under load, and reports the members and the acked messages @everyday', async ({
+  app,
+  lab,
+}) => {
+  const { page, cluster } = app;
+  const old = await underLoad(app, lab);
+
+  await chooseFor(page, old, `Replace ${old}…`);
+  await expect(rowOf(page, 'ORDERS')).toContainText(`moves from ${old} to n4`);
+  await page
+    .getByRole('alertdialog')
+    .getByRole('button', { name: `Replace ${old}` })
+    .click();
+
+  const panel = page.getByRole('complementary', { name: `Replace ${old}` });
+  await expect(panel.getByRole('list', { name: 'Steps' })).toContainText(`nats server cluster peer-remove ${old}`);
+  await expect(panel).toContainText(/ORDERS has lost none of the last [\d,]+ messages/);
+  const members = panel.getByRole('list', { name: 'Members' }).getByRole('listitem').filter({ hasText: 'ORDERS' });
+  await expect(members).toContainText('n4');
+  await expect(members).not.toContainText(old);
+  await expect(cluster.node('n4')).toHaveAccessibleName(/, Up/);
+  await expect(cluster.node(old)).toHaveCount(0);
+});
+
+test('a dead node with the only copy of a stream is replaced by keyboard, after its name is typed', async ({
+  app,
+  lab,
+}) => {
+  const { page, cluster } = app;
+  await app.ready();
+  const host = await HostLine.open(lab.url);
+  await host.call('stream.create', { name: 'SINGLE', subjects: ['single'], num_replicas: 1 });
+  host.close();
+  await cluster.showRolesFor('SINGLE');
+  const dead = await cluster.leaderName('SINGLE');
+  await cluster.kill(dead);
+
+  await app.command(`Replace ${dead}`);
+  const dialog = page.getByRole('alertdialog', { name: `Replace ${dead}` });
+  const replace = dialog.getByRole('button', { name: `Replace ${dead}` });
+  await expect(rowOf(page, 'SINGLE')).toContainText(`exists only on ${dead}`);
+  await expect(replace).toBeDisabled();
+  await meetsAA(page, 'the preview of a loss');
+  await expect(dialog.getByRole('textbox')).toBeFocused();
+  await page.keyboard.type(dead);
+  await expect(replace).toBeEnabled();
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('Tab');
+  await page.keyboard.press('Enter');
+
+  await expect(page.getByRole('complementary', { name: `Replace ${dead}` })).toContainText('SINGLE has lost its data');
+  await expect(cluster.node(dead)).toHaveCount(0);
+  await meetsAA(page, 'the result of a loss');
+});
+
+test('an evacuation without a spare is warned of; with one, replicas and leaders move', async ({ app, lab }) => {
+  const { page, cluster, timeline } = app;
+  await page.setViewportSize({ width: 1280, height: 720 });
+  const old = await underLoad(app, lab);
+  const dialog = page.getByRole('dialog');
+  const ended = (name: string | RegExp) =>
+    expect(page.getByRole('complementary', { name })).toContainText('The members are');
+  const cellOf = (node: string) =>
+    cluster
+      .raftRow('ORDERS')
+      .getByRole('cell')
+      .nth(Number(node.slice(1)) - 1);
+
+  await chooseFor(page, old, `Evacuate ${old}…`);
+  await expect(rowOf(page, 'ORDERS')).toContainText('is left with 2 of 3 replicas');
+  await dialog.getByRole('button', { name: 'Add a node…' }).click();
+  await dialog.getByRole('button', { name: 'Add n4' }).click();
+  await ended('Add a node');
+  expect(await whatCovers(page, '[role="group"][data-point^="node."]')).toEqual([]);
+
+  await chooseFor(page, old, `Evacuate ${old}…`);
+  await dialog.getByRole('button', { name: `Evacuate ${old}` }).click();
+  await ended(`Evacuate ${old}`);
+  await expect(page.getByRole('list', { name: 'Replicas' })).toContainText(new RegExp(`ORDERS.*${old}.*n4`));
+  await expect(cellOf(old).getByRole('img')).toHaveAccessibleName(/no replica/i);
+  await expect(timeline.event(new RegExp(old)).filter({ hasText: /evacuat/i })).not.toHaveCount(0);
+  await page.setViewportSize({ width: 1440, height: 900 });
+  await meetsAA(page, 'four nodes and the result of a change');
+
+  await app.command('Move a replica of ORDERS');
+  await dialog.getByRole('button', { name: /From/ }).click();
+  await page.getByRole('option', { name: /^n4/ }).click();
+  await expect(rowOf(page, 'ORDERS')).toContainText(`moves from n4 to ${old}`);
+  await dialog.getByRole('button', { name: 'Move ORDERS from n4' }).click();
+  await ended('Move ORDERS from n4');
+  await expect(cellOf('n4').getByRole('img')).toHaveAccessibleName(/no replica/i);
+});
+
+test('balances the leaders when one node has them all', async ({ app, lab }) => {
+  const { page, cluster } = app;
+  await app.ready();
+  const host = await HostLine.open(lab.url);
+  const leaders = new Map<string, string | null>();
+  host.watch('raft.groups', (groups) => groups.forEach(({ stream, leader }) => stream && leaders.set(stream, leader)));
+  for (const name of ['A', 'B', 'C']) {
+    await host.call('stream.create', { name, subjects: [name], num_replicas: 3 });
+    await cluster.showRolesFor(name);
+    if ((await cluster.leaderName(name)) !== 'n1')
+      await host.call('raft.stepDown', { group: `stream/${name}`, preferred: 'n1' });
+  }
+  await expect.poll(() => [...leaders.values()]).toEqual(['n1', 'n1', 'n1']);
+
+  await app.command('Balance the leaders');
+  await expect(page.getByRole('dialog')).toContainText('2 groups get another leader');
+  await page.getByRole('dialog').getByRole('button', { name: 'Balance the leaders' }).click();
+
+  await expect.poll(() => new Set(leaders.values())).toEqual(new Set(['n1', 'n2', 'n3']));
+  host.close();
+});

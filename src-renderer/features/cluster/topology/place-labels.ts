@@ -1,0 +1,55 @@
+import { LABEL_HEIGHT, overlap, type Box, type LinkLine, type Point } from './boxes.ts';
+
+type Line = Omit<LinkLine, 'label'>;
+
+/** The width of a label with text, and of one with only an icon. */
+const WIDTHS = [110, 32];
+/** A label keeps this distance from other lines where it can, so that it is clear to which line it belongs. */
+const CLEARANCES = [28, 16, 0];
+/** The positions to try, as shares of a line: the middle first, then further and further from it. */
+const SHARES = Array.from({ length: 45 }, (_, i) => 0.5 + (i % 2 === 0 ? 1 : -1) * Math.ceil(i / 2) * 0.02);
+
+/**
+ * Puts the label of each line as near to its middle as possible, without covering a box or another label. Short lines
+ * choose first, because they have the least choice.
+ */
+export function placeLabels(lines: readonly Line[], taken: readonly Box[]): LinkLine[] {
+  const boxes = [...taken];
+  const labels = new Map<Line, Point>();
+  for (const line of lines.toSorted((a, b) => lengthOf(a) - lengthOf(b))) {
+    const others = lines.filter((other) => other !== line);
+    const candidates = WIDTHS.flatMap((width) =>
+      CLEARANCES.flatMap((clearance) => SHARES.map((share) => ({ at: pointOn(line, share), width, clearance }))),
+    );
+    const { at, width } = candidates.find(
+      (candidate) =>
+        boxes.every((box) => !overlap(box, boxAround(candidate.at, candidate.width))) &&
+        others.every((other) => distance(candidate.at, other) >= candidate.clearance),
+    ) ?? { at: pointOn(line, 0.5), width: 0 };
+    labels.set(line, at);
+    boxes.push(boxAround(at, width));
+  }
+  return lines.map((line) => ({ ...line, label: labels.get(line) ?? line.from }));
+}
+
+function boxAround({ x, y }: Point, width: number): Box {
+  return { x: x - width / 2 - 1, y: y - LABEL_HEIGHT / 2 - 1, width: width + 2, height: LABEL_HEIGHT + 2 };
+}
+
+function lengthOf({ from, to }: Line): number {
+  return Math.hypot(to.x - from.x, to.y - from.y);
+}
+
+/** Counts the share from the upper end, so that the labels of two mirrored lines are mirrored too. */
+function pointOn(line: Line, share: number): Point {
+  const [from, to] = line.from.y <= line.to.y ? [line.from, line.to] : [line.to, line.from];
+  return { x: from.x + share * (to.x - from.x), y: from.y + share * (to.y - from.y) };
+}
+
+/** The distance from a point to the nearest point of a line. */
+function distance(point: Point, line: Line): number {
+  const { from, to } = line;
+  const along = ((point.x - from.x) * (to.x - from.x) + (point.y - from.y) * (to.y - from.y)) / lengthOf(line) ** 2;
+  const share = Math.min(1, Math.max(0, along));
+  return Math.hypot(from.x + share * (to.x - from.x) - point.x, from.y + share * (to.y - from.y) - point.y);
+}

@@ -1,0 +1,84 @@
+import { useState, type ReactNode } from 'react';
+import type { ErrorData } from '#domain/errors.ts';
+import { formatChange } from '#domain/member/format.ts';
+import type { MemberChange } from '#domain/member/member-change.ts';
+import { toErrorData } from '#domain/to-error-data.ts';
+import { useAnswer, useHost, useTopic, useTopicPart } from '#renderer/host/index.ts';
+import { Button } from '#renderer/ui/Button.tsx';
+import { ConfirmDialog } from '#renderer/ui/ConfirmDialog.tsx';
+import { Dialog } from '#renderer/ui/Dialog.tsx';
+import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
+import { Skeleton } from '#renderer/ui/Skeleton.tsx';
+import { CHANGE_ICONS } from './change-icons.ts';
+import { PlanPreview } from './PlanPreview.tsx';
+import { startChange } from './start-change.ts';
+
+interface ChangeDialogProps {
+  change: MemberChange;
+  /** The default is the change in words. */
+  title?: string;
+  /** The fields that choose the change. */
+  children?: ReactNode;
+  onClose: () => void;
+}
+
+const explain = (thrown: unknown): ErrorData => toErrorData(thrown, 'member.change');
+
+/** Shows what a change would do, and starts it. One that deletes a node or may lose data asks as a wipe does. */
+export function ChangeDialog({ change, title = formatChange(change), children, onClose }: ChangeDialogProps) {
+  const host = useHost();
+  // Keeps the topic open, so that `startChange` knows the operation before the new one.
+  useTopic('member.operation', null);
+  const [isBusy, setBusy] = useState(false);
+  const [failure, setFailure] = useState<ErrorData | null>(null);
+  // The plan depends on which nodes are up and on the meta leader, so it follows them.
+  const again = useTopicPart('lab.snapshot', null, (lab) =>
+    [lab?.meta.leader, ...(lab?.nodes ?? []).map(({ name, state }) => `${name} ${state.at}`)].join(),
+  );
+  const { answer: plan, error, isCurrent } = useAnswer('member.preview', { change }, { again });
+  const isReady = isCurrent && plan !== null && plan.refusal === null && plan.steps.length > 0;
+  const confirm = plan?.confirm ?? null;
+  const frame = { title, icon: CHANGE_ICONS[change.kind], size: 'lg', onClose } as const;
+  const body = (
+    <>
+      {children}
+      {error && <ErrorNote error={error} />}
+      {!plan && !error && <Skeleton width="70%" />}
+      {plan && (plan.refusal ? <ErrorNote error={plan.refusal} /> : <PlanPreview plan={plan} onLeave={onClose} />)}
+    </>
+  );
+  if (confirm !== null || change.kind === 'remove' || change.kind === 'replace') {
+    return (
+      <ConfirmDialog
+        {...frame}
+        word={confirm}
+        confirmLabel={formatChange(change)}
+        isReady={isReady}
+        onConfirm={() => startChange(host, change, confirm)}
+        explain={explain}
+      >
+        {body}
+      </ConfirmDialog>
+    );
+  }
+  const start = () => {
+    setBusy(true);
+    startChange(host, change, null).then(onClose, (thrown: unknown) => {
+      setFailure(explain(thrown));
+      setBusy(false);
+    });
+  };
+  return (
+    <Dialog
+      {...frame}
+      footer={
+        <Button size="lg" variant="primary" busy={isBusy} isDisabled={!isReady} onPress={start}>
+          {change.kind === 'add' && plan?.newNode ? `Add ${plan.newNode}` : formatChange(change)}
+        </Button>
+      }
+    >
+      {body}
+      {failure && <ErrorNote error={failure} />}
+    </Dialog>
+  );
+}

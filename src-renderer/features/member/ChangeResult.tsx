@@ -1,0 +1,56 @@
+import { formatLoadVerdict, formatMembers, isImpaired } from '#domain/member/format.ts';
+import type { MemberOperation } from '#domain/member/member-change.ts';
+import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
+import { count } from '#renderer/ui/figures.ts';
+import { Section } from '#renderer/ui/Inspector.tsx';
+import { Note } from '#renderer/ui/Note.tsx';
+import { ReplicaPlates } from '#renderer/ui/ReplicaPlates.tsx';
+import { SafeText } from '#renderer/ui/SafeText.tsx';
+import styles from './ChangeInspector.module.css';
+import { verdictOf } from './operation-view.ts';
+
+const MAX_ROWS = 100;
+
+/** How a change has ended: the verdict on the load, and the members that the servers report for each group. */
+export function ChangeResult({ operation }: { operation: MemberOperation }) {
+  const { result, load, error } = operation;
+  const { kind, text } = verdictOf(operation);
+  const groups = result?.groups.toSorted((a, b) => Number(isImpaired(b)) - Number(isImpaired(a))) ?? [];
+  return (
+    <>
+      <Section>
+        <div className="stack gap-8">
+          {error && <ErrorNote error={error} />}
+          <Note kind={kind} title={text} />
+          {load && <p className="text-2">{formatLoadVerdict(load)}</p>}
+        </div>
+      </Section>
+      {result && (
+        <Section title="Members" end="as the servers report them">
+          <ul className={styles.list} aria-label="Members" tabIndex={0}>
+            <li className={styles.row}>
+              Meta
+              <ReplicaPlates nodes={result.meta.members} leader={result.meta.leader} />
+            </li>
+            {groups.slice(0, MAX_ROWS).map((group) => (
+              <li key={group.id}>
+                <p className={styles.row}>
+                  <span className={styles.name}>
+                    <SafeText text={group.label} />
+                  </span>
+                  <ReplicaPlates nodes={group.members} leader={group.leader} />
+                </p>
+                {isImpaired(group) && (
+                  <p className={`${styles.remark} ${group.isLost ? 'text-down' : 'text-late'}`}>
+                    {formatMembers(group)}
+                  </p>
+                )}
+              </li>
+            ))}
+            {groups.length > MAX_ROWS && <li className={styles.row}>And {count(groups.length - MAX_ROWS)} more</li>}
+          </ul>
+        </Section>
+      )}
+    </>
+  );
+}

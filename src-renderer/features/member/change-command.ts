@@ -1,0 +1,9 @@
+import type { MemberChange } from '#domain/member/member-change.ts';
+import { shellWord } from '#domain/text/shell-word.ts';
+
+/** The `jetlab` command that makes a change. */
+export function changeCommand(change: MemberChange): string {
+  if ('node' in change) return `jetlab node ${change.kind} ${change.node}`;
+  if (change.kind !== 'move') return `jetlab node ${change.kind}`;
+  return `jetlab node move ${shellWord(change.stream)} --from ${change.from}${change.to ? ` --to ${change.to}` : ''}`;
+}

@@ -1,0 +1,12 @@
+import type { MemberChange } from '#domain/member/member-change.ts';
+import type { IconName } from '#renderer/ui/Icon.tsx';
+
+/** The icon of each kind of change. */
+export const CHANGE_ICONS: Record<MemberChange['kind'], IconName> = {
+  add: 'plus',
+  evacuate: 'evacuate',
+  remove: 'trash',
+  replace: 'replace',
+  move: 'arrow',
+  balance: 'leader',
+};

@@ -1,0 +1,93 @@
+import type { RaftGroup } from '#domain/lab/raft.ts';
+import { isImpaired } from '#domain/member/format.ts';
+import type { MemberOperation, ReplicaMove } from '#domain/member/member-change.ts';
+import { count, counted, percent } from '#renderer/ui/figures.ts';
+
+/** The replicas that are on their way between two nodes. */
+export interface Journey {
+  from: string;
+  to: string;
+  /** How far they are, from 0 to 1. */
+  share: number;
+  /** The first of them, and how many more there are: "ORDERS 64% +2". */
+  label: string;
+}
+
+/** The share of a stream's messages that its new replica has; `null` if it is not known. */
+export function copiedShare({ copied }: ReplicaMove): number | null {
+  if (copied === null) return null;
+  return copied.of === 0 ? 1 : Math.min(1, copied.messages / copied.of);
+}
+
+/**
+ * Groups the running moves by their two nodes. A replica whose old node is not on the stage comes from its leader.
+ *
+ * @param nodes those on the stage
+ */
+export function journeysOf(
+  { moves }: MemberOperation,
+  groups: readonly RaftGroup[],
+  nodes: readonly string[],
+): Journey[] {
+  const placed = moves.flatMap((move) => {
+    const leader = groups.find(({ id }) => id === move.id)?.leader;
+    const from = [move.from, leader].find((node) => node && node !== move.to && nodes.includes(node));
+    return from && move.to !== null && nodes.includes(move.to) ? { from, to: move.to, move } : [];
+  });
+  return [...Map.groupBy(placed, ({ from, to }) => `${from} ${to}`).values()].flatMap((all): Journey[] => {
+    const moving = all.filter(({ move }) => move.state === 'moving');
+    const first = moving.find(({ move }) => move.kind === 'stream') ?? moving[0];
+    if (first === undefined) return [];
+    const { from, to, move } = first;
+    const copied = copiedShare(move);
+    const figure = copied === null ? '' : ` ${percent(Math.floor(100 * copied))}`;
+    const share = all.reduce((sum, item) => sum + shareOf(item.move), 0) / all.length;
+    return [{ from, to, share, label: `${move.label}${figure}${moving.length > 1 ? ` +${moving.length - 1}` : ''}` }];
+  });
+}
+
+/** A move that has copied everything still has to change the members, so it is not at its end. */
+function shareOf(move: ReplicaMove): number {
+  return move.state === 'done' ? 1 : move.state === 'waiting' ? 0 : 0.7 * (copiedShare(move) ?? 0);
+}
+
+/** The word on the card of each node that a running change is about. */
+export function tagsOf({ plan: { change, newNode } }: MemberOperation): { node: string; word: string }[] {
+  return [
+    ...('node' in change ? [{ node: change.node, word: change.kind === 'evacuate' ? 'Evacuating' : 'Leaving' }] : []),
+    ...(newNode === null ? [] : [{ node: newNode, word: 'New' }]),
+  ];
+}
+
+/** The present step of a running change, and the server's own words for what it waits for. */
+export function progressOf({ steps, moves }: MemberOperation): { step: string; detail: string; share: number } {
+  const done = steps.filter(({ state }) => state !== 'waiting' && state !== 'running').length;
+  const running = steps.find(({ state }) => state === 'running') ?? steps[done];
+  const moving = moves.find(({ state, status }) => state === 'moving' && status !== null);
+  return {
+    step: `${Math.min(done + 1, steps.length)} of ${steps.length}`,
+    detail: moving?.status ? `${moving.label}: ${moving.status.description}` : (running?.title ?? ''),
+    share: done / Math.max(1, steps.length),
+  };
+}
+
+/** Whether a replica begins again without its data, because its only copy was on a node that is gone. */
+export function isEmptied({ id }: ReplicaMove, { plan, result }: MemberOperation): boolean {
+  if (result !== null) return result.groups.some((group) => group.id === id && group.isLost);
+  return plan.groups.some((group) => group.id === id && group.outcome === 'lost');
+}
+
+/** The worst that the servers report after a change. `ok` needs their report, and the check of the load if one ran. */
+export function verdictOf({ state, result, load }: MemberOperation): { kind: 'ok' | 'late' | 'down'; text: string } {
+  const lost = result?.groups.filter(({ isLost }) => isLost) ?? [];
+  const impaired = result?.groups.filter(isImpaired).length ?? 0;
+  if (load?.missing)
+    return { kind: 'down', text: `${counted(load.missing, 'acked message is', 'acked messages are')} lost` };
+  const whose = lost.length === 1 ? `${lost[0]?.label} has lost its` : `${count(lost.length)} groups have lost their`;
+  if (lost.length > 0) return { kind: 'down', text: `${whose} data` };
+  if (state === 'failed') return { kind: 'down', text: 'It was not finished' };
+  if (!result?.meta.leader) return { kind: 'late', text: 'No meta leader reports the members' };
+  if (impaired > 0) return { kind: 'late', text: counted(impaired, 'group is not whole', 'groups are not whole') };
+  if (load?.missing === null) return { kind: 'late', text: `${count(load.acked)} acked messages were not checked` };
+  return { kind: 'ok', text: `The members are ${result.meta.members.join(', ')}` };
+}

@@ -1,0 +1,18 @@
+import { useClusterView } from '#renderer/state/cluster-view.ts';
+import { navigate } from '#renderer/state/route.ts';
+import { useView } from '#renderer/state/view.ts';
+
+/** Shows the running or the last change in the inspector of the Cluster screen. */
+export function inspectChange(): void {
+  navigate('/cluster');
+  useClusterView.getState().select({ at: 'change' });
+  useView.getState().showInspector(true);
+}
+
+/** Shows a change that has just begun. Where the inspector would cover the stage (Inspector.module.css), only the stage shows it. */
+export function watchChange(): void {
+  const isNarrowed = document.documentElement.matches('[data-projector], [data-narrowed], [data-presenting]');
+  if (innerWidth >= (isNarrowed ? 1640 : 1280)) return inspectChange();
+  navigate('/cluster');
+  useClusterView.getState().select({ at: 'nothing' });
+}

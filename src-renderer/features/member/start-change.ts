@@ -1,0 +1,35 @@
+import { formatChange, formatResult } from '#domain/member/format.ts';
+import type { MemberChange, MemberOperation } from '#domain/member/member-change.ts';
+import { toastRefusal } from '#renderer/actions/index.ts';
+import type { HostClient } from '#renderer/host/index.ts';
+import { currentPath } from '#renderer/state/route.ts';
+import { announce } from '#renderer/ui/announcer.ts';
+import { watchChange } from './show-change.ts';
+
+/**
+ * Starts a change, and shows it on the Cluster screen. Resolves when it has begun, so that its dialog can close and
+ * the user sees it run. Rejects if the host refuses it.
+ */
+export async function startChange(host: HostClient, change: MemberChange, confirm: string | null): Promise<void> {
+  const begun = Promise.withResolvers<void>();
+  let before: { id: string | undefined } | null = null;
+  const stop = host.watch('member.operation', null, (operation) => {
+    before ??= { id: operation?.id };
+    if (operation?.id !== before.id) begun.resolve();
+  });
+  const ended = host.call('member.change', { change, ...(confirm !== null && { confirm }) });
+  try {
+    await Promise.race([begun.promise, ended]);
+  } finally {
+    stop();
+  }
+  watchChange();
+  ended.then(announceEnd, (error: unknown) => {
+    if (currentPath() === '/cluster') announce(`${formatChange(change)} has failed.`);
+    else toastRefusal(error, 'member.change');
+  });
+}
+
+function announceEnd({ plan, result }: MemberOperation): void {
+  announce(`${formatChange(plan.change)} has ended. ${result === null ? '' : formatResult(result)}`);
+}
