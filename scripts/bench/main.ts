@@ -26,6 +26,7 @@ import { otherClusters } from './other-clusters.ts';
 import { play } from './play.ts';
 import { programs } from './programs.ts';
 import { recording } from './recording.ts';
+import { replaceNode } from './replace-node.ts';
 import { requests } from './requests.ts';
 import { secondCluster } from './second-cluster.ts';
 import { shapes } from './shapes.ts';
@@ -53,6 +54,7 @@ const measures: Record<string, () => Promise<object>> = {
   stalls: () =>
     stalls(quick ? { rounds: 1, streams: 10, messages: 1_000 } : { rounds: 3, streams: 100, messages: 20_000 }),
   shapes: () => shapes({ rounds: quick ? 1 : 8 }),
+  'replace-node': () => replaceNode({ rounds: quick ? 1 : 5, megabytes: quick ? 10 : 100 }),
   'second-cluster': () => secondCluster({ rounds: quick ? 1 : 8 }),
   throughput: () => throughput({ rounds: quick ? 1 : 6 }),
   design: () => design({ rounds: quick ? 1 : 8 }),

@@ -86,7 +86,7 @@ export async function openLabTools(
       hostFor: (actor) => router.hostFor(actor),
     }),
   );
-  lab.beforeBlock(() => publish.close());
+  lab.clientBlock.before(() => publish.close());
   router.guard((name) => requireNoMove(lab, name));
   reportInterrupted(journal, opened, await labStates.open());
   const access = new AccessService({

@@ -1,5 +1,4 @@
 import { app, BrowserWindow, dialog } from 'electron';
-import type { LabSummary } from '#domain/lab/lab.ts';
 import type { Host, ParamsOf, TopicName, ValueOf } from '#features/contracts.ts';
 import { formatWork } from './format-work.ts';
 
@@ -73,7 +72,7 @@ export class LastWindow {
     const { lastWindow } = await this.#now('settings.value', null);
     if (lastWindow !== 'ask') return lastWindow;
     const tab = browser === 'beside' ? ['Jetlab has also opened in your browser.'] : [];
-    const work = [...formatWork(summary, await this.#clients(summary)), ...tab];
+    const work = [...formatWork(summary, await this.#clients()), ...tab];
     if (work.length === 0 && asks === 'busy') return 'stop';
     const { response, checkboxChecked } = await dialog.showMessageBox(window, {
       type: 'question',
@@ -95,9 +94,10 @@ export class LastWindow {
   }
 
   /** Names of the applications that use the cluster, `null` if the servers do not answer. Jetlab's own do not count. */
-  async #clients(summary: LabSummary): Promise<(string | null)[] | null> {
-    const nodes = Array.from({ length: summary.nodes }, (_, i) => `n${i + 1}`);
-    const connections = await this.#now('node.connections', { nodes }).catch(() => null);
+  async #clients(): Promise<(string | null)[] | null> {
+    const connections = await this.#now('lab.snapshot', null)
+      .then(({ nodes }) => this.#now('node.connections', { nodes: nodes.map(({ name }) => name) }))
+      .catch(() => null);
     return connections && connections.filter(({ own }) => !own).map(({ name }) => name);
   }
 

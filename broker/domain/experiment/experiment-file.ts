@@ -165,6 +165,22 @@ const bound = Duration.refine((ms) => ms >= 1_000 && ms <= LONGEST_BOUND_MS, 'fr
 export const StepFault = z.discriminatedUnion('kind', [...LabFault.options, ...Trip.options]);
 export type StepFault = z.infer<typeof StepFault>;
 
+/** A node by its name or role, or the node that an earlier fault has hit. `fault` is the id of that step. */
+const MemberAim = z.union([NodeAim, z.strictObject({ fault: Name })]);
+export type MemberAim = z.infer<typeof MemberAim>;
+
+/**
+ * A change of the lab's members, as `jetlab node` makes it. The step ends when the change has. It is refused if it
+ * would lose or thin out another stream than that of the experiment.
+ */
+const MemberStep = z.discriminatedUnion('do', [
+  z.strictObject({ do: z.enum(['node.add', 'leaders.balance']) }),
+  z.strictObject({ do: z.enum(['node.evacuate', 'node.remove', 'node.replace']), node: MemberAim }),
+  /** Moves one replica of the experiment's stream. */
+  z.strictObject({ do: z.literal('replica.move'), from: MemberAim, to: MemberAim.optional() }),
+]);
+export type MemberStep = z.infer<typeof MemberStep>;
+
 export const ExperimentStep = z.discriminatedUnion('do', [
   z.strictObject({ do: z.literal('wait'), for: Condition, within: Duration }),
   /** Waits for a fixed time, or for a random time between `from` and `to` that the experiment's seed determines. */
@@ -188,10 +204,16 @@ export const ExperimentStep = z.discriminatedUnion('do', [
   }),
   z.strictObject({ do: z.literal('misbehave'), id: Name, client: ClientFault }),
   z.strictObject({ do: z.literal('change'), id: Name, login: LoginChange }),
+  ...MemberStep.options,
   z.strictObject({ do: z.literal('heal'), id: Name }),
   z.strictObject({ do: z.literal('assert'), that: Condition }),
 ]);
 export type ExperimentStep = z.infer<typeof ExperimentStep>;
+
+/** Whether a step changes the members of the lab. */
+export function isMemberStep(step: { do: string }): step is MemberStep {
+  return /^(?:node|replica|leaders)\./.test(step.do);
+}
 
 /** The YAML file of an experiment. */
 export const ExperimentFile = z.strictObject({

@@ -67,7 +67,8 @@ export function predecessorOf({ members }: LabMembers, node: NodeName): LabMembe
 /**
  * Adds the next node. It takes over a client port that another node has inherited, if there is one.
  *
- * @param replacing the member that the new node will replace; it gets that member's client ports later
+ * @param replacing the member that the new node will replace, and whose client ports it gets then. That member must
+ * have neither a successor nor a predecessor
  */
 export function withNewMember(lab: LabMembers, replacing?: NodeName): LabMembers {
   const old = lab.members.find(({ name }) => name === replacing);

@@ -102,6 +102,8 @@ export const LabSnapshot = z.object({
   boot: z.array(BootStep),
   nodes: z.array(NodeSnapshot),
   links: z.array(LinkSnapshot),
+  /** Set after nodes were added or removed: how many the lab had before, and the highest number that one has had. */
+  changed: z.object({ founded: z.number().int(), lastNumber: z.number().int() }).optional(),
   /** `sites` and `joins` exist only in a lab of several sites. */
   sites: z.array(LabSite).optional(),
   joins: z.array(JoinSnapshot).optional(),

@@ -32,5 +32,5 @@ export function serverCount(target: TargetState, lab: Pick<LabSnapshot, 'sites' 
   // A stream lives in one region, so the largest region sets the limit.
   const regions = lab.sites?.filter(({ kind }) => kind === 'region').map(({ nodes }) => nodes.length);
   const max = regions ? Math.max(...regions) : lab.nodes.length;
-  return target.kind === 'remote' ? Math.max(MAX_REPLICAS, max) : max;
+  return target.kind === 'remote' ? Math.max(MAX_REPLICAS, max) : Math.min(MAX_REPLICAS, max);
 }

@@ -1,6 +1,13 @@
 import { formatBytes } from '#domain/text/bytes.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
-import type { LoadVerdict, MemberChange, MemberResult, PlannedGroup, ResultGroup } from './member-change.ts';
+import type {
+  LoadVerdict,
+  MemberChange,
+  MemberPlan,
+  MemberResult,
+  PlannedGroup,
+  ResultGroup,
+} from './member-change.ts';
 
 /** A change as an imperative: "Replace n3". */
 export function formatChange(change: MemberChange): string {
@@ -55,6 +62,13 @@ export function formatMembers({ members, leader, replicas, isLost }: ResultGroup
 /** Whether the group will or may lose data. */
 export function losesData({ outcome }: PlannedGroup): boolean {
   return outcome === 'lost' || outcome === 'at-risk';
+}
+
+/** Says how a change would lose or thin out a stream or consumer that is not of these streams; `null` if it would not. */
+export function describeHarm({ groups }: MemberPlan, ownStreams: readonly string[]): string | null {
+  const isOwn = ({ account, stream }: PlannedGroup): boolean => account === null && ownStreams.includes(stream);
+  const harmed = groups.find((group) => !isOwn(group) && (losesData(group) || group.outcome === 'too-few'));
+  return harmed === undefined ? null : `${harmed.label} ${formatOutcome(harmed)}`;
 }
 
 /** Whether a group needs the user's attention after a change. */

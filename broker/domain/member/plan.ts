@@ -1,7 +1,7 @@
 import { compareVersions } from '#domain/config/config-field.ts';
 import { isJetlabError, type JetlabError } from '#domain/errors.ts';
 import { labError } from '#domain/lab/errors.ts';
-import { MAX_NODES, nextName, successorOf, type LabMembers } from '#domain/lab/lab-members.ts';
+import { MAX_NODES, nextName, predecessorOf, successorOf, type LabMembers } from '#domain/lab/lab-members.ts';
 import { membersOf, nodesOf, type LabShape } from '#domain/lab/lab-shape.ts';
 import type { NodeName, NodeState } from '#domain/lab/node.ts';
 import { streamGroupId } from '#domain/lab/raft-view.ts';
@@ -142,6 +142,11 @@ class Planner {
   }
 
   #replace(lab: LabMembers, node: NodeName): Draft {
+    const old = predecessorOf(lab, node)?.name;
+    if (old !== undefined) {
+      const wayOut = `Finish that with \`jetlab node replace ${old}\`, or give it up with \`jetlab node remove ${node}\`.`;
+      throw this.#impossible(`${node} was started to replace ${old}, which is still a member`, wayOut);
+    }
     // A replacement that was not finished goes on with the node that it had started.
     const started = successorOf(lab, node)?.name;
     const newNode = started ?? this.#requireNewName(lab);

@@ -1,12 +1,14 @@
 import type { Guests } from '#domain/access/guests.ts';
-import type { FaultRecipe, Injection } from '#domain/lab/fault.ts';
+import type { FaultRecipe, Injection, NodeAim } from '#domain/lab/fault.ts';
 import type { NodeName, NodeState } from '#domain/lab/node.ts';
+import type { MemberChange, MemberOperation } from '#domain/member/member-change.ts';
 import type { Login } from '../../login/index.ts';
 import type { NodeMonitor } from '../../monitor/index.ts';
 import type { ClientServer } from '../client/protocol.ts';
 
 /** What an experiment needs from the running lab. */
 export interface ExperimentContext {
+  /** The present nodes. Steps can change them. */
   readonly nodes: readonly NodeName[];
   /** Where clients connect to the nodes: the client links. */
   readonly servers: readonly ClientServer[];
@@ -20,6 +22,7 @@ export interface ExperimentContext {
   /** Reports advisories of the servers until you call the returned function. */
   onEvent(listener: (event: ContextEvent) => void): () => void;
   readonly faults: FaultPort;
+  readonly members: MemberPort;
 }
 
 export interface ContextEvent {
@@ -52,4 +55,11 @@ export interface FaultPort {
   clear(id: string): Promise<unknown>;
   /** Adds a listener that is called again for each injection when its proof is known, and when it has ended. */
   onChange(listener: (injection: Injection) => void): () => void;
+}
+
+interface MemberPort {
+  /** The node that has a role now. @throws JetlabError */
+  nodeOf(aim: NodeAim): Promise<NodeName>;
+  /** Makes a change, unless it would lose or thin out another stream than this one. @throws JetlabError */
+  make(change: MemberChange, stream: string): Promise<MemberOperation>;
 }

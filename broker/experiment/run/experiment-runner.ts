@@ -9,7 +9,7 @@ import { ClientsProcess } from './clients-process.ts';
 import { makeWhole, readHistory, stopLoad, WHOLE_MS } from './end-run.ts';
 import { playSteps } from './play-steps.ts';
 import { RunState, type RunnerOptions } from './run-state.ts';
-import { preferLeader, setUp, tearDown } from './stream-setup.ts';
+import { preferLeader, replicasOf, setUp, tearDown } from './stream-setup.ts';
 
 /** The time limit for switching the nodes to another nats-server. It allows for a rolling restart of five nodes. */
 const SERVERS_MS = 180_000;
@@ -57,7 +57,10 @@ export class ExperimentRunner {
       await makeWhole(run);
       await stopLoad(run);
       tracker.turn('reading');
-      const history = await readHistory(run, nodes);
+      const history = await readHistory(
+        run,
+        run.hasChangedMembers ? await replicasOf(context, file.stream.name) : nodes,
+      );
       tracker.judged(history, check(history));
       return history;
     } catch (error) {

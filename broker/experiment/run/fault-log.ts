@@ -1,4 +1,7 @@
+import { faultError } from '#domain/lab/fault-errors.ts';
 import type { Injection } from '#domain/lab/fault.ts';
+import { isNodeName } from '#domain/lab/node-name.ts';
+import type { NodeName } from '#domain/lab/node.ts';
 import type { FaultRecord } from '../history/history.ts';
 
 type Proof = FaultRecord['proof'];
@@ -81,7 +84,7 @@ export class FaultLog {
   }
 
   /**
-   * Records the start of a fault of a client or a login.
+   * Records the start of a fault of a client or a login, or of a change of the members.
    *
    * @param on the name of the client or the user
    */
@@ -102,6 +105,22 @@ export class FaultLog {
   proved(id: string, evidence: string): void {
     const entry = this.#entries.get(id);
     if (entry) entry.proof = { state: 'proved', evidence };
+  }
+
+  unproved(id: string, evidence: string): void {
+    const entry = this.#entries.get(id);
+    if (entry) entry.proof = { state: 'unproved', evidence };
+  }
+
+  /** The node that a fault has hit: its only one, or the one that all of its links have. @throws JetlabError */
+  nodeHitBy(id: string): NodeName {
+    const ends = (this.#entries.get(id)?.resolved ?? []).map((name) => name.split('-').filter(isNodeName));
+    const [node, ...others] = ends[0]?.filter((name) => ends.every((names) => names.includes(name))) ?? [];
+    if (node !== undefined && others.length === 0) return node;
+    throw faultError('aim-unresolved', {
+      aim: `node that ${id} has hit`,
+      reason: 'it has not hit exactly one node',
+    });
   }
 
   behaves(id: string, at: number): void {

@@ -1,4 +1,4 @@
-import type { ClientFault, Condition, LoginChange, StepFault } from '#domain/experiment/experiment-file.ts';
+import type { ClientFault, Condition, LoginChange, MemberAim, StepFault } from '#domain/experiment/experiment-file.ts';
 import type { LinkAim, NodeAim } from '#domain/lab/fault.ts';
 import { formatServer } from '#domain/lab/server-version.ts';
 import { tripTitle } from '#domain/program/format-trip.ts';
@@ -20,6 +20,18 @@ export function stepTitle(step: ScheduledStep): string {
       return formatClientFault(step.client);
     case 'change':
       return formatLoginChange(step.login);
+    case 'node.add':
+      return 'Add a node';
+    case 'node.evacuate':
+      return `Evacuate ${formatMemberAim(step.node)}`;
+    case 'node.remove':
+      return `Remove ${formatMemberAim(step.node)}`;
+    case 'node.replace':
+      return `Replace ${formatMemberAim(step.node)}`;
+    case 'replica.move':
+      return `Move the replica from ${formatMemberAim(step.from)}${step.to ? ` to ${formatMemberAim(step.to)}` : ''}`;
+    case 'leaders.balance':
+      return 'Balance the leaders';
     case 'heal':
       return `Clear ${step.id}`;
     case 'assert':
@@ -139,6 +151,10 @@ export function formatLoginChange(change: LoginChange): string {
     case 'login.certificate':
       return 'Untrusted certificate';
   }
+}
+
+function formatMemberAim(aim: MemberAim): string {
+  return 'by' in aim ? formatAim(aim) : `the node that ${aim.fault} has hit`;
 }
 
 function formatAim(aim: NodeAim): string {

@@ -4,6 +4,7 @@ import type { ScheduledStep } from '../schedule/schedule.ts';
 import { withLoadClient } from './aims.ts';
 import { judge, type Judged } from './conditions.ts';
 import { formatClientFault, formatCondition, formatLoginChange, stepTitle } from './format-step.ts';
+import { changeMembers } from './member-steps.ts';
 import type { RunState } from './run-state.ts';
 
 /** Runs the experiment's steps in order. Stops at the first step that fails, and skips the rest. */
@@ -64,6 +65,13 @@ async function play(run: RunState, step: ScheduledStep): Promise<Judged> {
       run.reportFaults();
       return { holds: true, evidence };
     }
+    case 'node.add':
+    case 'node.evacuate':
+    case 'node.remove':
+    case 'node.replace':
+    case 'replica.move':
+    case 'leaders.balance':
+      return changeMembers(run, step);
     case 'heal':
       await run.heal(step.id);
       return DONE;

@@ -51,6 +51,8 @@ export class RunState {
   /** The process of the clients. It is started as soon as the stream exists. */
   clients: ClientsProcess | null = null;
   wholeAgainAt: number | null = null;
+  /** Whether a step has changed the members, so that the replicas may be on other nodes than at the start. */
+  hasChangedMembers = false;
   /**
    * The node that the first publisher is or was connected to. In an experiment's file, `load-client` selects this node.
    */

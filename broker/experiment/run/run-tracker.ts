@@ -1,5 +1,5 @@
 import type { ErrorData } from '#domain/errors.ts';
-import type { ExperimentFile } from '#domain/experiment/experiment-file.ts';
+import { isMemberStep, type ExperimentFile } from '#domain/experiment/experiment-file.ts';
 import type { Verdict } from '#domain/experiment/experiment-verdict.ts';
 import type { Band, ExperimentRun, Mark, StepStatus } from '#domain/experiment/experiment.ts';
 import type { NodeName } from '#domain/lab/node.ts';
@@ -64,7 +64,11 @@ export class RunTracker {
       startedAt: 0,
       at: 'preparing',
       lengthMs: 0,
-      steps: schedule.steps.map((step): StepStatus => ({ ...WAITING, title: stepTitle(step), kind: step.do })),
+      steps: schedule.steps.map((step): StepStatus => ({
+        ...WAITING,
+        title: stepTitle(step),
+        kind: isMemberStep(step) ? 'change' : step.do,
+      })),
       figures: NO_FIGURES,
       samples: [],
       bands: [],

@@ -117,7 +117,8 @@ async function removeLeftover(
   await apiOf(context).deleteStream(name, `delete ${name}`);
 }
 
-async function replicasOf(context: ExperimentContext, name: string): Promise<NodeName[]> {
+/** The nodes that have a replica of the stream, as its leader names them. */
+export async function replicasOf(context: ExperimentContext, name: string): Promise<NodeName[]> {
   const readCluster = async () => {
     const info = await infoOf(context, name).catch(() => null);
     return (info as { cluster?: { leader?: string; replicas?: { name: string }[] } } | null)?.cluster ?? {};

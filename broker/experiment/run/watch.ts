@@ -35,6 +35,7 @@ export class Watch {
   readonly #stream: WatchedStream;
   readonly #clock: RunClock;
   readonly #answers = new Map<NodeName, Answer>();
+  readonly #followed = new Set<NodeName>();
   readonly #polls: ReplicaReports[] = [];
   readonly #over = new AbortController();
 
@@ -43,7 +44,7 @@ export class Watch {
     this.#context = context;
     this.#stream = stream;
     this.#clock = clock;
-    for (const node of context.nodes) void this.#follow(node);
+    this.#followAll();
   }
 
   /** The latest response of each node, without responses that are stale. */
@@ -79,9 +80,17 @@ export class Watch {
     this.#over.abort();
   }
 
+  /** Starts to poll the nodes that are not polled yet, such as one that has just joined. */
+  #followAll(): void {
+    const joined = this.#context.nodes.filter((node) => !this.#followed.has(node));
+    for (const node of joined) this.#followed.add(node);
+    for (const node of joined) void this.#follow(node);
+  }
+
   async #follow(node: NodeName): Promise<void> {
     const { signal } = this.#over;
-    while (!signal.aborted) {
+    while (!signal.aborted && this.#context.nodes.includes(node)) {
+      this.#followAll();
       await this.#ask(node);
       await delay(EVERY_MS, undefined, { signal }).catch(() => undefined);
     }

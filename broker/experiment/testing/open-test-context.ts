@@ -25,6 +25,10 @@ export async function openTestContext(): Promise<
       change: () => Promise.reject(new Error('This stage has no logins')),
       loginOf: () => NO_LOGIN,
     },
+    members: {
+      nodeOf: (aim) => faults.injector.nodeOf(aim),
+      make: () => Promise.reject(new Error('This stage has fixed members')),
+    },
     stateOf: (node) => lab.state(node),
     ask: (node) => faults.context.ask(node),
     request: async (subject, body, request) => {

@@ -1,6 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { LabShape } from '#domain/lab/lab-shape.ts';
+import { LabShape, LabSize } from '#domain/lab/lab-shape.ts';
+import { compareNodes } from '#domain/lab/node-name.ts';
 import type { NodeName } from '#domain/lab/node.ts';
 import { parseConf, type ConfNode } from '#domain/server-config/parse-conf.ts';
 
@@ -18,7 +19,16 @@ export function readLastShape(lab: string, nodes: readonly NodeName[]): LabShape
     regions: [...regions].map(([name, { length }]) => ({ name, nodes: length })),
     edges: edges.map((config) => textAt(config, 'jetstream', 'domain')),
   };
-  return LabShape.safeParse(edges.length === 0 && regions.size === 1 ? nodes.length : joined).data ?? null;
+  return LabShape.safeParse(edges.length === 0 && regions.size === 1 ? oneCluster(nodes) : joined).data ?? null;
+}
+
+/** The number of nodes, or the members if some were added or removed. The stores do not depend on the ports. */
+function oneCluster(nodes: readonly NodeName[]): unknown {
+  const names = nodes.toSorted(compareNodes);
+  const lastNumber = Number(names.at(-1)?.slice(1));
+  if (lastNumber === names.length && LabSize.safeParse(lastNumber).success) return lastNumber;
+  const members = names.map((name, slot) => ({ name, slot, clientSlots: [slot], replaces: [] }));
+  return { founded: names.length < 5 ? 3 : 5, members, lastNumber };
 }
 
 /**

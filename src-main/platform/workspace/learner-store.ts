@@ -46,6 +46,8 @@ export const OpenLesson = z.object({
   buckets: z.array(z.string()),
   mappings: z.array(z.string()).default([]),
   design: z.string().optional(),
+  /** How many nodes the lab had at the beginning. */
+  nodes: z.number().int().optional(),
   /** Nodes that were down at the beginning. */
   down: z.array(z.string()),
 });

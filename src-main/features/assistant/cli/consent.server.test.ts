@@ -49,6 +49,7 @@ test('what cannot be undone asks the user, and a no changes nothing', async () =
     ['publish', { subject: 'SCANS.a', headers: { 'Nats-Schedule': '@every 1h' } }],
     ['fault', { kind: 'node.kill', target: ['leader:CACHE'] }],
     ['fault', { kind: 'cluster.kill-all' }],
+    ['change_members', { kind: 'remove', node: 'leader:CACHE' }],
     ['run_experiment', { name: 'leader-kill' }],
   ];
 

@@ -11,6 +11,7 @@ import { workspaceError } from '#domain/workspace-errors.ts';
 import { hasNoSpace } from '#platform/workspace/disk-space.ts';
 import { untilApiAnswers } from './api-answers.ts';
 import { afterAnswer, beforeAnswer, freshSteps, withFailure, withStep } from './boot-steps.ts';
+import { ClientBlock } from './client-block.ts';
 import { NO_LISTENER, type LabListener } from './lab-listener.ts';
 import type { LabServiceOptions } from './lab-options.ts';
 import { LabPoller } from './lab-poller.ts';
@@ -47,6 +48,7 @@ export class LabService {
   readonly programs: NodePrograms;
   readonly storage: LabStorage;
   readonly shapes: LabShapes;
+  readonly clientBlock: ClientBlock;
   readonly elections = new StartElections();
   readonly #options: LabServiceOptions;
   readonly #listener: LabListener;
@@ -57,10 +59,8 @@ export class LabService {
   #starting: Promise<void> | null = null;
   /** The promise of the stop that is in progress. Set only if that stop cancelled a start. */
   #stopping: Promise<void> | null = null;
-  #areClientsBlocked = false;
   #last: Promise<unknown> = Promise.resolve();
   readonly #beforeServers: (() => void | Promise<void>)[] = [];
-  readonly #beforeBlock: (() => Promise<void>)[] = [];
   readonly #beforeReady: (() => Promise<void>)[] = [];
 
   constructor(options: LabServiceOptions) {
@@ -81,6 +81,7 @@ export class LabService {
       onWatched: () => this.watch.watchersChanged(),
     });
     this.shapes = new LabShapes(setup, this.status);
+    this.clientBlock = new ClientBlock(() => this.#run?.host, options.log);
     this.watch = new LabPoller(this.status, this.#listener);
     notices.forEach((text, i) => this.status.notices.post(`workspace-${i}`, text));
     this.status.publish();
@@ -159,7 +160,7 @@ export class LabService {
   /** Changes the kind of storage, and restarts the lab if it is running. Persistent data is kept. */
   async setPersistence(persistence: Persistence, by: Actor): Promise<void> {
     if (this.status.persistence === persistence) return;
-    if (persistence === 'persistent') requireFittingStores(this.#options.workspace, this.shapes.persistent);
+    if (persistence === 'persistent') requireFittingStores(this.#options.workspace, this.shapes.of('persistent'));
     const wasRunning = this.status.intent === 'running' || this.status.intent === 'starting';
     if (wasRunning) await this.stop(by);
     this.usePersistence(persistence);
@@ -170,7 +171,7 @@ export class LabService {
   usePersistence(persistence: Persistence): void {
     this.#options.workspace.setup.write('persistence', persistence);
     this.status.persistence = persistence;
-    if (persistence === 'persistent') this.shapes.use(this.shapes.persistent);
+    if (persistence === 'persistent') this.shapes.use(this.shapes.of('persistent'));
     this.status.publish();
   }
 
@@ -190,34 +191,6 @@ export class LabService {
         return await work({ start: () => this.#start(by), stop: () => this.#stop(by) });
       }),
     );
-  }
-
-  /** Whether clients are shut out now by `withoutClients`. */
-  get areClientsBlocked(): boolean {
-    return this.#areClientsBlocked;
-  }
-
-  /**
-   * Registers a step that runs before the work of `withoutClients`. It stops Jetlab's own traffic, which passes no link
-   * and so cannot be blocked.
-   */
-  beforeBlock(step: () => Promise<void>): void {
-    this.#beforeBlock.push(step);
-  }
-
-  /** Disconnects all clients and refuses new ones until `work` has finished or failed, also if it restarts the lab. */
-  async withoutClients<T>(work: () => Promise<T>): Promise<T> {
-    this.#areClientsBlocked = true;
-    try {
-      await this.#run?.host.setClientsBlocked(true);
-      for (const step of this.#beforeBlock) await step();
-      return await work();
-    } finally {
-      this.#areClientsBlocked = false;
-      await this.#run?.host.setClientsBlocked(false).catch((error: unknown) => {
-        this.#options.log.write('warn', 'Jetlab could not unblock the clients', { text: String(error) });
-      });
-    }
   }
 
   /** Shuts everything down within a few seconds. */
@@ -356,7 +329,7 @@ export class LabService {
       });
       this.#run = run;
       this.#adopt(run, { block, moved });
-      if (this.#areClientsBlocked) await run.host.setClientsBlocked(true);
+      if (this.clientBlock.isOn) await run.host.setClientsBlocked(true);
       signal.throwIfAborted();
       try {
         this.elections.begin(run);

@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { LabMembers } from '#domain/lab/lab-members.ts';
-import type { LabShape } from '#domain/lab/lab-shape.ts';
+import { isChanged, type LabShape } from '#domain/lab/lab-shape.ts';
+import type { Persistence } from '#domain/lab/lab.ts';
 import type { LabSetupStore } from '#platform/workspace/lab-setup.ts';
 import type { LabStatus } from './lab-status.ts';
 
@@ -14,29 +15,39 @@ export class LabShapes {
     this.#status = status;
   }
 
-  /** The shape with which the lab starts when it is switched to persistent storage. */
-  get persistent(): LabShape {
-    return this.#setup.read('persistent-size')?.size ?? this.#status.shape;
+  /** The shape of the data in one kind of storage. The persistent data keeps its nodes while ephemeral ones change. */
+  of(persistence: Persistence): LabShape {
+    return (persistence === 'persistent' ? this.setAside : undefined) ?? this.#status.shape;
+  }
+
+  /** The shape of the persistent data, if the lab is ephemeral and its members have changed since. */
+  get setAside(): LabShape | undefined {
+    return this.#setup.read('persistent-size')?.size;
   }
 
   /**
    * Sets the shape for the next start. Call it only while the lab is off, and only if the data that the nodes have
    * stored fits the new shape.
+   *
+   * @param setAside the earlier value of `setAside`, to return to it
    */
-  use(shape: LabShape): void {
-    if (!isDeepStrictEqual(shape, this.#status.shape)) {
-      this.#setup.write('size', shape);
-      this.#status.useShape(shape);
-    }
-    if (this.#status.persistence === 'persistent' && this.#setup.read('persistent-size')?.size) {
-      this.#setup.write('persistent-size', {});
-    }
+  use(shape: LabShape, setAside?: LabShape): void {
+    this.#store(shape, setAside);
+    if (!isDeepStrictEqual(shape, this.#status.shape)) this.#status.useShape(shape);
   }
 
-  /** Stores the members of the running lab. The persistent data of an ephemeral lab keeps the nodes that wrote it. */
+  /** Stores the members of the running lab. */
   keepMembers(members: LabMembers): void {
-    if (this.#status.persistence === 'ephemeral') this.#setup.write('persistent-size', { size: this.persistent });
-    this.#setup.write('size', members);
+    this.#store(members);
     this.#status.shape = members;
+  }
+
+  #store(shape: LabShape, setAside = this.setAside): void {
+    const { persistence, shape: before } = this.#status;
+    const isNew = !isDeepStrictEqual(shape, before);
+    const changesMembers = isNew && (isChanged(shape) || isChanged(before));
+    const size = persistence === 'persistent' ? undefined : (setAside ?? (changesMembers ? before : undefined));
+    if (!isDeepStrictEqual(size, this.setAside)) this.#setup.write('persistent-size', size ? { size } : {});
+    if (isNew) this.#setup.write('size', shape);
   }
 }

@@ -174,6 +174,7 @@ export class LabStatus {
     const states = this.nodes.map((node) => this.state(node));
     const edges = this.allNodes.flatMap((node) => (this.nodes.includes(node) ? [] : this.state(node)));
     const { sites, block } = this;
+    const changed = sites[0]?.changed;
     const reported = { sites, block, stats: this.#stats, statsBefore: this.#statsBefore, now };
     this.#links = describeLinks({
       ...reported,
@@ -199,6 +200,7 @@ export class LabStatus {
         version: this.#versionOf(name),
       })),
       links: this.#links,
+      ...(changed && { changed: { founded: changed.founded, lastNumber: changed.lastNumber } }),
       ...(this.sites.length > 1 && { sites: [...this.sites], joins: this.#joins }),
       meta: this.meta,
       ports: { base: this.block.base, moved: this.moved },

@@ -127,7 +127,9 @@ export function serveLab({
         const { sites, program } = lab.status;
         const { account, access, additions } = lab.run.cluster;
         const shape = { sites, account, access, version: program?.version ?? 'latest' };
-        return { files: productionFiles({ ...shape, additions: (node) => additionsFor(additions, node) }, target) };
+        // `{node}` stays one digit, also for a node such as n12.
+        const linesOf = (node: NodeName) => additionsFor(additions, `n${lab.status.allNodes.indexOf(node) + 1}`);
+        return { files: productionFiles({ ...shape, additions: linesOf }, target) };
       },
       'lab.lookAgain': () => lab.watch.refresh(),
       'lab.dismissNotice': ({ id }) => {

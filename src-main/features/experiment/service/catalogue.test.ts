@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { describe, expect, test } from 'vitest';
 import { INVARIANTS } from '#broker/experiment/check/registry.ts';
 import { TEST_ENTRIES } from '#core/testing/test-core.ts';
+import { isMemberStep } from '#domain/experiment/experiment-file.ts';
 import { parseExperiment } from './file/parse-experiment.ts';
 
 const dir = TEST_ENTRIES.catalogue;
@@ -22,15 +23,19 @@ describe.each(catalogue)('$name', ({ text }) => {
   });
 
   test('has a fault, a bad client or a change, and expects only known invariants to be violated', () => {
-    expect(file?.steps.some((step) => step.do === 'inject' || step.do === 'misbehave' || step.do === 'change')).toBe(
-      true,
+    const acts = file?.steps.filter(
+      (step) => ['inject', 'misbehave', 'change'].includes(step.do) || isMemberStep(step),
     );
+    expect(acts?.length).toBeGreaterThan(0);
     expect(file?.expect.violated.filter((id) => !known.has(id))).toEqual([]);
     expect(file?.expect.violated.length === 0).toBe(file?.expect.verdict === 'pass');
   });
 
   test('clears every fault that does not end by itself', () => {
     const healed = new Set(file?.steps.flatMap((step) => (step.do === 'heal' ? [step.id] : [])));
+    // A fault also ends when its node is replaced.
+    for (const step of file?.steps ?? [])
+      if (step.do === 'node.replace' && 'fault' in step.node) healed.add(step.node.fault);
     const left = file?.steps.flatMap((step) =>
       step.do === 'inject' && !('program' in step.fault) && isLasting(step.fault.kind) ? [step.id] : [],
     );

@@ -1,4 +1,4 @@
-import type { ExperimentFile } from '#domain/experiment/experiment-file.ts';
+import { isMemberStep, type ExperimentFile } from '#domain/experiment/experiment-file.ts';
 import type { ExperimentEntry, LabNeed } from '#domain/experiment/experiment.ts';
 import { recordingError } from '#features/recording/model/errors.ts';
 import { YamlStore, type StoreEntry } from '#platform/workspace/files/yaml/yaml-store.ts';
@@ -55,6 +55,7 @@ function entryOf({ name, from, file, problems }: StoreEntry<ExperimentFile, 'cat
 function topicOf(file: ExperimentFile | null): ExperimentEntry['topic'] {
   const kinds = (file?.steps ?? []).flatMap((step) => (step.do === 'inject' ? step.fault.kind : []));
   if (file?.steps.some((step) => step.do === 'change')) return 'logins';
+  if (file?.steps.some(isMemberStep)) return 'nodes';
   if (kinds.some((kind) => kind.startsWith('storage.'))) return 'storage';
   if (kinds.some((kind) => kind.startsWith('link.') || kind.startsWith('split'))) return 'network';
   return kinds.every((kind) => kind.startsWith('program.')) ? 'clients' : 'nodes';

@@ -1,9 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import { cpus } from 'node:os';
 import { ExperimentRunner, reportOf, reportPage, RunTracker, scheduleOf } from '#broker/experiment/index.ts';
+import { restoreSize } from '#broker/member/index.ts';
 import type { CoreServices } from '#core/feature.ts';
 import { experimentError } from '#domain/experiment/errors.ts';
-import type { ExperimentFile } from '#domain/experiment/experiment-file.ts';
+import { isMemberStep, type ExperimentFile } from '#domain/experiment/experiment-file.ts';
 import {
   type ExperimentEntry,
   type ExperimentRun,
@@ -12,6 +13,7 @@ import {
 } from '#domain/experiment/experiment.ts';
 import { NAMED_SHAPES, sitesOf } from '#domain/lab/lab-shape.ts';
 import type { Actor, NodeName } from '#domain/lab/node.ts';
+import { withStandIns } from '#domain/member/stand-ins.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
 import type { ServerVersions } from '#features/cluster/service/server-versions.ts';
 import type { InputOf } from '#features/contracts.ts';
@@ -32,6 +34,7 @@ import { RunArchive } from './run-archive.ts';
 export interface ExperimentServiceOptions {
   lab: LabService;
   faults: CoreServices['faults'];
+  members: CoreServices['members'];
   versions: ServerVersions;
   store: LabStore;
   log: AppLog;
@@ -114,7 +117,13 @@ export class ExperimentService {
     this.#requireNodes(file);
     this.#requireLogins(file);
     if (isDestructive(file)) requireConfirmed(confirm, file.name);
-    return this.#launch(text, file, seed ?? file.seed, by, leader);
+    return this.#launch(
+      text,
+      withStandIns(file, this.#options.lab.status.snapshot.value),
+      seed ?? file.seed,
+      by,
+      leader,
+    );
   }
 
   get isRunning(): boolean {
@@ -186,11 +195,12 @@ export class ExperimentService {
   }
 
   #launch(text: string, file: ExperimentFile, seed: number, by: Actor, leader?: NodeName): { runId: string } {
-    const { lab, faults, entry, log } = this.#options;
+    const { lab, entry, log } = this.#options;
     const runId = `r${randomUUID().slice(0, 7)}`;
     const schedule = scheduleOf(file, seed);
     const stop = new AbortController();
-    const context = labContext(lab, faults, by);
+    const context = labContext(this.#options, by);
+    const size = lab.status.nodes.length;
     const tracker = new RunTracker({
       runId,
       number: this.#archive.nextNumber,
@@ -217,6 +227,11 @@ export class ExperimentService {
           error: error instanceof Error ? error.stack : String(error),
         });
       })
+      .then(async () => {
+        if (!file.steps.some(isMemberStep) || lab.status.intent !== 'running') return;
+        await restoreSize(size, { nodes: () => context.nodes, make: (change) => context.members.make(change, '') });
+      })
+      .catch((error: unknown) => log.write('warn', 'the lab kept the nodes of an experiment', { text: String(error) }))
       // Restore the nats-server versions that the user chose, in case the experiment changed them and ended before
       // changing them back.
       .then(() => this.#options.versions.giveBack(by))

@@ -11,6 +11,7 @@ export const experiment: Feature = ({
   ends,
   lab,
   faults,
+  members,
   versions,
   summary,
   sleeps,
@@ -21,6 +22,7 @@ export const experiment: Feature = ({
   const service = new ExperimentService({
     lab,
     faults,
+    members,
     versions,
     log,
     version,

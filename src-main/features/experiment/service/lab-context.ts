@@ -7,7 +7,8 @@ import { guestName, withGuests } from '#domain/access/guests.ts';
 import type { Advisory } from '#domain/lab/advisory.ts';
 import { labError } from '#domain/lab/errors.ts';
 import type { Actor, NodeName } from '#domain/lab/node.ts';
-import type { LabService } from '#features/cluster/service/lab-service.ts';
+import { memberError } from '#domain/member/errors.ts';
+import { describeHarm, formatChange } from '#domain/member/format.ts';
 import { reloadConfig } from '#features/cluster/service/reload-config.ts';
 
 /** The running lab, as an experiment uses it. Close it after the run. */
@@ -16,7 +17,10 @@ export interface LabContext extends ExperimentContext {
 }
 
 /** @throws JetlabError `lab-not-running` */
-export function labContext(lab: LabService, faults: CoreServices['faults'], by: Actor): LabContext {
+export function labContext(
+  { lab, faults, members }: Pick<CoreServices, 'lab' | 'faults' | 'members'>,
+  by: Actor,
+): LabContext {
   const { status } = lab;
   const { account, system, logins, cluster } = lab.run;
   const portsOf = (node: NodeName) => {
@@ -24,14 +28,11 @@ export function labContext(lab: LabService, faults: CoreServices['faults'], by: 
     if (!ports) throw labError('node-unknown', { node, known: [...status.nodes] });
     return ports;
   };
-  const monitors = new Map(
-    status.nodes.map((node) => [
-      node,
-      new NodeMonitor({ node, monitorPort: portsOf(node).monitor, account: cluster.accountId }),
-    ]),
-  );
+  const monitors = new Map<NodeName, NodeMonitor>();
   return {
-    nodes: status.nodes,
+    get nodes() {
+      return status.nodes;
+    },
     servers: status.allNodes.map((node) => ({
       node,
       url: `nats://127.0.0.1:${portsOf(node).client}`,
@@ -44,8 +45,9 @@ export function labContext(lab: LabService, faults: CoreServices['faults'], by: 
     },
     stateOf: (node) => status.state(node),
     ask: (node) => {
-      const monitor = monitors.get(node);
-      if (!monitor) throw labError('node-unknown', { node, known: [...status.nodes] });
+      const monitorPort = portsOf(node).monitor;
+      const monitor = monitors.get(node) ?? new NodeMonitor({ node, monitorPort, account: cluster.accountId });
+      monitors.set(node, monitor);
       return monitor;
     },
     request: (subject, body, request) => account.request(subject, body, { request }),
@@ -63,6 +65,16 @@ export function labContext(lab: LabService, faults: CoreServices['faults'], by: 
       inject: (recipe, boundMs) => faults.injectConfirmed(recipe, boundMs, by),
       clear: (id) => faults.clear(id),
       onChange: (listener) => faults.onChange(listener),
+    },
+    members: {
+      nodeOf: (aim) => faults.nodeOf(aim),
+      make: (change, stream) =>
+        members.make(change, by, (plan) => {
+          const harm = describeHarm(plan, [stream]);
+          if (harm === null) return;
+          const [reason, wayOut] = [`${harm}, and it does not belong to the experiment`, 'Run it in an empty lab.'];
+          throw memberError('member-change-impossible', { change: `“${formatChange(change)}”`, reason, wayOut });
+        }),
     },
     close: () => {
       for (const monitor of monitors.values()) monitor.close();

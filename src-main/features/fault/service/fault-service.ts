@@ -2,7 +2,7 @@ import { ClusterContext, FaultInjector } from '#broker/fault/index.ts';
 import { Emitter } from '#domain/emitter.ts';
 import { labError } from '#domain/lab/errors.ts';
 import { faultError } from '#domain/lab/fault-errors.ts';
-import { type FaultRecipe, type Injection } from '#domain/lab/fault.ts';
+import { type FaultRecipe, type Injection, type NodeAim } from '#domain/lab/fault.ts';
 import type { Actor, NodeName } from '#domain/lab/node.ts';
 import type { LabRun } from '#features/cluster/service/lab-run.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
@@ -65,7 +65,7 @@ export class FaultService {
         endWithCaller(caller, () => this.clear(injection.id));
         return injection;
       },
-      'fault.nodeOf': async ({ aim }) => ({ node: await this.#injectorNow().nodeOf(aim) }),
+      'fault.nodeOf': async ({ aim }) => ({ node: await this.nodeOf(aim) }),
       'fault.clear': ({ id }) => this.clear(id),
       'fault.clearAll': () => this.clearAll(),
     });
@@ -103,6 +103,11 @@ export class FaultService {
   async prove(recipe: FaultRecipe, by: Actor): Promise<Injection> {
     const { id } = await this.inject({ recipe }, by);
     return this.#injectorNow().proofOf(id);
+  }
+
+  /** The node that has a role now. @throws JetlabError `lab-not-running`, `node-unknown`, `aim-unresolved` */
+  nodeOf(aim: NodeAim): Promise<NodeName> {
+    return this.#injectorNow().nodeOf(aim);
   }
 
   /** The active faults. */

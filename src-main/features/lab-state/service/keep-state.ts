@@ -56,7 +56,7 @@ export function describeState(
     id: randomUUID().slice(0, 13),
     notes: '',
     savedAt: Date.now(),
-    size: lab.status.shape,
+    size: lab.shapes.of(options.persistence),
     version: lab.status.program?.version ?? null,
     ...size,
   };

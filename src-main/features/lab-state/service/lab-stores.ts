@@ -1,6 +1,7 @@
 import { statfs } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { JetlabError } from '#domain/errors.ts';
+import { nodesOf } from '#domain/lab/lab-shape.ts';
 import type { Persistence } from '#domain/lab/lab.ts';
 import type { NodeName } from '#domain/lab/node.ts';
 import { formatBytes } from '#domain/text/bytes.ts';
@@ -24,6 +25,11 @@ export class LabStores {
     return this.#lab.status.allNodes;
   }
 
+  /** The nodes that have their data in one kind of storage. */
+  nodesIn(persistence: Persistence): NodeName[] {
+    return nodesOf(this.#lab.shapes.of(persistence));
+  }
+
   get persistence(): Persistence {
     return this.#lab.status.persistence;
   }
@@ -34,7 +40,7 @@ export class LabStores {
   }
 
   async measure(persistence: Persistence): Promise<{ bytes: number; files: number }> {
-    const all = await Promise.all(this.nodes.map((node) => measureFolder(this.path(node, persistence))));
+    const all = await Promise.all(this.nodesIn(persistence).map((node) => measureFolder(this.path(node, persistence))));
     return {
       bytes: all.reduce((sum, item) => sum + item.bytes, 0),
       files: all.reduce((sum, item) => sum + item.files, 0),

@@ -125,7 +125,7 @@ async function planSwap(context: ReplaceContext, options: Replacement, before: L
     const state = options.keepAs(persistence);
     const folder = savedStates.unfinishedPath(`former-${persistence}`);
     if (state) kept.push({ folder, state });
-    for (const node of stores.nodes) {
+    for (const node of stores.nodesIn(persistence)) {
       const store = stores.path(node, persistence);
       await mkdir(store, { recursive: true, mode: 0o700 });
       moves.push({ from: store, to: join(folder, node) });
@@ -172,6 +172,7 @@ export function settingsOf({ lab, store, setup }: ReplaceContext): LabSettings {
   return {
     persistence: lab.status.persistence,
     size: lab.status.shape,
+    persistentSize: lab.shapes.setAside,
     versions: lab.programs.chosen,
     account: setup.read('account'),
     access: setup.read('access'),
@@ -181,7 +182,7 @@ export function settingsOf({ lab, store, setup }: ReplaceContext): LabSettings {
 
 function applySettings({ lab, store, setup }: ReplaceContext, settings: LabSettings): void {
   if (lab.status.persistence !== settings.persistence) lab.usePersistence(settings.persistence);
-  lab.shapes.use(settings.size);
+  lab.shapes.use(settings.size, settings.persistentSize);
   setup.write('versions', settings.versions);
   setup.write('account', settings.account ?? { mappings: [], roles: [] });
   // Keep the root secret, from which the NKeys are derived, so that the keys are the same when logins are turned on

@@ -16,7 +16,7 @@ const CHANGING_STREAMS = new Set<string>(
  * @throws JetlabError `not-allowed`
  */
 export function requireNoMove(lab: LabService, name: string): void {
-  if (!lab.areClientsBlocked || !CHANGING_STREAMS.has(name)) return;
+  if (!lab.clientBlock.isOn || !CHANGING_STREAMS.has(name)) return;
   throw commandError('not-allowed', {
     reason: 'Jetlab is moving the streams of the lab to new servers',
     wayOut: 'Nothing was changed. Try again when the lab is ready.',

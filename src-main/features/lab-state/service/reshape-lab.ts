@@ -51,7 +51,7 @@ export async function moveStreams(
     await lab.start(by);
     // Clients are shut out, because anything that they publish or ack after a stream's snapshot would be missing in the
     // restored stream.
-    const kept = await lab.withoutClients(async () => {
+    const kept = await lab.clientBlock.during(async () => {
       for (const { account, move } of moves) await inAccount(lab.run, account, (at) => move.pack(at, signal));
       return replaceData(context, action, {
         name,

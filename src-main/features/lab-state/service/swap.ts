@@ -15,6 +15,8 @@ export const LabSettings = z.object({
   persistence: Persistence,
   /** The lab's shape. Missing in a journal written by an earlier Jetlab version. */
   size: LabShape.default(DEFAULT_SIZE),
+  /** The shape of the persistent data, if an ephemeral lab has other members. */
+  persistentSize: LabShape.optional(),
   versions: LabVersions.default(DEFAULT_VERSIONS),
   account: StateAccount,
   access: LabAccess.nullable().default(null),

@@ -122,10 +122,10 @@ export class MemberService {
     const { lab } = this.#options;
     lab.requireRunning();
     const { intent } = lab.status;
-    if (this.#changes !== null && (intent === 'running' || intent === 'failed') && !lab.areClientsBlocked) {
+    if (this.#changes !== null && (intent === 'running' || intent === 'failed') && !lab.clientBlock.isOn) {
       return this.#changes;
     }
-    const state = lab.areClientsBlocked ? 'moving its streams' : intent;
+    const state = lab.clientBlock.isOn ? 'moving its streams' : intent;
     throw labError('node-wrong-state', { node: 'The lab', action: 'change its members', state });
   }
 }

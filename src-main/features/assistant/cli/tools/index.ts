@@ -8,6 +8,7 @@ import { runExperiment } from './experiment.ts';
 import { fault } from './fault.ts';
 import { election, history } from './history.ts';
 import { list } from './list.ts';
+import { changeMembers } from './members.ts';
 import { publish, putKey } from './publish.ts';
 import { readMessages, readValue } from './read.ts';
 import { mocks, runRequests } from './requests.ts';
@@ -32,6 +33,7 @@ export const TOOLS: readonly Tool[] = [
   remove,
   undo,
   fault,
+  changeMembers,
   runExperiment,
   tryProgram,
   runRequests,

@@ -1,4 +1,4 @@
-import type { ExperimentFile, UserSpec } from '#domain/experiment/experiment-file.ts';
+import { isMemberStep, type ExperimentFile, type UserSpec } from '#domain/experiment/experiment-file.ts';
 import type { NodeAim } from '#domain/lab/fault.ts';
 import { checkSubject, describeSubjectProblem, hasWildcard, subjectMatches } from '#domain/subject/subject.ts';
 import type { Wrong } from '#platform/workspace/files/yaml/read-yaml-file.ts';
@@ -130,6 +130,11 @@ function checkSteps({ steps, publishers, consumers }: ExperimentFile): Wrong[] {
     }
     if (step.do === 'heal' && !set.has(step.id)) {
       wrong.push({ path: ['steps', i, 'id'], text: `No earlier step has the id ${step.id}` });
+    }
+    for (const [key, aim] of isMemberStep(step) ? Object.entries<unknown>(step) : []) {
+      const { fault } = aim as { fault?: string };
+      if (fault === undefined || set.has(fault)) continue;
+      wrong.push({ path: ['steps', i, key, 'fault'], text: `No earlier step has the id ${fault}` });
     }
     if (step.do === 'pause' && typeof step.for === 'object' && step.for.from > step.for.to) {
       wrong.push({ path: ['steps', i, 'for'], text: 'from must not be longer than to' });

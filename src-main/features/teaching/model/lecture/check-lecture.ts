@@ -66,7 +66,7 @@ function usedIn(value: unknown, at: PropertyKey[]): { name: string; at: Property
     const here = [...at, Array.isArray(value) ? Number(key) : key];
     if (typeof inner !== 'string') return usedIn(inner, here);
     if (NAMING.has(key)) return [{ name: inner, at: here }];
-    const meant = key === 'node' || key === 'to' ? meantNode(inner) : null;
+    const meant = key === 'node' || key === 'from' || key === 'to' ? meantNode(inner) : null;
     return meant?.by === 'value' ? [{ name: meant.value, at: here }] : [];
   });
 }

@@ -183,6 +183,15 @@ export const LessonAction = z.discriminatedUnion('do', [
    * lesson.
    */
   z.strictObject({ do: z.literal('node.wipe'), node }),
+  /** Adds a node. With `upTo`, only if the lab has fewer nodes, so that the action can be repeated. */
+  z.strictObject({ do: z.literal('node.add'), upTo: z.number().int().min(3).max(6).optional() }),
+  /**
+   * Changes the members, as `jetlab node` does. Refused if that would lose or thin out a stream that does not belong to
+   * the lesson. After the lesson the lab has as many nodes as before.
+   */
+  z.strictObject({ do: z.enum(['node.evacuate', 'node.remove', 'node.replace']), node }),
+  z.strictObject({ do: z.literal('replica.move'), stream, from: node, to: node.optional() }),
+  z.strictObject({ do: z.literal('leaders.balance') }),
   /** Starts every node that is down, and waits until all are ready. */
   z.strictObject({ do: z.literal('nodes.start') }),
   z.strictObject({ do: z.literal('leader.stepDown'), group: GroupRef, to: node.optional() }),

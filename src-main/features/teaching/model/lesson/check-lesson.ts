@@ -60,7 +60,7 @@ export function checkNames(value: unknown, path: PropertyKey[], file: Pick<Lesso
 function nameIn(key: string, text: string): string | null {
   if (key === 'stream' || key === 'bucket') return text;
   if (key === 'group' && text.startsWith('LAB_')) return text.split('/')[0] ?? null;
-  const meant = key === 'node' || key === 'to' ? meantNode(text) : null;
+  const meant = key === 'node' || key === 'from' || key === 'to' ? meantNode(text) : null;
   if (meant === null || !('group' in meant)) return null;
   return /^(?:stream|consumer)\/([^/]+)/.exec(meant.group)?.[1] ?? null;
 }

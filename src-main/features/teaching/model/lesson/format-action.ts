@@ -71,6 +71,18 @@ export function describeAction(action: LessonAction): string {
       return `Restart ${formatNode(action.node)}${formatServer(action.version)}`;
     case 'node.wipe':
       return `Wipe the storage of ${formatNode(action.node)}`;
+    case 'node.add':
+      return 'Add a node';
+    case 'node.evacuate':
+      return `Evacuate ${formatNode(action.node)}`;
+    case 'node.remove':
+      return `Remove ${formatNode(action.node)}`;
+    case 'node.replace':
+      return `Replace ${formatNode(action.node)}`;
+    case 'replica.move':
+      return `Move ${action.stream} from ${formatNode(action.from)}${action.to ? ` to ${formatNode(action.to)}` : ''}`;
+    case 'leaders.balance':
+      return 'Balance the leaders';
     case 'nodes.start':
       return 'Start every node that is down';
     case 'leader.stepDown':

@@ -17,7 +17,7 @@ export function formatGroup(ref: string): string {
 
 /** `leader of LAB_X` -> "the leader of LAB_X", `value victim` -> "the measured node victim". */
 export function formatNode(ref: string): string {
-  if (/^n\d$/.test(ref)) return ref;
+  if (/^n\d+$/.test(ref)) return ref;
   if (ref.startsWith('value ')) return `the node “${ref.slice('value '.length)}”`;
   if (ref.startsWith('follower')) return `a ${ref}`;
   return `the ${ref}`;

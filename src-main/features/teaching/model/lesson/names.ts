@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { isNodeName } from '#domain/lab/node-name.ts';
 
 /**
  * The name of a lesson's stream. Everything that a lesson creates has a name with LAB_, and all its subjects begin with
@@ -58,27 +59,32 @@ export const GroupRef = z
   .regex(/^(meta|LAB_[A-Z0-9_]{1,24}(\/[a-z][a-z0-9-]{0,31})?)$/, 'meta, a stream LAB_…, or LAB_…/consumer');
 
 const NODE =
-  /^(n[1-3]|meta leader|(?:leader|follower|other follower) of LAB_[A-Z0-9_]{1,24}(?:\/[a-z][a-z0-9-]{0,31})?|value [a-z][a-z0-9-]{0,31})$/;
+  /^(n[1-9]\d{0,3}|meta leader|newest node|(?:leader|follower|other follower) of LAB_[A-Z0-9_]{1,24}(?:\/[a-z][a-z0-9-]{0,31})?|value [a-z][a-z0-9-]{0,31})$/;
 
 /**
- * A node, by its name or its present role: `n2`, `meta leader`, `leader of LAB_ORDERS`, `follower of LAB_ORDERS` (the
+ * A node, by its name or its present role: `n2`, `meta leader`, `newest node`, `leader of LAB_ORDERS`, `follower of LAB_ORDERS` (the
  * first by name), `other follower of LAB_ORDERS` (the last by name), `value victim` (the measured node with this name).
  */
 export const NodeRef = z
   .string()
-  .regex(NODE, 'n1, n2, n3, meta leader, leader of LAB_…, follower of LAB_…, other follower of LAB_…, or value NAME');
+  .regex(
+    NODE,
+    'n1, n2, …, meta leader, newest node, leader of LAB_…, follower of LAB_…, other follower of LAB_…, or value NAME',
+  );
 export type NodeRef = z.infer<typeof NodeRef>;
 
 export type MeantNode =
   | { by: 'name'; node: string }
   | { by: 'meta-leader' }
+  | { by: 'newest' }
   | { by: 'leader' | 'follower' | 'other-follower'; group: string }
   | { by: 'value'; value: string };
 
 /** Splits a valid node reference into its parts. */
 export function meantNode(ref: NodeRef): MeantNode {
-  if (/^n[1-3]$/.test(ref)) return { by: 'name', node: ref };
+  if (isNodeName(ref)) return { by: 'name', node: ref };
   if (ref === 'meta leader') return { by: 'meta-leader' };
+  if (ref === 'newest node') return { by: 'newest' };
   if (ref.startsWith('value ')) return { by: 'value', value: ref.slice('value '.length) };
   const [role, group = ''] = ref.split(' of ');
   const by = role === 'leader' ? 'leader' : role === 'follower' ? 'follower' : 'other-follower';

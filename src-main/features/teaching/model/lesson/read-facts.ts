@@ -24,6 +24,7 @@ export function nodeMeant(ref: string, facts: Pick<Facts, 'lab' | 'groups' | 'va
   const meant = meantNode(ref);
   if (meant.by === 'name') return meant.node;
   if (meant.by === 'meta-leader') return facts.lab?.meta.leader ?? null;
+  if (meant.by === 'newest') return facts.lab?.nodes.at(-1)?.name ?? null;
   if (meant.by === 'value') {
     const value = facts.values.get(meant.value);
     return typeof value === 'string' ? value : null;
@@ -33,8 +34,7 @@ export function nodeMeant(ref: string, facts: Pick<Facts, 'lab' | 'groups' | 'va
   if (meant.by === 'leader') return group.leader;
   const followers = group.members
     .filter(({ node, role }) => node !== group.leader && role !== 'offline')
-    .map(({ node }) => node)
-    .toSorted();
+    .map(({ node }) => node);
   return (meant.by === 'follower' ? followers[0] : followers.at(-1)) ?? null;
 }
 

@@ -13,9 +13,16 @@ export class BorrowedLab {
   #own: LabState | null = null;
   #state: string | null = null;
   #isChanging = false;
+  #size: number;
 
   constructor(host: Host) {
     this.#host = host;
+    this.#size = valueNow(host, 'lab.snapshot').nodes.length;
+  }
+
+  /** How many nodes the lab had when the last scene began. */
+  get size(): number {
+    return this.#size;
   }
 
   /** Whether the lab is restarting because of this class, and not because a user stopped it. */
@@ -78,6 +85,7 @@ export class BorrowedLab {
       await work();
     } finally {
       this.#isChanging = false;
+      this.#size = valueNow(this.#host, 'lab.snapshot').nodes.length;
     }
   }
 }

@@ -117,7 +117,9 @@ export class LectureService {
       await requireFree(file, host);
       this.#stopLeftover();
       const { streams, buckets, mappings, design } = file.changes;
-      store.write('open-lecture', { lesson: file.id, title: file.title, streams, buckets, mappings, design, down: [] });
+      const lab = valueNow(host, 'lab.snapshot');
+      const changes = { streams, buckets, mappings, design, nodes: lab.nodes.length };
+      store.write('open-lecture', { lesson: file.id, title: file.title, ...changes, down: [] });
       this.#open = new OpenLecture({
         sources: { host, listening, byHand },
         file,

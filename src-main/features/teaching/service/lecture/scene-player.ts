@@ -77,7 +77,7 @@ export class ScenePlayer {
     const { state, nodes, lab, load } = beginOf(lecture, scene);
     const makes: LessonAction[] = [...lab, ...(load ? [{ do: 'load.start' as const, ...load }] : [])];
     await this.#workOff([
-      ...putBackSteps(lecture.changes, this.#context(this.#signal)),
+      ...putBackSteps({ ...lecture.changes, nodes: borrowed.size }, this.#context(this.#signal)),
       { text: formatLabState(state, nodes), run: () => borrowed.borrow({ state, nodes }) },
       ...makes.map((action) => ({ text: describeAction(action), run: () => this.#perform(action) })),
     ]);
@@ -119,7 +119,7 @@ export class ScenePlayer {
   async restore(signal: AbortSignal): Promise<void> {
     const { lecture, borrowed } = this.#parts;
     await this.#workOff([
-      ...putBackSteps(lecture.changes, this.#context(signal)),
+      ...putBackSteps({ ...lecture.changes, nodes: borrowed.size }, this.#context(signal)),
       { text: 'Give back your own lab', run: () => borrowed.giveBack() },
     ]);
   }

@@ -1,5 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Actor } from '#domain/lab/node.ts';
+import { withStandIns } from '#domain/member/stand-ins.ts';
 import type { PlaygroundState } from '#features/consumer/model/playground.ts';
 import type { Host } from '#features/contracts.ts';
 import type { LiveSourceState } from '#features/message/model/live.ts';
@@ -142,12 +143,15 @@ export class LessonService {
       const sources = this.#sources(actor);
       await requireFree(file, sources.host);
       const { streams, buckets, mappings, design } = file.changes;
-      store.open = { lesson: id, title: file.title, streams, buckets, mappings, design, down: [] };
+      const lab = valueNow(sources.host, 'lab.snapshot');
+      const nodes = lab.nodes.length;
+      store.open = { lesson: id, title: file.title, streams, buckets, mappings, design, nodes, down: [] };
       const profile = this.#learners.current;
       const record = this.#learners.records(profile.id).get(id) ?? null;
       this.#open = new OpenLesson({
         sources,
-        file,
+        file: withStandIns(file, lab),
+        nodes,
         profile,
         record:
           from === 'beginning' && record ? { ...record, step: null, answers: {}, values: {}, doneBy: {} } : record,

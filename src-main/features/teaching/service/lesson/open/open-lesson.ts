@@ -31,6 +31,8 @@ const MEASURE_MS = 4_000;
 export interface OpenLessonParts {
   sources: FactSources;
   file: LessonFile;
+  /** How many nodes the lab had before the lesson. */
+  nodes: number;
   profile: Profile;
   /** The learner's earlier progress; `null` to start from the beginning. */
   record: LearnerRecord | null;
@@ -205,7 +207,7 @@ export class OpenLesson {
 
   /** Restores the lab to its state before the lesson. */
   async #heal(signal: AbortSignal): Promise<void> {
-    const steps = putBackSteps(this.#state.file.changes, this.#context(signal));
+    const steps = putBackSteps({ ...this.#state.file.changes, nodes: this.#parts.nodes }, this.#context(signal));
     await this.#workOff(
       steps.map(({ text }) => text),
       steps.map(({ run }) => run),

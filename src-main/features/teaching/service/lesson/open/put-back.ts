@@ -3,8 +3,10 @@ import type { OpenLesson } from '#platform/workspace/learner-store.ts';
 import type { LessonContext } from '../perform/context.ts';
 import { mapSubjects } from '../perform/map-subjects.ts';
 import { removeDesign } from '../perform/on-design.ts';
+import { putMembersBack, untilIdle } from '../perform/on-members.ts';
 import { healCluster } from '../perform/on-nodes.ts';
 import { gone, removeStream, withoutUndo } from '../perform/on-streams.ts';
+import { valueNow } from '../require-free.ts';
 
 const BUCKET_MS = 20_000;
 
@@ -18,16 +20,17 @@ export interface PutBackStep {
  * created. You can repeat each step.
  */
 export function putBackSteps(
-  open: Pick<OpenLesson, 'streams' | 'buckets' | 'mappings' | 'design'>,
+  open: Pick<OpenLesson, 'streams' | 'buckets' | 'mappings' | 'design' | 'nodes'>,
   context: LessonContext,
 ): PutBackStep[] {
-  const { streams, buckets, mappings, design } = open;
+  const { streams, buckets, mappings, design, nodes } = open;
   return [
     {
       text: 'Clear faults, stop the load, start all nodes',
       run: async () => {
         await context.listeners.close();
         await context.ackOps.close();
+        await untilIdle(context);
         await healCluster(context);
       },
     },
@@ -39,7 +42,15 @@ export function putBackSteps(
       : [{ text: `Remove the mapping of ${mappings.join(', ')}`, run: () => mapSubjects(context.host, [], mappings) }]),
     ...streams.map((name) => ({ text: `Delete stream ${name}`, run: () => removeStream(name, context) })),
     ...buckets.map((bucket) => ({ text: `Delete bucket ${bucket}`, run: () => removeBucket(bucket, context) })),
+    ...(nodes === undefined || isAtSize(nodes, context)
+      ? []
+      : [{ text: `Go back to ${nodes} nodes`, run: () => putMembersBack(nodes, context) }]),
   ];
+}
+
+function isAtSize(nodes: number, { host }: LessonContext): boolean {
+  const isChanging = valueNow(host, 'member.operation')?.state === 'running';
+  return !isChanging && valueNow(host, 'lab.snapshot').nodes.length === nodes;
 }
 
 async function removeBucket(bucket: string, context: LessonContext): Promise<void> {

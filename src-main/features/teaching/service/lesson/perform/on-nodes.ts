@@ -142,7 +142,8 @@ async function nodeCommand(
   await context.host.call(name, { node: required(ref, context) });
 }
 
-function required(ref: string, { facts }: LessonContext): string {
+/** The node that a reference means now. @throws JetlabError `lesson-action` */
+export function required(ref: string, { facts }: LessonContext): string {
   const node = nodeMeant(ref, facts());
   if (node === null) throw teachingError('lesson-action', { action: ref, reason: 'no node has this role now' });
   return node;

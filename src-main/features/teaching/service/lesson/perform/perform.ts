@@ -2,6 +2,7 @@ import type { LessonAction } from '../../../model/lesson/action.ts';
 import { judge } from '../../../model/lesson/judge.ts';
 import type { LessonContext, Performer, Performers } from './context.ts';
 import { onDesign } from './on-design.ts';
+import { onMembers } from './on-members.ts';
 import { onMessages } from './on-messages.ts';
 import { onNodes } from './on-nodes.ts';
 import { onPrograms } from './on-programs.ts';
@@ -11,6 +12,7 @@ const PERFORMERS: Performers = {
   ...onStreams,
   ...onMessages,
   ...onNodes,
+  ...onMembers,
   ...onPrograms,
   ...onDesign,
   pause: ({ for: ms }, { waiter }) => waiter.pass(ms),

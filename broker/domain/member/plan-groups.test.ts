@@ -1,0 +1,57 @@
+import fc from 'fast-check';
+import { expect, test } from 'vitest';
+import { planBalance, planDeparture } from './plan-groups.ts';
+import { groupName, type Survey, type SurveyedGroup } from './survey.ts';
+
+const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];
+
+function surveyOf(streams: readonly string[][], connected: string[]): Survey {
+  const groups = streams.map((members, i): SurveyedGroup => {
+    const up = members.filter((node) => connected.includes(node));
+    return {
+      ...groupName(null, `S${i}`, null),
+      replicas: members.length,
+      isDurable: true,
+      tags: [],
+      leader: up.length > members.length / 2 ? (up[0] ?? null) : null,
+      members,
+      current: up.slice(1),
+      desired: null,
+      copies: new Map(up.map((node) => [node, null])),
+    };
+  });
+  const meta = { leader: null, members: NODES, current: [] };
+  return { connected, answering: connected, meta, groups: new Map(groups.map((group) => [group.id, group])) };
+}
+
+test('a removal asks exactly when an acked message can be on no other running node', () => {
+  fc.assert(
+    fc.property(fc.subarray(NODES.slice(1)), fc.subarray(NODES), (others, connected) => {
+      const members = ['n1', ...others];
+      const subsets = members.reduce<string[][]>((all, node) => all.flatMap((set) => [set, [...set, node]]), [[]]);
+      const majorities = subsets.filter((set) => set.length > members.length / 2);
+      const canLose = majorities.some((set) => !set.some((node) => node !== 'n1' && connected.includes(node)));
+
+      const [group] = planDeparture(surveyOf([members], connected), { node: 'n1', how: 'remove', takers: [] });
+
+      expect(['lost', 'at-risk'].includes(group?.outcome ?? '')).toBe(canLose);
+    }),
+  );
+});
+
+test('after balancing, no follower has two leaders fewer than the leader of its group', () => {
+  fc.assert(
+    fc.property(fc.array(fc.shuffledSubarray(NODES, { minLength: 1 }), { maxLength: 30, size: 'max' }), (streams) => {
+      const planned = new Map(
+        planBalance(surveyOf(streams, NODES)).map(({ stream, candidates }) => [stream, candidates[0]]),
+      );
+
+      const leaders = streams.map((members, i) => planned.get(`S${i}`) ?? members[0]);
+      const count = (node?: string): number => leaders.filter((leader) => leader === node).length;
+      streams.forEach((members, i) => {
+        expect(members).toContain(leaders[i]);
+        for (const node of members) expect(count(leaders[i]) - count(node)).toBeLessThan(2);
+      });
+    }),
+  );
+});

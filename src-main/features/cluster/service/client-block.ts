@@ -1,0 +1,43 @@
+import type { BrokerHost } from '#broker/index.ts';
+import type { AppLog } from '#platform/workspace/app-log.ts';
+
+/** Keeps applications away from the lab while Jetlab moves its streams. */
+export class ClientBlock {
+  readonly #host: () => BrokerHost | undefined;
+  readonly #log: AppLog;
+  readonly #before: (() => Promise<void>)[] = [];
+  #isOn = false;
+
+  /** @param host the broker host of the lab, if it is running */
+  constructor(host: () => BrokerHost | undefined, log: AppLog) {
+    this.#host = host;
+    this.#log = log;
+  }
+
+  /** Whether `during` is at work. */
+  get isOn(): boolean {
+    return this.#isOn;
+  }
+
+  /** Registers a step that ends Jetlab's own traffic, which passes no link, before the work of `during`. */
+  before(step: () => Promise<void>): void {
+    this.#before.push(step);
+  }
+
+  /** Disconnects all clients and refuses new ones until `work` has finished or failed, also if it restarts the lab. */
+  async during<T>(work: () => Promise<T>): Promise<T> {
+    this.#isOn = true;
+    try {
+      await this.#host()?.setClientsBlocked(true);
+      for (const step of this.#before) await step();
+      return await work();
+    } finally {
+      this.#isOn = false;
+      await this.#host()
+        ?.setClientsBlocked(false)
+        .catch((error: unknown) => {
+          this.#log.write('warn', 'Jetlab could not unblock the clients', { text: String(error) });
+        });
+    }
+  }
+}

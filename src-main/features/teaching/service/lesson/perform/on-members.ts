@@ -1,0 +1,57 @@
+import { restoreSize } from '#broker/member/index.ts';
+import { isJetlabError } from '#domain/errors.ts';
+import { describeHarm, formatChange } from '#domain/member/format.ts';
+import type { MemberChange } from '#domain/member/member-change.ts';
+import { teachingError } from '../../../model/errors.ts';
+import { valueNow } from '../require-free.ts';
+import type { LessonContext, Performers } from './context.ts';
+import { required } from './on-nodes.ts';
+
+/** How long a change that the learner has started may go on. */
+const CHANGE_MS = 120_000;
+
+/** Everything that a lesson can do to the members of the lab. */
+export const onMembers = {
+  'node.add': async ({ upTo = Infinity }, context) => {
+    await untilIdle(context);
+    if (valueNow(context.host, 'lab.snapshot').nodes.length < upTo) await change({ kind: 'add' }, context);
+  },
+  'node.evacuate': ({ node }, context) => change({ kind: 'evacuate', node: required(node, context) }, context),
+  'node.remove': ({ node }, context) => change({ kind: 'remove', node: required(node, context) }, context),
+  'node.replace': ({ node }, context) => change({ kind: 'replace', node: required(node, context) }, context),
+  'replica.move': ({ stream, from, to }, context) =>
+    change({ kind: 'move', stream, from: required(from, context), to: to && required(to, context) }, context),
+  'leaders.balance': (_, context) => change({ kind: 'balance' }, context),
+} satisfies Partial<Performers>;
+
+/**
+ * Gives the lab the number of nodes that it had before a lesson. A node that a stream of the user needs stays, and so
+ * does a lab that the user has resized.
+ */
+export async function putMembersBack(size: number, context: LessonContext): Promise<void> {
+  await untilIdle(context);
+  const lab = () => valueNow(context.host, 'lab.snapshot');
+  if (lab().changed === undefined) return;
+  const nodes = () => lab().nodes.map(({ name }) => name);
+  await restoreSize(size, { nodes, make: (wanted) => change(wanted, context) }).catch((error: unknown) => {
+    if (!isJetlabError(error, 'lesson-action')) throw error;
+  });
+}
+
+/** Waits for the end of a running change of the members. */
+export function untilIdle({ host, waiter }: LessonContext): Promise<void> {
+  const isIdle = (): boolean => valueNow(host, 'member.operation')?.state !== 'running';
+  return waiter.until('The end of the change of members', isIdle, CHANGE_MS);
+}
+
+async function change(wanted: MemberChange, { host, owns }: LessonContext): Promise<void> {
+  const plan = await host.call('member.preview', { change: wanted });
+  const harm = describeHarm(plan, [...owns.streams, ...owns.buckets.map((bucket) => `KV_${bucket}`)]);
+  if (harm !== null) {
+    throw teachingError('lesson-action', {
+      action: formatChange(wanted),
+      reason: `${harm}, and it does not belong to the lesson`,
+    });
+  }
+  await host.call('member.change', { change: wanted, ...(plan.confirm !== null && { confirm: plan.confirm }) });
+}
