@@ -61,18 +61,12 @@ steps:
     id: kill-all
     title: Kill all three
     text: |
-      Kill {{first}}, {{second}} and {{third}} with Kill −9. With the default `sync_interval`, messages acked in the last seconds are written, but
+      Kill n1, n2 and n3 with Kill −9. With the default `sync_interval`, messages acked in the last seconds are written, but
       usually not synced yet.
     point: stage
     until: { see: nodes.ready, is: 0 }
-    forMe:
-      - { do: node.kill, node: value first }
-      - { do: node.kill, node: value second }
-      - { do: node.kill, node: value third }
+    forMe: [{ do: node.kill, node: n1 }, { do: node.kill, node: n2 }, { do: node.kill, node: n3 }]
     measure:
-      - { name: first, label: The leader, see: leader, group: LAB_CRASH, at: begin }
-      - { name: second, label: A follower, see: node, node: follower of LAB_CRASH, at: begin }
-      - { name: third, label: The other follower, see: node, node: other follower of LAB_CRASH, at: begin }
       - { name: kill-at, label: Beginning of the kills, see: clock, at: begin }
       - { name: acked-before, label: Acked when all were down, see: load.acked }
   - kind: do

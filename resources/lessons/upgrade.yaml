@@ -49,19 +49,18 @@ steps:
     id: first
     title: Upgrade the first node
     text: |
-      Open the menu of {{first}}, choose **Another nats-server** and take **Default**. In a terminal: `jetlab use default NODE`.
+      Open the menu of n1, choose **Another nats-server for n1** and take **Default**. In a terminal: `jetlab use default n1`.
     point: stage
     until:
       all:
         - { see: nodes.version, version: '2.10', is: 2 }
         - { see: nodes.ready, is: 3 }
         - { see: replicas.whole, stream: LAB_UPGRADE, is: 3 }
-    forMe: [{ do: node.restart, node: value first, version: default }]
+    forMe: [{ do: node.restart, node: n1, version: default }]
     figures:
       - { label: Nodes with 2.10, see: nodes.version, version: '2.10' }
       - { label: Longest gap, see: load.gap }
     measure:
-      - { name: first, label: The first node, see: node, node: follower of LAB_UPGRADE, at: begin }
       - { name: halfway, label: Nodes with 2.10 after the first upgrade, see: nodes.version, version: '2.10' }
   - kind: predict
     id: guess-new
@@ -84,7 +83,7 @@ steps:
     id: rest
     title: Upgrade the others
     text: |
-      Upgrade the other two in the same way, each when the one before is ready. **Settings > Local cluster > nats-server** does all nodes
+      Upgrade n2 and n3 in the same way, each when the one before is ready. **Settings > Local cluster > nats-server** does all nodes
       in this order.
     point: stage
     until:

@@ -18,6 +18,7 @@ test.each(shipped)('%s is a valid lecture, with a question for nearly every scen
 test.each([
   ['when-a-broker-dies', 45],
   ['broker-dies-in-ten', 10],
+  ['gone-in-ten', 10],
   ['delivery-guarantees', 45],
   ['delivery-in-ten', 10],
 ])('%s is planned for %i minutes', (id, planned) => {

@@ -39,6 +39,11 @@ export const onNodes = {
   'leader.stepDown': async ({ group, to }, context) => {
     const preferred = to === undefined ? null : required(to, context);
     const id = group === 'meta' ? 'meta' : group.includes('/') ? `consumer/${group}` : `stream/${group}`;
+    if (
+      preferred !== null &&
+      preferred === nodeMeant(group === 'meta' ? 'meta leader' : `leader of ${group}`, context.facts())
+    )
+      return;
     await context.host.call('raft.stepDown', { group: id, ...(preferred === null ? {} : { preferred }) });
   },
   isolate: async ({ node: ref, clients }, context) => {

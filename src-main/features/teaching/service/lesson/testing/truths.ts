@@ -29,6 +29,8 @@ export const TRUTHS: Record<string, Record<string, Bound>> = {
   'cut-in-two': { majority: true, missing: 0 },
   'one-two-three': { 'r2-acks': 0, 'r3-acks': 1, 'r1-acks': 0, 'r1-kept': 10 },
   'wipe-a-replica': { before: 300, meanwhile: 20, behind: 0, whole: 3, after: 320 },
+  'gone-for-good': { 'meta-members': 4, 'on-spare': 0, waiting: 2, whole: 3, before: 50, after: 0, missing: 0 },
+  maintenance: { 'on-spare': 0, left: 0, kept: 50, returned: 0, 'moved-back': true, missing: 0 },
   'rolling-restart': { restarted: 3, missing: 0, failed: 0 },
   upgrade: { halfway: 2, left: 0, missing: 0, failed: 0 },
   'crash-is-not-power-loss': { missing: 0 },
@@ -72,6 +74,7 @@ export const TIMES: Record<string, Record<string, Bound>> = {
   'rolling-restart': { gap: { from: 0, to: 12_000 } },
   upgrade: { gap: { from: 0, to: 12_000 } },
   'crash-is-not-power-loss': { gap: { from: 1_000, to: 45_000 } },
+  maintenance: { 'move-gap': HANDED_OVER_MS, 'restart-gap': HANDED_OVER_MS },
   'two-regions': { gap: HANDED_OVER_MS },
   'kill-versus-stop': { 'kill-gap': CRASH_GAP_MS, 'stop-gap': HANDED_OVER_MS },
 };
