@@ -62,6 +62,11 @@ export const Question = z.object({
     .array(z.object({ from: z.number(), to: z.number() }))
     .max(10_000)
     .optional(),
+  /**
+   * Whether callers make the work, and `failedCalls` has all their failures. A killed publisher must then send every
+   * other message after its restart.
+   */
+  hasCallers: z.boolean().optional(),
   /** From when on the traffic shows how the programs usually behave. By default 5 s before the period. */
   since: z.number().optional(),
 });

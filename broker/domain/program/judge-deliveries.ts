@@ -120,18 +120,18 @@ function formatMissed({ name, ackPolicy, maxDeliver }: ConsumerReading): string 
 
 /**
  * Finds messages that were handled out of order. Checks only redeliveries, because a consumer makes all first
- * deliveries in order.
+ * deliveries in order. A message counts in the period in which its first delivery failed.
  */
 function judgeOrder(own: Deliveries[], { from, to }: Evidence, tally: Tally): void {
   const acks = own.flatMap((deliveries) => {
     const ack = deliveries.find(({ reply }) => reply === 'ack');
-    return ack === undefined ? [] : [{ ack, firstAt: deliveries[0].at }];
+    return ack === undefined ? [] : [{ ack, failedAt: deliveries[0].repliedAt ?? deliveries[0].at }];
   });
   const newest = new Map<string, number>();
-  for (const { ack, firstAt } of acks.toSorted((a, b) => (a.ack.repliedAt ?? 0) - (b.ack.repliedAt ?? 0))) {
+  for (const { ack, failedAt } of acks.toSorted((a, b) => (a.ack.repliedAt ?? 0) - (b.ack.repliedAt ?? 0))) {
     const before = newest.get(ack.subject) ?? 0;
     newest.set(ack.subject, Math.max(before, ack.sequence));
-    if (before < ack.sequence || ack.attempt === 1 || firstAt < from || firstAt > to) continue;
+    if (before < ack.sequence || ack.attempt === 1 || failedAt < from || failedAt > to) continue;
     tally.add(
       'redelivery-overtaken',
       ack,

@@ -1,7 +1,7 @@
 import type { Books } from './books.ts';
 import { isInPeriod, type Evidence } from './evidence.ts';
 import { addLost, contentOf } from './judge-work.ts';
-import { isSettled, wasFine, type Sent } from './ledger.ts';
+import { isSettled, shapeOf, wasFine, type Sent } from './ledger.ts';
 import { between, redeliveriesOf, type Message } from './messages.ts';
 import type { Tally } from './tally.ts';
 
@@ -14,6 +14,18 @@ export function judgeIds(messages: readonly Message[], { results }: Books, evide
   const inputOf = (attempt: Sent) => {
     const tie = results.get(attempt)?.tie;
     return tie?.by === 'content' ? tie.input[0].gist : null;
+  };
+  /** Whether another delivery of the input decides about this result: one that stored it, or a later one. */
+  const isSuperseded = (attempt: Sent) => {
+    const { entry, tie } = results.get(attempt) ?? {};
+    return (entry?.ties ?? []).some(
+      (other) =>
+        other.delivery !== tie?.delivery &&
+        (other.message.copies.has(other.attempt) ||
+          (other.attempt.at > attempt.at && other.attempt.id !== attempt.id)) &&
+        shapeOf(other.attempt.subject) === shapeOf(attempt.subject) &&
+        contentOf(other.attempt) === contentOf(attempt),
+    );
   };
   let count = 0;
   for (const { attempts, stream } of messages) {
@@ -34,7 +46,7 @@ export function judgeIds(messages: readonly Message[], { results }: Books, evide
       inputs.add(input);
       if (!isNew || !isInPeriod(attempt.at, evidence)) continue;
       const dropped = tries.find(({ answer }) => answer === 'duplicate');
-      if (tries.some(({ answer }) => answer === 'stored')) continue;
+      if (tries.some(({ answer }) => answer === 'stored') || isSuperseded(attempt)) continue;
       if (dropped === undefined) {
         // The message with this id counts as acked, so nothing else notices that this result never arrived.
         const entry = input === null ? undefined : results.get(attempt)?.entry;

@@ -3,8 +3,8 @@ import { formatLength } from '#domain/text/elapsed.ts';
 import type { Books } from './books.ts';
 import { isInPeriod, killAfter, type Evidence, type StoredEntry, type StreamReading } from './evidence.ts';
 import { addLost, isReplaced } from './judge-work.ts';
-import { isKeyWrite, isSettled, type Sent, type Taken } from './ledger.ts';
-import { storedIn, type Message } from './messages.ts';
+import { isKeyWrite, isSettled, shapeOf, wasFine, type Sent, type Taken } from './ledger.ts';
+import { calledPublishersOf, storedIn, type Message } from './messages.ts';
 import type { Tally } from './tally.ts';
 
 /** The longest time that a message published without a reply subject takes to reach its stream. */
@@ -27,12 +27,13 @@ export function judgePublishes(
   const taken = evidence.ledger.taken.filter((taken) => taken.hasArrived && evidence.programs.includes(taken.program));
   const messages = all.filter(({ first }) => isInPeriod(first.at, evidence));
   const gone = judgeGone(all, stored, evidence, tally);
+  const called = calledPublishersOf(evidence);
   for (const message of messages) {
     if (gone.has(message)) continue;
     if (message.sequences.length > 1 && !evidence.counted.has(message)) judgeCopies(message, tally);
     judgeBackoff(message, tally);
     if (!message.attempts.some(isSettled))
-      judgeUnsettled(message, { ...evidence, taken, isWhole: whole.has(message.stream) }, tally);
+      judgeUnsettled(message, { ...evidence, taken, called, isWhole: whole.has(message.stream) }, tally);
   }
   judgeOrder(messages, tally);
 }
@@ -108,7 +109,8 @@ function judgeCopies({ first, attempts, stream, sequences, repeatedFor }: Messag
       ? (['retry-with-new-id', 'with another Nats-Msg-Id'] as const)
       : (['retry-too-late', `when ${stream} had forgotten its id`] as const);
   const after = formatLength((attempts.at(-1)?.at ?? 0) - first.at);
-  const did = `It had no ack, and sent the message again after ${after}, ${how}. ${copies}`;
+  const cause = wasFine(first) ? 'A later publish failed, and it' : 'It had no ack, and';
+  const did = `${cause} sent the message again after ${after}, ${how}. ${copies}`;
   tally.add(kind, { ...first, stream, sequence: sequences[0] ?? null }, did);
 }
 
@@ -133,7 +135,7 @@ function judgeBackoff({ first, attempts }: Message, tally: Tally): void {
 /** Judges a message for which the program has no ack. */
 function judgeUnsettled(
   message: Message,
-  e: Evidence & { books: Books; taken: Taken[]; isWhole: boolean },
+  e: Evidence & { books: Books; taken: Taken[]; called: ReadonlySet<string>; isWhole: boolean },
   tally: Tally,
 ): void {
   const last = message.attempts.at(-1) ?? message.first;
@@ -147,9 +149,15 @@ function judgeUnsettled(
   const killedAt = killAfter(last.at, e);
   const wasKilled = killedAt !== null && killedAt - last.at < e.patienceMs;
   // A publisher that is killed cannot send its message again, which is no mistake. For a worker it is one if its input
-  // is finished.
-  if (wasKilled && (isStored || result === undefined)) return;
-  if (e.failedCalls?.some((call) => isInPeriod(last.at, call)) && result === undefined) return;
+  // is finished, and for a service if its caller has had a success.
+  const isOwed = wasKilled && result === undefined && e.called.has(last.program);
+  if (wasKilled && !isOwed && (isStored || result === undefined)) return;
+  // A kill fails whichever call is running, and a retry can fall into that one by chance.
+  const calledAt = isOwed ? message.first.at : last.at;
+  if (e.failedCalls?.some((call) => isInPeriod(calledAt, call)) && result === undefined) return;
+  if (isOwed && mayBeSentAgain(message, killedAt, e))
+    return tally.cannotTell('whether it was sent again: after the crash, another payload repeats an id of it');
+  if (isOwed && isStored) return;
   const waited = e.now - (last.reply === null ? last.at : Math.max(last.at, e.to));
   if (waited < (last.reply === null ? IN_TRANSIT_MS : e.patienceMs)) return void tally.open++;
   const isUnclear = message.isOneOfEquals && last.reply !== null && work === undefined && !isKeyWrite(last);
@@ -165,10 +173,18 @@ function judgeUnsettled(
   }
   if (work && (wasKilled || work.entry.last !== work.tie.delivery))
     return addLost(work.entry, `on ${last.subject}`, wasKilled && work.entry.last === work.tie.delivery, tally);
+  if (isOwed) {
+    const did = `It was killed before this message was stored, and no call failed then. It did not send it again within ${formatLength(e.now - killedAt)}. Jetlab cannot count what it had not begun to publish.`;
+    return tally.add('not-sent-after-crash', last, did);
+  }
   if (!work && (wasKilled || e.taken.some((taken) => isDoneAgain(taken, message.first, e.taken)))) {
     return tally.cannotTell('whether it was replaced: the program was working on a message that it got again');
   }
-  const end = `It did not send it again within ${formatLength(e.now - last.at)}.`;
+  const input = work?.entry.last;
+  const finished = input?.reply
+    ? ` It answered its input, ${input.stream} #${input.sequence}, with ${input.reply}.`
+    : '';
+  const end = `It did not send it again within ${formatLength(e.now - last.at)}.${finished}`;
   if (last.reply === null) {
     tally.add('no-ack-asked', last, `It published without asking for an ack. The message is not in ${message.stream}.`);
   } else if (last.answer === 'refused') {
@@ -193,6 +209,19 @@ function isDoneAgain(delivery: Taken, { at }: Sent, taken: readonly Taken[]): bo
   return taken.some(
     (later) => later.at > at && later.stream === delivery.stream && later.sequence === delivery.sequence,
   );
+}
+
+/** Whether a publish after the kill, on the same kind of subject, has a word that until then only this message had. */
+function mayBeSentAgain({ first, attempts }: Message, killedAt: number, { ledger }: Evidence): boolean {
+  const own = new Set(first.marks?.filter((mark) => mark > 0));
+  for (const sent of ledger.sent) {
+    if (sent.program !== first.program || attempts.includes(sent)) continue;
+    const shared = sent.marks?.filter((mark) => own.has(mark)) ?? [];
+    if (shared.length === 0 || shapeOf(sent.subject) !== shapeOf(first.subject)) continue;
+    if (sent.at > killedAt) return true;
+    for (const mark of shared) own.delete(mark);
+  }
+  return false;
 }
 
 /** Whether the program has written the same key since, and got an answer. The later write decides the key's value. */

@@ -1,9 +1,9 @@
 import type { Book, Books, Entry, Output } from './books.ts';
 import { isInPeriod, killAfter, type Evidence } from './evidence.ts';
-import { isKeyWrite, isSettled, wasFine, type Sent } from './ledger.ts';
+import { isKeyWrite, isSettled, shapeOf, wasFine, type Sent } from './ledger.ts';
 import type { Message } from './messages.ts';
 import type { Tally } from './tally.ts';
-import { shapeOf, type Tie } from './ties.ts';
+import type { Tie } from './ties.ts';
 
 const UNTIED = 'which results are theirs: the program handles several at once, and its results repeat no id of theirs';
 

@@ -99,6 +99,11 @@ export function wasFine(sent: Sent): boolean {
   return sent.reply === null || (isSettled(sent) && (sent.answeredAt ?? 0) - sent.at < TIMELY_MS);
 }
 
+/** A subject without the tokens that look like ids: `invoices.*.paid` for `invoices.4711.paid`. */
+export function shapeOf(subject: string): string {
+  return subject.replaceAll(/[^.]+/g, (token) => (/\d/.test(token) || token.length >= 16 ? '*' : token));
+}
+
 /** Whether the message is a write of a key in a bucket. */
 export function isKeyWrite({ subject }: Pick<Observed, 'subject'>): boolean {
   return subject.startsWith('$KV.');

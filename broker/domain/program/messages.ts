@@ -1,6 +1,6 @@
 import { subjectMatches } from '#domain/subject/subject.ts';
 import type { Evidence, StoredEntry, StreamReading } from './evidence.ts';
-import { isKeyWrite, isSettled, TIMELY_MS, wasFine, type Sent, type Taken } from './ledger.ts';
+import { isKeyWrite, isSettled, shapeOf, TIMELY_MS, wasFine, type Sent, type Taken } from './ledger.ts';
 
 /** A publish that differs from an earlier one only in its time stamps can be a retry of it for this long. */
 const STAMPED_RETRY_MS = 30_000;
@@ -29,13 +29,15 @@ export interface Message {
  * message if they have the same id, or the same subject and payload apart from time stamps. The second rule does not
  * apply to content that the program also repeats after a successful publish, because those repeats are intended.
  */
-export function messagesOf({ ledger, streams, programs, starts = [] }: Evidence): Message[] {
+export function messagesOf(evidence: Evidence): Message[] {
+  const { ledger, streams, programs, starts = [] } = evidence;
   const sent = ledger.sent.filter(({ program }) => programs.includes(program));
   const again = redeliveriesOf(ledger.taken, programs);
   const streamOf = streamFinder(sent, streams);
   const forStreams = sent.filter((sent) => sent.answer !== 'service' && streamOf(sent) !== null);
   const keyOf = (hash: 'print' | 'gist') => (attempt: Sent) =>
     `${attempt.program} ${hash} ${starts.findLastIndex((at) => at < attempt.at)} ${attempt.subject} ${attempt[hash]}`;
+  const called = calledPublishersOf(evidence);
   const [contentOf, gistOf] = [keyOf('print'), keyOf('gist')];
   const equals = new Set(repeatsIn(forStreams, again, contentOf).map(contentOf));
   const stamped = forStreams.filter((attempt) => attempt.gist !== null && attempt.gist !== attempt.print);
@@ -67,9 +69,21 @@ export function messagesOf({ ledger, streams, programs, starts = [] }: Evidence)
       message.repeatedFor ??= between(again, settled, attempt);
     message.attempts.push(attempt);
     for (const key of keys) known.set(key, message);
+    const restart = called.has(attempt.program) && !isEqual ? starts.find((at) => at > attempt.at) : undefined;
+    if (restart === undefined || isSettled(attempt) || attempt.reply === null) continue;
+    // The next run owes this message, so an equal one is its retry there too.
+    const owed = { ...attempt, at: restart + 1 };
+    known.set(contentOf(owed), message);
+    if (isStamped.has(attempt)) known.set(gistOf(owed), message);
   }
   assignSequences(messages, ledger.sent, storedIn(streams, ledger.taken));
   return messages;
+}
+
+/** The programs that get their work from callers and from no consumer. Only they themselves can keep it over a crash. */
+export function calledPublishersOf({ hasCallers, programs, ledger }: Evidence): Set<string> {
+  const workers = new Set(ledger.taken.flatMap(({ program, reply }) => (reply === null ? [] : program)));
+  return new Set(hasCallers ? programs.filter((program) => !workers.has(program)) : []);
 }
 
 /** The redeliveries that reached these programs. */
@@ -108,22 +122,36 @@ function streamFinder(sent: readonly Sent[], streams: readonly StreamReading[]):
 
 /**
  * Returns the publishes that repeat a content on purpose: the earlier publish had succeeded, and no redelivery came in
- * between.
+ * between. A batch that starts again after a failure is no such repeat, unless the program also repeats without one.
  */
 function repeatsIn(sent: readonly Sent[], again: readonly Taken[], contentOf: (sent: Sent) => string): Sent[] {
   const before = new Map<string, Sent>();
-  const repeats = new Map<string, Sent>();
+  const repeats: [earlier: Sent, later: Sent][] = [];
+  const next = new Map<Sent, Sent>();
   for (const attempt of sent) {
     const content = contentOf(attempt);
     const earlier = before.get(content);
     before.set(content, attempt);
-    if (earlier === undefined || repeats.has(content) || (attempt.id !== null && attempt.id === earlier.id)) continue;
+    if (earlier === undefined) continue;
+    next.set(earlier, attempt);
+    if (attempt.id !== null && attempt.id === earlier.id) continue;
     // A repeated put to a KV key counts as a new message and not as a retry, because putting the same value again
     // changes nothing.
     if (isKeyWrite(attempt) || (wasFine(earlier) && between(again, earlier, attempt) === null))
-      repeats.set(content, attempt);
+      repeats.push([earlier, attempt]);
   }
-  return [...repeats.values()];
+  const kindOf = ({ program, subject }: Sent) => `${program} ${shapeOf(subject)}`;
+  const retried = Map.groupBy(
+    [...next].filter(([attempt]) => !wasFine(attempt) && !isKeyWrite(attempt)),
+    ([attempt]) => kindOf(attempt),
+  );
+  return [...Map.groupBy(repeats, ([, later]) => kindOf(later))].flatMap(([kind, own]) => {
+    const followsFailure = ([earlier, later]: [Sent, Sent]) =>
+      retried
+        .get(kind)
+        ?.some(([failed, retry]) => earlier.at < failed.at && failed.at < later.at && later.at < retry.at);
+    return own.every(followsFailure) ? [] : own.map(([, later]) => later);
+  });
 }
 
 /** Finds the redelivery between two identical publishes that may have caused the second one. */

@@ -21,10 +21,11 @@ export interface Situation {
   title: string;
   /**
    * What the program must do for the situation to apply: publish to a stream (`publishes`), wait for the stream's acks
-   * (`waits`), receive messages (`takes`), ack them (`acks`), either wait for acks or send them (`any-ack`), use a
-   * stream in any way (`stream`), only answer requests or watch (`serves`), or keep renewing a key (`lease`).
+   * (`waits`), receive messages (`takes`), ack them (`acks`), either wait for acks or send them (`any-ack`), have
+   * work that must outlast its process (`work`), use a stream in any way (`stream`), only answer requests or watch
+   * (`serves`), or keep renewing a key (`lease`).
    */
-  needs: 'anything' | 'stream' | 'serves' | 'lease' | 'publishes' | 'waits' | 'takes' | 'acks' | 'any-ack';
+  needs: 'anything' | 'stream' | 'serves' | 'lease' | 'publishes' | 'waits' | 'takes' | 'acks' | 'any-ack' | 'work';
   /** Whether the situation is in the short list that `jetlab try` runs by default. */
   isShort?: true;
   faults(aim: SituationAim): FaultRecipe[];
@@ -114,7 +115,7 @@ export const SITUATIONS = {
   },
   crash: {
     title: 'The program is killed in the middle of its work',
-    needs: 'acks',
+    needs: 'work',
     isShort: true,
     lasts: 'over',
     process: 'killed',

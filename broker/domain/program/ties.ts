@@ -1,6 +1,6 @@
 import { killAfter, type Evidence } from './evidence.ts';
 import type { Deliveries } from './judge-deliveries.ts';
-import { wasFine, type Sent, type Taken } from './ledger.ts';
+import { shapeOf, wasFine, type Sent, type Taken } from './ledger.ts';
 import type { Message } from './messages.ts';
 
 /** Limits the work of tying by order. A busy program with many inputs in its hands is then left without results. */
@@ -54,11 +54,6 @@ export function tiesOf(inputs: readonly Deliveries[], messages: readonly Message
       evidence,
     );
   });
-}
-
-/** A subject without the tokens that look like ids: `invoices.*.paid` for `invoices.4711.paid`. */
-export function shapeOf(subject: string): string {
-  return subject.replaceAll(/[^.]+/g, (token) => (/\d/.test(token) || token.length >= 16 ? '*' : token));
 }
 
 /** Returns a function that finds the input whose own long words a publish repeats. */

@@ -20,6 +20,7 @@ export type Harm = z.infer<typeof Harm>;
 /** Each kind of mistake of a program, with the harm that it leads to. */
 export const HARM_OF = {
   'not-sent-again': 'lost',
+  'not-sent-after-crash': 'lost',
   'refusal-ignored': 'lost',
   'no-ack-asked': 'lost',
   'gone-after-ack': 'lost',

@@ -32,6 +32,12 @@ export const program = {
     input: Question.pick({ programs: true, from: true, to: true, since: true }),
     output: z.array(DoneInput),
   }),
+  /** The subjects of all subscriptions of a program, as the servers list them. */
+  'program.subscriptions': command({
+    effect: 'read',
+    input: z.object({ program: z.string() }),
+    output: z.array(z.string()),
+  }),
   /** What a program has answered to each delivery since a time. */
   'program.answers': command({
     effect: 'read',

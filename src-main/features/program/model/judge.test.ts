@@ -64,6 +64,32 @@ test('does not take equal messages for retries, and says what it cannot tell of 
   expect(verdict.unknown).toEqual([expect.stringContaining('equal messages without a Nats-Msg-Id')]);
 });
 
+test('counts the copies of a batch that starts again with new ids, and calls no refused attempt lost', () => {
+  const refused = { answer: 'refused', reason: 'no responders', answeredAt: 3_002 } as const;
+  const publishes = [
+    sent(1_000, 1, 1, { id: 'a' }),
+    sent(1_100, 2, null, { id: 'b' }),
+    sent(3_000, 1, null, { id: 'c', ...refused }),
+    sent(4_000, 1, 2, { id: 'd' }),
+    sent(4_100, 2, 3, { id: 'e' }),
+  ];
+
+  const verdict = judge(
+    evidence(publishes, [entry(1, 1, { id: 'a' }), entry(2, 1, { id: 'd' }), entry(3, 2, { id: 'e' })]),
+  );
+
+  expect(verdict).toMatchObject({ published: 2, lost: 0, storedTwice: 1, unknown: [] });
+});
+
+test('takes equal readings around a retry for new messages, if the program also repeats without a failure', () => {
+  const prints = [1, 1, 2, 3, 2, 3];
+  const sequences = [1, 2, 3, null, 4, 5];
+  const publishes = prints.map((print, i) => sent(1_000 * (i + 1), print, sequences[i] ?? null));
+  const entries = [1, 1, 2, 2, 3].map((print, i) => entry(i + 1, print));
+
+  expect(judge(evidence(publishes, entries))).toMatchObject({ published: 5, lost: 0, storedTwice: 0 });
+});
+
 test('calls nothing lost that a work queue may have had and given away', () => {
   const verdict = judge(evidence([sent(1_000, 1, 1), sent(2_000, 2, null), sent(3_000, 3, 3)], [], { last: 3 }));
 
@@ -105,6 +131,58 @@ test('takes a refused create of a key for an answer, and the same value again fo
 
 test('does not blame a killed publisher for what was on its way', () => {
   expect(judge(evidence([sent(9_000, 1, null)], [], { killedAt: 9_050 }))).toMatchObject({ lost: 0, open: 0 });
+});
+
+test('holds a killed service to each message whose call has not failed', () => {
+  const lostWith = (failedCalls: { from: number; to: number }[]) =>
+    judge(evidence([sent(9_000, 1, null)], [], { killedAt: 9_500, hasCallers: true, failedCalls })).lost;
+
+  expect(lostWith([{ from: 8_990, to: 9_510 }])).toBe(0);
+  expect(lostWith([{ from: 9_490, to: 9_510 }])).toBe(1);
+});
+
+test('does not call a message lost whose order id comes again after the crash, in another envelope', () => {
+  const publishes = [sent(9_000, 1, null, { marks: [4711] }), sent(11_000, 2, 1, { marks: [4711] })];
+
+  const verdict = judge(evidence(publishes, [entry(1, 2)], { killedAt: 9_500, starts: [9_600], hasCallers: true }));
+
+  expect(verdict).toMatchObject({ lost: 0, unknown: [expect.stringContaining('after the crash')] });
+});
+
+test('does not call a result lost that had a used id, and was stored when its input came again', () => {
+  const input = (at: number, sequence: number, attempt: number): Taken => ({
+    ...heard,
+    at,
+    subject: 'carts.new',
+    print: sequence,
+    gist: sequence,
+    marks: [sequence],
+    stream: 'CARTS',
+    consumer: 'worker',
+    sequence,
+    attempt,
+    ackSubject: `ack.${at}`,
+    hasArrived: true,
+    reply: 'ack',
+    repliedAt: at + 100,
+    nakDelayMs: null,
+  });
+  const publishes = [
+    sent(1_010, 1, 1, { id: 'a', gist: 1, marks: [1] }),
+    sent(2_010, 2, 1, { id: 'a', gist: 2, marks: [2], answer: 'duplicate' }),
+    sent(4_010, 2, 2, { id: 'b', gist: 2, marks: [2] }),
+  ];
+  const taken = [input(1_000, 1, 1), input(2_000, 2, 1), input(4_000, 2, 2)];
+  const entries = [entry(1, 1, { id: 'a' }), entry(2, 2, { id: 'b' })];
+  const lostAfter = (count: number) =>
+    judge(
+      evidence(publishes.slice(0, count), entries.slice(0, count - 1), {
+        taken: taken.slice(0, count),
+        starts: [3_000],
+      }),
+    ).lost;
+
+  expect([lostAfter(2), lostAfter(3)]).toEqual([1, 0]);
 });
 
 test('says that it has not heard all of the time', () => {

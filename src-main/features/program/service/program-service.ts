@@ -7,6 +7,7 @@ import type { WatchedProgram } from '#domain/program/program.ts';
 import type { ProgramVerdict } from '#domain/program/verdict.ts';
 import type { LabRun } from '#features/cluster/service/lab-run.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
+import { clientsOf } from '#features/target/service/clients.ts';
 import type { ProgramRecorder } from '#features/timeline/service/record-programs.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { serve, type Served } from '#platform/rpc/serve.ts';
@@ -37,6 +38,7 @@ export class ProgramService implements Disposable {
       'program.audit': ({ periods }) => audit(lab.run, periods),
       'program.inputs': async (question) =>
         doneInputsOf({ ...question, ledger: await lab.run.host.programs.ledger(question.since ?? question.from) }),
+      'program.subscriptions': ({ program: name }) => subscriptionsOf(lab, name),
       'program.answers': async ({ program: name, from }) => answersOf(await lab.run.host.programs.ledger(from), name),
       'program.redeliver': async (question) => {
         const { host, account } = lab.run;
@@ -82,6 +84,17 @@ export class ProgramService implements Disposable {
       stop();
     }
   }
+}
+
+async function subscriptionsOf(lab: LabService, name: string): Promise<string[]> {
+  const programs = (await lab.run.host.programs.list()).filter(({ nodes }) => nodes.length > 0);
+  const nodes = new Set(programs.find((item) => item.name === name)?.nodes);
+  const clients = (await Promise.all([...nodes].map((node) => clientsOf(lab, node)))).flat();
+  // Connections without a name are told apart by their language, which this list lacks.
+  const unnamed = programs.filter((item) => item.name.startsWith('unnamed '));
+  const isUnnamed = unnamed.length === 1 && unnamed[0]?.name === name;
+  const own = clients.filter((client) => client.type === 'nats' && client.name === (isUnnamed ? null : name));
+  return [...new Set(own.flatMap((client) => client.subscriptions_list_detail.map(({ subject }) => subject)))];
 }
 
 async function verdictOf(run: LabRun, question: Question): Promise<ProgramVerdict> {

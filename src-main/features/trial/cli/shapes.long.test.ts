@@ -1,10 +1,13 @@
+import { spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
-import { CliLab } from '#cli/testing/run-cli.ts';
+import { until } from '#broker/testing/index.ts';
+import { ASKED, CliLab } from '#cli/testing/run-cli.ts';
 import { shellWord } from '#domain/text/shell-word.ts';
+import type { ConsumerSummary } from '#features/consumer/model/consumer.ts';
 import { linkProject } from '#platform/workspace/project-folder.ts';
-import { accusations, programsLab, tryProgram } from './testing/programs.ts';
+import { accusations, commandOf, programsLab, tryProgram } from './testing/programs.ts';
 
 let lab: CliLab;
 beforeAll(async () => void (lab = await programsLab()));
@@ -105,6 +108,50 @@ test('drives an HTTP service, and counts a failure as lost only if its caller mi
 });
 
 test.each([
+  { shape: 'http', flaw: 'none', accused: [] },
+  { shape: 'outbox', flaw: 'none', accused: [] },
+  { shape: 'outbox', flaw: 'marks-first', accused: ['crash: not-sent-after-crash'] },
+  { shape: 'outbox', flaw: 'new-id', accused: ['crash: retry-with-new-id'] },
+])('kills a driven $shape with the flaw $flaw', async ({ shape, flaw, accused }) => {
+  const address = join(lab.workspace, `${shape}-${flaw}`);
+  const call = nodeLine(
+    "fetch(fs.readFileSync(process.argv[1]) + '/' + process.env.JETLAB_ID).then(({ ok }) => process.exit(ok ? 0 : 1))",
+    address,
+  );
+
+  const report = await tryProgram(lab, '--only', 'crash', '--drive', call, ...shaped(shape, address, flaw));
+
+  expect({ code: report.code, accused: accusations(report) }, JSON.stringify(report)).toEqual({
+    code: accused.length > 0 ? 10 : 0,
+    accused,
+  });
+});
+
+test('says that the crash of a publisher without callers is not proved', async () => {
+  const report = await tryProgram(lab, '--only', 'publish-lost,crash', '--', ...commandOf('careful-publisher.ts'));
+
+  expect(report).toMatchObject({ code: 0, notProved: ['What it does in crash.'] });
+});
+
+test.each(['pulling', 'pushed'])('feeds the idle worker %s, which ran before the trial', async (shape) => {
+  const [, node = '', ...words] = shaped(shape);
+  const child = spawn(node, words, { env: { NATS_URL: `nats://127.0.0.1:${lab.firstPort}` } });
+  using _ = { [Symbol.dispose]: () => void child.kill() };
+  const isWaiting = async () =>
+    (await lab.json<ConsumerSummary[]>('consumers')).some(
+      ({ stream, figures }) => stream === shape && (figures.num_waiting > 0 || figures.push_bound),
+    );
+  await until('the worker waits for messages', isWaiting, ASKED);
+
+  const report = await tryProgram(lab, '--only', 'delivery-lost', '--client', shape);
+
+  expect(report, JSON.stringify(report)).toMatchObject({ code: 0, fed: [`${shape}.>`] });
+});
+
+test.each([
+  { words: ['forgetful'], only: 'redelivery,crash', accused: ['crash: work-repeated'] },
+  { words: ['filter'], only: 'redelivery,crash', accused: [] },
+  { words: ['batcher'], only: 'publish-lost', accused: ['publish-lost: not-sent-again'] },
   { words: ['service'], only: 'node-killed', accused: [] },
   { words: ['watcher'], only: 'delivery-lost', accused: [] },
   { words: ['counter'], only: 'redelivery', accused: ['redelivery: update-repeated'] },

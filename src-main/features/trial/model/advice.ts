@@ -107,15 +107,17 @@ const RECONNECT: Lines = {
 
 const UNSURE = 'Without an ack a program cannot know whether its message is stored.';
 const SEND_AGAIN = 'Send it again with the same Nats-Msg-Id, after a growing pause, until it is acked.';
-const OR_REPORT = 'If the program hands the error to its caller instead, allow lost.';
+const OR_REPORT =
+  'If the program hands the error to its caller instead, let the command of --drive fail then, or allow lost.';
+const OR_NAK = 'Or nak the input, and ack it only when its result is stored.';
 
 const ADVICE: Record<MistakeKind, [why: string, mend: string, code?: Lines]> = {
-  'not-sent-again': [`${UNSURE} This one is not.`, `${SEND_AGAIN} ${OR_REPORT}`, RETRY],
-  'refusal-ignored': [
-    'A refused message is not stored. Every election refuses some.',
-    `${SEND_AGAIN} ${OR_REPORT}`,
-    RETRY,
+  'not-sent-again': [`${UNSURE} This one is not.`, SEND_AGAIN, RETRY],
+  'not-sent-after-crash': [
+    'The caller takes the work as done. A message that is only in memory, or marked as sent before its ack, ends with the process.',
+    'Answer after the ack, or keep the message in an outbox until it is acked. If the program sends it later, give a longer --patience.',
   ],
+  'refusal-ignored': ['A refused message is not stored. Every election refuses some.', SEND_AGAIN, RETRY],
   'no-ack-asked': [
     'A core publish gets no answer, so the program never learns that it was lost.',
     `Publish through JetStream. ${SEND_AGAIN}`,
@@ -211,7 +213,7 @@ const ADVICE: Record<MistakeKind, [why: string, mend: string, code?: Lines]> = {
 };
 
 /** Advice for a write of a key, which has no Nats-Msg-Id and no use for one. */
-const WRITE_AGAIN = `Write the key again after a growing pause, until the write is acked. ${OR_REPORT}`;
+const WRITE_AGAIN = 'Write the key again after a growing pause, until the write is acked.';
 const FOR_KEYS: Partial<Record<MistakeKind, string>> = {
   'not-sent-again': WRITE_AGAIN,
   'refusal-ignored': WRITE_AGAIN,
@@ -226,12 +228,19 @@ const JOB_ENDED: Omit<Advice, 'code'> = {
  * Returns the advice for a mistake, with code for the program's client library where the code fits.
  *
  * @param client the field `lang` of the program's CONNECT
+ * @param shape.isWorker whether its publishes are results of messages that it acks
  */
-export function adviceOn({ kind, message }: Mistake, client: string | null, isJob: boolean): Advice {
-  const [why, mend, lines] = ADVICE[kind];
+export function adviceOn(
+  { kind, message }: Mistake,
+  client: string | null,
+  { isJob, isWorker }: { isJob: boolean; isWorker: boolean },
+): Advice {
+  const [why, usual, lines] = ADVICE[kind];
   if (isJob && kind === 'ended') return { ...JOB_ENDED, code: null };
   const forKey = message !== null && isKeyWrite(message) ? FOR_KEYS[kind] : undefined;
-  if (forKey !== undefined) return { why, mend: forKey, code: null };
+  const isGivenUp = kind === 'not-sent-again' || kind === 'refusal-ignored';
+  const mend = [forKey ?? usual, ...(isGivenUp ? [isWorker ? OR_NAK : OR_REPORT] : [])].join(' ');
+  if (forKey !== undefined) return { why, mend, code: null };
   const [, language] = LANGUAGES.find(([pattern]) => pattern.test(client ?? '')) ?? [];
   return { why, mend, code: (language && lines?.[language]) ?? null };
 }

@@ -55,7 +55,10 @@ export function resultOf(
   const mistakes = played.mistakes.map((mistake) => {
     const language = programs.find(({ name }) => name === mistake.program)?.language ?? null;
     const harm = HARM_OF[mistake.kind];
-    return { ...mistake, harm, isAllowed: allowed.includes(harm), ...adviceOn(mistake, language, isJob) };
+    const isWorker = (played.verdict?.work ?? []).some(
+      ({ program, needsAcks, resultsIn }) => program === mistake.program && needsAcks && resultsIn.length > 0,
+    );
+    return { ...mistake, harm, isAllowed: allowed.includes(harm), ...adviceOn(mistake, language, { isJob, isWorker }) };
   });
   const isFailed = mistakes.some(({ isAllowed }) => !isAllowed);
   const checks = checksOf(played);

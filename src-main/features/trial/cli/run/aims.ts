@@ -14,6 +14,7 @@ const WHY_NOT: Record<Situation['needs'], string> = {
   waits: 'The program waits for no ack of a stream.',
   takes: 'The program takes no messages of a consumer.',
   acks: 'The program acks no messages.',
+  work: 'The program acks no messages, and publishes to no stream.',
   'any-ack': 'The program neither waits for acks nor sends any.',
 };
 
@@ -55,6 +56,7 @@ export function aimsOf(situation: Situation, context: TrialContext, leases: read
       takes,
       acks,
       'any-ack': waits || acks,
+      work: acks || target !== undefined,
     };
     if (!does[situation.needs]) return [];
     const node = { by: 'node', node: program.nodes[0] ?? nodes[0] ?? '' } as const;
@@ -70,7 +72,7 @@ export function aimsOf(situation: Situation, context: TrialContext, leases: read
     };
     if (['publishes', 'waits'].includes(situation.needs)) return targets.map((each) => ({ ...aim, ...each }));
     const acked = work.filter((item) => item.acked > 0);
-    if (!['takes', 'acks'].includes(situation.needs) || acked.length === 0) return [aim];
+    if (!['takes', 'acks', 'work'].includes(situation.needs) || acked.length === 0) return [aim];
     return acked.map(({ consumer: own, resultsIn }) => ({
       ...aim,
       // A program can make its consumer anew at each start.

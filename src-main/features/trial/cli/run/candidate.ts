@@ -48,6 +48,20 @@ function countsOf({ total, other }: WatchedProgram): Record<Count, number> {
   return { ...total, ...other };
 }
 
+/** The counters that show the programs' work: all that are above zero, or those that have grown `since`. */
+function signsOf(programs: readonly WatchedProgram[], since?: ReadonlyMap<string, Record<Count, number>>): Sign[] {
+  return programs.flatMap((program) => {
+    const now = countsOf(program);
+    const usesStreams = now.answered + now.taken > 0;
+    return SIGNS.slice(0, usesStreams ? 2 : 3).flatMap((counts) => {
+      const count = counts.find((count) => now[count] > 0);
+      return count !== undefined && now[count] > (since?.get(program.name)?.[count] ?? 0)
+        ? [{ program: program.name, count }]
+        : [];
+    });
+  });
+}
+
 /**
  * Starts, watches and kills the programs that `jetlab try` tests: all that connect after the user's command has
  * started, or the running one that was named.
@@ -58,6 +72,8 @@ export class Candidate {
   /** When Jetlab killed an instance, and when it started the command again. */
   readonly kills: number[] = [];
   readonly starts: number[] = [];
+  /** What a running program listened to before the trial. */
+  earlier: Pick<WatchedProgram, 'consumers' | 'subscriptions'> = { consumers: [], subscriptions: [] };
   readonly #view: LabView;
   readonly #command: ProgramCommand | null;
   /** The programs that were connected before the command ran. */
@@ -66,6 +82,8 @@ export class Candidate {
   readonly #instances: Instance[] = [];
   readonly #since = Date.now();
   #signs: Sign[] = [];
+  /** How many kinds of activity the programs had shown when `learn` ended, also those of their start. */
+  #kinds = 0;
   /** The longest time that a run of the job took. */
   #jobMs = 0;
 
@@ -83,7 +101,14 @@ export class Candidate {
   }
 
   get programs(): WatchedProgram[] {
-    return this.#view.programs.filter(({ name }) => this.#names.has(name));
+    const { consumers, subscriptions } = this.earlier;
+    return this.#view.programs
+      .filter(({ name }) => this.#names.has(name))
+      .map((program) => ({
+        ...program,
+        consumers: program.consumers.length > 0 ? program.consumers : consumers,
+        subscriptions: [...new Set([...subscriptions, ...program.subscriptions])],
+      }));
   }
 
   /**
@@ -140,17 +165,7 @@ export class Candidate {
    */
   async learn(leastMs: number): Promise<boolean> {
     const start = new Map(this.programs.map((program) => [program.name, countsOf(program)]));
-    const signs = (since?: typeof start) =>
-      this.programs.flatMap((program) => {
-        const now = countsOf(program);
-        const usesStreams = now.answered + now.taken > 0;
-        return SIGNS.slice(0, usesStreams ? 2 : 3).flatMap((counts) => {
-          const count = counts.find((count) => now[count] > 0);
-          return count !== undefined && now[count] > (since?.get(program.name)?.[count] ?? 0)
-            ? [{ program: program.name, count }]
-            : [];
-        });
-      });
+    const signs = (since?: typeof start) => signsOf(this.programs, since);
     const waitFor = (isTrue: () => boolean, ms: number) =>
       this.#view.until(() => this.adopt() && (isTrue() || this.ended !== undefined), ms);
     await waitFor(() => false, leastMs);
@@ -165,7 +180,18 @@ export class Candidate {
       );
     }
     this.#signs = signs(this.isJob ? undefined : start);
+    this.#kinds = signs().length;
     return this.#signs.length > 0;
+  }
+
+  /** Learns again if the programs have begun another activity since, such as publishing their first result. */
+  async learnLateWork(): Promise<void> {
+    if (this.isJob || this.ended) return;
+    await this.#view.refresh();
+    if (signsOf(this.programs).length <= this.#kinds) return;
+    const known = this.#signs;
+    await this.learn(0);
+    this.#signs = [...known, ...this.#signs];
   }
 
   /**

@@ -24,6 +24,11 @@ export class Drive implements Disposable {
     }, PAUSE_MS);
   }
 
+  /** How many runs have ended. */
+  get finished(): number {
+    return this.successes + this.failed.length;
+  }
+
   [Symbol.dispose](): void {
     clearInterval(this.#timer);
     this.#run?.kill();

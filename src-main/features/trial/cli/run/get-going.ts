@@ -3,10 +3,13 @@ import { formatLength } from '#domain/text/elapsed.ts';
 import { consumersOf } from './aims.ts';
 import { GOES_ON_MS, notTried } from './candidate.ts';
 import { Feed, subjectsOf, type Consumers, type FeedPlan } from './feed.ts';
+import { listenersOf } from './listeners.ts';
 import type { TrialContext, TrialPlan } from './plan.ts';
 
 /** A worker that receives nothing for this long has no publisher. */
 const IDLE_MS = 1_200;
+/** The official clients renew an idle pull request after 30 s. */
+const NEXT_PULL_MS = 35_000;
 /** How many messages wait for each run of a job that takes messages. */
 const JOB_INPUTS = 5;
 
@@ -21,13 +24,19 @@ export async function getGoing(context: TrialContext, plan: TrialPlan): Promise<
   const gets = () => candidate.sum('taken') + candidate.sum('received') > 0;
   const isActive = () => gets() || candidate.sum('published') > 0;
   const listens = () => candidate.programs.some((item) => item.consumers.length + item.subscriptions.length > 0);
+  const consumes = () => candidate.programs.flatMap(consumersOf).length > 0;
   const waitFor = (isTrue: () => boolean, ms: number) =>
     view.until(() => candidate.adopt() && (isTrue() || candidate.ended !== undefined), ms);
 
-  // What a running program subscribed to earlier is not known, so a given subject is fed at once.
-  if (plan.feed === null || plan.command !== null) await waitFor(() => isActive() || (!drive && listens()), patienceMs);
+  const earlier = plan.client === null ? null : await listenersOf(plan.client, view);
+  if (earlier) candidate.earlier = earlier;
+  // A running worker shows its consumer only with its next pull request, so a given subject is fed at once.
+  if (earlier?.mayPull && plan.feed === null && !drive)
+    await waitFor(() => isActive() || consumes(), Math.max(NEXT_PULL_MS, patienceMs));
+  else if (plan.feed === null || plan.command !== null)
+    await waitFor(() => isActive() || (!drive && listens()), patienceMs);
   // One run of the drive can be a whole test suite.
-  if (drive) await waitFor(() => isActive() || drive.successes + drive.failed.length > 0, GOES_ON_MS);
+  if (drive) await waitFor(() => isActive() || drive.finished > 0, GOES_ON_MS);
   const fed = await feedPlanOf(context, plan);
   if (fed !== null) {
     const feed = (context.feed = new Feed(view, candidate, { ...fed, needsAcks: await needsAcks(context) }));
@@ -48,7 +57,7 @@ export async function getGoing(context: TrialContext, plan: TrialPlan): Promise<
   if (drive?.successes === 0 && drive.failure !== null) return `The command of --drive fails. ${drive.failure}`;
   const idle = candidate.ended
     ? 'It ended without publishing or taking a message.'
-    : `It has published nothing and taken no message for ${formatLength(patienceMs)}.`;
+    : `It has published nothing and taken no message for ${formatLength(earlier?.mayPull ? Date.now() - context.startedAt : patienceMs)}.`;
   return `${idle} Give --drive a command that makes it work, such as an HTTP call, or --feed a subject that it reads. --patience waits longer.`;
 }
 

@@ -4,6 +4,7 @@ import type { Injection } from '#domain/lab/fault.ts';
 import type { LabSnapshot } from '#domain/lab/lab.ts';
 import type { RaftGroup } from '#domain/lab/raft.ts';
 import type { WatchedProgram } from '#domain/program/program.ts';
+import type { ConsumerSummary } from '#features/consumer/model/consumer.ts';
 import type { Host } from '#features/contracts.ts';
 import type { StreamSummary } from '#features/stream/model/stream.ts';
 
@@ -18,12 +19,15 @@ export class LabView implements Disposable {
   streams: StreamSummary[] = [];
   groups: RaftGroup[] = [];
   injections: Injection[] = [];
+  readonly #lab: Lab;
   readonly #stops: (() => void)[];
 
-  private constructor(host: Host, signal: AbortSignal, lab: LabSnapshot) {
+  private constructor(lab: Lab, signal: AbortSignal, snapshot: LabSnapshot) {
+    const { host } = lab;
+    this.#lab = lab;
     this.host = host;
     this.signal = signal;
-    this.lab = lab;
+    this.lab = snapshot;
     this.#stops = [
       host.watch('lab.snapshot', null, (value) => (this.lab = value)),
       host.watch('program.list', null, (value) => (this.programs = value)),
@@ -34,7 +38,7 @@ export class LabView implements Disposable {
   }
 
   static async open(lab: Lab, signal: AbortSignal): Promise<LabView> {
-    const view = new LabView(lab.host, signal, await valueOf(lab, 'lab.snapshot', null));
+    const view = new LabView(lab, signal, await valueOf(lab, 'lab.snapshot', null));
     view.programs = await valueOf(lab, 'program.list', null);
     return view;
   }
@@ -52,6 +56,11 @@ export class LabView implements Disposable {
   get directUrl(): string {
     const node = this.lab.nodes.find(({ state }) => state.at === 'ready') ?? this.lab.nodes[0];
     return `nats://127.0.0.1:${node?.ports.directClient}`;
+  }
+
+  /** Reads the consumers of all streams once. */
+  consumers(): Promise<ConsumerSummary[]> {
+    return valueOf(this.#lab, 'consumer.list', { stream: null });
   }
 
   /** Whether the condition became true within this time. Rejects when the trial is stopped. */

@@ -2,12 +2,13 @@ import { isDeepStrictEqual } from 'node:util';
 import { isJetlabError } from '#domain/errors.ts';
 import type { FaultRecipe } from '#domain/lab/fault.ts';
 import { SITUATIONS, type Situation, type SituationAim, type SituationId } from '#domain/program/situations.ts';
-import { isTrip, MAX_HITS } from '#domain/program/trip.ts';
+import { isTrip } from '#domain/program/trip.ts';
 import type { Lease, Mistake, ProgramVerdict } from '#domain/program/verdict.ts';
 import { isUnseen } from '../../model/checks.ts';
 import type { Played } from '../../model/played.ts';
 import { aimsOf } from './aims.ts';
 import { GOES_ON_MS } from './candidate.ts';
+import { crash, killableOf } from './crash.ts';
 import { BOUND_MS, Faults } from './faults.ts';
 import { startJob } from './get-going.ts';
 import type { TrialContext } from './plan.ts';
@@ -22,6 +23,8 @@ import { settle, verdictOf, type Period } from './verdicts.ts';
 const MEANWHILE_MS = 25_000;
 const NO_SUCCESSOR_MS = 5_000;
 const SECOND_INSTANCE_MS = 1_000;
+/** How many messages come again at most, in search of one that has a result. */
+const MAX_REDELIVERIES = 8;
 /** The delay of each ack of a job until a fault of the lab has begun, so that a short job is still running then. */
 const JOB_PACE_MS = 200;
 
@@ -90,7 +93,8 @@ export class Play {
     const period = { from, to: Date.now() };
     const noWork = whyNoWork(await verdictOf(period, context), context);
     if (noWork === null) this.#verdict = await settle((this.period = period), context);
-    // A slow worker answers its first message only now.
+    // A slow worker, or one that collects a batch, answers its first message only now.
+    if (this.#verdict) await candidate.learnLateWork();
     const blocked = noWork ?? (this.#verdict && whyNoWork(this.#verdict, context));
     context.work = this.#verdict?.work ?? [];
     // The other situations can be played, but they do not test the publishes on this subject.
@@ -140,27 +144,48 @@ export class Play {
     const aims = aimsOf(this.#situation, context, leases);
     if (typeof aims === 'string') return this.skip(aims);
     if (process && !candidate.isOwnProcess) return this.#withoutProcess();
+    if (process === 'killed' && killableOf(aims, context).length === 0)
+      return this.#cannotPlay('Only --drive or --check shows what a killed publisher must send again.');
     if (candidate.isJob && process === 'one-of-two-killed') return this.skip('The program is a job that ends.');
 
     const isOneAtATime = this.#situation.isOneAtATime === true && !candidate.isJob && (await this.#quiet());
     const period: Period = { from: this.period?.from ?? Date.now(), to: Infinity };
     this.#isOneAtATime = isOneAtATime;
     if (process === 'one-of-two-stalled') await this.#stall(leases, period);
-    else if (process === 'killed') await this.#crash(aims, isOneAtATime);
+    else if (process === 'killed')
+      await crash(aims, context, { isOneAtATime, quiet: () => this.#quiet(), heal: (faults) => this.#heal(faults) });
     else if (process === undefined) await this.#strikeInTurn(aims, isOneAtATime);
     else if (await this.#addInstance()) await this.#strike(aims, false);
     if (this.#seen.skipped !== null) return;
 
     const decide = async () => (this.#verdict = await settle((this.period = { ...period, to: Date.now() }), context));
+    const hitResult = async () => {
+      for (let count = 1; count < MAX_REDELIVERIES && this.#hitNoResult(); count++) {
+        await this.#strike(aims, isOneAtATime);
+        if (candidate.isJob) await candidate.whyNotGoingOn();
+        await decide();
+      }
+    };
     if (isOneAtATime && feed) {
       await decide();
+      await hitResult();
       feed.isPaused = false;
     }
     const stuck = await candidate.whyNotGoingOn();
     if (!isOneAtATime) await decide();
+    if (!isOneAtATime && stuck === null) await hitResult();
     if (process === 'one-of-two-stalled' && this.#seen.proofs.length > 0) candidate.kill('newest');
     // Checks once more, because a timeout can make the program exit long after the fault.
     this.#wentOn(stuck ?? (await candidate.whyNotGoingOn()));
+  }
+
+  /** Whether the message that came again is one without a result, of a worker that has results for only some. */
+  #hitNoResult(): boolean {
+    if (this.#id !== 'redelivery' || this.#seen.unknown.length > 0) return false;
+    return (this.#verdict?.work ?? []).some(
+      ({ resultsIn, isResultDue, again, againUnseen }) =>
+        resultsIn.length > 0 && !isResultDue && again > 0 && againUnseen === again,
+    );
   }
 
   /** Refuses publishes for one aim after the other, because a worker has none while those of its producer are refused. */
@@ -219,34 +244,6 @@ export class Play {
     await pace.inject(aims.map(slow));
     await startJob(this.#context);
     await view.until(() => done() > before || candidate.ended !== undefined, GOES_ON_MS);
-  }
-
-  /** Kills each worker in the middle of a message, and starts the command again. */
-  async #crash(aims: readonly SituationAim[], isOneAtATime: boolean): Promise<void> {
-    const { view, candidate, feed, check } = this.#context;
-    const giveWork = async () => (candidate.isJob ? startJob(this.#context) : isOneAtATime && feed?.sendRound());
-    for (const aim of aims) {
-      await using faults = new Faults(view);
-      await using retries = new Faults(view);
-      const recipes = this.#situation.faults(aim);
-      await faults.inject(recipes);
-      // Retries are lost too, so that a quick one does not store the result before the kill.
-      if (aim.subject !== undefined) await retries.inject(recipes.map((recipe) => ({ ...recipe, count: MAX_HITS })));
-      await giveWork();
-      await view.until(() => faults.areProved || candidate.ended !== undefined, GOES_ON_MS);
-      const hasEnded = candidate.ended !== undefined && !candidate.isJob;
-      if (!hasEnded) candidate.kill();
-      await retries.clear();
-      await this.#heal(faults);
-      if (hasEnded) return;
-      await candidate.restart();
-    }
-    if (check === null || candidate.isJob || aims.every(({ subject }) => subject !== undefined)) return;
-    // The lost ack brought the message again, and so hid an ack that came before the work. This kill follows an ack.
-    await (isOneAtATime ? this.#quiet() : candidate.whyNotGoingOn());
-    const acked = candidate.sum('acked');
-    await giveWork();
-    if (await view.until(() => candidate.sum('acked') > acked, GOES_ON_MS)) await candidate.restart();
   }
 
   async #stall(leases: readonly Lease[], period: Period): Promise<void> {

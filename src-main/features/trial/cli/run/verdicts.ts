@@ -80,6 +80,7 @@ function questionOf(period: Period, { candidate, feed, drive, patienceMs, starte
     since: Math.max(startedAt, period.from - LEARNS_MS),
     kills: candidate.kills,
     starts: candidate.starts,
+    hasCallers: drive !== null,
     failedCalls: [...(drive?.failed ?? []), ...(feed?.failed ?? [])].slice(-10_000),
   };
 }

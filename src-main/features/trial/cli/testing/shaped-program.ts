@@ -1,13 +1,13 @@
 /* Programs of different shapes for the tests of `jetlab try`: node shaped-program.ts SHAPE */
-import { writeFileSync } from 'node:fs';
-import { createServer } from 'node:http';
+import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
+import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
 import { jetstream, jetstreamManager, type JsMsg } from '@nats-io/jetstream';
 import { Kvm } from '@nats-io/kv';
 import { connect } from '@nats-io/transport-node';
 
-const [shape = '', argument = ''] = process.argv.slice(2);
+const [shape = '', argument = '', flaw = ''] = process.argv.slice(2);
 const nc = await connect({
   servers: process.env['NATS_URL'] ?? '',
   name: shape,
@@ -34,17 +34,68 @@ const SHAPES: Record<string, () => Promise<unknown>> = {
   },
   /** Publishes for each call, and hands a failure to its caller. Writes its address into the file of its argument. */
   async http() {
-    const server = createServer((request, response) => {
+    listen((request, response) => {
       const id = request.url ?? '';
       void js.publish('lab.orders.new', id, { msgID: id }).then(
         () => response.writeHead(201).end(),
         () => response.writeHead(503).end(),
       );
     });
-    server.listen(0, '127.0.0.1', () =>
-      writeFileSync(argument, `http://127.0.0.1:${(server.address() as AddressInfo).port}`),
-    );
   },
+  /**
+   * Keeps each call in a file, and publishes it from there. With the flaw `marks-first` it marks a row as sent before
+   * its ack, and with `new-id` each process gives the rows ids of its own.
+   */
+  async outbox() {
+    const rows = (kind: string) => readFileSync(`${argument}.${kind}`, { encoding: 'utf8', flag: 'a+' }).split('\n');
+    listen((request, response) => {
+      appendFileSync(`${argument}.new`, `${request.url}\n`);
+      response.end();
+    });
+    for (; ; await pause(20)) {
+      const row = rows('new')[rows('sent').length - 1];
+      if (!row) continue;
+      const mark = () => appendFileSync(`${argument}.sent`, '\n');
+      if (flaw === 'marks-first') mark();
+      await store(row, flaw === 'new-id' ? `${process.pid}${row}` : row);
+      if (flaw !== 'marks-first') mark();
+    }
+  },
+  /** Skips what it has done, but remembers that only in memory. */
+  async forgetful() {
+    const done = new Set<number>();
+    await work(async (message) => {
+      if (!done.has(message.seq)) await store(message.string(), crypto.randomUUID());
+      done.add(message.seq);
+      message.ack();
+    });
+  },
+  /** Has a result for every third message. */
+  filter: () =>
+    work(async (message) => {
+      if (message.seq % 3 === 0) await store(message.string(), `filter-${message.seq}`);
+      message.ack();
+    }),
+  /** Publishes the results of four messages together, and ignores a failure. */
+  async batcher() {
+    const batch: JsMsg[] = [];
+    await work(async (message) => {
+      if (batch.push(message) < 4) return;
+      for (const held of batch.splice(0)) {
+        await js.publish('lab.invoices.new', held.data).catch(() => null);
+        held.ack();
+      }
+    });
+  },
+  /** A worker with a push consumer. */
+  async pushed() {
+    const { streams, consumers } = await jetstreamManager(nc);
+    await streams.add({ name: shape, subjects: [`${shape}.>`] });
+    await consumers.add(shape, { durable_name: 'worker', ack_policy: 'explicit', deliver_subject: '_INBOX.pushed' });
+    for await (const message of await (await js.consumers.getPushConsumer(shape, 'worker')).consume()) message.ack();
+  },
+  /** A worker with a pull consumer. */
+  pulling: () => work((message) => message.ack()),
   /** Two stages pass the same id on. With the argument `careless`, the second gives its results no Nats-Msg-Id. */
   async pipeline() {
     const [first, second] = [`first-${argument}`, `second-${argument}`];
@@ -85,6 +136,17 @@ async function work(handle: (message: JsMsg) => unknown, name = shape): Promise<
   await streams.add({ name, subjects: [`${name}.>`] });
   await consumers.add(name, { durable_name: 'worker', ack_policy: 'explicit' });
   for await (const message of await (await js.consumers.get(name, 'worker')).consume()) await handle(message);
+}
+
+/** Serves HTTP, and writes the address into the file that the argument names. */
+function listen(listener: RequestListener): void {
+  const server = createServer(listener).listen(0, '127.0.0.1', () =>
+    writeFileSync(argument, `http://127.0.0.1:${(server.address() as AddressInfo).port}`),
+  );
+}
+
+async function store(body: string, msgID: string): Promise<void> {
+  while (!(await js.publish('lab.invoices.new', body, { msgID }).catch(() => null))) await pause(200);
 }
 
 await SHAPES[shape]?.();

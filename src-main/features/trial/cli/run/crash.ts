@@ -1,0 +1,104 @@
+import type { FaultRecipe } from '#domain/lab/fault.ts';
+import { SITUATIONS, type SituationAim } from '#domain/program/situations.ts';
+import { MAX_HITS } from '#domain/program/trip.ts';
+import { GOES_ON_MS } from './candidate.ts';
+import { Faults } from './faults.ts';
+import { startJob } from './get-going.ts';
+import type { TrialContext } from './plan.ts';
+import { settle } from './verdicts.ts';
+
+/** How long a kill waits for the running call of the drive. A call that takes longer is waiting for the lost publish. */
+const CALL_ENDS_MS = 1_000;
+
+/** What the crash needs of the situation that plays it. */
+interface Stage {
+  /** Whether the feed is paused, so that the programs get only the messages that the crash gives them. */
+  isOneAtATime: boolean;
+  /** Waits until the programs have finished the messages of the feed. */
+  quiet(): Promise<unknown>;
+  heal(faults: Faults): Promise<void>;
+}
+
+/**
+ * The aims whose crash can be judged. A consumer shows what a worker must do again. For a publisher only its callers or
+ * the user's check do.
+ */
+export function killableOf(aims: readonly SituationAim[], { drive, check }: TrialContext): SituationAim[] {
+  return aims.filter((aim) => !isPublisher(aim) || drive !== null || check !== null);
+}
+
+/**
+ * Kills each program in the middle of a piece of work, and starts the command again:
+ *
+ *     input ──► ✕ ──► result stored ──► ✕ ──► ack ──► ✕ (only for work that --check alone sees)
+ */
+export async function crash(aims: readonly SituationAim[], context: TrialContext, stage: Stage): Promise<void> {
+  const { view, candidate, check } = context;
+  const from = Date.now();
+  const recover = async () => {
+    if (stage.isOneAtATime) return stage.quiet();
+    if (!candidate.isJob) await settle({ from, to: Date.now() }, context);
+    return candidate.whyNotGoingOn();
+  };
+  const trips = killableOf(aims, context).flatMap((aim) => tripsOf(aim, context));
+  for (const [i, trip] of trips.entries()) {
+    if (i > 0) await recover();
+    if (!(await killAt(trip, context, stage))) return;
+  }
+  if (check === null || candidate.isJob || aims.every(({ subject }) => subject !== undefined)) return;
+  // The lost ack brought the message again, and so hid an ack that came before the work. This kill follows an ack.
+  await recover();
+  const acked = candidate.sum('acked');
+  await giveWork(context, stage);
+  if (await view.until(() => candidate.sum('acked') > acked, GOES_ON_MS)) await candidate.restart();
+}
+
+function isPublisher({ subject, consumer }: SituationAim): boolean {
+  return subject !== undefined && consumer === undefined;
+}
+
+/** One trip for each kill: before the result is stored, and after that while the work is not yet marked as done. */
+function tripsOf(aim: SituationAim, { candidate }: TrialContext): FaultRecipe[] {
+  const { program, subject, consumer } = aim;
+  const first = SITUATIONS.crash.faults(aim);
+  if (subject === undefined) return first;
+  if (consumer !== undefined) return [...first, { kind: 'program.lose-delivery-ack', program, consumer, count: 1 }];
+  const waits = candidate.programs.some(({ name, streams }) => name === program && streams.length > 0);
+  return waits ? [...first, { kind: 'program.lose-ack', program, subject, count: 1 }] : first;
+}
+
+/** Returns `false` if the program ended by itself before the kill. */
+async function killAt(trip: FaultRecipe, context: TrialContext, stage: Stage): Promise<boolean> {
+  const { view, candidate, drive, work } = context;
+  await using faults = new Faults(view);
+  await using retries = new Faults(view);
+  await faults.inject([trip]);
+  // Retries are lost too, so that a quick one does not store the result before the kill.
+  if (trip.kind === 'program.lose-publish') await retries.inject([{ ...trip, count: MAX_HITS }]);
+  const isHit = () => faults.areProved || candidate.ended !== undefined;
+  // A worker that has results for only some inputs gets one input after the other, until one has a result.
+  const isChoosy =
+    stage.isOneAtATime && work.some(({ resultsIn, isResultDue }) => resultsIn.length > 0 && !isResultDue);
+  const deadline = Date.now() + GOES_ON_MS;
+  do {
+    const acked = candidate.sum('acked');
+    await giveWork(context, stage);
+    await view.until(() => isHit() || (isChoosy && candidate.sum('acked') > acked), deadline - Date.now());
+  } while (!isHit() && Date.now() < deadline);
+  // The kill must not fail the call that made this work, because that would excuse its loss.
+  if (drive !== null && !work.some(({ acked }) => acked > 0)) {
+    const { finished } = drive;
+    await view.until(() => drive.finished > finished, CALL_ENDS_MS);
+  }
+  const hasEnded = candidate.ended !== undefined && !candidate.isJob;
+  if (!hasEnded) candidate.kill();
+  await retries.clear();
+  await stage.heal(faults);
+  if (!hasEnded) await candidate.restart();
+  return !hasEnded;
+}
+
+async function giveWork(context: TrialContext, { isOneAtATime }: Stage): Promise<void> {
+  if (context.candidate.isJob) await startJob(context);
+  else if (isOneAtATime) await context.feed?.sendRound();
+}
