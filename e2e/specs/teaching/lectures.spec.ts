@@ -24,3 +24,18 @@ for (const title of ['What happens when a broker dies', 'Delivery guarantees by 
     }
   });
 }
+
+test('A server never comes back: runs by a clicker alone, and leaves three nodes', async ({ app }) => {
+  test.slow();
+  const title = 'A server never comes back, in ten minutes';
+  const lecture = new LecturePage(app.page);
+  await app.ready();
+  await app.open('Learn');
+  await lecture.open(title);
+  await lecture.begin(title);
+
+  expect(await lecture.playByClicker()).toHaveLength(4);
+
+  await lecture.next.click();
+  await expect(app.page.getByRole('group', { name: /^n\d+, / })).toHaveCount(3);
+});

@@ -82,7 +82,7 @@ export function NodeCard({ ref, node, box, cluster, history, isRoom, isSelected,
           <>
             <ProjectorFace
               name={node.name}
-              word={projectorLabel(view, marks, member)}
+              word={projectorLabel(view, marks, member ?? (cluster.group?.kind === 'stream' ? 'none' : undefined))}
               isLeader={plateRole(view, member?.role) === 'leader'}
             />
             <span className={styles.corner}>

@@ -12,6 +12,7 @@ const paused: NodeState = { at: 'paused', since: 0, pid: 1, by: 'app' };
 test('a node says what is wrong with it before it says its role', () => {
   expect(projectorLabel(viewNode(up, 0, 1), [], leader).word).toBe('Leader');
   expect(projectorLabel(viewNode(up, 0, 1), [], undefined).word).toBe('Up');
+  expect(projectorLabel(viewNode(up, 0, 1), [], 'none').word).toBe('No replica');
   expect(projectorLabel(viewNode(paused, 0, 1), [], leader).word).toBe('Paused');
 });
 
@@ -28,7 +29,7 @@ test('the figure counts while publishers wait, stays for a moment, and then show
   expect(projectorFigure(load(6_000), 20_000)).toMatchObject({ value: '100', label: 'acks per second' });
 });
 
-test.each([1, 3, 5])('a stage of %i nodes for a room is whole at any size', (count) => {
+test.each([1, 2, 3, 4, 5, 6])('a stage of %i nodes for a room is whole at any size', (count) => {
   const nodes = Array.from({ length: count }, (_, at) => `n${at + 1}`);
   for (const size of [
     { width: 440, height: 480 },

@@ -22,13 +22,16 @@ const ROLES: Partial<Record<RaftMember['role'], ProjectorLabel>> = {
 /**
  * Chooses the one word to show for a node: a problem of its process, else a fault on the node, else its role in the
  * group.
+ *
+ * @param member `none` if the shown group has no replica on this node
  */
 export function projectorLabel(
   view: NodeView,
   marks: readonly NodeMark[],
-  member: RaftMember | undefined,
+  member: RaftMember | 'none' | undefined,
 ): ProjectorLabel {
   if (view.tone !== 'ok') return view;
+  if (member === 'none') return marks[0] ?? { word: 'No replica', icon: 'minus', tone: 'plain' };
   return marks[0] ?? (member && ROLES[member.role]) ?? { ...view, tone: 'plain' };
 }
 
