@@ -9,6 +9,13 @@ import { agreedLeader, countRoutes, unlistedNodes, type RouteCount } from './boo
 import { BootLog } from './boot-log.ts';
 import { nextPollMs } from './readiness.ts';
 
+/**
+ * What to do while all nodes are ready and the meta leader lacks one. In about one of fifteen first starts on a busy
+ * machine, a meta leader of nats-server 2.10 does not add the third node until it has restarted. If that does not
+ * help, the start goes on, because the cluster works without that node.
+ */
+const UNLISTED = { restartAfterMs: 8_000, giveUpMs: 15_000 };
+
 interface BootOptions {
   /** All nodes of the lab. */
   nodes: readonly NodeName[];
@@ -17,6 +24,8 @@ interface BootOptions {
   stateOf(node: NodeName): NodeState;
   /** The meta leader that a node reported last. */
   metaLeaderSeenBy(node: NodeName): string | null;
+  /** Restarts a node that the meta leader does not add. */
+  restart(node: NodeName): Promise<void>;
   /** Resolves when the state of a node changes, so that the next check can run at once. */
   nextChange(): Promise<void>;
   /** Limit for the time from the start until all nodes are ready, in milliseconds. */
@@ -27,8 +36,8 @@ interface BootOptions {
 }
 
 /**
- * Follows a start of the whole cluster, from processes to JetStream, and reports each step with its evidence. Only
- * observes: supervisors start the nodes. Resolves when every node is ready, and the meta leader lists it.
+ * Follows a start of the whole cluster, from processes to JetStream, and reports each step with its evidence.
+ * Supervisors start the nodes. Resolves when every node is ready, and the meta leader lists it.
  *
  * @throws JetlabError `node-exited-at-start` if a node has crashed and Jetlab will not restart it, `node-wrong-state`
  * if a node was stopped during the start, `not-ready-in-time` after the timeout
@@ -37,10 +46,12 @@ export async function followBoot(options: BootOptions): Promise<void> {
   const startedAt = Date.now();
   const log = new BootLog(startedAt, options.report);
   const monitors = options.nodes.map((node) => new NodeMonitor({ node, monitorPort: options.ports(node).monitor }));
+  const restarted = new Set<NodeName>();
   try {
     while (!log.isOver) {
       options.signal.throwIfAborted();
       await checkProgress(options, log, monitors, startedAt);
+      await checkJetStream(options, log, monitors, restarted);
       if (log.isOver) return;
       const waitedMs = Date.now() - startedAt;
       if (waitedMs > options.timeoutMs) throw tooLate(options, waitedMs);
@@ -78,7 +89,6 @@ async function checkProgress(
     if (!log.isDone('routes')) checkRoutes(await countRoutes(options.sites, monitors), log);
     checkLeader(options, leaderSeen(options), log);
   }
-  await checkJetStream(options, log, monitors);
 }
 
 function checkProcesses(options: BootOptions, log: BootLog, startedAt: number): void {
@@ -140,7 +150,12 @@ function checkLeader(options: BootOptions, leader: NodeName | null, log: BootLog
   log.progress('meta-leader', 0, 1, `Electing${waitingFor[0] === undefined ? '' : `. ${waitingFor[0]}`}`, null);
 }
 
-async function checkJetStream(options: BootOptions, log: BootLog, monitors: readonly NodeMonitor[]): Promise<void> {
+async function checkJetStream(
+  options: BootOptions,
+  log: BootLog,
+  monitors: readonly NodeMonitor[],
+  restarted: Set<NodeName>,
+): Promise<void> {
   if (!log.isDone('meta-leader')) return;
   const ready = options.nodes.filter((node) => options.stateOf(node).at === 'ready');
   const late = options.nodes.find((node) => !ready.includes(node)) ?? null;
@@ -148,9 +163,17 @@ async function checkJetStream(options: BootOptions, log: BootLog, monitors: read
   if (late !== null)
     return log.progress('jetstream', ready.length, total, `${ready.length} of ${total} are ready`, late);
   const members = regionNodes(options.sites);
-  const [unlisted] = await unlistedNodes(monitors.filter(({ node }) => members.includes(node)));
-  if (unlisted === undefined) log.done('jetstream', `${list(options.nodes)} are ready`, null);
-  else log.progress('jetstream', total - 1, total, `The meta leader does not list ${unlisted} yet`, unlisted);
+  const [unlisted, ...others] = await unlistedNodes(monitors.filter(({ node }) => members.includes(node)));
+  if (unlisted === undefined) return log.done('jetstream', `${list(options.nodes)} are ready`, null);
+  const evidence = `The meta leader does not list ${unlisted}`;
+  const waitedMs = Date.now() - Math.max(...options.nodes.map((node) => options.stateOf(node).since));
+  if (waitedMs > UNLISTED.giveUpMs)
+    return log.done('jetstream', `${list(options.nodes)} are ready. ${evidence}`, unlisted);
+  log.progress('jetstream', total - 1, total, `${evidence} yet`, unlisted);
+  // Only a single missing node is restarted. All are missing while there is no meta leader.
+  if (waitedMs < UNLISTED.restartAfterMs || others.length > 0 || restarted.has(unlisted)) return;
+  restarted.add(unlisted);
+  await options.restart(unlisted);
 }
 
 function hasAnswered(state: NodeState): boolean {

@@ -88,6 +88,7 @@ export class Cluster {
         ports: (node) => this.#portsOf(node),
         stateOf: (node) => this.#node(node).state,
         metaLeaderSeenBy: (node) => this.#node(node).metaLeaderSeen,
+        restart: (node) => this.#node(node).restart('supervisor'),
         nextChange: () => this.#changed.promise,
         timeoutMs: this.#timings.bootMs,
         signal: boot.signal,

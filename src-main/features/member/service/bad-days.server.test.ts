@@ -92,6 +92,9 @@ test('the only copy on a dead node is named and asked for, also when the meta le
   const on = onLab(lab);
   await on.addStream('ONE', pinnedTo('n3'));
   await on.addStream('MEMORY', { ...pinnedTo('n3'), storage: 'memory' });
+  await lab.call('load.start', { stream: 'MEMORY', subjects: ['MEMORY'], rate: 50, size: 16, node: 'n1' });
+  const load = lab.topic('load.status', null);
+  await until('acks', () => load.value.at === 'running' && load.value.figures.acked >= 10);
   await lab.call('lab.lookAgain', null);
   await lab.call('node.kill', { node: 'n3' });
   for (const node of ['n1', 'n2']) await lab.call('node.restart', { node });
@@ -109,6 +112,7 @@ test('the only copy on a dead node is named and asked for, also when the meta le
   ]);
   expect(done.result?.groups.find(({ label }) => label === 'ONE')).toMatchObject({ isLost: true, members: ['n4'] });
   expect(await on.messagesOf('ONE')).toBe(0);
+  expect(done.load?.missing).toBeGreaterThanOrEqual(10);
 });
 
 test('a node that is cut off, and one that is paused, count as gone; their faults end with them', async () => {

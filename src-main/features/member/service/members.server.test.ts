@@ -66,6 +66,13 @@ describe('a lab whose members change', () => {
     await until('the routes are back', () => fault()?.healed?.state === 'proved');
   });
 
+  test('old and new nodes reload their configuration and keep their routes', async () => {
+    const { how } = await lab.call('lab.writeOwnConfig', { text: 'max_payload: 2MB' });
+
+    expect(how).toBe('reloaded');
+    await lab.waitForLab('six routes', ({ links }) => links.every(({ route }) => route === 'connected'));
+  });
+
   test('one replica moves to the node that is named', async () => {
     const done = await on.change({ kind: 'move', stream: 'ORDERS', from: 'n2', to: 'n5' });
 

@@ -293,3 +293,30 @@ describe('faults', () => {
     expect(causeOf(lost(4_000), [killAll, ...back])).toBeNull();
   });
 });
+
+describe('a change of members', () => {
+  const replacing = (nodes: string) =>
+    event('member.replace', 1_000, { lane: 'actions', endedAt: 40_000, facts: { nodes, newNode: 'n4' } });
+
+  test('causes an election and a gap at any time while it lasts, and the start of its new node', () => {
+    const change = replacing('n1');
+
+    expect(causeOf(elected(30_000, 'n1', 'n2'), [change])).toBe(change.id);
+    expect(causeOf(gap(29_800, 30_200, { leader: 'n1' }), [change])).toBe(change.id);
+    expect(causeOf(event('node.ready', 2_000, on('n4')), [change])).toBe(change.id);
+    expect(causeOf(gap(45_000, 46_000, { leader: 'n1' }), [change])).toBeNull();
+  });
+
+  test('of a dead node leaves the election to the kill', () => {
+    const kill = event('node.kill', 500, on('n1'));
+
+    expect(causeOf(elected(5_700, 'n1', 'n2'), [kill, replacing('')])).toBe(kill.id);
+  });
+
+  test('that balances the leaders causes only the elections of its groups', () => {
+    const balance = event('member.balance', 1_000, { endedAt: 2_000, facts: { groups: 'stream/A stream/ORDERS' } });
+
+    expect(causeOf(elected(1_500, 'n1', 'n2'), [balance])).toBe(balance.id);
+    expect(causeOf(elected(1_500, 'n1', 'n2', 'stream/B'), [balance])).toBeNull();
+  });
+});

@@ -1,8 +1,9 @@
-import { jetstream, jetstreamManager, type StreamConfig } from '@nats-io/jetstream';
+import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';
 import { until } from '#broker/testing/index.ts';
 import type { TestCore } from '#core/testing/test-core.ts';
 import type { MemberChange, MemberOperation } from '#domain/member/member-change.ts';
+import type { StreamConfig } from '#domain/stream/config/schema.ts';
 
 /** A lab as the tests of changing members use it. Clients connect only to the address that the lab had first. */
 export function onLab(lab: TestCore) {
@@ -29,7 +30,8 @@ export function onLab(lab: TestCore) {
     /** Creates a stream on the subject of its name, with a durable consumer `c` and some messages. */
     async addStream(name: string, config: Partial<StreamConfig>, messages = 20, bytes = 16): Promise<void> {
       await using app = await client();
-      await app.manager.streams.add({ name, subjects: [name], ...config });
+      // Jetlab's own command tries again while a meta leader that has just started takes a node for offline.
+      await lab.call('stream.create', { name, subjects: [name], ...config });
       await app.manager.consumers.add(name, { durable_name: 'c', ack_policy: 'explicit' });
       for (let i = 0; i < messages; i += 1) await app.js.publish(name, new Uint8Array(bytes));
       await until(`the list has ${name}`, () => group(`consumer/${name}/c`)?.leader);
