@@ -24,9 +24,14 @@ export const NodeMenu = memo(function NodeMenu({ node }: { node: string }) {
   const mark = (part: string) => nodeMark(node, part);
   return (
     // Keep a press on the menu from also selecting the card.
-    <span className="press-only" onClick={(event) => event.stopPropagation()} role="presentation">
+    <span
+      className="press-only inline"
+      onClick={(event) => event.stopPropagation()}
+      role="presentation"
+      {...mark('menu')}
+    >
       <ActionMenu label={`More for ${node}`} groups={(tools) => groupsOf(node, tools)} placement="bottom end">
-        <IconButton icon="more" label={`More for ${node}`} size="sm" iconSize={14} {...mark('menu')} />
+        <IconButton icon="more" label={`More for ${node}`} size="sm" iconSize={14} />
       </ActionMenu>
     </span>
   );
