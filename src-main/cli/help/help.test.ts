@@ -62,6 +62,10 @@ test.each([
   expect(await usageError(line)).toContain(`(Did you mean ${meant}?)`);
 });
 
+test('a command on one node without its node names the command for the whole lab', async () => {
+  expect(await usageError('stop')).toContain('(For the whole lab: jetlab down)');
+});
+
 test('a word that is near nothing gets no suggestion', async () => {
   expect(await usageError('qwertz')).toMatch(/^error: unknown command 'qwertz'\nRun it with --help/);
 });

@@ -28,7 +28,7 @@ const USES: readonly Use[] = [
       'design play': 'run it on the lab, and count what is lost',
       'design apply': 'create its streams and consumers',
     },
-    example: ['design play shop.yaml --for 30s --kill n2'],
+    example: ['design play my-design.yaml --for 30s --kill n2'],
   },
   {
     title: 'Learn and teach failover',

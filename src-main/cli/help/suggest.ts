@@ -25,6 +25,13 @@ const SYNONYMS: readonly (readonly string[])[] = [
   ['--version', 'version'],
 ];
 
+/** For each command on one node, the command that does the same for the whole lab. */
+const WHOLE_LAB = new Map([
+  ['start', 'jetlab up'],
+  ['stop', 'jetlab down'],
+  ['restart', 'jetlab down, then jetlab up'],
+]);
+
 /** What `jetlab` accepts besides its commands. The launcher handles `open`. */
 const OTHER_WORDS = ['open', '--version'];
 const MAX_SUGGESTIONS = 3;
@@ -75,6 +82,9 @@ export function refuseUnknown(parent: Command, word: string): never {
 
 function withSuggestion(command: Command, text: string): string {
   const [first = ''] = text.split('\n');
+  // In Compose, `stop` and `start` without a name mean everything.
+  const whole = WHOLE_LAB.get(pathOf(command));
+  if (whole && first.startsWith('error: missing required argument')) return `${first}\n(For the whole lab: ${whole})\n`;
   const [, kind, word = ''] = /^error: unknown (command|option) '(.*)'$/.exec(first) ?? [];
   const meant =
     kind === 'command'

@@ -76,7 +76,7 @@ describe('the table of Raft groups', () => {
     expect(quorumSentence([group('meta', 'O L F'), group('stream/A', 'O F L')]).text).toBe(
       'Quorum 2 of 3 in all groups',
     );
-    expect(quorumSentence([group('meta', 'L F F'), group('stream/A', 'L')]).text).toBe('Quorum 2 of 3 in all groups');
+    expect(quorumSentence([group('meta', 'L F F'), group('stream/A', 'L')]).text).toBe('Quorum held in all groups');
   });
 
   test('speaks of all groups only if every server tells of its own', () => {

@@ -71,8 +71,7 @@ function reportedQuorumSentence(groups: readonly RaftGroup[], isWhole: boolean):
     const all = lost === groups.length ? every : `${lost} of ${groups.length} groups`;
     return { text: `No quorum in ${all}`, held: false };
   }
-  const replicated = groups.filter((g) => g.replicas > 1);
-  const same = new Set(replicated.map((g) => `${g.quorum.needed} of ${g.replicas}`));
+  const same = new Set(groups.map((g) => `${g.quorum.needed} of ${g.replicas}`));
   const [only] = same;
   return { text: same.size === 1 && only ? `Quorum ${only} in ${every}` : `Quorum held in ${every}`, held: true };
 }

@@ -9,6 +9,9 @@ import type { MessageList } from './list/use-message-list.ts';
 import { allowDirect } from './message-actions.tsx';
 import styles from './messages.module.css';
 
+/** Up to this many messages, nobody notices that they are read one by one. */
+const SLOW_FROM = 1_000;
+
 interface ListNotesProps {
   facts: StreamFacts;
   list: MessageList;
@@ -33,7 +36,7 @@ export function ListNotes({ facts, list, filter, matching }: ListNotesProps) {
           </Note>
         </div>
       )}
-      {!facts.allowDirect && facts.leader !== null && (
+      {!facts.allowDirect && facts.leader !== null && facts.messages > SLOW_FROM && (
         <div className={styles.note}>
           <Note
             kind="late"

@@ -17,7 +17,8 @@ const NAMED: readonly [place: RegExp, kinds: NameKind[], words?: string[]][] = [
   // These arguments name something new, so existing names are not offered.
   [/^(stream add <name>|consumer add <name>|(kv|obj) add <bucket>)$/, []],
   [/ --(context|of)$/, ['connection']],
-  [/ (<nodes?>|--node|--prefer|--kill)$|^fault add <target>$|^node move --(from|to)$/, ['node']],
+  [/ <node>$|^fault add <target>$/, ['node', 'role']],
+  [/ (<nodes>|--node|--prefer|--kill)$|^node move --(from|to)$/, ['node']],
   [/^(stepdown|election) <group>$/, ['stream', 'stream/consumer'], ['meta']],
   [/^why <what>$/, ['stream', 'stream/consumer', 'kv/bucket', 'node'], ['publish', 'message']],
   [/^history <thing>$/, ['stream', 'stream/consumer', 'node']],

@@ -35,7 +35,7 @@ test.each([
   ['consumer info ORDERS ', ['billing']],
   ['kv get ', ['settings']],
   ['obj ls ', ['releases']],
-  ['kill ', ['n1', 'n2', 'n3']],
+  ['kill n', ['n1', 'n2', 'n3']],
   ['stepdown ORDERS --prefer ', ['n1', 'n2', 'n3']],
   ['why ORDERS', ['ORDERS', 'ORDERS/billing']],
   ['production deploy --for h', ['helm']],
@@ -51,6 +51,7 @@ test.each([
 const TYPED = [
   ['a consumer', 'consumer info ORDERS b', 'billing'],
   ['a name with characters of the shell', 'stream info X', ODD],
+  ['a word with a colon', 'kill leader:OR', 'leader:ORDERS'],
   ['a file', 'stream apply my-s', 'my-stream.json'],
 ] as const;
 

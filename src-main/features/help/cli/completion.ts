@@ -14,7 +14,8 @@ import { namesOf, type NameKind } from './names.ts';
 const NAMES_TIMEOUT_MS = 3_000;
 
 const HELP = `
-Add its line to the start-up file of your shell:
+jetlab must be on the PATH; in a clone, link bin/jetlab.mjs there as jetlab.
+Add the line of your shell to its start-up file:
 ${facts(Object.values(SET_UP).map(({ file, line }) => [`  ${file}`, line])).join('\n')}`;
 
 /** Defines the command `jetlab completion`. It prints the script of a shell, or the candidates when that script asks. */

@@ -13,6 +13,10 @@ const ON_SERVERS = {
   'stream/consumer': async (lab) =>
     (await valueOf(lab, 'consumer.list', { stream: null })).map(({ stream, name }) => `${stream}/${name}`),
   node: async (lab) => (await valueOf(lab, 'lab.snapshot', null)).nodes.map(({ name }) => name),
+  role: async (lab) => [
+    'meta-leader',
+    ...(await streamNames(lab)).flatMap((name) => [`leader:${name}`, `follower:${name}`]),
+  ],
 } satisfies Record<string, (lab: Lab, stream: string | null) => Promise<string[]>>;
 
 /** The names of one kind: saved connections, or what the lab or the servers of `--context` have now. */
@@ -22,7 +26,7 @@ export async function namesOf(cli: Cli, kind: NameKind, stream: string | null): 
     return (await openRegistry(cli)).list.value.map(({ label }) => label);
   }
   // Only the lab has nodes that a command can name.
-  if (kind === 'node' && cli.context !== null) return [];
+  if ((kind === 'node' || kind === 'role') && cli.context !== null) return [];
   return withLab(cli, (lab) => ON_SERVERS[kind](lab, stream));
 }
 
