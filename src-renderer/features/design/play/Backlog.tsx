@@ -58,7 +58,7 @@ function BacklogChart({ row, now, stoppedAt }: { row: BalanceRow; now: number; s
         {stoppedAt !== null && xOf(stoppedAt) >= 0 && (
           <g className={styles.stopped} transform={`translate(${Math.min(WIDTH, xOf(stoppedAt))})`}>
             <path d={`M0 0V${HEIGHT}`} />
-            <text x={-4} y={10}>
+            <text y={10} {...(xOf(stoppedAt) < WIDTH / 2 ? { x: 4 } : { x: -4, textAnchor: 'end' })}>
               stopped
             </text>
           </g>

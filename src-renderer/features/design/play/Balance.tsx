@@ -85,7 +85,7 @@ function Row({ row }: { row: BalanceRow }) {
   return (
     <tr className={cx(isRemoved && styles.removed)}>
       <th scope="row" title={subjects.join('\n')}>
-        <Icon name={isCritical ? 'critical' : 'tolerant'} size={12} {...(isCritical && { label: 'loss-critical' })} />{' '}
+        {isCritical && <Icon name="critical" size={12} label="loss-critical" />}{' '}
         {subjects.length > 0 ? listed(subjects, 2) : through.kind === 'bucket' ? 'Puts' : 'Other subjects'}
         {isRemoved && ' (line removed)'}
       </th>

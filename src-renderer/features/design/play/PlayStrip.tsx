@@ -16,7 +16,8 @@ export function PlayStrip() {
   const isRemote = currentTarget() !== null;
   const nodes = useTopic(isRemote ? null : 'lab.snapshot', null)?.nodes ?? [];
   const time = usePlay(({ status }) => {
-    if (status?.state === 'playing') return `Playing for ${formatUptime(status.measuredAt - status.startedAt)}`;
+    if (status?.state === 'playing')
+      return `Playing for ${formatUptime(status.measuredAt - status.startedAt)}, in its own account`;
     return status?.state === 'starting' ? 'Starting the stand-ins' : 'Closing the balance';
   });
   return (
