@@ -8,7 +8,8 @@ chapter: { number: 4, title: Failover }
 order: 62
 goal: |
   A node dies and stays dead. You add a new one and see that nothing moves to it. Then you remove the dead one: a stream with three
-  replicas becomes whole, and a stream with one comes back empty.
+  replicas becomes whole, and a stream with one comes back empty. Give your own streams three replicas first: the lesson stops at a node that has
+  the only copy of one.
 minutes: 9
 nodes: 3
 requires: [one-two-three]

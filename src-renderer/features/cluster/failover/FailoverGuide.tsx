@@ -20,6 +20,7 @@ function Guide({ begunAt, stream }: { begunAt: number; stream: string }) {
   const group = useTopic('raft.groups', null)?.find(({ id }) => id === `stream/${stream}`);
   const faults = useTopic('fault.injections', null) ?? [];
   const load = useTopic('load.status', null);
+  const nodes = useTopic('lab.snapshot', null)?.nodes ?? [];
   const step = failoverStep(begunAt, { group, faults, load });
   if (step === null || load?.at !== 'running' || load.plan.stream !== stream) return null;
   return (
@@ -30,7 +31,9 @@ function Guide({ begunAt, stream }: { begunAt: number; stream: string }) {
       )}
       {step.at === 'over' && (
         <>
-          <ActionButton action={startNode} context={{ node: step.killed }} size="sm" />
+          {nodes.some(({ name }) => name === step.killed) && (
+            <ActionButton action={startNode} context={{ node: step.killed }} size="sm" />
+          )}
           <Slot name="failover.more" />
         </>
       )}

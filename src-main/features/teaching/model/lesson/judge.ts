@@ -64,7 +64,7 @@ function formatComparison(leaf: Leaf, { values }: Facts): string {
   const { is, isNot, atLeast, atMost, sameAs, differsFrom } = leaf;
   return [
     is === undefined ? '' : words(is),
-    isNot === undefined ? '' : `not ${words(isNot)}`,
+    isNot === undefined ? '' : isNot === '' ? 'any' : `not ${words(isNot)}`,
     atLeast === undefined ? '' : `at least ${words(atLeast)}`,
     atMost === undefined ? '' : atMost === 0 ? 'none' : `at most ${words(atMost)}`,
     sameAs === undefined ? '' : `${words(values.get(sameAs) ?? null)} as before`,

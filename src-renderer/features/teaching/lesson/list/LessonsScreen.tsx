@@ -32,8 +32,9 @@ export function LessonsScreen({ tabs, selected }: LessonsScreenProps) {
   const [isOver, setOver] = useState(false);
   const imports = useImport('lesson', pathOfLesson);
   const groups = lessons ? groupLessons(lessons, filter) : [];
+  const listed = filter === '' ? (lessons ?? []) : groups.flatMap((group) => group.lessons);
   const shown =
-    lessons?.find(({ id }) => id === selected) ?? (selected === null && lessons ? suggested(lessons) : null);
+    listed.find(({ id }) => id === selected) ?? (selected === null || filter !== '' ? suggested(listed) : null);
   const select = (id: string) => (selected === null ? navigate : redirect)(pathOfLesson(id));
 
   const onDrop = (event: DragEvent) => {
