@@ -1,7 +1,7 @@
 import { headers, type Msg, type NatsConnection } from '@nats-io/nats-core';
 import { connect } from '@nats-io/transport-node';
+import { apiSubjects } from '#domain/api-subjects.ts';
 import { readDelivery, type Delivery } from '#domain/consumer/delivery.ts';
-import { apiSubjects } from '../jetstream/subjects.ts';
 import { clientOptions } from '../login/index.ts';
 import {
   MARK_HEADER,

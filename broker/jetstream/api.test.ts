@@ -5,10 +5,10 @@ import { JetStreamApi } from './api.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 /** Models hold permissions and generated code, and recognise subjects; they send nothing. */
-const MAY_SPELL = /^broker\/jetstream\/|\/(model|testing)\/|\.test\.ts$/;
+const MAY_SPELL = /^broker\/(jetstream\/|domain\/api-subjects\.ts$)|\/(model|testing)\/|\.test\.ts$/;
 const COMMENT = /^\s*(\/\/|\/\*|\*)/;
 
-test('only this folder spells the subjects of the JetStream API', () => {
+test('only this folder and the table of subjects spell the subjects of the JetStream API', () => {
   const files = globSync('{broker,src-main}/**/*.ts', { cwd: ROOT }).map((file) => file.replaceAll('\\', '/'));
   const spelling = files
     .filter((file) => !MAY_SPELL.test(file))

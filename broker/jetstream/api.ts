@@ -5,7 +5,7 @@ import type {
   StreamInfo,
   StreamInfoRequestOptions,
 } from '@nats-io/jetstream';
-import { apiSubjects, withPrefix } from './subjects.ts';
+import { apiSubjects, withPrefix } from '#domain/api-subjects.ts';
 
 /**
  * A function that sends one request and returns its JSON response. It handles timeouts and errors itself; `context` is

@@ -1,9 +1,9 @@
 import type { NatsConnection } from '@nats-io/nats-core';
 import { z } from 'zod';
+import { apiSubjects } from '#domain/api-subjects.ts';
 import type { ConsumerReading, Evidence, Question, StoredEntry, StreamReading } from '#domain/program/evidence.ts';
 import type { Ledger } from '#domain/program/ledger.ts';
 import { subjectMatches } from '#domain/subject/subject.ts';
-import { apiSubjects } from '../jetstream/subjects.ts';
 import { idIn, printOf } from './print.ts';
 
 /** How much traffic before the judged period is read too. It shows how the programs usually behave. */

@@ -1,4 +1,6 @@
+import { apiSubjects } from '#domain/api-subjects.ts';
 import type { NodeName } from '#domain/lab/node.ts';
+import { posixWord } from '#domain/text/shell-word.ts';
 import type { GroupName, MemberRequest } from './member-change.ts';
 
 /** A request, and the command of the `nats` tool that has the same effect. */
@@ -9,13 +11,13 @@ export interface Repeatable {
 
 /** Moves all replicas off a server. Needs nats-server 2.15. */
 export function evacuateServer(node: string): Repeatable {
-  return asRequest({ subject: '$JS.API.SERVER.EVACUATE', body: { peer: node }, account: 'system' });
+  return asRequest({ subject: apiSubjects.evacuateServer, body: { peer: node }, account: 'system' });
 }
 
 /** Takes a server out of the meta group, and so out of every stream and consumer. */
 export function removeServer(node: string): Repeatable {
   return {
-    request: { subject: '$JS.API.SERVER.REMOVE', body: { peer: node }, account: 'system' },
+    request: { subject: apiSubjects.removeServer, body: { peer: node }, account: 'system' },
     command: `nats server cluster peer-remove ${node}`,
   };
 }
@@ -23,13 +25,13 @@ export function removeServer(node: string): Repeatable {
 /** Moves one replica of a stream. The target is chosen by its tag, which every node of the lab has. */
 export function moveReplica(account: string, stream: string, from: NodeName, to?: NodeName): Repeatable {
   const body = { server: from, ...(to !== undefined && { tags: [`node:${to}`] }) };
-  return asRequest({ subject: `$JS.API.ACCOUNT.STREAM.MOVE.${account}.${stream}`, body, account: 'system' });
+  return asRequest({ subject: apiSubjects.moveStream(account, stream), body, account: 'system' });
 }
 
 /** Asks the meta leader to hand over. */
 export function stepDownMeta(): Repeatable {
   return {
-    request: { subject: '$JS.API.META.LEADER.STEPDOWN', body: {}, account: 'system' },
+    request: { subject: apiSubjects.metaStepDown, body: {}, account: 'system' },
     command: 'nats server cluster step-down',
   };
 }
@@ -42,19 +44,15 @@ export function stepDownTo(
   const [kind, names] = consumer === null ? ['stream', [stream]] : ['consumer', [stream, consumer]];
   return {
     request: {
-      subject: `$JS.API.${kind.toUpperCase()}.LEADER.STEPDOWN.${names.join('.')}`,
+      subject: consumer === null ? apiSubjects.streamStepDown(stream) : apiSubjects.consumerStepDown(stream, consumer),
       body: { placement: { preferred } },
       account: 'stream',
     },
-    command: `nats ${kind} cluster step-down ${names.map(quoted).join(' ')} --preferred ${preferred}`,
+    command: `nats ${kind} cluster step-down ${names.map(posixWord).join(' ')} --preferred ${preferred}`,
   };
 }
 
 /** For requests that have no command of their own in the `nats` tool. */
 function asRequest(request: MemberRequest): Repeatable {
-  return { request, command: `nats request ${quoted(request.subject)} ${quoted(JSON.stringify(request.body))}` };
-}
-
-function quoted(word: string): string {
-  return /^[\w.-]+$/.test(word) ? word : `'${word.replaceAll("'", String.raw`'\''`)}'`;
+  return { request, command: `nats request ${posixWord(request.subject)} ${posixWord(JSON.stringify(request.body))}` };
 }

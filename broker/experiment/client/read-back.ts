@@ -1,8 +1,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Msg, NatsConnection } from '@nats-io/nats-core';
+import { apiSubjects } from '#domain/api-subjects.ts';
 import type { NodeName } from '#domain/lab/node.ts';
 import { JetStreamApi } from '../../jetstream/api.ts';
-import { apiSubjects } from '../../jetstream/subjects.ts';
 import { hashOf } from '../history/hash.ts';
 import type { Replica } from '../history/history.ts';
 import { StoredLog, type StoredMessage } from '../history/stored.ts';

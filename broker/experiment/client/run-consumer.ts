@@ -1,8 +1,8 @@
 import type { Msg, NatsConnection } from '@nats-io/nats-core';
+import { apiSubjects } from '#domain/api-subjects.ts';
 import { readDelivery } from '#domain/consumer/delivery.ts';
 import { isNodeName } from '#domain/lab/node-name.ts';
 import type { NodeName } from '#domain/lab/node.ts';
-import { apiSubjects } from '../../jetstream/subjects.ts';
 import { connectWithRetry } from '../../load/index.ts';
 import { ACK_CONFIRMED, NAKED, type DeliveryLog } from '../history/deliveries.ts';
 import { behaves, type Behaviour } from './behaviour.ts';

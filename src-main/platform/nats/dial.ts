@@ -1,7 +1,7 @@
 import { connect, wsconnect, type ConnectionOptions, type NatsConnection } from '@nats-io/transport-node';
 import { WebSocket } from 'ws';
-import { withPrefix } from '#broker/jetstream/subjects.ts';
 import { clientOptions, withSafeClose, type Login } from '#broker/login/index.ts';
+import { withPrefix } from '#domain/api-subjects.ts';
 import type { NodeName } from '#domain/lab/node.ts';
 import { isUntrusted, trustSystemAuthorities } from './authorities.ts';
 import { readInTurns } from './read-in-turns.ts';

@@ -1,8 +1,8 @@
 import type { NatsConnection } from '@nats-io/transport-node';
 import { JetStreamApi } from '#broker/jetstream/api.ts';
-import { isForMetaLeader } from '#broker/jetstream/subjects.ts';
 import type { Login } from '#broker/login/index.ts';
 import { waitUntil } from '#broker/wait/index.ts';
+import { isForMetaLeader } from '#domain/api-subjects.ts';
 import { isServerError, translateClientError } from '#domain/client-errors.ts';
 import { Emitter } from '#domain/emitter.ts';
 import type { JetlabError } from '#domain/errors.ts';

@@ -2,10 +2,11 @@ import type { Asset } from '../model/asset.ts';
 
 /**
  * Parses the asset that a user names: the node `n2`, its connection `n2:12`, the consumer `ORDERS/billing`, a bucket as
- * `kv/NAME`, `obj/NAME` or `object/NAME`. Anything else is the name of a stream, a bucket or a remote server.
+ * `kv/NAME`, `obj/NAME` or `object/NAME`. Anything else is the name of a stream, a bucket or a remote server. That
+ * includes `n10`, which the host takes for a node only if no stream has this name.
  */
 export function parseAsset(what: string): Asset {
-  const [, node, cid] = /^(n[1-9]\d*)(?::(\d+))?$/.exec(what) ?? [];
+  const [, node, cid] = /^(n[1-9](?:\d+(?=:))?)(?::(\d+))?$/.exec(what) ?? [];
   if (node !== undefined)
     return cid === undefined ? { kind: 'node', node } : { kind: 'connection', node, cid: Number(cid) };
   const [first = '', second] = what.split('/');

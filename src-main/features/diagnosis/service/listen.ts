@@ -1,6 +1,6 @@
 import type { NatsConnection } from '@nats-io/transport-node';
 import { z } from 'zod';
-import { apiSubjects } from '#broker/jetstream/subjects.ts';
+import { apiSubjects } from '#domain/api-subjects.ts';
 
 const maybe = z.number().nullable().catch(null);
 

@@ -1,5 +1,5 @@
 import { createInbox, type NatsConnection } from '@nats-io/transport-node';
-import { apiSubjects } from '#broker/jetstream/subjects.ts';
+import { apiSubjects } from '#domain/api-subjects.ts';
 import { filtersOf, isPush } from '#features/consumer/model/config/defaults.ts';
 import type { ConsumerDetail } from '#features/consumer/model/consumer.ts';
 import { isCopyBehind, type ConsumerCase } from '../model/consumer/case.ts';

@@ -13,7 +13,7 @@ import { judgeHealth } from '../model/judge-health.ts';
 import { withoutBeginning } from '../model/report.ts';
 
 /**
- * Diagnoses an asset of remote servers. Those can have any name, so a name that is no stream is tried as a server.
+ * Diagnoses an asset. A name that is no stream is tried as a server, because remote servers can have any name.
  */
 export async function orServer(
   asset: Asset,

@@ -80,7 +80,10 @@ export class HealthService {
       },
       'doctor.thing': async ({ watchMs, ...asset }) => {
         const diagnose = () => diagnoseAsset({ ...options, checksAbout, watchMs }, asset);
-        if (!isOutside(target)) return diagnose();
+        if (!isOutside(target))
+          return orServer(asset, diagnose, (node) =>
+            diagnoseAsset({ ...options, checksAbout, watchMs }, { kind: 'node', node }),
+          );
         const onServer = async (name: string) => diagnoseServer(await this.#audit(name), name);
         const verdict = await orServer(asset, diagnose, onServer);
         // A consumer's verdict has already been fitted to the login.

@@ -5,7 +5,7 @@ import {
   type MsgHdrs,
   type NatsConnection,
 } from '@nats-io/transport-node';
-import { apiSubjects } from '#broker/jetstream/subjects.ts';
+import { apiSubjects } from '#domain/api-subjects.ts';
 import { translateClientError } from '#domain/client-errors.ts';
 import { isJetlabError, JetlabError } from '#domain/errors.ts';
 import type { NodeName } from '#domain/lab/node.ts';

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { createInbox, nuid, type Msg, type MsgHdrs, type Subscription } from '@nats-io/nats-core';
-import { apiSubjects } from '#broker/jetstream/subjects.ts';
+import { apiSubjects } from '#domain/api-subjects.ts';
 import { translateClientError } from '#domain/client-errors.ts';
 import { isJetlabError, type JetlabError } from '#domain/errors.ts';
 import { OWN_READER } from '#features/consumer/model/consumer.ts';

@@ -1,4 +1,4 @@
-import { streamReadBy } from '#broker/jetstream/subjects.ts';
+import { streamReadBy } from '#domain/api-subjects.ts';
 import { isJetlabError, type ErrorData } from '#domain/errors.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
 import { connectionError } from '#features/connection/model/errors.ts';

@@ -1,5 +1,5 @@
 import { NoRespondersError, PermissionViolationError, type NatsConnection } from '@nats-io/transport-node';
-import { API_PREFIX, apiSubjects, withPrefix } from '#broker/jetstream/subjects.ts';
+import { API_PREFIX, apiSubjects, withPrefix } from '#domain/api-subjects.ts';
 import { natsError } from '#domain/nats-errors.ts';
 import { mayPublish } from '#domain/subject/permission.ts';
 import { dial } from '#platform/nats/dial.ts';

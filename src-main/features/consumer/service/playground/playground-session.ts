@@ -1,5 +1,5 @@
 import type { Msg, NatsConnection, Subscription } from '@nats-io/transport-node';
-import { apiSubjects } from '#broker/jetstream/subjects.ts';
+import { apiSubjects } from '#domain/api-subjects.ts';
 import { commandError } from '#domain/command-errors.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
 import { Cell } from '#platform/rpc/cell.ts';

@@ -1,5 +1,5 @@
-import { apiSubjects } from '#broker/jetstream/subjects.ts';
 import { waitUntil } from '#broker/wait/index.ts';
+import { apiSubjects } from '#domain/api-subjects.ts';
 import { isJetlabError } from '#domain/errors.ts';
 import type { LabSite } from '#domain/lab/lab-shape.ts';
 import { quorumOf } from '#domain/lab/topology.ts';

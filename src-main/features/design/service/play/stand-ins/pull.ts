@@ -1,5 +1,5 @@
 import { createInbox, type Msg, type NatsConnection, type Subscription } from '@nats-io/nats-core';
-import { apiSubjects } from '#broker/jetstream/subjects.ts';
+import { apiSubjects } from '#domain/api-subjects.ts';
 import { isLimit, type PlanConsumer } from '../../../model/play/plan.ts';
 
 const EXPIRES_MS = 1_000;

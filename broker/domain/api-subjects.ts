@@ -6,6 +6,9 @@ export const apiSubjects = {
   accountInfo: `${API_PREFIX}.INFO`,
   metaStepDown: `${API_PREFIX}.META.LEADER.STEPDOWN`,
   metaRescue: `${API_PREFIX}.META.RESCUE`,
+  evacuateServer: `${API_PREFIX}.SERVER.EVACUATE`,
+  removeServer: `${API_PREFIX}.SERVER.REMOVE`,
+  moveStream: (account: string, stream: string): string => `${API_PREFIX}.ACCOUNT.STREAM.MOVE.${account}.${stream}`,
 
   streamNames: `${API_PREFIX}.STREAM.NAMES`,
   listStreams: `${API_PREFIX}.STREAM.LIST`,
