@@ -65,8 +65,12 @@ describe.each([
     async (_, typed, word) => {
       const result = join(lab.workspace, 'completed');
       rmSync(result, { force: true });
-      const home = `HOME='${lab.workspace}' TERM=dumb`;
-      const terminal = lab.startInShell(`cd '${lab.workspace}'; ${home} script -qec '${command}' /dev/null`, 'pipe');
+      // npm sets EDITOR to vi, and zsh would then take the keys of vi.
+      const variables = `HOME='${lab.workspace}' TERM=dumb EDITOR= VISUAL=`;
+      const terminal = lab.startInShell(
+        `cd '${lab.workspace}'; ${variables} script -qec '${command}' /dev/null`,
+        'pipe',
+      );
       const type = (keys: string) => terminal.child.stdin?.write(keys);
 
       type(`${SET_UP[shell].line}; printf '%s\\n' is-"ready"\n`);

@@ -45,7 +45,7 @@ export function changeRows(changes: LessonSummary['changes']): [what: string, be
       ? []
       : [[changes.buckets.length === 1 ? 'Bucket' : 'Buckets', deleted(changes.buckets)] as [string, string]]),
     ...(changes.design === undefined ? [] : [['Design', deleted([changes.design])] as [string, string]]),
-    ['Your streams', changes.cluster === undefined ? 'no change' : 'none is deleted, but they run on the same nodes'],
+    ['Your streams', changes.cluster === null ? 'no change' : 'none is deleted, but they run on the same nodes'],
   ];
 }
 
