@@ -68,7 +68,7 @@ test('the designer meets WCAG AA in its views and dialogs', async ({ app }) => {
   await app.ready();
   await app.open('Designer');
   await page.getByRole('button', { name: 'New design' }).first().click();
-  await page.getByText('Sample: orders').click();
+  await page.getByRole('dialog').getByText('Sample: orders').click();
   await meetsAA(app.page, 'designer-new', ['dark']);
   await page.getByRole('button', { name: 'Create design' }).click();
   await page.getByRole('radio', { name: 'Map' }).click();
