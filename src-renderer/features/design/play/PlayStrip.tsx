@@ -16,8 +16,7 @@ export function PlayStrip() {
   const isRemote = currentTarget() !== null;
   const nodes = useTopic(isRemote ? null : 'lab.snapshot', null)?.nodes ?? [];
   const time = usePlay(({ status }) => {
-    if (status?.state === 'playing')
-      return `Playing for ${formatUptime(status.measuredAt - status.startedAt)}, in its own account`;
+    if (status?.state === 'playing') return `Playing for ${formatUptime(status.measuredAt - status.startedAt)}`;
     return status?.state === 'starting' ? 'Starting the stand-ins' : 'Closing the balance';
   });
   return (
@@ -40,7 +39,12 @@ export function PlayStrip() {
           </span>
         );
       })}
-      <span className="text-3 ellipsis">{time}</span>
+      <span
+        className="text-3 ellipsis"
+        title="Play has an account of its own, so your programs do not see its streams."
+      >
+        {time}
+      </span>
     </>
   );
 }
