@@ -90,8 +90,8 @@ export const repeatStep = defineAction({
   id: 'lesson.repeat',
   icon: 'restart',
   kind: 'plain',
-  label: 'Repeat step',
-  title: () => 'Repeat this step of the lesson',
+  label: 'Redo this part',
+  title: () => 'Redo this part of the lesson, from the step that sets it up',
   available: (_, world) => openLesson(world)?.at === 'step' || NONE_OPEN,
   run(_, { host, world }) {
     const run = openLesson(world);
