@@ -129,7 +129,8 @@ describe.skipIf(!hasPrometheus)('with Prometheus', () => {
     await lab.call('node.kill', { node: 'n3' });
     await until('the alert', async () => (await ask('ALERTS{alertname="NatsServerDown",server_id="n3"}')).length === 1);
 
-    expect(await ask('gnatsd_varz_cpu{server_id="n3"}')).toEqual([]);
+    // The alert can show before a scrape has marked the other series of the node as stale.
+    await until('n3 has no figures', async () => (await ask('gnatsd_varz_cpu{server_id="n3"}')).length === 0);
     expect(await ask('gnatsd_varz_cpu')).toHaveLength(2);
     prometheus.kill();
     await ended;
