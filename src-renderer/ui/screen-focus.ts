@@ -68,8 +68,26 @@ export function tabStopsOf(part: HTMLElement): HTMLElement[] {
 }
 
 const FIELDS = 'input:not([type="checkbox"], [type="search"], [hidden]), textarea';
-/** The number of frames to wait for a menu to close and for a form to load. */
+/** The number of frames to wait for a menu to close and for a view or form to load. */
 const FRAMES = 120;
+
+/**
+ * Focuses the first element that matches, at once or when it appears. Gives up when the user has moved on to another
+ * control, which would otherwise lose what is typed into it.
+ */
+export function focusWhenShown(selector: string): void {
+  const from = document.activeElement;
+  let left = FRAMES;
+  const poll = (): void => {
+    const { activeElement: active } = document;
+    if (active !== from && active !== document.body && active?.tagName !== 'H1') return;
+    const element = document.querySelector<HTMLElement>(selector);
+    element?.focus();
+    left -= 1;
+    if (element === null && left > 0) requestAnimationFrame(poll);
+  };
+  poll();
+}
 
 /**
  * Runs `add`, which adds a row or opens a form, and focuses the first new field. Typing then replaces the value that

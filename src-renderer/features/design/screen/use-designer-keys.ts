@@ -1,6 +1,7 @@
 import { useEffect } from 'react';
 import { matches } from '#renderer/actions/index.ts';
 import { navigate } from '#renderer/state/route.ts';
+import { focusWhenShown } from '#renderer/ui/screen-focus.ts';
 import { pathOfDesign, type View } from '../designer-path.ts';
 import { useDesign } from '../document/design-state.ts';
 import { addStream } from '../document/plan-edits.ts';
@@ -14,6 +15,13 @@ const VIEW_KEYS: readonly [keys: string, view: View][] = [
   ['Alt+4', 'system'],
   ['Alt+5', 'compare'],
 ];
+
+/** The element that gets the focus when a key opens its view. */
+const TAB_STOPS: Partial<Record<View, string>> = {
+  map: '[role="treegrid"] [role="row"][tabindex="0"]',
+  table: '[data-grid="subjects"] [role="gridcell"][tabindex="0"]',
+  system: '[aria-label="System map"]',
+};
 
 /**
  * Handles the shortcuts that work in every view of a design. While a text field has the focus, undo applies to the
@@ -41,20 +49,14 @@ function commandOf(event: KeyboardEvent, id: string): (() => void) | null {
   if (view) {
     return () => {
       navigate(pathOfDesign(id, view));
-      focusView();
+      const tabStop = TAB_STOPS[view];
+      if (tabStop) focusWhenShown(tabStop);
     };
   }
   if (isTyping(event.composedPath()[0] ?? null)) return null;
   if (matches(event, 'Mod+Z')) return useDesign.getState().undo;
   if (matches(event, 'Mod+Shift+Z') || matches(event, 'Mod+Y')) return useDesign.getState().redo;
   return null;
-}
-
-/** Moves the focus to the tab stop of the new view. */
-function focusView(): void {
-  const wanted =
-    '[role="treegrid"] [role="row"][tabindex="0"], [data-grid="subjects"] [role="gridcell"][tabindex="0"], [aria-label="System map"]';
-  setTimeout(() => document.querySelector<HTMLElement>(wanted)?.focus(), 60);
 }
 
 /** Moves the focus to the selected violation. Space applies its first fix. */
