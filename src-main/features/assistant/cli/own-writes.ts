@@ -1,6 +1,11 @@
+import { pollUntil } from '#broker/wait/index.ts';
 import { valueOf } from '#cli/lab.ts';
+import { subjectsCollide } from '#domain/subject/subject.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import type { Call } from './call.ts';
+
+/** How long a stream may take to store messages for which the publisher has not awaited an ack. */
+const UNACKED = { timeoutMs: 2_000, everyMs: 20 };
 
 /**
  * Until the returned object is disposed, attributes to the assistant every message that arrives in a stream that the
@@ -8,33 +13,43 @@ import type { Call } from './call.ts';
  *
  * @param maxMessages how many messages the call sends at most
  * @param options.hasProgram the call runs a program, so new consumers are the assistant's too
+ * @param options.unackedOn the call publishes on this subject or pattern without waiting for acks
  */
 export async function trackWrites(
   call: Call,
   maxMessages: number,
-  options = { hasProgram: false },
+  options: { hasProgram?: boolean; unackedOn?: string | null } = {},
 ): Promise<AsyncDisposable> {
   const { session } = call;
-  // If the list of streams cannot be read, new messages count as the user's. That is safe: at worst, the user is later
-  // asked for consent once more than necessary.
-  const ownStreams = async () =>
-    session.made.size === 0
-      ? []
-      : (await valueOf(await call.freshLab(), 'stream.list', null)).filter((item) =>
-          session.owns(item.name, item.created),
-        );
+  const { hasProgram = false, unackedOn = null } = options;
   const from = Date.now();
-  const before = await ownStreams().catch(() => []);
+  const names = [...session.made.keys()].filter((name) => !name.includes('/'));
+  const before = await Promise.all(names.map((name) => readOwnStream(call, name)));
   return {
     async [Symbol.asyncDispose]() {
-      if (options.hasProgram) session.programRuns.push({ from, to: Date.now() });
-      for (const { name, created, last_seq: last } of await ownStreams().catch(() => [])) {
-        const added = last - (before.find((item) => item.name === name)?.last_seq ?? last);
-        const key = `${name} ${created}`;
+      if (hasProgram) session.programRuns.push({ from, to: Date.now() });
+      for (const { config, created, state } of before.filter((stream) => stream !== null)) {
+        const isAwaited = unackedOn !== null && config.subjects?.some((own) => subjectsCollide(own, unackedOn));
+        const added = await pollUntil(
+          async () => ((await readOwnStream(call, config.name))?.state ?? state).last_seq - state.last_seq,
+          (count) => !isAwaited || count >= maxMessages,
+          UNACKED,
+        );
+        const key = `${config.name} ${created}`;
         session.written.set(key, (session.written.get(key) ?? 0) + Math.min(added, maxMessages));
       }
     },
   };
+}
+
+/**
+ * Asks the stream's leader, because the list of streams can be behind. `null` if the stream is no longer the
+ * assistant's or does not answer. New messages then count as the user's, who is at worst asked once more than necessary.
+ */
+async function readOwnStream(call: Call, name: string) {
+  const { host } = await call.lab();
+  const stream = await host.call('stream.get', { name }).catch(() => null);
+  return stream !== null && call.session.owns(name, stream.created) ? stream : null;
 }
 
 /**

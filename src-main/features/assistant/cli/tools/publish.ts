@@ -5,6 +5,7 @@ import { formatBytes } from '#domain/text/bytes.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import { KvKey, KvRevisionNumber } from '#features/kv/model/kv-entry.ts';
 import { kvStreamName } from '#features/kv/model/kv-key.ts';
+import { filterOf } from '#features/message/cli/publish-losses.ts';
 import { describeAckAsReply } from '#features/message/model/ack-remark.ts';
 import { EMPTY_DRAFT } from '#features/message/model/empty-draft.ts';
 import { firstMessageOf, PublishDraft } from '#features/message/model/publish-draft.ts';
@@ -51,7 +52,7 @@ export const publish = tool({
     const effect = harm.join(' ');
     if (effect !== '') call.agree({ leave: 'delete', act, effect });
     if (count > FLOOD.messages || bytes > FLOOD.bytes) call.agree({ leave: 'flood', act, effect });
-    await using _ = await trackWrites(call, count);
+    await using _ = await trackWrites(call, count, { unackedOn: how === 'core' ? filterOf(subject) : null });
     const note = (end: string) =>
       call.note('publish', `${what} on ${subject}`, `The assistant sent ${what} on ${subject}. ${end}`.trim());
     if (count > 1) return await sendMany(lab, { draft, count, rate }, call, note);
