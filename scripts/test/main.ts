@@ -4,7 +4,7 @@ import { packageBin } from '../console/package-bin.ts';
 import { runVisibly } from '../console/run.ts';
 import { explainFetchFailure, fetchChromium, fetchServerProgram } from '../fetch.ts';
 import { BuildFailed, ensureBuilt } from '../launch/built-app.ts';
-import { readTally, reportFile } from './reports.ts';
+import { formatTally, readTally, reportFile } from './reports.ts';
 import { projectsOf, selectRuns, USAGE, type Run } from './selection.ts';
 import { SUITES, type SuiteName } from './suites.ts';
 
@@ -54,10 +54,9 @@ async function runSuite(run: Run): Promise<string> {
   console.log(`\n== ${suite} tests ==`);
   const env = { ...process.env, JETLAB_TEST_REPORT: reportFile(suite) };
   const code = await runVisibly(process.execPath, commandOf(run), { cwd: root, env });
-  if (code !== 0) process.exitCode = 1;
   const tally = readTally(suite, join(root, reportFile(suite)));
-  const counts = tally === null ? 'no report' : `${tally.passed} passed, ${tally.failed} failed`;
-  return `${code === 0 ? 'ok    ' : 'FAILED'} ${suite}: ${counts}`;
+  if (code !== 0 || tally === null) process.exitCode = 1;
+  return formatTally(suite, tally, code !== 0);
 }
 
 function commandOf(run: Run): string[] {

@@ -13,6 +13,7 @@ import { isSuiteName } from './suites.ts';
 const root = join(import.meta.dirname, '../..');
 const [otherFailures, ...suites] = process.argv.slice(2);
 let passed = 0;
+let skipped = 0;
 let failed = Number(otherFailures);
 
 for (const suite of suites) {
@@ -23,8 +24,10 @@ for (const suite of suites) {
     console.error(`FAILED ${suite}: ${failure.file} › ${failure.title}\n${failure.why}\n`);
   if (tally === null) console.error(`There is no report of the ${suite} tests at ${reportFile(suite)}.`);
   passed += tally?.passed ?? 0;
+  skipped += tally?.skipped ?? 0;
   failed += tally?.failed ?? 1;
 }
 
+if (skipped > 0) console.error(`${skipped} tests were skipped. The reports in test-results name them.`);
 console.log(`${passed} passed, ${failed} failed`);
 process.exitCode = failed === 0 ? 0 : 1;
