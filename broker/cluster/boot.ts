@@ -12,7 +12,7 @@ import { nextPollMs } from './readiness.ts';
 /**
  * What to do while all nodes are ready and the meta leader lacks one. In about one of fifteen first starts on a busy
  * machine, a meta leader of nats-server 2.10 does not add the third node until it has restarted. If that does not
- * help, the start goes on, because the cluster works without that node.
+ * help, the start ends and names that node, because the cluster works without it.
  */
 const UNLISTED = { restartAfterMs: 8_000, giveUpMs: 15_000 };
 
@@ -39,20 +39,21 @@ interface BootOptions {
  * Follows a start of the whole cluster, from processes to JetStream, and reports each step with its evidence.
  * Supervisors start the nodes. Resolves when every node is ready, and the meta leader lists it.
  *
+ * @returns the nodes that the meta leader still does not list after `UNLISTED.giveUpMs`
  * @throws JetlabError `node-exited-at-start` if a node has crashed and Jetlab will not restart it, `node-wrong-state`
  * if a node was stopped during the start, `not-ready-in-time` after the timeout
  */
-export async function followBoot(options: BootOptions): Promise<void> {
+export async function followBoot(options: BootOptions): Promise<NodeName[]> {
   const startedAt = Date.now();
   const log = new BootLog(startedAt, options.report);
   const monitors = options.nodes.map((node) => new NodeMonitor({ node, monitorPort: options.ports(node).monitor }));
   const restarted = new Set<NodeName>();
   try {
-    while (!log.isOver) {
+    for (;;) {
       options.signal.throwIfAborted();
       await checkProgress(options, log, monitors, startedAt);
-      await checkJetStream(options, log, monitors, restarted);
-      if (log.isOver) return;
+      const unlisted = await checkJetStream(options, log, monitors, restarted);
+      if (log.isOver) return unlisted;
       const waitedMs = Date.now() - startedAt;
       if (waitedMs > options.timeoutMs) throw tooLate(options, waitedMs);
       await nextOccasion(options, nextPollMs(waitedMs));
@@ -150,30 +151,36 @@ function checkLeader(options: BootOptions, leader: NodeName | null, log: BootLog
   log.progress('meta-leader', 0, 1, `Electing${waitingFor[0] === undefined ? '' : `. ${waitingFor[0]}`}`, null);
 }
 
+/** Returns the ready nodes that the meta leader does not list. */
 async function checkJetStream(
   options: BootOptions,
   log: BootLog,
   monitors: readonly NodeMonitor[],
   restarted: Set<NodeName>,
-): Promise<void> {
-  if (!log.isDone('meta-leader')) return;
+): Promise<NodeName[]> {
+  if (!log.isDone('meta-leader')) return [];
   const ready = options.nodes.filter((node) => options.stateOf(node).at === 'ready');
   const late = options.nodes.find((node) => !ready.includes(node)) ?? null;
   const { length: total } = options.nodes;
-  if (late !== null)
-    return log.progress('jetstream', ready.length, total, `${ready.length} of ${total} are ready`, late);
+  if (late !== null) {
+    log.progress('jetstream', ready.length, total, `${ready.length} of ${total} are ready`, late);
+    return [];
+  }
   const members = regionNodes(options.sites);
-  const [unlisted, ...others] = await unlistedNodes(monitors.filter(({ node }) => members.includes(node)));
-  if (unlisted === undefined) return log.done('jetstream', `${list(options.nodes)} are ready`, null);
-  const evidence = `The meta leader does not list ${unlisted}`;
+  const unlisted = await unlistedNodes(monitors.filter(({ node }) => members.includes(node)));
+  const [first = null] = unlisted;
   const waitedMs = Date.now() - Math.max(...options.nodes.map((node) => options.stateOf(node).since));
-  if (waitedMs > UNLISTED.giveUpMs)
-    return log.done('jetstream', `${list(options.nodes)} are ready. ${evidence}`, unlisted);
-  log.progress('jetstream', total - 1, total, `${evidence} yet`, unlisted);
+  if (first === null || waitedMs > UNLISTED.giveUpMs) {
+    log.done('jetstream', `${list(options.nodes)} ${total === 1 ? 'is' : 'are'} ready`, first);
+    return unlisted;
+  }
+  log.progress('jetstream', total - unlisted.length, total, `The meta leader does not list ${first} yet`, first);
   // Only a single missing node is restarted. All are missing while there is no meta leader.
-  if (waitedMs < UNLISTED.restartAfterMs || others.length > 0 || restarted.has(unlisted)) return;
-  restarted.add(unlisted);
-  await options.restart(unlisted);
+  if (waitedMs >= UNLISTED.restartAfterMs && unlisted.length === 1 && !restarted.has(first)) {
+    restarted.add(first);
+    await options.restart(first);
+  }
+  return unlisted;
 }
 
 function hasAnswered(state: NodeState): boolean {

@@ -66,10 +66,11 @@ export class Cluster {
    * Opens the links, starts every node that is down and resumes paused ones. Resolves when there is a meta leader and
    * all nodes are ready. If it rejects, the running nodes keep running.
    *
+   * @returns `unlisted`: the nodes that run although the meta leader does not list them. They get no replicas.
    * @throws JetlabError `port-in-use`, `node-exited-at-start`, `not-ready-in-time`, `broker-host-gone`;
    * `node-wrong-state` while a node is stopping, or if a node is stopped before all are ready
    */
-  async start(by: Actor | null = null): Promise<void> {
+  async start(by: Actor | null = null): Promise<{ unlisted: NodeName[] }> {
     if (this.#boot) throw wrongState('start', 'starting');
     const boot = new AbortController();
     this.#boot = boot;
@@ -82,7 +83,7 @@ export class Cluster {
       boot.signal.throwIfAborted();
       // A failed start is ignored here, because it shows in the node's state.
       for (const supervisor of this.#supervisors.values()) bringUp(supervisor, by).catch(() => undefined);
-      await followBoot({
+      const unlisted = await followBoot({
         nodes: this.#layout.nodes,
         sites: this.#layout.sites,
         ports: (node) => this.#portsOf(node),
@@ -94,6 +95,7 @@ export class Cluster {
         signal: boot.signal,
         report: (step) => this.#bootListeners.emit(step),
       });
+      return { unlisted };
     } finally {
       if (this.#boot === boot) this.#boot = null;
     }

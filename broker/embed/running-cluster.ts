@@ -46,7 +46,9 @@ export class RunningCluster implements api.Cluster {
     const running = new RunningCluster(await openParts(options));
     try {
       await requireValidConfig(running.#parts.cluster, options);
-      await running.#parts.cluster.start();
+      const { unlisted } = await running.#parts.cluster.start();
+      // A test would fail later, when it creates a stream with a replica on each node.
+      if (unlisted.length > 0) await waitForPeers(running.#parts.cluster);
       await running.#setUpProject();
       return running;
     } catch (error) {

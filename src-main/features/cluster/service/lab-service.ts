@@ -21,7 +21,7 @@ import { LabStatus } from './lab-status.ts';
 import { LabStorage } from './lab-storage.ts';
 import { wrongMetaSizes } from './meta-size.ts';
 import { NodePrograms } from './node-programs.ts';
-import { notifyLeftovers, notifyMetaSize, notifyPorts } from './notice-texts.ts';
+import { notifyLeftovers, notifyMetaSize, notifyPorts, notifyUnlisted } from './notice-texts.ts';
 import { openRun } from './open-run.ts';
 import { StartElections, keepElectionsQuick } from './quick-start.ts';
 import { reportExposed } from './report-exposed.ts';
@@ -201,7 +201,7 @@ export class LabService {
   }
 
   async #start(by: Actor | null): Promise<void> {
-    if (this.status.intent === 'running' && this.#run !== null) return this.#run.cluster.start(by);
+    if (this.status.intent === 'running' && this.#run !== null) return this.#startNodes(this.#run, by);
     await this.#closeRun();
     const attempt = new AbortController();
     this.#attempt = attempt;
@@ -334,13 +334,19 @@ export class LabService {
       try {
         this.elections.begin(run);
         if (this.#options.elections === 'quick') keepElectionsQuick(run);
-        return await run.cluster.start(by);
+        return await this.#startNodes(run, by);
       } catch (error) {
         const isFixed = this.#options.workspace.settings.read().portBase !== null;
         if (isFixed || tries === PORT_TRIES || !isJetlabError(error, 'port-in-use')) throw error;
         await this.#closeRun();
       }
     }
+  }
+
+  async #startNodes(run: LabRun, by: Actor | null): Promise<void> {
+    const { unlisted } = await run.cluster.start(by);
+    notifyUnlisted(this.status.notices, unlisted);
+    this.status.publish();
   }
 
   #adopt(run: LabRun, { block, moved }: Pick<LabStatus, 'block' | 'moved'>): void {

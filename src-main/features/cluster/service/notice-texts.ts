@@ -66,3 +66,13 @@ export function notifyMetaSize(notices: Notices, misled: readonly NodeName[], si
     `${who} ${misled.length === 1 ? 'does' : 'do'} not know that the meta group has ${size} members. A cut could then delete streams. Save what you need, and reset the lab.`,
   );
 }
+
+/** Tells the user which nodes had not joined the meta group when the start ended. */
+export function notifyUnlisted(notices: Notices, unlisted: readonly NodeName[]): void {
+  if (unlisted.length === 0) return notices.dismiss('unlisted');
+  const who = new Intl.ListFormat('en').format(unlisted);
+  notices.post(
+    'unlisted',
+    `At the end of the start, the meta leader did not list ${who}. A node that is not listed gets no replicas, so a stream with a replica on each node is refused.`,
+  );
+}
