@@ -26,7 +26,7 @@ steps:
       Open the design `lab-drawing` in the Designer, in the view **System**.
 
       - Add a **Service**, and name it `checkout`.
-      - Drag from its handle into the column **Subjects**. Name the new subject `orders.paid`.
+      - Drag from its circle into the column **Subjects**. Name the new subject `orders.paid`.
     point: designer.canvas
     until: { see: design.line, from: service checkout, to: subject orders.paid, is: true }
     forMe:

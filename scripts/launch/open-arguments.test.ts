@@ -20,6 +20,10 @@ test.each([[['--port', 'x']], [['--port', '0']], [['--port', '70000']], [['--pro
   },
 );
 
+test('names the option that was probably meant', () => {
+  expect(() => parseOpenArguments(['--wbe'])).toThrow('Did you mean --web?');
+});
+
 test('passes only the given options to the web host', () => {
   expect(webHostArguments(parseOpenArguments([]))).toEqual([]);
   expect(webHostArguments(parseOpenArguments(['--port', '81', '--workspace', 'w', '--no-open']))).toEqual([

@@ -1,4 +1,12 @@
 import { parseArgs } from 'node:util';
+import { nearestName } from '#domain/text/nearest-name.ts';
+
+const OPTIONS = {
+  web: { type: 'boolean' },
+  port: { type: 'string' },
+  workspace: { type: 'string' },
+  'no-open': { type: 'boolean' },
+} as const;
 
 export interface OpenArguments {
   /** The user asks for the web host with `--web`, or with a port, because only the web host has one. */
@@ -9,7 +17,7 @@ export interface OpenArguments {
   openBrowser: boolean;
 }
 
-/** Invalid arguments. The message is one sentence. */
+/** Invalid arguments. The message is for the user. */
 export class UsageError extends Error {
   override name = 'UsageError';
 }
@@ -37,17 +45,13 @@ export function webHostArguments(wanted: OpenArguments): string[] {
 
 function parse(args: string[]) {
   try {
-    return parseArgs({
-      args,
-      options: {
-        web: { type: 'boolean' },
-        port: { type: 'string' },
-        workspace: { type: 'string' },
-        'no-open': { type: 'boolean' },
-      },
-    });
+    return parseArgs({ args, options: OPTIONS });
   } catch (error) {
-    throw new UsageError(error instanceof Error ? error.message : String(error), { cause: error });
+    const flags = Object.keys(OPTIONS).map((name) => `--${name}`);
+    const unknown = args.find((arg) => arg.startsWith('-') && !flags.includes(arg.split('=')[0] ?? ''));
+    const meant = unknown === undefined ? null : nearestName(unknown, flags);
+    const message = error instanceof Error ? error.message : String(error);
+    throw new UsageError(meant === null ? message : `${message}\n(Did you mean ${meant}?)`, { cause: error });
   }
 }
 

@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { CommanderError } from 'commander';
+import { CommanderError, type Command } from 'commander';
 import { version } from '#core/version.ts';
 import { isJetlabError } from '#domain/errors.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
@@ -17,6 +17,8 @@ import { buildProgram } from './program.ts';
 import { onStdoutError } from './stdout-errors.ts';
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+/** The errors for a name that does not exist. */
+const NOT_FOUND = new Set(['stream-not-found', 'consumer-not-found', 'bucket-not-found']);
 /** bin/jetlab.mjs listens for this event, and runs the command again with a newer Node. */
 const NODE_TOO_OLD = 'jetlab:node-too-old';
 
@@ -34,15 +36,15 @@ export async function runCli(args: readonly string[], entryUrl: string): Promise
   let cli: Cli | null = null;
   const made = (): Cli => (cli ??= makeCli(program.opts<GlobalOptions>(), entryUrl, interrupt));
   const program = await buildProgram(version, args, made);
-  let name = 'jetlab';
+  let command = program;
   onStdoutError({
     noReader: () => process.exit(EXIT.ok),
     failed(error) {
-      made().out.error(error, name);
+      made().out.error(error, command.name());
       process.exit(EXIT.refused);
     },
   });
-  program.hook('preAction', (_, action) => void (name = action.name()));
+  program.hook('preAction', (_, action) => void (command = action as Command));
   try {
     await program.parseAsync(args, { from: 'user' });
     if (process.exitCode) remarkOnFullDisk(made());
@@ -56,11 +58,20 @@ export async function runCli(args: readonly string[], entryUrl: string): Promise
     process.exitCode = exitCodeOf(error);
     // Commander has already printed the error.
     if (error instanceof CommanderError) return;
-    made().out.error(error, name);
-    if (toErrorData(error, name).code !== 'disk-full') remarkOnFullDisk(made());
+    const data = toErrorData(error, command.name());
+    made().out.error(error, command.name());
+    if (NOT_FOUND.has(data.code)) await remarkOnNearName(made(), command);
+    if (data.code !== 'disk-full') remarkOnFullDisk(made());
     // A lab in the background reports the error to the process that started it.
-    process.send?.(toErrorData(error, name));
+    process.send?.(data);
   }
+}
+
+async function remarkOnNearName(cli: Cli, command: Command): Promise<void> {
+  if (cli.out.isJson) return;
+  const { suggestName } = await import('#features/help/cli/suggest-name.ts');
+  const name = await suggestName(cli, command);
+  if (name !== null) cli.out.remark(`(Did you mean ${name}?)`);
 }
 
 /**

@@ -127,7 +127,7 @@ design diff shop.yaml
 design apply shop.yaml
 design advise shop.yaml
 design isolation shop.yaml --try
-design partitions shop.yaml --key orderId
+design partitions orders.yaml --key orderId
 design check-traffic shop.yaml --for 5m
 design review main:shop.yaml shop.yaml
 design export shop.yaml --as terraform --out jetstream.tf

@@ -35,6 +35,11 @@ const NAMED: readonly [place: RegExp, kinds: NameKind[], words?: string[]][] = [
 export function candidatesAt({ command, args, option, isAfterDashes }: Cursor, typed: string): Candidates {
   if (isAfterDashes) return { words: [], kinds: [] };
   if (option !== null) return valuesOf(command, option.long ?? '', option.argChoices);
+  const [flag = '', value] = typed.split('=');
+  if (typed.startsWith('--') && value !== undefined) {
+    const choices = optionsOf(command).find(({ long }) => long === flag)?.argChoices ?? [];
+    return { words: choices.map((choice) => `${flag}=${choice}`), kinds: [] };
+  }
   if (typed.startsWith('-')) return { words: optionsOf(command).flatMap(({ long }) => long ?? []), kinds: [] };
   if (command.commands.length > 0 && args.length === 0) {
     const names = command.commands.map((subcommand) => subcommand.name());
@@ -45,7 +50,8 @@ export function candidatesAt({ command, args, option, isAfterDashes }: Cursor, t
   return valuesOf(command, `<${argument?.name()}>`, argument?.argChoices);
 }
 
-function valuesOf(command: Command, term: string, choices: readonly string[] = []): Candidates {
+/** The candidates for an argument or an option's value. `term` is `<name>` or `--flag`. */
+export function valuesOf(command: Command, term: string, choices: readonly string[] = []): Candidates {
   const [, kinds = [], words = []] = NAMED.find(([place]) => place.test(`${pathOf(command)} ${term}`)) ?? [];
   return { words: [...choices, ...words], kinds };
 }

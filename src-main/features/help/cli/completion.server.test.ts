@@ -39,6 +39,7 @@ test.each([
   ['stepdown ORDERS --prefer ', ['n1', 'n2', 'n3']],
   ['why ORDERS', ['ORDERS', 'ORDERS/billing']],
   ['production deploy --for h', ['helm']],
+  ['production deploy --for=h', ['--for=helm']],
   ['--workspace no-lab-here stream info ', []],
   ['--context unknown stream info ', []],
 ])('completes jetlab %j', async (typed, expected) => {
@@ -46,6 +47,19 @@ test.each([
 
   expect(answer).toMatchObject({ code: 0, err: '' });
   expect(answer.out.split('\n').filter(Boolean).toSorted()).toEqual(expected.toSorted());
+});
+
+test.each([
+  ['stream info orders', 'ORDERS'],
+  ['consumer info ORDERS biling', 'billing'],
+  ['kv get setings key', 'settings'],
+  ['obj ls release', 'releases'],
+  ['stream info PAYMENTS', undefined],
+])('jetlab %s suggests the name %s', async (typed, name) => {
+  const { code, err } = await lab.shell(`cd '${lab.workspace}'; jetlab ${typed}`);
+
+  expect(code).toBe(1);
+  expect(/Did you mean (\w+)/.exec(err)?.[1]).toBe(name);
 });
 
 const TYPED = [

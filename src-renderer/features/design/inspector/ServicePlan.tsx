@@ -85,7 +85,7 @@ export function ServicePlan({ design, name, onClose }: ServicePlanProps) {
           <Section title="Lines">
             <KeepsFocus>
               {lines.length === 0 && (
-                <p className={styles.caption}>Drag from its handle to a subject, or from a stream to it.</p>
+                <p className={styles.caption}>Drag from its circle to a subject, or from a stream to it.</p>
               )}
               {lines.map((line) => (
                 <p key={describeLine(line)} className="line fs-12">
