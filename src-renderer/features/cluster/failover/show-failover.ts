@@ -21,6 +21,9 @@ const OWN = {
   max_age: nanos({ minutes: 10 }),
 };
 
+/** The example stream, with a limit because the load runs until the user stops it. */
+const ORDERS = { ...ordersExample, max_msgs: 1_000_000 };
+
 const START_MS = 60_000;
 
 /**
@@ -89,7 +92,7 @@ function loadedStream({ load, groups }: World): string | null {
  */
 async function startLoad(host: HostClient, { load, streams }: World): Promise<string> {
   if (isLoadActive(load)) await host.call('load.stop', null);
-  const [config, subject] = streams?.length === 0 ? [ordersExample, 'orders.created'] : [OWN, 'jetlab-failover.tick'];
+  const [config, subject] = streams?.length === 0 ? [ORDERS, 'orders.created'] : [OWN, 'jetlab-failover.tick'];
   if (!streams?.some(({ name }) => name === config.name)) await host.call('stream.create', config);
   await host.call('load.start', { stream: config.name, subjects: [subject], rate: 500, size: 256 });
   return config.name;
