@@ -32,7 +32,11 @@ const MAX_CHARACTERS = 16_000_000;
 /** The document of a YAML or JSON text. Its errors are in the order of the text. */
 export function parseYaml(text: string, { keyOf, ...options }: YamlOptions = {}): Document.Parsed {
   if (text.length > MAX_CHARACTERS) return tooLong();
-  return withRepeatedKeys(parseDocument(text, { ...options, uniqueKeys: false, prettyErrors: false }), keyOf);
+  const document = parseDocument(text, { ...options, uniqueKeys: false, prettyErrors: false });
+  // The library's own sentence names a function to call.
+  for (const error of document.errors)
+    if (error.code === 'MULTIPLE_DOCS') error.message = 'A second YAML document begins here, and only one is allowed';
+  return withRepeatedKeys(document, keyOf);
 }
 
 /** Parses all YAML documents of a text. An empty text has none. */

@@ -117,10 +117,7 @@ function unreadable(error: unknown): string {
 }
 
 function problemsOf({ errors }: Document): TextProblem[] {
-  return errors.map(({ code, pos, message }) => ({
-    offset: pos[0],
-    text: code === 'MULTIPLE_DOCS' ? 'A second YAML document begins here, and only one is allowed' : message,
-  }));
+  return errors.map(({ pos, message }) => ({ offset: pos[0], text: message }));
 }
 
 /**
