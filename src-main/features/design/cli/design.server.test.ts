@@ -115,7 +115,10 @@ test('imports files of other tools as designs, and refuses a file that is not on
 test('an import names a setting that it has lost, and --strict ends with 10', async () => {
   await using lab = await CliLab.make();
   const script = join(lab.workspace, 'streams.sh');
-  writeFileSync(script, '#!/bin/sh\nnats stream add PARCELS --subjects parcels --replicas "$REPLICAS"\n');
+  writeFileSync(
+    script,
+    '#!/bin/sh\nnats stream add PARCELS --subjects parcels --replicas "$REPLICAS" --allow-direct\n',
+  );
 
   const [plain, strict] = await Promise.all([
     lab.run('design', 'import', script),

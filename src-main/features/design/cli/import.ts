@@ -59,9 +59,10 @@ export function addImportCommand(design: Command, cli: () => Cli): void {
         cli().out.answer({ ...explained, account, proposals }, (style) => importLines(imported, proposals, style));
         return;
       }
-      const notes = [...notesOf(imported), ...imported.lines.filter((line) => line.is === 'left out').map(leftOutText)];
+      const dropped = imported.lines.filter((line) => line.is === 'left out').map(leftOutText);
+      const notes = [...notesOf(imported), ...dropped];
       if (isNothing(imported)) {
-        const reason = notes.slice(0, MAX_REMARKS).join(' ');
+        const reason = [...dropped, ...notesOf(imported)].slice(0, MAX_REMARKS).join(' ');
         throw designError('design-not-imported', { name: file, reason });
       }
       const planned = options.placeholders === true ? usePlaceholders(imported.design, proposals) : imported.design;

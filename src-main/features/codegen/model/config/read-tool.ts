@@ -12,6 +12,8 @@ export interface ToolConfig {
   config: Values;
   /** A short text for each value that the tool would refuse or that Jetlab does not know. */
   problems: string[];
+  /** The fields of `config` that have the tool's default, because no value was given. */
+  defaults: string[];
 }
 
 /** Describes a configuration field of a tool. The JSON files in `tools` list all fields of each tool. */
@@ -32,14 +34,14 @@ export type ToolFields = Readonly<Record<string, ToolField>>;
 export function readTerraform(kind: Kind, { stream_id: _stream, ...values }: Values): ToolConfig {
   const fields = terraform[kind] as ToolFields;
   const beginnings = Object.keys(values).filter((name) => fields[name]?.begins === true);
-  const { config: read, problems } = readTool(values, fields);
+  const { config: read, problems, defaults } = readTool(values, fields);
   const { no_ack, ...config } = read;
-  if (kind === 'stream') return { config: { ...config, no_ack: no_ack === false }, problems };
+  if (kind === 'stream') return { config: { ...config, no_ack: no_ack === false }, problems, defaults };
   if (beginnings.length !== 1) problems.push(`begins at ${beginnings.join(' and ') || 'nothing'}`);
   const [first = 'deliver_all'] = beginnings;
   const begins = { stream_sequence: 'by_start_sequence', start_time: 'by_start_time' }[first];
   for (const name of beginnings) if (name.startsWith('deliver_')) delete config[name];
-  return { config: { ...config, deliver_policy: begins ?? first.replace('deliver_', '') }, problems };
+  return { config: { ...config, deliver_policy: begins ?? first.replace('deliver_', '') }, problems, defaults };
 }
 
 /** The `nats` options that every command has. They set the servers and the login, not the configuration. */
@@ -73,7 +75,7 @@ export function readNatsOptions(kind: Kind, words: readonly string[]): ToolConfi
   }
   const read = readTool(values, fields);
   const config = kind === 'stream' ? streamOf(read.config, names) : consumerOf(read.config, names, problems);
-  return { config, problems: [...problems, ...read.problems] };
+  return { config, problems: [...problems, ...read.problems], defaults: read.defaults };
 }
 
 function streamOf({ no_ack, retention, mirror, sources, ...config }: Values, names: readonly string[]): Values {
@@ -105,6 +107,7 @@ function consumerOf(read: Values, names: readonly string[], problems: string[]):
 /** Converts values with a tool's field names to wire format, and fills in the tool's default values. */
 export function readTool(values: Values, fields: ToolFields): ToolConfig {
   const config: Values = {};
+  const defaults: string[] = [];
   const problems = Object.keys(values)
     .filter((name) => !Object.hasOwn(fields, name))
     .map((name) => `no field ${name}`);
@@ -114,7 +117,7 @@ export function readTool(values: Values, fields: ToolFields): ToolConfig {
     if (value === undefined) continue;
     const read = wireOf(name, value, field, problems);
     if (read === undefined) {
-      problems.push(`${name} is ${JSON.stringify(value)}, not a ${field.type}`);
+      problems.push(`${name} is ${JSON.stringify(value)}, not ${/^[io]/.test(field.type) ? 'an' : 'a'} ${field.type}`);
       continue;
     }
     const path = field.wire.split('.');
@@ -122,8 +125,9 @@ export function readTool(values: Values, fields: ToolFields): ToolConfig {
     let at = config;
     for (const part of path) at = (at[part] ??= {}) as Values;
     at[last] = read;
+    if (value !== values[name]) defaults.push(field.wire);
   }
-  return { config, problems };
+  return { config, problems, defaults };
 }
 
 /** Converts one value to wire format; `undefined` if the value is not valid. */

@@ -7,6 +7,7 @@ import { natsCommandIn, type NatsCommand } from './nats-command.ts';
 import { assumed, leftOut, type Remark } from './remark.ts';
 import { commandsIn, fileNameOf, filesIn, type Command } from './shell-commands.ts';
 import type { ImportSource } from './source.ts';
+import { ToolDefaults } from './tool-defaults.ts';
 import { keepOfTopic, otherSettings } from './topic-keep.ts';
 import { withoutDefaults } from './without-defaults.ts';
 import { fieldNamed, readWritten } from './written-config.ts';
@@ -27,6 +28,7 @@ export const importCommands: ImportFormat = (source) => {
   /** Maps each command that adds nothing to a design to the first line where it occurs. */
   const others = new Map<string, number>();
   const ofTopics = new Set<string>();
+  const ofTool = new ToolDefaults('the nats command');
   for (const { words, line } of typeof source.documents[0] === 'object' ? scriptsIn(source) : commandsIn(source.text)) {
     const command = natsCommandIn(words);
     if (command === null) {
@@ -38,7 +40,7 @@ export const importCommands: ImportFormat = (source) => {
       if (found.lines.length === known && name !== '' && !others.has(name)) others.set(name, line);
       continue;
     }
-    const { name, stream, config, problems } = assetOf(command, files);
+    const { name, stream, config, problems, defaults = [] } = assetOf(command, files);
     const open = unset(name) ?? unset(stream ?? '');
     const shown = `nats ${command.is} add ${[stream, name].filter(Boolean).join(' ')}`.trim();
     if (open !== null) found.leftOut(shown, line, `The script does not say what ${open} is.`);
@@ -48,6 +50,7 @@ export const importCommands: ImportFormat = (source) => {
       const [is, became] =
         command.is === 'consumer' ? (['consumer', `${stream}/${name}`] as const) : (['stream', name] as const);
       const known = withKnownValues(is, config, problems);
+      ofTool.add(known, defaults, line);
       if (is === 'consumer') consumers.push({ ...known, stream: stream ?? '' });
       else streams.push({ ...known, name });
       const why = problems.length === 0 ? '' : `Left out: ${problems.join(', ')}.`;
@@ -69,7 +72,7 @@ export const importCommands: ImportFormat = (source) => {
     found.subject(topic, at + 1, facts, why);
   }
   if (found.lines.length === 0) return null;
-  found.remarks.push(...usedDefaults(source));
+  found.remarks.push(...usedDefaults(source), ...ofTool.remarks());
   if (ofTopics.size > 0)
     found.remarks.push(leftOut(`Jetlab left out these settings of topics: ${[...ofTopics].join(', ')}.`));
   const named = [...others].slice(0, MAX_NAMED).map(([name, line]) => `${name} (line ${line})`);
@@ -113,6 +116,8 @@ interface Asset {
   stream?: string;
   config: Fields;
   problems: string[];
+  /** The fields that the `nats` command fills in. */
+  defaults?: string[];
 }
 
 function assetOf({ is, options }: NatsCommand, files: ReadonlyMap<string, Fields>): Asset {
@@ -120,16 +125,16 @@ function assetOf({ is, options }: NatsCommand, files: ReadonlyMap<string, Fields
   const at = options.findIndex((word) => word.startsWith('--config'));
   const file = at < 0 ? undefined : files.get(fileNameOf(options[at]?.split('=')[1] ?? options[at + 1] ?? ''));
   const names = options.filter((word, i) => !word.startsWith('-') && (at < 0 || i !== at + 1));
-  const { config, problems } =
+  const { config, problems, defaults } =
     at < 0
       ? readNatsOptions(is, options)
-      : { config: { ...file }, problems: file === undefined ? ['its file is not in the script'] : [] };
+      : { config: { ...file }, problems: file === undefined ? ['its file is not in the script'] : [], defaults: [] };
   if (is === 'stream') {
     const name = String(config['name'] ?? names[0] ?? '');
-    return { name, config: { ...withoutDefaults(is, config), name }, problems };
+    return { name, config: { ...withoutDefaults(is, config), name }, problems, defaults };
   }
   const name = String(config['durable_name'] ?? config['name'] ?? names[1] ?? '');
-  return { name, stream: names[0] ?? '', config: withoutDefaults(is, config), problems };
+  return { name, stream: names[0] ?? '', config: withoutDefaults(is, config), problems, defaults };
 }
 
 /** The options of `nats kv add` and `nats object add`. */

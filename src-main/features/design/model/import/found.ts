@@ -41,7 +41,14 @@ export class Found {
   subject(name: string, line: number | null, facts: Partial<PlannedSubject> = {}, why = ''): void {
     const { subject, placeholders, lost } = readName(name);
     if (subject === '') return this.leftOut(name, line, 'It names no subject.');
-    if (subject === '>') return this.leftOut(name, line, 'It stands for every subject.');
+    if (subject === '>')
+      return this.leftOut(
+        name,
+        line,
+        lost === ''
+          ? 'It stands for every subject.'
+          : 'In NATS, no subject can begin with a wildcard for several tokens.',
+      );
     if (/^\/?\$SYS\//.test(name)) return this.leftOut(name, line, 'The broker publishes it.');
     if (/^__(?:consumer_offsets|transaction_state|share_group_state)$/.test(name))
       return this.leftOut(name, line, 'Kafka keeps its own state in it.');

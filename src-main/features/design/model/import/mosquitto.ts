@@ -2,10 +2,12 @@ import type { PlannedRole } from '#domain/access/roles.ts';
 import { Found } from './found.ts';
 import type { ImportFormat } from './imported-design.ts';
 import { subjectOf } from './read-name.ts';
+import { assumed } from './remark.ts';
 
 const RULE = /^\s*(topic|pattern)\s+(?:(read|write|readwrite|deny)\s+)?(\S.*?)\s*$/;
 const USER = /^\s*user\s+(\S+)\s*$/;
 const OTHER = /^\s*(?:#.*)?$/;
+const LISTS = ['publish', 'subscribe'] as const;
 
 /** Imports an access control list of the MQTT broker Mosquitto. Its users become roles. */
 export const importMosquitto: ImportFormat = (source) => {
@@ -17,24 +19,38 @@ export const importMosquitto: ImportFormat = (source) => {
   let user = 'anonymous';
   for (const [at, line] of lines.entries()) {
     user = USER.exec(line)?.[1] ?? user;
+    if (USER.test(line) && !roles.has(user)) roles.set(user, { name: user });
     const [, kind, access = 'readwrite', rule = ''] = RULE.exec(line) ?? [];
     const topic = rule.replaceAll('%u', '{user}').replaceAll('%c', '{client}');
     if (kind === undefined) continue;
-    found.subject(topic, at + 1);
     const subject = subjectOf(topic).replaceAll(/\{[^{}.]+\}/g, '*');
-    // A `pattern` line applies to every user.
     const name = kind === 'pattern' ? 'everyone' : user;
+    // These topics are no planned subjects, but the role has them.
+    if (subject === '>' || subject.startsWith('$SYS.'))
+      found.lines.push({ part: '', line: at + 1, found: rule, is: 'role', became: name, why: '' });
+    else found.subject(topic, at + 1);
+    if (kind === 'pattern')
+      found.remarks.push(
+        assumed(`The role everyone has ${subject}. Mosquitto applies ${rule} to each user instead.`, at + 1),
+      );
+    else if (topic !== rule)
+      found.remarks.push(assumed(`${name} has ${subject}, but Mosquitto fills in ${rule} only in a pattern.`, at + 1));
     const role = roles.get(name) ?? { name };
     const side = access === 'deny' ? 'deny' : 'allow';
-    for (const list of ['publish', 'subscribe'] as const) {
+    for (const list of LISTS) {
       if (access === (list === 'publish' ? 'read' : 'write')) continue;
       role[list] = { ...role[list], [side]: [...(role[list]?.[side] ?? []), subject] };
     }
     roles.set(name, role);
   }
-  found.addUnnamedLines(
-    source.text,
-    lines.flatMap((line, at) => (USER.test(line) ? [at + 1] : [])),
-  );
-  return found.imported('Mosquitto access control list', source.name, { roles: [...roles.values()] });
+  return found.imported('Mosquitto access control list', source.name, { roles: [...roles.values()].map(closed) });
 };
+
+/** Mosquitto denies what it does not allow, but NATS allows everything to a role without an allow list. */
+function closed(role: PlannedRole): PlannedRole {
+  const open = LISTS.filter((list) => role[list]?.allow === undefined);
+  return {
+    ...role,
+    ...Object.fromEntries(open.map((list) => [list, { deny: [...new Set([...(role[list]?.deny ?? []), '>'])] }])),
+  };
+}

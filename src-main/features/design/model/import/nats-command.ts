@@ -22,10 +22,17 @@ const ALONE = /^--(?:no-)?(?:tls-?first|trace|context)$/;
  * command.
  */
 export function natsCommandIn(words: readonly string[]): NatsCommand | null {
-  const start = words.findIndex((word) => /(?:^|[\\/])nats(?:\.exe)?$/.test(word));
-  if (start < 0) return null;
+  // The prefix can have the word too, as the name of a container or a namespace.
+  for (const [at, word] of words.entries()) {
+    const command = /(?:^|[\\/])nats(?:\.exe)?$/.test(word) ? commandOf(words.slice(at + 1)) : null;
+    if (command !== null) return command;
+  }
+  return null;
+}
+
+function commandOf(words: readonly string[]): NatsCommand | null {
   const own: string[] = [];
-  const rest = words.slice(start + 1);
+  const rest = [...words];
   for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
     if (word === '-s' || WITH_VALUE.test(word)) rest.shift();
     else if (!ALONE.test(word) && !WITH_VALUE.test(/^(--[\w-]+)=/.exec(word)?.[1] ?? '')) own.push(word);

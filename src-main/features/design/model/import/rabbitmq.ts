@@ -44,6 +44,8 @@ export const importRabbitMq: ImportFormat = (source) => {
     const why = !usesKey && key !== '' ? `A ${type} exchange does not use the key ${key}.` : '';
     if (subject === '') found.leftOut(shown, line, 'It has neither an exchange nor a key.');
     else found.subject(subject, line, facts, why);
+    if (usesKey && subject !== key)
+      found.remarks.push(changed(`The key ${key} has the name of its exchange ${exchange} before it.`, line));
   }
   const bound = new Set(bindings.flatMap((binding) => [binding['source'], binding['destination']]));
   for (const queue of queues) {

@@ -4,7 +4,7 @@ import type { Placeholder } from '../document.ts';
 export interface ReadName {
   subject: string;
   placeholders: Placeholder[];
-  /** A sentence about the part of the name that a subject cannot express; empty if there is none. */
+  /** Sentences about the part of the name that a subject cannot express; empty if there is none. */
   lost: string;
 }
 
@@ -36,7 +36,13 @@ export function readName(name: string): ReadName {
   return {
     subject: (isCut ? tokens.slice(0, rest + 1) : tokens).join('.'),
     placeholders: [...placeholders.values()],
-    lost: isCut ? 'NATS has a wildcard for several tokens only at the end, so the subject covers more.' : '',
+    lost: [
+      isCut && 'NATS has a wildcard for several tokens only at the end, so the subject covers more.',
+      hasSlashes && /[^/]\.[^/]/.test(plain) && 'In NATS a dot separates tokens too.',
+      levels.some((level) => /\S\s+\S/.test(level.replace(PLACEHOLDER, 'x'))) && 'A subject cannot have spaces.',
+    ]
+      .filter(Boolean)
+      .join(' '),
   };
 }
 

@@ -29,7 +29,7 @@ export function filesIn(text: string): Map<string, Fields> {
 
 const MAX_TURNS = 1_000;
 /** Matches a command inside a string argument of another command, as in `sh -c "nats stream add …"`. */
-const INNER = /\s(?:[^\s]*\/)?(?:nats|rpk|kafka-topics(?:\.sh)?)\s|^(?:nats|rpk|kafka-topics(?:\.sh)?)\s/;
+const INNER = /(?:^|\s)(?:\S*\/)?(?:nats|rpk|kafka-topics(?:\.sh)?)\s/;
 const ASSIGNED = /^\s*(?:export\s+|local\s+|readonly\s+|set\s+|declare\s+(?:-\w+\s+)*)?\$?(?:env:)?(\w+)\s?=\s?([^]*)$/;
 const FUNCTION = /^\s*(?:function\s+([\w-]+)\s*(?:\(\s*\))?|([\w-]+)\s*\(\s*\))\s*(?:\{(.*))?$/;
 
@@ -102,9 +102,7 @@ export function commandsIn(text: string, variables = new Map<string, string[]>()
       // The pattern of a branch of `case`, before its first command.
       if (conditions > 0 && /^[^$(=]*\)$/.test(words[0] ?? '')) words.shift();
       const [first = '', second = '', third = ''] = words;
-      const [, name = '', given] = ASSIGNED.exec(words.slice(0, 4).join(' ')) ?? [];
-      const isOnlyAssigned =
-        given !== undefined && (/^(?:\w+=|export$|local$|readonly$|set$|declare$)/.test(first) || second === '=');
+      const assignments = assignmentsIn(words);
       if (first === 'for' || first === 'select') {
         const values = third === 'in' && first === 'for' ? loopValues(words.slice(3), variables) : null;
         variables.delete(second);
@@ -112,12 +110,14 @@ export function commandsIn(text: string, variables = new Map<string, string[]>()
       } else if (first === 'read') for (const word of words) variables.delete(word);
       else if (first === 'done') end('loop');
       else if (first === '}') end('function');
-      else if (isOnlyAssigned && !words.some((word) => /(?:^|\/)nats$/.test(word))) {
-        const isSure = conditions === 0 && !/&&|\|\|/.test(whole.slice(0, whole.indexOf(`${name}=`) + 1));
-        const assigned = expanded(given, variables).join(' ');
-        if (isSure && !COMPUTED.test(given)) variables.set(name, [assigned]);
-        // A branch that sets the value that the variable already has changes nothing.
-        else if (variables.get(name)?.[0] !== assigned) variables.delete(name);
+      else if (assignments.length > 0 && !words.some((word) => /(?:^|\/)nats$/.test(word))) {
+        for (const { name, given } of assignments) {
+          const isSure = conditions === 0 && !/&&|\|\|/.test(whole.slice(0, whole.indexOf(`${name}=`) + 1));
+          const assigned = expanded(given, variables).join(' ');
+          if (isSure && !COMPUTED.test(given)) variables.set(name, [assigned]);
+          // A branch that sets the value that the variable already has changes nothing.
+          else if (variables.get(name)?.[0] !== assigned) variables.delete(name);
+        }
       } else if (words.length > 0) {
         add(
           words.filter((word) => word !== '}').flatMap((word) => expanded(word, variables)),
@@ -128,6 +128,17 @@ export function commandsIn(text: string, variables = new Map<string, string[]>()
     }
   }
   return commands;
+}
+
+/** The variables that a command sets: `A=1`, `local a=$1 b=$2`, or `$A = 1` in PowerShell. */
+function assignmentsIn(words: readonly string[]): { name: string; given: string }[] {
+  const [first = '', second] = words;
+  if (!/^(?:\w+=|export$|local$|readonly$|set$|declare$)/.test(first) && second !== '=') return [];
+  const plain = words.filter((word) => /^\w+=/.test(word));
+  return (plain.length > 1 ? plain : [words.slice(0, 4).join(' ')]).flatMap((text) => {
+    const [, name = '', given] = ASSIGNED.exec(text) ?? [];
+    return given === undefined ? [] : { name, given };
+  });
 }
 
 /** The values of a `for` loop; `null` if only running the script would show them. */

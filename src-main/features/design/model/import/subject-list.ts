@@ -9,6 +9,8 @@ const BULLET = /^\s*(?:(?:[-*+•–·]|\d+[.)])\s+)+/;
 const SEVERAL_TOKENS = /^(?![\d.]+$)[^\s.:]+(?:\.[^\s.]+)+$/;
 /** Matches a name without spaces, which may have only one token. */
 const PLAIN = /^(?![\d.]+$)[\w.*#{}-]+$/;
+/** An option of a command. A line that has one is no name. */
+const OPTION = /\s--?[a-z]/i;
 
 interface ListedName {
   line: number;
@@ -39,7 +41,7 @@ export const importSubjectList: ImportFormat = (source) => {
   // Kafka topic names often have no separator. Accept such names only if the text contains nothing else.
   const isPlain = !isList && names.length > 1 && names.every(({ name, remark }) => remark === '' && PLAIN.test(name));
   if (!isLong && plainColumns(source).length > 0) return null;
-  if (names.length === 0 || !(isLong || isPlain)) return null;
+  if (names.length === 0 || !(isLong || isPlain) || names.some(({ name }) => OPTION.test(name))) return null;
   const found = new Found();
   for (const { name, line, remark } of names) found.subject(name, line, remark === '' ? {} : { purpose: remark });
   if (!isList) found.addUnnamedLines(source.text);

@@ -1,4 +1,4 @@
-import { readTerraform } from '#features/codegen/model/config/read-tool.ts';
+import { readTerraform, type ToolConfig } from '#features/codegen/model/config/read-tool.ts';
 import type { PlannedConsumer, PlannedStream } from '../document.ts';
 import { kvStream } from './buckets.ts';
 import { importCommands } from './commands.ts';
@@ -6,6 +6,7 @@ import { Found } from './found.ts';
 import { Open, readHcl, type HclBlock, type HclObject, type HclValue } from './hcl.ts';
 import { fields, type ImportFormat } from './imported-design.ts';
 import { assumed, leftOut } from './remark.ts';
+import { ToolDefaults } from './tool-defaults.ts';
 import { keepOfTopic, otherSettings } from './topic-keep.ts';
 import { withoutDefaults } from './without-defaults.ts';
 
@@ -27,6 +28,7 @@ export const importTerraform: ImportFormat = (source) => {
   const resources = blocks.filter((block) => block.type === 'resource' && block.labels.length === 2);
   const found = new Found();
   const others = new Set<string>();
+  const ofTool = new ToolDefaults('the Terraform provider');
   const streams: PlannedStream[] = [];
   const consumers: PlannedConsumer[] = [];
   for (const block of resources) {
@@ -41,18 +43,24 @@ export const importTerraform: ImportFormat = (source) => {
         const why = problems.length === 0 ? '' : `Left out: ${problems.join(', ')}.`;
         found.lines.push({ part: '', line, found: `${type} ${label}`, is, became, why });
       };
+      const readConfig = (kind: 'stream' | 'consumer') => {
+        const read = configOf(kind, block, values);
+        const config = withoutDefaults(kind, read.config);
+        ofTool.add(config, read.defaults, line);
+        return { config, problems: read.problems };
+      };
       if (type === 'jetstream_stream') {
-        const { config, problems } = configOf('stream', block, values);
+        const { config, problems } = readConfig('stream');
         const name = plainText(values['name']) ?? label;
         if (plainText(values['name']) === null) problems.push('a name, which is not in the file');
-        streams.push({ ...withoutDefaults('stream', config), name });
+        streams.push({ ...config, name });
         put('stream', name, problems);
       } else if (type === 'jetstream_consumer') {
-        const { config, problems } = configOf('consumer', block, values);
+        const { config, problems } = readConfig('consumer');
         const stream = streamOf(values['stream_id'], resources, own);
         const name = plainText(values['durable_name']) ?? label;
         if (plainText(values['durable_name']) === null) problems.push('a durable_name, which is not in the file');
-        consumers.push({ ...withoutDefaults('consumer', config), stream, durable_name: name });
+        consumers.push({ ...config, stream, durable_name: name });
         put('consumer', `${stream}/${name}`, problems);
       } else if (type === 'jetstream_kv_bucket') {
         const number = (field: string): number | undefined =>
@@ -89,6 +97,7 @@ export const importTerraform: ImportFormat = (source) => {
   if (streams.length + consumers.length + found.subjects.length === 0) return importCommands(source);
   for (const { type, labels } of blocks)
     if (!/^(?:resource|variable|locals|terraform)$/.test(type)) others.add([type, ...labels].join(' '));
+  found.remarks.push(...ofTool.remarks());
   if (others.size > 0) found.remarks.push(leftOut(`Jetlab left out ${[...others].slice(0, MAX_NAMED).join(', ')}.`));
   return found.withConfigs('Terraform', source.name, streams, consumers);
 };
@@ -108,11 +117,7 @@ function copiesOf(block: HclBlock): HclObject[] {
 }
 
 /** The configuration without its unresolved values. */
-function configOf(
-  kind: 'stream' | 'consumer',
-  block: HclBlock,
-  values: HclObject,
-): { config: Record<string, unknown>; problems: string[] } {
+function configOf(kind: 'stream' | 'consumer', block: HclBlock, values: HclObject): ToolConfig {
   const { count: _count, for_each: _each, provider: _provider, depends_on: _after, ...given } = values;
   const inner = Map.groupBy(
     block.blocks.filter((block) => block.type !== 'lifecycle' && block.type !== 'timeouts'),
@@ -127,8 +132,8 @@ function configOf(
     open.push(`${field} (${value.expression})`);
     return [];
   });
-  const { config, problems } = readTerraform(kind, Object.fromEntries(known));
-  return { config, problems: [...problems, ...open] };
+  const read = readTerraform(kind, Object.fromEntries(known));
+  return { ...read, problems: [...read.problems, ...open] };
 }
 
 function valuesOf(block: HclBlock): HclObject {

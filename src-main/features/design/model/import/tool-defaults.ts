@@ -1,0 +1,35 @@
+import type { Fields } from './imported-design.ts';
+import { assumed, type Remark } from './remark.ts';
+
+const MAX_NAMED = 12;
+
+/** Collects the values that a tool such as Terraform sets by itself, and that the server alone would not set. */
+export class ToolDefaults {
+  readonly #tool: string;
+  /** The lines that get each setting, such as `allow_direct: true`. */
+  readonly #lines = new Map<string, Set<number>>();
+
+  constructor(tool: string) {
+    this.#tool = tool;
+  }
+
+  /**
+   * @param config a stream or consumer as the design has it
+   * @param defaults the fields that the tool has filled in
+   */
+  add(config: Fields, defaults: readonly string[], line: number): void {
+    for (const field of defaults.filter((name) => name in config)) {
+      const setting = `${field}: ${String(config[field])}`;
+      this.#lines.set(setting, (this.#lines.get(setting) ?? new Set<number>()).add(line));
+    }
+  }
+
+  /** One remark for each setting, so that a file with many streams does not bury its other remarks. */
+  remarks(): Remark[] {
+    return [...this.#lines].map(([setting, [first, ...others]]) => {
+      const more = others.length > MAX_NAMED ? ` and ${others.length - MAX_NAMED} more` : '';
+      const also = others.length === 0 ? '' : ` Also at line ${others.slice(0, MAX_NAMED).join(', ')}${more}.`;
+      return assumed(`${setting}, the default of ${this.#tool}.${also}`, first);
+    });
+  }
+}
