@@ -66,7 +66,7 @@ export function SendFolderDialog({ found, onClose }: { found: ValueOf<'request.f
   );
 }
 
-function Results({ result: { sent, others }, onOpen }: { result: Result; onOpen: (path: string) => void }) {
+function Results({ result: { sent, others, unread }, onOpen }: { result: Result; onOpen: (path: string) => void }) {
   const failed = sent.filter(({ outcome }) => !outcome.isMet).length;
   const total = counted(sent.length, 'request');
   return (
@@ -98,6 +98,9 @@ function Results({ result: { sent, others }, onOpen }: { result: Result; onOpen:
       </ul>
       {others.length > 0 && (
         <p className="text-late fs-12">Not sent, because they lack the line jetlab: request: {others.join(', ')}.</p>
+      )}
+      {unread.length > 0 && (
+        <p className="text-late fs-12">Not sent, because they are links or hidden: {unread.join(', ')}.</p>
       )}
     </section>
   );

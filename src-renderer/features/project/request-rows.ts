@@ -1,6 +1,7 @@
 import type { TreeRow } from '#renderer/ui/tree/Tree.tsx';
 
-const byName = new Intl.Collator('en', { numeric: true }).compare;
+/** The order in which a folder's files are sent: `10` comes before `2`. */
+const byName = (a: string, b: string): number => (a < b ? -1 : Number(a > b));
 
 interface Folder {
   folders: Map<string, Folder>;

@@ -19,6 +19,8 @@ interface RunOptions {
   onProgress?: (progress: { done: number; total: number; doing: string }) => void;
   /** Receives each error that the command reports, even one after which it continues. */
   onError?: (error: ErrorData) => void;
+  /** Receives each line that the command prints beside its answer, such as a file that it passes over. */
+  onRemark?: (line: string) => void;
   /** Decides whether the output of a failed command is still returned as its result, instead of an error. */
   isEnough?: (printed: string) => boolean;
   /** Lets this process exit without waiting for the command. */
@@ -54,6 +56,7 @@ export async function runJetlab(args: readonly string[], options: RunOptions = {
   createInterface(child.stderr).on('line', (line) => {
     const { error, progress } = objectIn(line);
     if (error) options.onError?.(error);
+    else if (!progress) options.onRemark?.(line);
     if (error) reported.error = error;
     else if (progress) options.onProgress?.(progress);
     else if (line.startsWith('error') || reported.remark === undefined) reported.remark = line;

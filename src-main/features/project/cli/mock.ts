@@ -92,9 +92,10 @@ function mocksAt(paths: readonly string[], cli: Cli): MockText[] {
     const stats = statSync(path, { throwIfNoEntry: false });
     if (stats === undefined) throw projectError('mock-missing', { path });
     if (!stats.isDirectory()) return [{ name: path, path, text: readText(path) }];
-    const { texts, others } = filesOfKind('mock', path);
+    const { texts, others, unread } = filesOfKind('mock', path);
     for (const other of others)
       cli.out.remark(`${nameIn(path, other)} is not started: it lacks the line jetlab: mock.`);
+    for (const other of unread) cli.out.remark(`${nameIn(path, other)} is not started: it is a link, or hidden.`);
     if (texts.length === 0) throw projectError('mock-missing', { path });
     return texts.map((file) => ({ ...file, name: nameIn(path, file.path) }));
   });

@@ -34,6 +34,7 @@ test('an assistant gets nothing from outside a project; `jetlab up` and a case n
   }
   symlinkSync('../outside/my.env', join(folder, 'linked.env'));
   symlinkSync('../outside/plan.yaml', join(folder, 'linked.yaml'));
+  symlinkSync('../ask.yaml', join(folder, 'requests/ask.yaml'));
   const jetlab = (...args: string[]) => computer.start([ENTRY, ...args], VARIABLES, folder).ended;
   const client = new Client({ name: 'test', version: '1' });
   const env = { ...computer.env, ...VARIABLES } as Record<string, string>;
@@ -60,6 +61,7 @@ test('an assistant gets nothing from outside a project; `jetlab up` and a case n
   expect(await call('run_requests', { paths: ['../outside'] })).toMatchObject({ error: 'file-outside-folder' });
   expect(await call('run_requests')).toMatchObject({
     asExpected: false,
+    remarks: [expect.stringContaining('ask.yaml is not sent: it is a link')],
     requests: [{ notHeld: [expect.stringContaining('API_TOKEN')] }],
   });
   expect(await call('mocks', { start: 'price.yaml' })).toMatchObject({ mocks: [{ isRunning: true }] });

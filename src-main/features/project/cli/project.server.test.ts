@@ -142,6 +142,14 @@ test('a request that is not as expected ends with 1 and says why', async () => {
   expect(out).toContain('total: expected 2, got 1');
 });
 
+test('a file with a mistake replaces an earlier JUnit report by an error', async () => {
+  await writeFile(join(shop, 'typo.yaml'), 'jetlab: request\nsubject: a\nexpct: { stream: A }\n');
+  await writeFile(join(shop, 'earlier.xml'), '<testsuites tests="1" failures="0"/>');
+
+  expect(await jetlab('request', 'run', 'typo.yaml', '--junit', 'earlier.xml')).toMatchObject({ code: 1 });
+  expect(await readFile(join(shop, 'earlier.xml'), 'utf8')).toMatch(/errors="1"[^]*<error message="typo\.yaml.*expct/);
+});
+
 test('a project whose ports are taken says so, and runs on others; a design that its lab refuses is not called made', async () => {
   const other = join(home, 'one');
   await cp(EXAMPLE, other, { recursive: true });

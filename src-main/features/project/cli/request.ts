@@ -7,10 +7,11 @@ import { withOwnedWork, type Lab } from '#cli/lab.ts';
 import { writeTextFile } from '#cli/text-file.ts';
 import { isJetlabError } from '#domain/errors.ts';
 import { fileError } from '#domain/text/file-errors.ts';
+import { toErrorData } from '#domain/to-error-data.ts';
 import { isBelow } from '#platform/workspace/files/folder-guard.ts';
 import { projectError } from '../model/errors.ts';
 import { jsonOr } from '../model/request/json-value.ts';
-import { junitText } from '../model/request/junit.ts';
+import { junitError, junitText } from '../model/request/junit.ts';
 import type { RequestOutcome } from '../model/request/outcome.ts';
 import type { RequestFile, Variables } from '../model/request/request-file.ts';
 import { filesOfKind, requestFilesAt } from '../service/files-of-kind.ts';
@@ -50,35 +51,12 @@ export function requestCommand(request: Command, cli: () => Cli): void {
     .option('--junit <file>', 'also write the results for a build server')
     .option('--during <experiment>', 'repeat the requests while this experiment runs: one of the catalogue, or a file')
     .action(async (paths: string[], options: Flags) => {
-      const { out, context, workspaceDir, project } = cli();
-      // An assistant's calls read no secret, no environment variable and no file outside the project.
-      const isAssistant = process.env['JETLAB_ACTOR'] === 'assistant';
-      const known = isAssistant ? (project === null ? null : readProject(project)) : readProjectForUser(cli());
-      const environment = environmentOf(known, options.env);
-      const wanted = pathsOr(paths, known);
-      if (isAssistant) for (const path of wanted) assistantGuard(cli()).require(resolve(path));
-      const requests = requestsAt(wanted, cli()).map((file) => valid(file, cli()));
-      const targetCli = { ...cli(), context: environment?.context ?? context };
-      const sends = {
-        variables: { ...environment?.variables, ...options.var },
-        secrets: isAssistant ? NO_SECRETS : new Secrets(workspaceDir),
-        environment: options.env,
-        outsideValues: targetCli.context === null ? new OutsideValues(workspaceDir) : undefined,
-      };
-      const outcomes = await withOwnedWork(targetCli, async (lab) => {
-        const print = (sent: Outcomes[number]) => out.item(sent, (style) => outcomeLines(sent, style));
-        if (options.during === undefined) return sendAll(lab, requests, sends, print);
-        const all: Outcomes = [];
-        const round = async () => void all.push(...(await sendAll(lab, requests, sends, () => undefined)));
-        const files = requests.map(({ file }) => file);
-        const end = await duringExperiment(lab, options.during, files, round);
-        const { name: experiment, verdict, faults, streams } = end;
-        out.answer({ experiment, verdict, faults, streams, requests: all }, (style) => duringLines(end, all, style));
-        return all;
-      }).catch((error: unknown) => {
-        throw namingEnvironment(error, options.env, environment?.context);
+      const { out } = cli();
+      const outcomes = await run(paths, options, cli()).catch((error: unknown) => {
+        if (options.junit !== undefined)
+          writeTextFile(options.junit, junitError(toErrorData(error, 'request run').message, Date.now()));
+        throw error;
       });
-      if (targetCli.context === null) remember(workspaceDir, outcomes);
       if (options.junit !== undefined) writeTextFile(options.junit, junitText(outcomes));
       if (!out.isJson) out.lines(totalLine(outcomes, out.style));
       if (outcomes.some(({ outcome }) => !outcome.isMet)) process.exitCode = EXIT.refused;
@@ -108,6 +86,40 @@ export function requestCommand(request: Command, cli: () => Cli): void {
     });
 }
 
+/** Sends the requests, and prints the result of each. */
+async function run(paths: readonly string[], options: Flags, cli: Cli): Promise<Outcomes> {
+  const { out, context, workspaceDir, project } = cli;
+  // An assistant's calls read no secret, no environment variable and no file outside the project.
+  const isAssistant = process.env['JETLAB_ACTOR'] === 'assistant';
+  const known = isAssistant ? (project === null ? null : readProject(project)) : readProjectForUser(cli);
+  const environment = environmentOf(known, options.env);
+  const wanted = pathsOr(paths, known);
+  if (isAssistant) for (const path of wanted) assistantGuard(cli).require(resolve(path));
+  const requests = requestsAt(wanted, cli).map((file) => valid(file, cli));
+  const targetCli = { ...cli, context: environment?.context ?? context };
+  const sends = {
+    variables: { ...environment?.variables, ...options.var },
+    secrets: isAssistant ? NO_SECRETS : new Secrets(workspaceDir),
+    environment: options.env,
+    outsideValues: targetCli.context === null ? new OutsideValues(workspaceDir) : undefined,
+  };
+  const outcomes = await withOwnedWork(targetCli, async (lab) => {
+    const print = (sent: Outcomes[number]) => out.item(sent, (style) => outcomeLines(sent, style));
+    if (options.during === undefined) return sendAll(lab, requests, sends, print);
+    const all: Outcomes = [];
+    const round = async () => void all.push(...(await sendAll(lab, requests, sends, () => undefined)));
+    const files = requests.map(({ file }) => file);
+    const end = await duringExperiment(lab, options.during, files, round);
+    const { name: experiment, verdict, faults, streams } = end;
+    out.answer({ experiment, verdict, faults, streams, requests: all }, (style) => duringLines(end, all, style));
+    return all;
+  }).catch((error: unknown) => {
+    throw namingEnvironment(error, options.env, environment?.context);
+  });
+  if (targetCli.context === null) remember(workspaceDir, outcomes);
+  return outcomes;
+}
+
 /**
  * Returns the given files and folders, or, if there are none, the project's folder of requests.
  *
@@ -124,6 +136,7 @@ function requestsAt(paths: readonly string[], { out }: Cli): { path: string; tex
   const found = paths.map(requestFilesAt);
   for (const path of found.flatMap(({ others }) => others))
     out.remark(`${path} is not sent: it lacks the line jetlab: request.`);
+  for (const path of found.flatMap(({ unread }) => unread)) out.remark(`${path} is not sent: it is a link, or hidden.`);
   return found.flatMap(({ texts }) => texts);
 }
 

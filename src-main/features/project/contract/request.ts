@@ -86,8 +86,8 @@ export const request = {
   }),
   /**
    * Sends the saved requests of a folder, such as `orders/`; an empty name means all folders. Later files get the
-   * values that earlier ones keep. `others` lists the folder's YAML files that are not requests. Sends nothing if a
-   * file has a mistake.
+   * values that earlier ones keep. `others` lists the folder's YAML files that are not requests, `unread` its
+   * links and hidden files. Sends nothing if a file has a mistake.
    */
   'request.runFolder': command({
     effect: 'write',
@@ -95,6 +95,7 @@ export const request = {
     output: z.object({
       sent: z.array(z.object({ file: z.string(), outcome: RequestOutcome })),
       others: z.array(z.string()),
+      unread: z.array(z.string()),
     }),
   }),
   /** The results of a request on these servers, from the window or the command line: the last 20 runs, newest first. */

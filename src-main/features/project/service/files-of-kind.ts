@@ -5,7 +5,7 @@ import { fileError } from '#domain/text/file-errors.ts';
 import { projectError } from '../model/errors.ts';
 import { isOfKind, topFields } from './file-kind.ts';
 import { readText, readTextIf } from './read-file.ts';
-import { readRequestText, requireSmall, yamlFilesIn } from './request/request-files.ts';
+import { readRequestText, requireSmall, unreadIn, yamlFilesIn } from './request/request-files.ts';
 
 /** The fields that mark a YAML file as a request or a mock, if it also has `subject` or `steps`. */
 const SIGNS = { request: ['steps', 'expect', 'how', 'body', 'bodyFile', 'headers'], mock: ['answers'] };
@@ -14,6 +14,8 @@ export interface FilesOfKind {
   texts: { path: string; text: string }[];
   /** The other YAML files, without those that a request names as its body. */
   others: string[];
+  /** Links and hidden YAML files, which are not read. */
+  unread: string[];
 }
 
 /**
@@ -32,6 +34,7 @@ export function filesOfKind(kind: keyof typeof SIGNS, folder: string): FilesOfKi
   return {
     texts: sorted.flatMap(({ path, text }) => (text === null ? [] : { path, text })),
     others: sorted.flatMap(({ path, text }) => (text === null ? path : [])),
+    unread: unreadIn(folder),
   };
 }
 
@@ -39,7 +42,7 @@ export function filesOfKind(kind: keyof typeof SIGNS, folder: string): FilesOfKi
 export function requestFilesAt(path: string): FilesOfKind {
   const stats = statSync(path, { throwIfNoEntry: false });
   if (stats === undefined) throw fileError('file-unreadable', { path, reason: 'there is no such file or folder' });
-  if (!stats.isDirectory()) return { texts: [{ path, text: readRequestText(path) }], others: [] };
+  if (!stats.isDirectory()) return { texts: [{ path, text: readRequestText(path) }], others: [], unread: [] };
   const files = filesOfKind('request', path);
   if (files.texts.length === 0) throw projectError('request-missing', { path });
   for (const file of files.texts) requireSmall(file.path, file.text);

@@ -82,7 +82,10 @@ test('a request reads only files beside it', () => {
 test('a folder gives its requests, and no other YAML', () => {
   writeFileSync(join(dir, 'b.yml'), 'jetlab: request\nsubject: b\n');
   writeFileSync(join(dir, 'data.yaml'), 'a: 1\n');
+  writeFileSync(join(dir, '.c.yaml'), 'jetlab: request\nsubject: c\n');
+  symlinkSync('b.yml', join(dir, 'link.yaml'));
 
+  expect(requestFilesAt(dir).unread).toEqual([join(dir, 'link.yaml'), join(dir, '.c.yaml')]);
   expect(requestFilesAt(dir).texts.map(({ path }) => path)).toEqual([join(dir, 'b.yml')]);
   rmSync(join(dir, 'b.yml'));
   expect(() => requestFilesAt(dir)).toThrow('There is no request');

@@ -22,6 +22,7 @@ interface MockHost {
 }
 
 const MAX_ANSWER = 300;
+const MAX_REMARKS = 20;
 
 export const runRequests = tool({
   name: 'run_requests',
@@ -44,13 +45,20 @@ export const runRequests = tool({
     await using _ = await trackWrites(call, Infinity, { hasProgram: true });
     await call.note('run', 'request run', `The assistant sends ${what}.`);
     const errors: string[] = [];
+    const remarks: string[] = [];
     const printed = await runJetlab([...workspaceFlags, 'request', 'run', '--', ...allowed], {
       signal: call.signal,
       onError: ({ message }) => errors.push(message),
+      onRemark: (line) => remarks.push(line),
       isEnough: (out) => out !== '' && errors.length === 0,
     });
     const all = printed.split('\n').flatMap((line) => (line === '' ? [] : (JSON.parse(line) as Sent)));
-    return { asExpected: all.every(({ outcome }) => outcome.isMet), notice: DATA_NOTICE, requests: all.map(briefOf) };
+    return {
+      asExpected: all.every(({ outcome }) => outcome.isMet),
+      notice: DATA_NOTICE,
+      ...(remarks.length > 0 && { remarks: remarks.slice(0, MAX_REMARKS) }),
+      requests: all.map(briefOf),
+    };
   },
 });
 

@@ -24,3 +24,9 @@ export function junitText(outcomes: readonly { file: string; outcome: RequestOut
   });
   return junitReport('jetlab request run', suites);
 }
+
+/** Returns the report of a run that could not begin or finish, so that a CI server does not show an earlier one. */
+export function junitError(message: string, at: number): string {
+  const cases = [{ name: 'The requests are sent', tookMs: 0, failures: [], errors: [message] }];
+  return junitReport('jetlab request run', [{ name: 'jetlab request run', at, tookMs: 0, cases }]);
+}

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { readdirSync, type Dirent } from 'node:fs';
-import { join, relative, resolve, sep } from 'node:path';
+import { extname, join, relative, resolve, sep } from 'node:path';
 import { formatBytes } from '#domain/text/bytes.ts';
 import { fileError } from '#domain/text/file-errors.ts';
 import { PAYLOAD_FILE } from '#features/message/model/payload-limit.ts';
@@ -21,16 +21,29 @@ export function yamlFilesIn(folder: string): string[] {
 }
 
 /**
- * Lists everything below a folder, sorted by name. Skips hidden entries and installed packages, and does not follow
- * links.
+ * What `yamlFilesIn` passes over, although a user may expect it: hidden YAML files, and links with the name of a YAML
+ * file or a folder. It goes by the name, because a link can lead anywhere.
  */
-export function entriesIn(folder: string): { files: string[]; folders: string[]; links: string[] } {
-  const [files, folders, links]: [string[], string[], string[]] = [[], [], []];
+export function unreadIn(folder: string): string[] {
+  const { links, hidden } = entriesIn(folder);
+  return [
+    ...links.filter((path) => IS_YAML.test(path) || extname(path) === ''),
+    ...hidden.filter((path) => IS_YAML.test(path)),
+  ];
+}
+
+/**
+ * Lists everything below a folder, sorted by name. Lists hidden entries apart, and does not look into them, into
+ * installed packages, or behind links.
+ */
+export function entriesIn(folder: string): Record<'files' | 'folders' | 'links' | 'hidden', string[]> {
+  const [files, folders, links, hidden]: [string[], string[], string[], string[]] = [[], [], [], []];
   const scan = (dir: string): void => {
     for (const dirent of entriesOf(dir)) {
       if (files.length + folders.length >= MAX_FILES) return;
-      if (dirent.name.startsWith('.') || dirent.name === 'node_modules') continue;
       const path = `${dir}${sep}${dirent.name}`;
+      if (dirent.name.startsWith('.')) hidden.push(path);
+      if (dirent.name.startsWith('.') || dirent.name === 'node_modules') continue;
       if (dirent.isFile()) files.push(path);
       if (dirent.isSymbolicLink()) links.push(path);
       if (!dirent.isDirectory()) continue;
@@ -39,7 +52,7 @@ export function entriesIn(folder: string): { files: string[]; folders: string[];
     }
   };
   scan(join(folder, '.').replace(/(?<=.)[\\/]$/, ''));
-  return { files: files.toSorted(), folders, links: links.toSorted() };
+  return { files: files.toSorted(), folders, links: links.toSorted(), hidden: hidden.toSorted() };
 }
 
 function entriesOf(dir: string): Dirent[] {

@@ -112,14 +112,14 @@ export class RequestService {
   }
 
   async #runFolder(folder: string, environment: string | undefined) {
-    const { texts, others } = requestFilesAt(folder === '' ? this.#folder.folder : this.#folder.at(folder));
+    const { texts, others, unread } = requestFilesAt(folder === '' ? this.#folder.folder : this.#folder.at(folder));
     const nameOf = (path: string): string => nameIn(this.#folder.folder, path);
     const requests = texts.map(({ path, text }) => ({ path: nameOf(path), file: requireValid(nameOf(path), text) }));
     const kept = new KeptValues();
     const sent = [];
     for (const { path, file } of requests)
       sent.push({ file: path, outcome: await this.#run(path, file, environment, kept) });
-    return { sent, others: others.map(nameOf) };
+    return { sent, others: others.map(nameOf), unread: unread.map(nameOf) };
   }
 
   async #run(

@@ -53,6 +53,8 @@ async function send({ host, project: { folder, messages }, run, secrets, access,
   const files = entries.map(requestFilesAt);
   for (const path of files.flatMap(({ others }) => others))
     run.remark(`${nameIn(folder, path)} is not a request, so it is not sent.`);
+  for (const path of files.flatMap(({ unread }) => unread))
+    run.remark(`${nameIn(folder, path)} is a link or hidden, so it is not sent.`);
   const requests = files
     .flatMap(({ texts }) => texts)
     .filter(({ path }) => !progress.isSent(nameIn(folder, path)))
