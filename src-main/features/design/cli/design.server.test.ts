@@ -115,10 +115,7 @@ test('imports files of other tools as designs, and refuses a file that is not on
 test('an import names a setting that it has lost, and --strict ends with 10', async () => {
   await using lab = await CliLab.make();
   const script = join(lab.workspace, 'streams.sh');
-  writeFileSync(
-    script,
-    '#!/bin/sh\nnats stream add PARCELS --subjects parcels --replicas "$REPLICAS" --allow-direct\n',
-  );
+  writeFileSync(script, '#!/bin/sh\nnats stream add PARCELS --subjects parcels --replicas "$REPLICAS"\n');
 
   const [plain, strict] = await Promise.all([
     lab.run('design', 'import', script),

@@ -144,8 +144,8 @@ describe('a script', () => {
     const script = `${before}\n${add}`;
 
     expect(read(script).design.streams[0]).not.toHaveProperty('num_replicas');
-    expect(remarksOf(script)).toContainEqual(
-      expect.stringMatching(`^Left out, line ${script.split('\n').length}: stream A: replicas`),
+    expect(remarksOf(script)[0]).toMatch(
+      new RegExp(`^Left out, line ${script.split('\n').length}: stream A: replicas`),
     );
   });
 

@@ -1,9 +1,12 @@
 import type { Fields } from './imported-design.ts';
-import { assumed, type Remark } from './remark.ts';
+import { changed, type Remark } from './remark.ts';
 
 const MAX_NAMED = 12;
 
-/** Collects the values that a tool such as Terraform sets by itself, and that the server alone would not set. */
+/**
+ * Collects the values that a tool such as Terraform sets by itself, and that the server alone would not set. The design
+ * then makes what the tool would make, so they are named but do not fail `--strict`.
+ */
 export class ToolDefaults {
   readonly #tool: string;
   /** The lines that get each setting, such as `allow_direct: true`. */
@@ -29,7 +32,7 @@ export class ToolDefaults {
     return [...this.#lines].map(([setting, [first, ...others]]) => {
       const more = others.length > MAX_NAMED ? ` and ${others.length - MAX_NAMED} more` : '';
       const also = others.length === 0 ? '' : ` Also at line ${others.slice(0, MAX_NAMED).join(', ')}${more}.`;
-      return assumed(`${setting}, the default of ${this.#tool}.${also}`, first);
+      return changed(`${setting} is written out, as the default of ${this.#tool}.${also}`, first);
     });
   }
 }
