@@ -1,5 +1,6 @@
 /** The load generator, which publishes to a stream from its own process, and its building blocks for publishing. */
 export { AckGaps } from './ack-gaps.ts';
+export { loadMessageId, type AckRange, type Acks } from './ack-log.ts';
 export { readAnswer, type Answer } from './answer.ts';
 export { NO_FIGURES } from './figures.ts';
 export { LatencyWindow } from './latency.ts';
@@ -8,4 +9,3 @@ export { type Ended, Outbox } from './outbox.ts';
 export { Pacer, sliceOf } from './pacing.ts';
 export type { LoadSample, LoadServer } from './protocol.ts';
 export { connectWithRetry, LOAD_CLIENT_NAME, Publisher, type PublisherOptions } from './publisher.ts';
-export { loadMessageId, type Ack } from './recent-acks.ts';

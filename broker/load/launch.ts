@@ -1,9 +1,9 @@
 import type { AckGap, LoadFigures, LoadPlan } from '#domain/lab/load.ts';
 import { ForkedProcess } from '../forked/forked-process.ts';
 import type { Login } from '../login/index.ts';
+import type { Acks } from './ack-log.ts';
 import { figuresAfterLoss, NO_FIGURES } from './figures.ts';
 import { FromLoad, type LoadSample, type LoadServer, type ToLoad } from './protocol.ts';
-import type { Ack } from './recent-acks.ts';
 
 /**
  * How long to wait for the load process to stop. It needs up to 5 s for messages in flight, and then closes its
@@ -42,8 +42,8 @@ export interface LoadHandle {
   /** Stops creating messages, but still retries those in flight. */
   pause(): void;
   resume(): void;
-  /** The newest acks that the load has received; `null` if the load has ended. */
-  recentAcks(): Promise<Ack[] | null>;
+  /** The acks that the load has received, also after its end; `null` if its process ended without a report. */
+  acks(): Promise<Acks | null>;
   /** Stops publishing, waits up to 5 s for messages in flight, and resolves with the final figures. */
   stop(): Promise<LoadEnd>;
   /** Ends the process at once. The outcome of messages in flight is then unknown. */
@@ -61,7 +61,8 @@ class LoadProcess implements LoadHandle {
   readonly #ended = Promise.withResolvers<LoadEnd>();
   #figures: LoadFigures = NO_FIGURES;
   #openGap: AckGap | null = null;
-  #acks: PromiseWithResolvers<Ack[]> | null = null;
+  #acks: PromiseWithResolvers<Acks> | null = null;
+  #finalAcks: Acks | null = null;
   #over = false;
 
   constructor(options: LoadOptions) {
@@ -87,10 +88,11 @@ class LoadProcess implements LoadHandle {
     this.#child.send({ t: 'resume' });
   }
 
-  recentAcks(): Promise<Ack[] | null> {
+  acks(): Promise<Acks | null> {
+    if (this.#over) return Promise.resolve(this.#finalAcks);
     this.#acks ??= Promise.withResolvers();
     this.#child.send({ t: 'acks' });
-    return Promise.race([this.#acks.promise, this.#ended.promise.then(() => null)]);
+    return Promise.race([this.#acks.promise, this.#ended.promise.then(() => this.#finalAcks)]);
   }
 
   async stop(): Promise<LoadEnd> {
@@ -118,6 +120,7 @@ class LoadProcess implements LoadHandle {
         this.#acks = null;
         return;
       case 'ended':
+        this.#finalAcks = message.acks;
         this.#end({ figures: message.figures, failure: message.failure, endedAt: Date.now() });
         if (message.failure !== null) this.kill();
         return;

@@ -2,6 +2,7 @@ import { headers } from '@nats-io/nats-core';
 import type { LoadFigures, LoadPlan } from '#domain/lab/load.ts';
 import type { Login } from '../login/index.ts';
 import { AckGaps, type GapChange } from './ack-gaps.ts';
+import { AckLog, loadMessageId } from './ack-log.ts';
 import type { Answer } from './answer.ts';
 import { figuresOf, sampleOf } from './figures.ts';
 import { LatencyWindow, NO_ACKS } from './latency.ts';
@@ -9,7 +10,6 @@ import { Outbox } from './outbox.ts';
 import { Pacer, sliceOf, windowOf } from './pacing.ts';
 import type { FromLoad, LoadServer } from './protocol.ts';
 import { LOAD_CLIENT_NAME, Publisher, type PublisherOptions } from './publisher.ts';
-import { loadMessageId, RecentAcks } from './recent-acks.ts';
 
 const STATUS_MS = 250;
 /** How long to wait for messages in flight when the run stops. */
@@ -35,7 +35,7 @@ export interface LoadRunOptions {
  * - Every 250 ms, `report` gets the figures, the current period without acks, and a sample for the chart.
  */
 export class LoadRun {
-  readonly acks: RecentAcks;
+  readonly log = new AckLog();
   readonly #plan: LoadPlan;
   readonly #report: LoadRunOptions['report'];
   readonly #outbox = new Outbox();
@@ -52,7 +52,6 @@ export class LoadRun {
   #at: 'running' | 'paused' | 'stopping' | 'ended' = 'running';
 
   private constructor(options: LoadRunOptions) {
-    this.acks = new RecentAcks(options.plan.size);
     this.#plan = options.plan;
     this.#report = options.report;
     this.#pacer = new Pacer(options.plan.rate, clock());
@@ -151,7 +150,7 @@ export class LoadRun {
     if (answer.kind !== 'ack') this.#lastError = answer.text;
     const ended = this.#outbox.answered(seq, attempt, answer, now);
     if (ended?.outcome !== 'acked') return;
-    if (answer.kind === 'ack') this.acks.add([seq, answer.sequence]);
+    if (answer.kind === 'ack') this.log.add(seq, answer.sequence);
     this.#latency.add(now - ended.message.takenAt);
     this.#gap(this.#gaps.acked(now, this.#outbox.inFlight));
   }
@@ -168,7 +167,7 @@ export class LoadRun {
     if (this.#at === 'ended') return;
     this.#lastError = reason;
     this.#end();
-    this.#report({ t: 'ended', figures: this.figures(), failure: reason });
+    this.#report({ t: 'ended', figures: this.figures(), acks: this.log.acks, failure: reason });
   }
 
   #endIfDrained(): void {

@@ -23,10 +23,9 @@ async function take(message: ToLoad): Promise<void> {
     case 'resume':
       return current?.resume();
     case 'acks':
-      return send({ t: 'acks', acks: current?.acks.all ?? [] });
+      return current ? send({ t: 'acks', acks: current.log.acks }) : undefined;
     case 'stop': {
-      const figures = await current?.stop();
-      if (figures) await send({ t: 'ended', figures, failure: null });
+      if (current) await send({ t: 'ended', figures: await current.stop(), acks: current.log.acks, failure: null });
       return process.exit(0);
     }
   }

@@ -3,6 +3,7 @@ import type { AckGap, LoadFigures, LoadPlan, LoadStatus } from '#domain/lab/load
 import { NODE_NAME } from '#domain/lab/node-name.ts';
 import type { NodeName } from '#domain/lab/node.ts';
 import { LoginMessage } from '../login/index.ts';
+import type { Acks } from './ack-log.ts';
 
 /**
  * Messages between the host and the load process it forked, over Node's IPC channel.
@@ -13,7 +14,7 @@ import { LoginMessage } from '../login/index.ts';
  *                                  <-      { t: 'gap', … }      at once
  *     { t: 'pause' | 'resume' }    ->
  *     { t: 'acks' }                ->
- *                                  <-      { t: 'acks', … }     its newest acks
+ *                                  <-      { t: 'acks', … }     its acks so far
  *     { t: 'stop' }                ->
  *                                  <-      { t: 'ended', … }    last, then the process exits
  *
@@ -78,11 +79,13 @@ const Sample = z.object({
   p99Ms: z.number().nullable(),
 }) satisfies z.ZodType<LoadSample>;
 
+const AckList = z.object({ total: count, ranges: z.array(z.tuple([count, count, count])) }) satisfies z.ZodType<Acks>;
+
 export const FromLoad = z.discriminatedUnion('t', [
   z.object({ t: z.literal('status'), figures: Figures, openGap: Gap.nullable(), sample: Sample }),
   z.object({ t: z.literal('gap'), change: z.enum(['opened', 'closed']), gap: Gap }),
-  z.object({ t: z.literal('acks'), acks: z.array(z.tuple([count, count])) }),
+  z.object({ t: z.literal('acks'), acks: AckList }),
   /** `failure` is `null` after a stop on request. */
-  z.object({ t: z.literal('ended'), figures: Figures, failure: z.string().nullable() }),
+  z.object({ t: z.literal('ended'), figures: Figures, acks: AckList, failure: z.string().nullable() }),
 ]);
 export type FromLoad = z.infer<typeof FromLoad>;

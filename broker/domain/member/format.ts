@@ -88,13 +88,25 @@ export function formatResult({ meta, groups }: MemberResult): string {
   ].join(' ');
 }
 
-/** The verdict on the messages of a load, in two sentences. */
-export function formatLoadVerdict({ stream, acked, missing, longestGapMs }: LoadVerdict): string {
-  const all = `last ${acked.toLocaleString('en-US')} messages that were acked to the load`;
-  const gap =
-    longestGapMs === 0 ? 'No gap was longer than 250 ms.' : `The longest gap was ${formatLength(longestGapMs)}.`;
-  if (missing === null) return `Jetlab could not check the ${all}. ${gap}`;
-  return `${stream} has lost ${missing === 0 ? 'none' : missing.toLocaleString('en-US')} of the ${all}. ${gap}`;
+/** The verdict on the messages of a load, and its longest gap. */
+export function formatLoadVerdict(verdict: LoadVerdict): string {
+  const { stream, acked, missing, unchecked } = verdict;
+  const all = `${unchecked === 0 ? '' : 'last '}${acked.toLocaleString('en-US')} messages that were acked to the load`;
+  if (missing === null) return `Jetlab could not check the ${all}. ${formatGap(verdict)}`;
+  const lost = `${stream} has lost ${missing === 0 ? 'none' : missing.toLocaleString('en-US')} of the ${all}.`;
+  const rest = unchecked ? ` Jetlab could not check the ${unchecked.toLocaleString('en-US')} before them.` : '';
+  return `${lost}${rest} ${formatGap(verdict)}`;
+}
+
+/** The id of the notice that Jetlab stopped during this change. */
+export function interruptedNoticeId(change: MemberChange): string {
+  return `interrupted-${formatChange(change)}`;
+}
+
+function formatGap({ longestGapMs, isWaiting }: LoadVerdict): string {
+  if (isWaiting) return 'The load was still waiting for an ack.';
+  if (longestGapMs === 0) return 'No gap during the change was longer than 250 ms.';
+  return `The longest gap was ${formatLength(longestGapMs)}.`;
 }
 
 function formatContents({ messages, bytes }: PlannedGroup): string {

@@ -151,12 +151,19 @@ export type MemberResult = z.infer<typeof MemberResult>;
 /** What became of the messages of the load that ran during a change. */
 export const LoadVerdict = z.object({
   stream: z.string(),
-  /** How many of the newest acked messages Jetlab has looked up after the change: 10,000 at most. */
+  /** How many acked messages the verdict is about: all of the load, but for `unchecked`. */
   acked: z.number().int(),
   /** How many of them the stream does not have at their sequence; `null` if Jetlab could not check. */
   missing: z.number().int().nullable(),
-  /** The longest time without an ack during the change; 0 if none was longer than 250 ms. */
+  /**
+   * How many older acked messages were left out: a limit or a purge may have deleted them, or they were too many to read.
+   * Absent in old recordings, whose verdict is about the newest 10,000.
+   */
+  unchecked: z.number().int().exactOptional(),
+  /** The whole length of the longest gap that overlaps the change; 0 if none was longer than 250 ms. */
   longestGapMs: z.number(),
+  /** Whether the load still waited for an ack, so that the last gap became longer. */
+  isWaiting: z.boolean().exactOptional(),
 });
 export type LoadVerdict = z.infer<typeof LoadVerdict>;
 

@@ -88,6 +88,8 @@ export function verdictOf({ state, result, load }: MemberOperation): { kind: 'ok
   if (state === 'failed') return { kind: 'down', text: 'It was not finished' };
   if (!result?.meta.leader) return { kind: 'late', text: 'No meta leader reports the members' };
   if (impaired > 0) return { kind: 'late', text: counted(impaired, 'group is not whole', 'groups are not whole') };
-  if (load?.missing === null) return { kind: 'late', text: `${count(load.acked)} acked messages were not checked` };
+  const unchecked = load?.missing === null ? load.acked : load?.unchecked;
+  if (unchecked)
+    return { kind: 'late', text: `${counted(unchecked, 'acked message was', 'acked messages were')} not checked` };
   return { kind: 'ok', text: `The members are ${result.meta.members.join(', ')}` };
 }

@@ -1,5 +1,5 @@
 import { randomUUID } from 'node:crypto';
-import { launchLoad, type Ack, type LoadHandle, type LoadServer } from '#broker/load/index.ts';
+import { launchLoad, type Acks, type LoadHandle, type LoadServer } from '#broker/load/index.ts';
 import type { Login } from '#broker/login/index.ts';
 import { type AckGap, type LoadFigures, type LoadPlan, type LoadStatus } from '#domain/lab/load.ts';
 import type { Actor } from '#domain/lab/node.ts';
@@ -54,6 +54,7 @@ export class LoadService {
   readonly #options: LoadServiceOptions;
   readonly #status = new Cell<LoadStatus>({ at: 'idle' });
   #run: { record: RunRecord; handle: LoadHandle } | null = null;
+  #latest: LoadHandle | null = null;
   /** The stream of a run whose plan is still being checked, so that it has no process yet. */
   #starting: string | null = null;
 
@@ -96,9 +97,9 @@ export class LoadService {
     }
   }
 
-  /** The newest acks of the running load; `null` if none runs. */
-  async recentAcks(): Promise<Ack[] | null> {
-    return this.#run?.handle.recentAcks() ?? null;
+  /** The acks of the run in `status`, also after its end; `null` if they are not known. */
+  async acks(): Promise<Acks | null> {
+    return this.#latest?.acks() ?? null;
   }
 
   /** Ends the run, if there is one. Waits up to 5 s for messages in flight. */
@@ -152,6 +153,7 @@ export class LoadService {
       },
     });
     this.#run = { record, handle };
+    this.#latest = handle;
     this.#status.set(record.status);
     this.#options.listener?.onRunStarted(record.status, by);
     return { runId };

@@ -53,6 +53,7 @@ test.each([
   const after = await nodes();
   expect(after).toHaveLength(3);
   expect(after).not.toContain(node);
+  expect((await lab.run('status')).out).not.toContain('do it again');
   for (const subject of ['orders', 'one']) {
     const publish = () => lab.run('pub', subject, 'again').then(({ code }) => code === 0);
     await until(`${subject} is acked`, publish, { everyMs: 500 });

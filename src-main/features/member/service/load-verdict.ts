@@ -1,49 +1,101 @@
-import { loadMessageId, type Ack } from '#broker/load/index.ts';
-import type { LoadVerdict } from '#domain/member/member-change.ts';
+import { loadMessageId, type AckRange } from '#broker/load/index.ts';
+import type { LoadVerdict, MemberOperation } from '#domain/member/member-change.ts';
 import type { LoadService } from '#features/load/service/load-service.ts';
+import type { RunStatus } from '#features/load/service/run-record.ts';
 import { readRange } from '#features/message/service/transfer/read-stream.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 
+/** How long the read-back may delay the end of a change. It begins with the newest messages. */
 const READ_MS = 15_000;
+/** The size of the parts in which the stream is read. */
+const PART = { messages: 5_000, bytes: 16 * 1024 ** 2 };
 
-/**
- * Reads the newest acked messages of the running load back from its stream. `null` if no load runs.
- *
- * @param since the start of the change, in milliseconds since the epoch
- */
-export async function judgeLoad(
-  load: LoadService,
-  account: AccountSession,
-  since: number,
-): Promise<LoadVerdict | null> {
-  const acks = await load.recentAcks();
-  const { status } = load;
-  if (acks === null || status.at === 'idle') return null;
-  const { stream } = status.plan;
-  const gaps = status.gaps.filter(({ endedAt }) => (endedAt ?? Infinity) >= since);
-  const lengths = gaps.map(({ startedAt, endedAt }) => (endedAt ?? Date.now()) - Math.max(startedAt, since));
-  const counts = await countMissing(account, stream, status.runId, acks).catch(() => null);
-  return {
-    stream,
-    ...(counts ?? { acked: acks.length, missing: null }),
-    longestGapMs: Math.round(Math.max(0, ...lengths)),
+/** Gives the verdict on a change that has ended; `null` if no load ran during it. */
+export type JudgeLoad = (operation: MemberOperation) => Promise<LoadVerdict | null>;
+
+/** Call this before a change, and the returned function after it: that reads the load's acked messages back. */
+export function watchLoad(load: LoadService, account: AccountSession): JudgeLoad {
+  const before = load.status;
+  // Not awaited: a stream without a leader answers late or never, and must not delay the change.
+  const infoBefore =
+    before.at === 'idle' || before.at === 'ended' ? null : infoOf(account, before.plan.stream).catch(() => null);
+
+  return async (operation) => {
+    const run = load.status;
+    if (run.at === 'idle' || (run.endedAt ?? Infinity) < operation.startedAt) return null;
+    const { stream } = run.plan;
+    const isSameRun = before.at !== 'idle' && before.runId === run.runId;
+    const firstBefore = isSameRun ? ((await infoBefore)?.state.first_seq ?? Infinity) : 0;
+    const isEmptied = operation.plan.groups.some(
+      (group) =>
+        group.account === null && group.kind === 'stream' && group.stream === stream && group.outcome === 'lost',
+    );
+    const acks = await load.acks();
+    const total = acks?.total ?? run.figures.acked;
+    const counts =
+      acks && (await countMissing(account, run, acks.ranges, { firstBefore, isEmptied }).catch(() => null));
+    const latest = load.status;
+    const { gaps } = latest.at !== 'idle' && latest.runId === run.runId ? latest : run;
+    // A gap counts whole, as on the timeline, also if it began with the death of the node.
+    const during = gaps.filter(({ endedAt }) => (endedAt ?? Infinity) >= operation.startedAt);
+    return {
+      stream,
+      ...(counts?.acked
+        ? { ...counts, unchecked: total - counts.acked }
+        : { acked: total, missing: total === 0 ? 0 : null, unchecked: 0 }),
+      longestGapMs: Math.max(0, ...during.map(({ lengthMs }) => lengthMs)),
+      isWaiting: during.some(({ endedAt }) => endedAt === null),
+    };
   };
 }
 
-/** `null` if the stream deletes messages from its middle by itself, so that a missing one proves nothing. */
-async function countMissing(account: AccountSession, stream: string, runId: string, acks: readonly Ack[]) {
-  const { config, state } = await account.api.streamInfo(stream, { request: `the state of ${stream}`, stream });
-  if (config.retention !== 'limits' || config.max_msgs_per_subject > 0) return null;
-  // A limit or a purge has removed the messages before the first sequence.
-  const due = acks.filter(([, sequence]) => sequence >= state.first_seq);
-  const from = due.reduce((first, [, sequence]) => Math.min(first, sequence), state.last_seq);
-  const stored = new Map<number, string | undefined>();
-  const range = { stream, subject: null, from: Math.max(1, from), to: state.last_seq };
-  for await (const messages of readRange(account, range, AbortSignal.timeout(READ_MS))) {
-    for (const { seq, headers } of messages) stored.set(seq, headers.find(([name]) => name === 'Nats-Msg-Id')?.[1]);
+interface History {
+  /** The stream's first sequence when the change began; `Infinity` if it is not known. */
+  firstBefore: number;
+  /** Whether the change gave up the stream's only copy, so that its sequences began again. */
+  isEmptied: boolean;
+}
+
+/**
+ * Looks the acked messages up, and counts those that it could judge and those that are missing. It leaves out what a
+ * limit or an earlier purge may have deleted. `null` if a missing message proves nothing in this stream.
+ */
+async function countMissing(account: AccountSession, run: RunStatus, ranges: AckRange[], history: History) {
+  const { stream, size } = run.plan;
+  const { config, state } = await infoOf(account, stream);
+  const hasLimit = config.max_msgs > 0 || config.max_bytes > 0 || config.max_age > 0;
+  if (config.retention !== 'limits' || config.max_msgs_per_subject > 0 || (hasLimit && history.isEmptied)) return null;
+  const partSize = Math.min(PART.messages, Math.ceil(PART.bytes / Math.max(1, size)));
+  const lowest = ranges.reduce((min, [, sequence]) => Math.min(min, sequence), Infinity);
+  const highest = ranges.reduce((max, [, sequence, count]) => Math.max(max, sequence + count - 1), 0);
+  const deadline = performance.now() + READ_MS;
+  const counts = { acked: 0, missing: 0 };
+  let floor = Math.max(lowest, hasLimit ? state.first_seq : Math.min(state.first_seq, history.firstBefore));
+  for (let to = highest; to >= floor && performance.now() < deadline; to -= partSize) {
+    const from = Math.max(floor, to - partSize + 1);
+    const stored = await readIds(account, stream, Math.max(from, state.first_seq), Math.min(to, state.last_seq));
+    // A limit goes on deleting while the stream is read.
+    if (hasLimit) floor = Math.max(floor, (await infoOf(account, stream)).state.first_seq);
+    for (const [number, first, count] of ranges) {
+      for (let seq = Math.max(first, from, floor); seq < first + count && seq <= to; seq += 1) {
+        counts.acked += 1;
+        if (stored.get(seq) !== loadMessageId(run.runId, number + seq - first)) counts.missing += 1;
+      }
+    }
   }
-  const after = await account.api.streamInfo(stream, { request: `the state of ${stream}`, stream });
-  const kept = due.filter(([, sequence]) => sequence >= after.state.first_seq);
-  const missing = kept.filter(([number, sequence]) => stored.get(sequence) !== loadMessageId(runId, number));
-  return { acked: kept.length, missing: missing.length };
+  return counts;
+}
+
+/** The Nats-Msg-Id of each message in a range of sequences. */
+async function readIds(account: AccountSession, stream: string, from: number, to: number) {
+  const ids = new Map<number, string | undefined>();
+  if (from > to) return ids;
+  for await (const messages of readRange(account, { stream, subject: null, from, to }, AbortSignal.timeout(READ_MS))) {
+    for (const { seq, headers } of messages) ids.set(seq, headers.find(([name]) => name === 'Nats-Msg-Id')?.[1]);
+  }
+  return ids;
+}
+
+function infoOf(account: AccountSession, stream: string) {
+  return account.api.streamInfo(stream, { request: `the state of ${stream}`, stream });
 }

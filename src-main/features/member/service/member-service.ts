@@ -2,7 +2,7 @@ import { MemberChanges } from '#broker/member/index.ts';
 import { labError } from '#domain/lab/errors.ts';
 import type { Actor } from '#domain/lab/node.ts';
 import { memberError } from '#domain/member/errors.ts';
-import { formatChange } from '#domain/member/format.ts';
+import { formatChange, interruptedNoticeId } from '#domain/member/format.ts';
 import type { MemberChange, MemberOperation, MemberPlan } from '#domain/member/member-change.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
@@ -12,7 +12,7 @@ import { requireConfirmed } from '#platform/rpc/require-confirmed.ts';
 import { serve, type Served } from '#platform/rpc/serve.ts';
 import type { SeenStream } from '#platform/workspace/lab-store.ts';
 import { member } from '../contract.ts';
-import { judgeLoad } from './load-verdict.ts';
+import { watchLoad } from './load-verdict.ts';
 import { dropLeaving, memberLab } from './member-lab.ts';
 
 export interface MemberServiceOptions {
@@ -75,6 +75,7 @@ export class MemberService {
   async #make(change: MemberChange, by: Actor, approve: (plan: MemberPlan) => void): Promise<MemberOperation> {
     const { lab, load, record } = this.#options;
     const [changes, { signal }] = [this.#changesNow(), this.#stopping];
+    const judgeLoad = watchLoad(load, lab.run.account);
     const seen: { last?: MemberOperation; end?: (ended: MemberOperation) => void } = {};
     const onProgress = (operation: MemberOperation): void => {
       seen.end ??= record(operation, by);
@@ -86,7 +87,8 @@ export class MemberService {
     const publishEnd = async (operation: MemberOperation): Promise<MemberOperation> => {
       const run = signal.aborted ? null : lab.runOrNull;
       if (run) await lab.watch.refresh();
-      const ended = { ...operation, load: run && (await judgeLoad(load, run.account, operation.startedAt)) };
+      const ended = { ...operation, load: run && (await judgeLoad(operation)) };
+      if (ended.state === 'done') this.#dismissInterrupted(change);
       seen.end?.(ended);
       this.#operation.set(ended);
       return ended;
@@ -106,9 +108,24 @@ export class MemberService {
     this.#operation.set(null);
     // This runs during the start, because a group that still counts the node may have no majority until it is removed.
     this.#finishing = this.#changes.finishRemoval({ by: 'supervisor', signal: stopping.signal }).then(
-      (node) => this.#notify(node && `The removal of ${node} was not finished. This start has finished it.`),
+      (node) => {
+        if (node === null) return;
+        this.#dismissInterrupted({ kind: 'remove', node });
+        this.#notify(`The removal of ${node} was not finished. This start has finished it.`);
+      },
       (error: unknown) => this.#notify(stopping.signal.aborted ? null : toErrorData(error, 'lab.start').message),
     );
+  }
+
+  /** Takes back the request to repeat an interrupted change, once it is done or its node has left. */
+  #dismissInterrupted(done: MemberChange): void {
+    const { status } = this.#options.lab;
+    const outdated =
+      done.kind === 'remove' || done.kind === 'replace'
+        ? (['evacuate', 'remove', 'replace'] as const).map((kind) => ({ kind, node: done.node }))
+        : [done];
+    for (const change of outdated) status.notices.dismiss(interruptedNoticeId(change));
+    status.publish();
   }
 
   #notify(text: string | null): void {

@@ -47,7 +47,7 @@ describe('a lab whose members change', () => {
     const { events } = await lab.call('timeline.range', { from: 0, to: Date.now(), limit: 500 });
     expect(events.find(({ kind }) => kind === 'member.replace')).toMatchObject({
       title: 'n1 replaced by n4',
-      text: expect.stringMatching(/The meta group has n2, n3, n4\..*ORDERS has lost none of the last/) as string,
+      text: expect.stringMatching(/The meta group has n2, n3, n4\..*ORDERS has lost none of the \d/) as string,
     });
   });
 

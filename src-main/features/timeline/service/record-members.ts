@@ -1,6 +1,12 @@
 import type { Actor } from '#domain/lab/node.ts';
 import { streamGroupId } from '#domain/lab/raft-view.ts';
-import { formatChange, formatLoadVerdict, formatResult, isImpaired } from '#domain/member/format.ts';
+import {
+  formatChange,
+  formatLoadVerdict,
+  formatResult,
+  interruptedNoticeId,
+  isImpaired,
+} from '#domain/member/format.ts';
 import type { MemberOperation, MemberPlan } from '#domain/member/member-change.ts';
 import { nodeOfChange } from '#domain/member/plan.ts';
 import type { Journal } from '#platform/workspace/journal.ts';
@@ -38,6 +44,7 @@ export function recordMemberChange(
   });
   const entry = journal.begin({
     notice: `Jetlab stopped during “${attempt}”. \`jetlab groups\` shows where the replicas are. To finish it, do it again.`,
+    noticeId: interruptedNoticeId(change),
   });
   return ({ endedAt, result, load, error }) => {
     entry[Symbol.dispose]();

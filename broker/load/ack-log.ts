@@ -1,0 +1,38 @@
+/**
+ * The most ranges that are kept. A load that has its stream to itself needs a new range only after a retry; beside other
+ * publishers it can need one for each message.
+ */
+const MAX_RANGES = 100_000;
+
+/** `count` messages of a load from `number` on, whose acks named the stream sequences from `sequence` on. */
+export type AckRange = [number: number, sequence: number, count: number];
+
+/** The acks of a load, so that their messages can be looked up in the stream. */
+export interface Acks {
+  /** All acks of the load. More than the ranges have, if the oldest ranges were dropped. */
+  total: number;
+  /** Oldest first. */
+  ranges: AckRange[];
+}
+
+/** Records every ack of a load. */
+export class AckLog {
+  #total = 0;
+  #ranges: AckRange[] = [];
+
+  get acks(): Acks {
+    return { total: this.#total, ranges: this.#ranges.slice(-MAX_RANGES) };
+  }
+
+  add(number: number, sequence: number): void {
+    this.#total += 1;
+    const last = this.#ranges.at(-1);
+    if (last && number === last[0] + last[2] && sequence === last[1] + last[2]) last[2] += 1;
+    else if (this.#ranges.push([number, sequence, 1]) === 2 * MAX_RANGES) this.#ranges = this.acks.ranges;
+  }
+}
+
+/** The Nats-Msg-Id of a message of a load. */
+export function loadMessageId(runId: string, number: number): string {
+  return `${runId}-${number}`;
+}
