@@ -12,6 +12,7 @@ nodes: 3
 lab:
   - { do: stream.create, stream: LAB_ORDERS, subjects: [lab.orders], replicas: 3 }
   - { do: stream.create, stream: LAB_SINGLE, subjects: [lab.single], replicas: 1 }
+  - { do: replica.setApart, stream: LAB_SINGLE }
   - { do: publish, subject: lab.single, count: 50 }
   - { do: wait, until: { see: stream.messages, stream: LAB_SINGLE, is: 50 } }
 load: { stream: LAB_ORDERS, subjects: [lab.orders], rate: 100 }

@@ -8,8 +8,8 @@ chapter: { number: 4, title: Failover }
 order: 62
 goal: |
   A node dies and stays dead. You add a new one and see that nothing moves to it. Then you remove the dead one: a stream with three
-  replicas becomes whole, and a stream with one comes back empty. Give your own streams three replicas first: the lesson stops at a node that has
-  the only copy of one.
+  replicas becomes whole, and a stream with one comes back empty. The lesson takes a node that has no only copy of your
+  own streams, and does not begin if there is none.
 minutes: 9
 nodes: 3
 requires: [one-two-three]
@@ -23,6 +23,7 @@ changes:
 setUp:
   - { do: stream.create, stream: LAB_ORDERS, subjects: [lab.orders], replicas: 3 }
   - { do: stream.create, stream: LAB_SINGLE, subjects: [lab.single], replicas: 1 }
+  - { do: replica.setApart, stream: LAB_SINGLE }
   - { do: publish, subject: lab.single, count: 50 }
   - { do: wait, until: { see: stream.messages, stream: LAB_SINGLE, is: 50 } }
   - { do: load.start, stream: LAB_ORDERS, subjects: [lab.orders], rate: 100 }

@@ -191,6 +191,11 @@ export const LessonAction = z.discriminatedUnion('do', [
    */
   z.strictObject({ do: z.enum(['node.evacuate', 'node.remove', 'node.replace']), node }),
   z.strictObject({ do: z.literal('replica.move'), stream, from: node, to: node.optional() }),
+  /**
+   * Moves a stream of one replica to a node that has no only copy of the user's data, so that the lesson can lose that
+   * node. Refused if there is none.
+   */
+  z.strictObject({ do: z.literal('replica.setApart'), stream }),
   z.strictObject({ do: z.literal('leaders.balance') }),
   /** Starts every node that is down, and waits until all are ready. */
   z.strictObject({ do: z.literal('nodes.start') }),

@@ -37,6 +37,26 @@ steps:
     until: { see: nodes.ready, is: 2 }
 `;
 
+test('the lesson that loses a node takes one without an only copy of the user, or says so before its first step', async () => {
+  await using lab = await TestCore.ready({ elections: 'quick' });
+  const run = lab.topic('lesson.run', null);
+  const groups = lab.topic('raft.groups', null);
+  for (const node of ['n1', 'n2', 'n3']) {
+    const placement = { cluster: '', tags: [`node:${node}`] };
+    await lab.call('stream.create', { name: node, subjects: [node], placement });
+  }
+
+  await lab.call('lesson.start', { id: 'gone-for-good', from: 'beginning' });
+  await until('the refusal', () => JSON.stringify(run.value).includes('each has data of yours'), {
+    lastSeen: () => run.value,
+  });
+  await lab.call('stream.remove', { name: 'n3', confirm: 'n3' });
+  await lab.call('lesson.repeat', { step: 'streams' });
+  await until('the first step', () => run.value?.at === 'step', { withinMs: 30_000, lastSeen: () => run.value });
+
+  await until('LAB_SINGLE on n3', () => groups.value.find(({ id }) => id === 'stream/LAB_SINGLE')?.leader === 'n3');
+});
+
 test('a lesson changes members by the names of a new lab, spares the streams of the user, and puts the size back', async () => {
   await using lab = await TestCore.ready({ elections: 'quick' });
   const [snapshot, run] = [lab.topic('lab.snapshot', null), lab.topic('lesson.run', null)];

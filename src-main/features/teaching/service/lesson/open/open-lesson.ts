@@ -114,7 +114,8 @@ export class OpenLesson {
   /** @throws JetlabError `lesson-step` */
   async repeat(id: string): Promise<void> {
     const index = this.#indexOf(id);
-    this.#requireIdle();
+    const isPreparationFailed = this.#state.at === 'failed' && !this.#left.signal.aborted;
+    if (!isPreparationFailed) this.#requireIdle();
     await this.#enterAnew(enterable(this.#state.file, index));
   }
 

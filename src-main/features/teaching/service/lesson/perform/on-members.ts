@@ -1,6 +1,6 @@
 import { restoreSize } from '#broker/member/index.ts';
 import { isJetlabError } from '#domain/errors.ts';
-import { describeHarm, formatChange } from '#domain/member/format.ts';
+import { describeHarm, formatChange, losesData } from '#domain/member/format.ts';
 import type { MemberChange } from '#domain/member/member-change.ts';
 import { teachingError } from '../../../model/errors.ts';
 import { valueNow } from '../require-free.ts';
@@ -21,6 +21,7 @@ export const onMembers = {
   'node.replace': ({ node }, context) => change({ kind: 'replace', node: required(node, context) }, context),
   'replica.move': ({ stream, from, to }, context) =>
     change({ kind: 'move', stream, from: required(from, context), to: to && required(to, context) }, context),
+  'replica.setApart': ({ stream }, context) => setApart(stream, context),
   'leaders.balance': (_, context) => change({ kind: 'balance' }, context),
 } satisfies Partial<Performers>;
 
@@ -44,9 +45,30 @@ export function untilIdle({ host, waiter }: LessonContext): Promise<void> {
   return waiter.until('The end of the change of members', isIdle, CHANGE_MS);
 }
 
-async function change(wanted: MemberChange, { host, owns }: LessonContext): Promise<void> {
+async function setApart(stream: string, context: LessonContext): Promise<void> {
+  const from = required(`leader of ${stream}`, context);
+  const nodes = valueNow(context.host, 'lab.snapshot').nodes.map(({ name }) => name);
+  const harms: string[] = [];
+  for (const node of new Set([from, ...nodes])) {
+    const plan = await context.host.call('member.preview', { change: { kind: 'remove', node } });
+    const harm = describeHarm({ ...plan, groups: plan.groups.filter(losesData) }, ownStreams(context));
+    if (harm === null) return node === from ? undefined : change({ kind: 'move', stream, from, to: node }, context);
+    harms.push(harm);
+  }
+  throw teachingError('lesson-action', {
+    action: 'Find a node that may be lost',
+    reason: `each has data of yours. ${harms.join('. ')}. Give these more replicas, or free one node with \`jetlab node move\``,
+  });
+}
+
+function ownStreams({ owns }: LessonContext): string[] {
+  return [...owns.streams, ...owns.buckets.map((bucket) => `KV_${bucket}`)];
+}
+
+async function change(wanted: MemberChange, context: LessonContext): Promise<void> {
+  const { host } = context;
   const plan = await host.call('member.preview', { change: wanted });
-  const harm = describeHarm(plan, [...owns.streams, ...owns.buckets.map((bucket) => `KV_${bucket}`)]);
+  const harm = describeHarm(plan, ownStreams(context));
   if (harm !== null) {
     throw teachingError('lesson-action', {
       action: formatChange(wanted),
