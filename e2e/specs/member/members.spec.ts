@@ -41,7 +41,7 @@ test('replaces the leader under load, and reports the members and the acked mess
 
   const panel = page.getByRole('complementary', { name: `Replace ${old}` });
   await expect(panel.getByRole('list', { name: 'Steps' })).toContainText(`nats server cluster peer-remove ${old}`);
-  await expect(panel).toContainText(/ORDERS has lost none of the last [\d,]+ messages/);
+  await expect(panel).toContainText(/ORDERS has lost none of the [\d,]+ messages/);
   const members = panel.getByRole('list', { name: 'Members' }).getByRole('listitem').filter({ hasText: 'ORDERS' });
   await expect(members).toContainText('n4');
   await expect(members).not.toContainText(old);
@@ -62,7 +62,10 @@ test('a dead node with the only copy of a stream is replaced by keyboard, after 
   const dead = await cluster.leaderName('SINGLE');
   await cluster.kill(dead);
 
-  await app.command(`Replace ${dead}`);
+  await cluster
+    .node(dead)
+    .getByRole('button', { name: `Replace ${dead}` })
+    .press('Enter');
   const dialog = page.getByRole('alertdialog', { name: `Replace ${dead}` });
   const replace = dialog.getByRole('button', { name: `Replace ${dead}` });
   await expect(rowOf(page, 'SINGLE')).toContainText(`exists only on ${dead}`);

@@ -119,6 +119,7 @@ export function NodeCard({ ref, node, box, cluster, history, isRoom, isSelected,
           node={node}
           isGone={isGone}
           isIsolated={isolationOf(node.name, cluster.links, cluster.faults) !== 'none'}
+          isReplaceable={cluster.nodes.length > 1 && cluster.lab.sites === undefined}
         />
       </div>
     </li>

@@ -9,6 +9,7 @@ import {
   wipeNode,
 } from '#renderer/actions/lab/index.ts';
 import { isolateNode, rejoinNode } from '#renderer/features/fault/index.ts';
+import { replaceNode } from '#renderer/features/member/index.ts';
 import { useClusterView } from '#renderer/state/cluster-view.ts';
 import { nodeMark } from '#renderer/state/points.ts';
 import { Button } from '#renderer/ui/Button.tsx';
@@ -21,13 +22,15 @@ interface NodeStripProps {
   isGone: boolean;
   /** The node cannot reach at least one other node. */
   isIsolated: boolean;
+  /** A single server and a lab of several sites cannot replace a node. */
+  isReplaceable: boolean;
 }
 
 /**
  * The row of action buttons on a node's card. Kill is on the far right and must be held down. After a kill, Log takes
  * its position, so that the pointer is never over another destructive action.
  */
-export function NodeStrip({ node, isGone, isIsolated }: NodeStripProps) {
+export function NodeStrip({ node, isGone, isIsolated, isReplaceable }: NodeStripProps) {
   const openNode = useClusterView((state) => state.openNode);
   const context = { node: node.name };
   const mark = (part: string) => nodeMark(node.name, part);
@@ -44,9 +47,13 @@ export function NodeStrip({ node, isGone, isIsolated }: NodeStripProps) {
           <ActionButton action={startNode} context={context} size="sm" variant="primary" {...mark('start')} />
           <ActionButton action={wipeNode} {...plain} {...mark('wipe')} />
           <span className="end">
-            <Button size="sm" variant="quiet" onPress={() => openNode(node.name, 'config')}>
-              Config
-            </Button>
+            {isReplaceable ? (
+              <ActionButton action={replaceNode} {...plain} />
+            ) : (
+              <Button size="sm" variant="quiet" onPress={() => openNode(node.name, 'config')}>
+                Config
+              </Button>
+            )}
             <Button size="sm" variant="quiet" onPress={() => openNode(node.name, 'log')}>
               Log
             </Button>

@@ -6,6 +6,7 @@ import { Section } from '#renderer/ui/Inspector.tsx';
 import { Note } from '#renderer/ui/Note.tsx';
 import { ReplicaPlates } from '#renderer/ui/ReplicaPlates.tsx';
 import { SafeText } from '#renderer/ui/SafeText.tsx';
+import { clock } from '#renderer/ui/times.ts';
 import styles from './ChangeInspector.module.css';
 import { verdictOf } from './operation-view.ts';
 
@@ -13,20 +14,21 @@ const MAX_ROWS = 100;
 
 /** How a change has ended: the verdict on the load, and the members that the servers report for each group. */
 export function ChangeResult({ operation }: { operation: MemberOperation }) {
-  const { result, load, error } = operation;
+  const { result, load, error, endedAt } = operation;
   const { kind, text } = verdictOf(operation);
   const groups = result?.groups.toSorted((a, b) => Number(isImpaired(b)) - Number(isImpaired(a))) ?? [];
   return (
     <>
       <Section>
         <div className="stack gap-8">
+          {endedAt !== null && <p className="text-3 fs-11">As it was at {clock(endedAt)}, when the change ended</p>}
           {error && <ErrorNote error={error} />}
           <Note kind={kind} title={text} />
           {load && <p className="text-2">{formatLoadVerdict(load)}</p>}
         </div>
       </Section>
       {result && (
-        <Section title="Members" end="as the servers report them">
+        <Section title="Members" end="as the servers reported them">
           <ul className={styles.list} aria-label="Members" tabIndex={0}>
             <li className={styles.row}>
               Meta
