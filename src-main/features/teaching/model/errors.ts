@@ -37,9 +37,13 @@ const catalogue = {
     message: `Jetlab cannot do the step “${d.step}”: ${d.reason}.`,
     help: 'Do what the step says, or go back to an earlier step.',
   }),
-  'lesson-action': (d: { action: string; reason: string }) => ({
+  'lesson-action': (d: { action: string; reason: string; help?: string }) => ({
     message: `${d.action}: ${d.reason}.`,
-    help: 'Repeat the step, or leave the lesson. Jetlab then restores the lab.',
+    help: d.help ?? 'Repeat the step, or leave the lesson. Jetlab then restores the lab.',
+  }),
+  'lesson-needs-node': (d: { copies: string[] }) => ({
+    message: `One node will be lost for good, but each has an only copy of yours: ${d.copies.join(', ')}.`,
+    help: 'Give these more replicas, or free one node with `jetlab node move`. Then start again.',
   }),
   'lecture-unknown': (d: { id: string }) => ({
     message: `There is no lecture ${d.id}.`,

@@ -79,8 +79,14 @@ function guess({ prediction }: LessonStepView, isWrong: boolean): string | numbe
 
 function running(run: LessonRun | null): LessonRun {
   if (run === null) throw teachingError('lesson-not-open', {});
-  if (run.at === 'failed')
-    throw teachingError('lesson-action', { action: run.title, reason: run.work?.failure?.message ?? 'it failed' });
+  if (run.at === 'failed') {
+    const { message = 'it failed', help } = run.work?.failure ?? {};
+    throw teachingError('lesson-action', {
+      action: run.title,
+      reason: message.replace(/\.$/, ''),
+      ...(help && { help }),
+    });
+  }
   return run;
 }
 

@@ -47,11 +47,12 @@ test('the lesson that loses a node takes one without an only copy of the user, o
   }
 
   await lab.call('lesson.start', { id: 'gone-for-good', from: 'beginning' });
-  await until('the refusal', () => JSON.stringify(run.value).includes('each has data of yours'), {
+  await until('the refusal', () => JSON.stringify(run.value).includes('lesson-needs-node'), {
     lastSeen: () => run.value,
   });
+  await lab.call('lesson.leave', null);
   await lab.call('stream.remove', { name: 'n3', confirm: 'n3' });
-  await lab.call('lesson.repeat', { step: 'streams' });
+  await lab.call('lesson.start', { id: 'gone-for-good', from: 'beginning' });
   await until('the first step', () => run.value?.at === 'step', { withinMs: 30_000, lastSeen: () => run.value });
 
   await until('LAB_SINGLE on n3', () => groups.value.find(({ id }) => id === 'stream/LAB_SINGLE')?.leader === 'n3');

@@ -114,8 +114,7 @@ export class OpenLesson {
   /** @throws JetlabError `lesson-step` */
   async repeat(id: string): Promise<void> {
     const index = this.#indexOf(id);
-    const isPreparationFailed = this.#state.at === 'failed' && !this.#left.signal.aborted;
-    if (!isPreparationFailed) this.#requireIdle();
+    this.#requireIdle();
     await this.#enterAnew(enterable(this.#state.file, index));
   }
 

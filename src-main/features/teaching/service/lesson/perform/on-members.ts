@@ -48,17 +48,17 @@ export function untilIdle({ host, waiter }: LessonContext): Promise<void> {
 async function setApart(stream: string, context: LessonContext): Promise<void> {
   const from = required(`leader of ${stream}`, context);
   const nodes = valueNow(context.host, 'lab.snapshot').nodes.map(({ name }) => name);
-  const harms: string[] = [];
+  const copies: string[] = [];
   for (const node of new Set([from, ...nodes])) {
-    const plan = await context.host.call('member.preview', { change: { kind: 'remove', node } });
-    const harm = describeHarm({ ...plan, groups: plan.groups.filter(losesData) }, ownStreams(context));
-    if (harm === null) return node === from ? undefined : change({ kind: 'move', stream, from, to: node }, context);
-    harms.push(harm);
+    const { groups } = await context.host.call('member.preview', { change: { kind: 'remove', node } });
+    const only = groups.find(
+      (group) => losesData(group) && (group.account !== null || !ownStreams(context).includes(group.stream)),
+    );
+    if (only === undefined)
+      return node === from ? undefined : change({ kind: 'move', stream, from, to: node }, context);
+    copies.push(`${only.label} on ${node}`);
   }
-  throw teachingError('lesson-action', {
-    action: 'Find a node that may be lost',
-    reason: `each has data of yours. ${harms.join('. ')}. Give these more replicas, or free one node with \`jetlab node move\``,
-  });
+  throw teachingError('lesson-needs-node', { copies });
 }
 
 function ownStreams({ owns }: LessonContext): string[] {
