@@ -45,7 +45,7 @@ const onNode = (kind: 'evacuate' | 'remove' | 'replace', detail: string) =>
 
 export const addNode = changeAction<null>('add', () => ({ kind: 'add' }), 'joins the running cluster');
 export const evacuateNode = onNode('evacuate', 'moves its replicas to other nodes');
-export const replaceNode = { ...onNode('replace', 'a new node takes its replicas and its address'), label: 'Replace…' };
+export const replaceNode = { ...onNode('replace', 'a new node takes its replicas and its address'), label: 'Replace' };
 export const removeNode = onNode('remove', 'it leaves the cluster for good');
 export const balanceLeaders = changeAction<null>('balance', () => ({ kind: 'balance' }), 'spreads them over the nodes');
 

@@ -31,6 +31,8 @@ async function changeWhile(change: MemberChange, meanwhile: () => Promise<unknow
 
 test('the verdict is about every ack, also of a load that ends during the change', async () => {
   const run = await underLoad('MANY', { allow_direct: true, ...pinnedTo('n1') }, 10_500, 10_000);
+  await lab.call('load.pause', null);
+  await until('the last ack', () => run()?.figures.inFlight === 0);
 
   const { load } = await changeWhile({ kind: 'replace', node: 'n2' }, () => lab.call('load.stop', null));
 

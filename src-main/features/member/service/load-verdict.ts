@@ -23,6 +23,8 @@ export function watchLoad(load: LoadService, account: AccountSession): JudgeLoad
   return async (operation) => {
     const run = load.status;
     if (run.at === 'idle' || (run.endedAt ?? Infinity) < operation.startedAt) return null;
+    // Asked before any other wait, in which another load could begin.
+    const acks = await load.acks();
     const { stream } = run.plan;
     const isSameRun = before.at !== 'idle' && before.runId === run.runId;
     const firstBefore = isSameRun ? ((await infoBefore)?.state.first_seq ?? Infinity) : 0;
@@ -30,7 +32,6 @@ export function watchLoad(load: LoadService, account: AccountSession): JudgeLoad
       (group) =>
         group.account === null && group.kind === 'stream' && group.stream === stream && group.outcome === 'lost',
     );
-    const acks = await load.acks();
     const total = acks?.total ?? run.figures.acked;
     const counts =
       acks && (await countMissing(account, run, acks.ranges, { firstBefore, isEmptied }).catch(() => null));
