@@ -1,6 +1,6 @@
 import { killAfter, type Evidence } from './evidence.ts';
 import type { Deliveries } from './judge-deliveries.ts';
-import { shapeOf, wasFine, type Sent, type Taken } from './ledger.ts';
+import { isKeyWrite, isSettled, shapeOf, TIMELY_MS, wasFine, type Sent, type Taken } from './ledger.ts';
 import type { Message } from './messages.ts';
 
 /** Limits the work of tying by order. A busy program with many inputs in its hands is then left without results. */
@@ -121,7 +121,7 @@ function tieByOrder(inputs: readonly Deliveries[], publishes: readonly Publish[]
   let comparisons = 0;
   let inHand: typeof coming = [];
   let last: (typeof coming)[number] | undefined;
-  for (const publish of publishes) {
+  for (const [i, publish] of publishes.entries()) {
     const { attempt, message } = publish;
     const { at } = attempt;
     const arrived = coming.splice(coming.findLastIndex(({ delivery }) => delivery.at >= at) + 1).reverse();
@@ -133,6 +133,13 @@ function tieByOrder(inputs: readonly Deliveries[], publishes: readonly Publish[]
       return sinceReply < 0 || (delivery.reply === 'ack' && !served.has(input) && sinceReply < RESULT_AFTER_ACK_MS);
     });
     if ((comparisons += inHand.length) > MAX_COMPARISONS) return [];
+    const previous = ties.at(-1);
+    if (previous && isRewrite(previous, attempt, publishes[i + 1]?.attempt, inHand)) {
+      const rewrite = { ...previous, ...publish };
+      latest.set(message, rewrite);
+      ties.push(rewrite);
+      continue;
+    }
     const before = latest.get(message);
     const named = (inHand.length > MAX_TOLD_APART ? [] : inHand).filter(({ delivery }) =>
       sharesOwnMark(attempt, delivery, inHand),
@@ -152,13 +159,36 @@ function tieByOrder(inputs: readonly Deliveries[], publishes: readonly Publish[]
     else if (next === undefined) continue;
     else {
       tie = { ...publish, input: next.input, delivery: next.delivery, by: isCertain ? 'order' : 'guess' };
-      if (before?.delivery !== next.delivery) next.results++;
+      // The retry of a failed write is a message of its own, so the input still waits for its result.
+      if (before?.delivery !== next.delivery && !isFailedWrite(attempt)) next.results++;
     }
     served.add(tie.input);
     latest.set(message, tie);
     ties.push(tie);
   }
   return ties;
+}
+
+function isFailedWrite(sent: Sent): boolean {
+  return isKeyWrite(sent) && sent.reply !== null && !isSettled(sent);
+}
+
+/**
+ * Whether a write of a key is the retry of the failed write just before it. Its value does not tell, because a counter
+ * is read again first. It is one if the program has waited, and finishes the same input before it does anything else.
+ */
+function isRewrite(
+  { attempt: failed, delivery }: Tie,
+  write: Sent,
+  next: Sent | undefined,
+  inHand: readonly { delivery: Taken }[],
+): boolean {
+  if (!isFailedWrite(failed) || failed.subject !== write.subject) return false;
+  const repliedAt = delivery.repliedAt ?? Infinity;
+  const hasWaited = failed.answer === 'refused' || write.at - failed.at >= TIMELY_MS;
+  const isStillOpen = repliedAt > write.at && inHand.some((held) => held.delivery === delivery);
+  const isFirstDone = inHand.every((held) => (held.delivery.repliedAt ?? Infinity) >= repliedAt);
+  return hasWaited && isStillOpen && isFirstDone && (!isSettled(write) || next === undefined || next.at > repliedAt);
 }
 
 /** Whether a publish has a word that this delivery has, and no other input in the program's hands. */
