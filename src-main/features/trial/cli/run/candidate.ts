@@ -159,6 +159,13 @@ export class Candidate {
     );
   }
 
+  /** Waits for a condition, or for the end of the command. The figures of a command that has ended are then complete. */
+  async until(isTrue: () => boolean, withinMs: number): Promise<void> {
+    await this.#view.until(() => this.adopt() && (isTrue() || this.ended !== undefined), withinMs);
+    // A short job can do all its work between two updates of the figures.
+    if (this.ended) await this.#view.refresh();
+  }
+
   /**
    * Watches the programs for at least this time, and remembers their recurring activity. Activity that occurs only at
    * the start, such as filling a stream, is not expected later. `false` if they do nothing.
@@ -166,11 +173,9 @@ export class Candidate {
   async learn(leastMs: number): Promise<boolean> {
     const start = new Map(this.programs.map((program) => [program.name, countsOf(program)]));
     const signs = (since?: typeof start) => signsOf(this.programs, since);
-    const waitFor = (isTrue: () => boolean, ms: number) =>
-      this.#view.until(() => this.adopt() && (isTrue() || this.ended !== undefined), ms);
-    await waitFor(() => false, leastMs);
-    await waitFor(() => signs(start).length === signs().length, SELDOM_MS);
-    await waitFor(() => signs(start).length > 0, GOES_ON_MS - SELDOM_MS);
+    await this.until(() => false, leastMs);
+    await this.until(() => signs(start).length === signs().length, SELDOM_MS);
+    await this.until(() => signs(start).length > 0, GOES_ON_MS - SELDOM_MS);
     if (this.ended?.exitCode === 0) {
       this.isJob = true;
       // The subjects of a program are listed a second after its publishes.

@@ -25,18 +25,16 @@ export async function getGoing(context: TrialContext, plan: TrialPlan): Promise<
   const isActive = () => gets() || candidate.sum('published') > 0;
   const listens = () => candidate.programs.some((item) => item.consumers.length + item.subscriptions.length > 0);
   const consumes = () => candidate.programs.flatMap(consumersOf).length > 0;
-  const waitFor = (isTrue: () => boolean, ms: number) =>
-    view.until(() => candidate.adopt() && (isTrue() || candidate.ended !== undefined), ms);
 
   const earlier = plan.client === null ? null : await listenersOf(plan.client, view);
   if (earlier) candidate.earlier = earlier;
   // A running worker shows its consumer only with its next pull request, so a given subject is fed at once.
   if (earlier?.mayPull && plan.feed === null && !drive)
-    await waitFor(() => isActive() || consumes(), Math.max(NEXT_PULL_MS, patienceMs));
+    await candidate.until(() => isActive() || consumes(), Math.max(NEXT_PULL_MS, patienceMs));
   else if (plan.feed === null || plan.command !== null)
-    await waitFor(() => isActive() || (!drive && listens()), patienceMs);
+    await candidate.until(() => isActive() || (!drive && listens()), patienceMs);
   // One run of the drive can be a whole test suite.
-  if (drive) await waitFor(() => isActive() || drive.finished > 0, GOES_ON_MS);
+  if (drive) await candidate.until(() => isActive() || drive.finished > 0, GOES_ON_MS);
   const fed = await feedPlanOf(context, plan);
   if (fed !== null) {
     const feed = (context.feed = new Feed(view, candidate, { ...fed, needsAcks: await needsAcks(context) }));
@@ -44,7 +42,7 @@ export async function getGoing(context: TrialContext, plan: TrialPlan): Promise<
       candidate.isJob = true;
       await startJob(context);
     }
-    await waitFor(() => gets() || feed.refusal !== null, candidate.sum('published') > 0 ? IDLE_MS : GOES_ON_MS);
+    await candidate.until(() => gets() || feed.refusal !== null, candidate.sum('published') > 0 ? IDLE_MS : GOES_ON_MS);
     if (!isActive() && !candidate.ended)
       return (
         feed.refusal ??
@@ -77,10 +75,10 @@ async function feedPlanOf(context: TrialContext, plan: TrialPlan): Promise<Omit<
   const { payload } = plan;
   const all = () => candidate.programs.flatMap(({ consumers }) => consumers);
   const subscriptions = () => [...new Set(candidate.programs.flatMap((program) => program.subscriptions))];
-  const hasEnded = () => view.until(() => candidate.adopt() && candidate.ended !== undefined, IDLE_MS);
+  const letRun = () => candidate.until(() => false, IDLE_MS);
   if (plan.feed === null && drive) return null;
   // Waits a moment first, because a program may begin by filling its own stream.
-  if (plan.feed === null || all().length === 0) await hasEnded();
+  if (plan.feed === null || all().length === 0) await letRun();
   if (plan.feed !== null) {
     // The feed of a project is meant for its workers, and not for its publishers.
     const onlyPublishes =
@@ -100,7 +98,7 @@ async function feedPlanOf(context: TrialContext, plan: TrialPlan): Promise<Omit<
     candidate.sum('published'),
     candidate.sum('received'),
   ];
-  await hasEnded();
+  await letRun();
   // Stored messages would run out during the trial, so only a stream that grows has a publisher.
   const after = await lastSequencesOf(follows(), view);
   const idle = follows().filter(({ stream }) => before.get(stream) === after.get(stream));
