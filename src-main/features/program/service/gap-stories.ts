@@ -10,6 +10,8 @@ import { describeGap } from '../model/format-gap.ts';
  * may still be retrying.
  */
 const READINGS_AFTER_MS = [1_000, 3_000, 5_000];
+/** Further delays while a message is not stored. A worker sends it again with its redelivery, by default after 30 s. */
+const LATE_READINGS_AFTER_MS = [10_000, 15_000, 15_000];
 /**
  * Messages sent up to this long before a period without acks count as affected by it, because they were still in
  * flight.
@@ -57,19 +59,33 @@ export class GapStories {
   async #explain(program: Program, reported: { gap: ProgramGap; story: string }, to: number): Promise<void> {
     const { name } = program;
     const isPresent = () => !this.#signal.aborted && this.#reported.get(name)?.get(reported.gap.startedAt) === reported;
-    for (const ms of READINGS_AFTER_MS) {
+    const readAfter = async (ms: number) => {
       await delay(ms, null, { signal: this.#signal });
-      if (!isPresent()) return;
+      if (!isPresent()) return null;
       const verdict = await this.#verdictOf({
         programs: [name],
         from: reported.gap.startedAt - BEFORE_MS,
         to,
         patienceMs: DEFAULT_PATIENCE_MS,
       });
-      if (!isPresent()) return;
+      return isPresent() ? verdict : null;
+    };
+    let notStored = 0;
+    const tell = (verdict: ProgramVerdict) => {
+      notStored = verdict.troubled.notStored;
       reported.story = describeGap(name, reported.gap, verdict);
       this.#recorder.gap(program, reported.gap, reported.story);
-      if (verdict.open === 0 && verdict.unknown.length === 0) return;
+    };
+    for (const ms of READINGS_AFTER_MS) {
+      const verdict = await readAfter(ms);
+      if (verdict === null) return;
+      tell(verdict);
+      if (verdict.open === 0 && verdict.unknown.length === 0) break;
+    }
+    for (const ms of LATE_READINGS_AFTER_MS) {
+      const verdict = notStored === 0 ? null : await readAfter(ms);
+      if (verdict === null) return;
+      if (verdict.unread.length === 0 && verdict.troubled.notStored < notStored) tell(verdict);
     }
   }
 }
