@@ -1,4 +1,5 @@
 import { formatCount } from '#domain/text/count.ts';
+import { alternatingOf } from './alternating.ts';
 import { resolveBatches } from './batches.ts';
 import { booksOf, workOf } from './books.ts';
 import { isInPeriod, type Evidence } from './evidence.ts';
@@ -65,6 +66,7 @@ export function judge(read: Evidence): ProgramVerdict {
     unanswered: unansweredOf(all, evidence),
     work: books.all.map((book) => workOf(book, evidence)).filter(({ inputs }) => inputs > 0),
     leases,
+    alternating: alternatingOf(messages),
   };
 }
 

@@ -87,6 +87,10 @@ export type Work = z.infer<typeof Work>;
 export const Lease = z.object({ program: z.string(), subject: z.string(), writes: z.number() });
 export type Lease = z.infer<typeof Lease>;
 
+/** A kind of subject on which a program publishes to a stream. Tokens that look like ids are `*`. */
+export const Outlet = z.object({ program: z.string(), stream: z.string(), subject: z.string() });
+export type Outlet = z.infer<typeof Outlet>;
+
 /** A piece of work that is done: a message that a program has acked, or one that a stream has acked to it. */
 export const DoneInput = z.object({
   program: z.string(),
@@ -142,5 +146,7 @@ export const ProgramVerdict = z.object({
   unanswered: z.array(z.string()),
   work: z.array(Work),
   leases: z.array(Lease),
+  /** The kinds of subject that the programs keep publishing on in turn. */
+  alternating: z.array(Outlet),
 });
 export type ProgramVerdict = z.infer<typeof ProgramVerdict>;

@@ -25,7 +25,7 @@ export function consumersOf({ consumers }: WatchedProgram): WatchedProgram['cons
 
 /**
  * Returns the targets of a situation's faults: each program that does what the situation needs, such as publishing,
- * once for each of its consumers or streams. If there is none, returns the reason.
+ * once for each of its consumers, streams or kinds of subject. If there is none, returns the reason.
  */
 export function aimsOf(situation: Situation, context: TrialContext, leases: readonly Lease[]): SituationAim[] | string {
   const { view, candidate } = context;
@@ -70,7 +70,11 @@ export function aimsOf(situation: Situation, context: TrialContext, leases: read
       node,
       nodes,
     };
-    if (['publishes', 'waits'].includes(situation.needs)) return targets.map((each) => ({ ...aim, ...each }));
+    if (['publishes', 'waits'].includes(situation.needs)) {
+      const outlets = context.alternating.filter((outlet) => outlet.program === name);
+      const others = targets.filter((each) => outlets.every((outlet) => outlet.stream !== each.stream));
+      return [...outlets, ...others].map((each) => ({ ...aim, ...each }));
+    }
     const acked = work.filter((item) => item.acked > 0);
     if (!['takes', 'acks', 'work'].includes(situation.needs) || acked.length === 0) return [aim];
     return acked.map(({ consumer: own, resultsIn }) => ({

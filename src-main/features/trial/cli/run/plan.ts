@@ -1,5 +1,5 @@
 import type { SituationId } from '#domain/program/situations.ts';
-import type { Harm, Work } from '#domain/program/verdict.ts';
+import type { Harm, Outlet, Work } from '#domain/program/verdict.ts';
 import type { Candidate } from './candidate.ts';
 import type { Drive } from './drive.ts';
 import type { Feed } from './feed.ts';
@@ -37,4 +37,6 @@ export interface TrialContext {
   startedAt: number;
   /** What the workers did while nothing went wrong. */
   work: Work[];
+  /** The kinds of subject that the programs published on in turn then. */
+  alternating: Outlet[];
 }

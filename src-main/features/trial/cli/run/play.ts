@@ -97,6 +97,7 @@ export class Play {
     if (this.#verdict) await candidate.learnLateWork();
     const blocked = noWork ?? (this.#verdict && whyNoWork(this.#verdict, context));
     context.work = this.#verdict?.work ?? [];
+    context.alternating = this.#verdict?.alternating ?? [];
     // The other situations can be played, but they do not test the publishes on this subject.
     const missing = blocked === null && this.#verdict ? missingStream(this.#verdict) : null;
     if (missing !== null) this.leaveOpen(missing);

@@ -41,6 +41,7 @@ export async function runTrial(
     patienceMs: plan.patienceMs,
     startedAt: 0,
     work: [],
+    alternating: [],
   };
   try {
     await requireWhole(view);

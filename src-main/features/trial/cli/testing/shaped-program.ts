@@ -32,6 +32,36 @@ const SHAPES: Record<string, () => Promise<unknown>> = {
       message.ack();
     });
   },
+  /** Reads and writes its counter until that works. With the argument `careful`, it skips a message that it has counted. */
+  async tally() {
+    const bucket = await new Kvm(js).create(`tally-${argument}`);
+    const count = async ({ seq }: JsMsg) => {
+      const entry = await bucket.get('orders');
+      const { total, seen } = entry?.json<{ total: number; seen: number[] }>() ?? { total: 0, seen: [] };
+      if (argument === 'careful' && seen.includes(seq)) return true;
+      const value = JSON.stringify({ total: total + 1, seen: [...seen, seq] });
+      return bucket.put('orders', value, { previousSeq: entry?.revision ?? 0 });
+    };
+    await work(async (message) => {
+      while (!(await count(message).catch(() => false))) await pause(200);
+      message.ack();
+    }, `tally-${argument}`);
+  },
+  /** Has two results for each message. With the argument `careless`, it ignores a failure of the second. */
+  notifier: () =>
+    work(async (message) => {
+      const id = `${argument}-${message.seq}`;
+      await store(message.string(), `invoice-${id}`);
+      if (argument === 'careless') await js.publish('lab.invoices.mailed', message.data).catch(() => null);
+      else await store(message.string(), `mail-${id}`, 'lab.invoices.mailed');
+      message.ack();
+    }, `notifier-${argument}`),
+  /** A job that connects, does all its work in a moment, and ignores a failure. */
+  async brief() {
+    await pause(600);
+    await js.publish('lab.invoices.new', crypto.randomUUID()).catch(() => null);
+    await nc.close();
+  },
   /** Publishes for each call, and hands a failure to its caller. Writes its address into the file of its argument. */
   async http() {
     listen((request, response) => {
@@ -145,8 +175,8 @@ function listen(listener: RequestListener): void {
   );
 }
 
-async function store(body: string, msgID: string): Promise<void> {
-  while (!(await js.publish('lab.invoices.new', body, { msgID }).catch(() => null))) await pause(200);
+async function store(body: string, msgID: string, subject = 'lab.invoices.new'): Promise<void> {
+  while (!(await js.publish(subject, body, { msgID }).catch(() => null))) await pause(200);
 }
 
 await SHAPES[shape]?.();
