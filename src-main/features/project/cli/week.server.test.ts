@@ -28,7 +28,7 @@ test('a week of a team: `jetlab up` follows each pull on a running lab', async (
   pull({
     'jetlab.yaml': project(LAB, 'buckets: [{ bucket: settings, history: 5, keys: settings.json }]', STORE),
     'design.yaml': design('name: OLD, subjects: [old.>], max_age: 7d'),
-    'settings.json': '{ "limit": 5 }',
+    'settings.json': '{ "limit": 5, "title": "shop" }',
     'server.conf': 'max_payload: 2MB\n',
     'images/icons/cart.svg': '<svg/>',
   });
@@ -36,7 +36,7 @@ test('a week of a team: `jetlab up` follows each pull on a running lab', async (
   const first = await jetlab('up', '--detach');
   expect(first).toMatchObject({ code: 0, err: '' });
   expect(first.out).toContain(
-    'Made the server settings, the stream OLD, the bucket settings, the object store images, 1 key of settings, 1 object of images.',
+    'Made the server settings, the stream OLD, the bucket settings, the object store images, 2 keys of settings, 1 object of images.',
   );
   const servers = /nats:\/\/[\d.:]+/.exec(first.out)?.[0] ?? '';
   await using client = await connect({ servers, maxReconnectAttempts: -1, reconnectTimeWait: 100 });
@@ -77,10 +77,10 @@ test('a week of a team: `jetlab up` follows each pull on a running lab', async (
 
   pull({ 'settings.json': '{\n  "limit": 5,\n  "colour": "red",\n}' });
   expect(await jetlab('up')).toMatchObject({ code: 1, err: expect.stringMatching(/settings\.json.*line 4/is) });
-  pull({ 'settings.json': '{ "limit": 5, "colour": "red" }' });
+  pull({ 'settings.json': '{ "limit": 5, "title": "shop", "colour": "red" }' });
   expect(await jetlab('up')).toMatchObject({
     code: 0,
-    out: expect.stringMatching(/Made 1 key of settings\.\n1 key .* kept another value/),
+    out: expect.stringMatching(/Made 1 key of settings\.\n1 key of settings\.json kept /),
   });
   expect((await settings.get('limit'))?.string()).toBe('9');
 

@@ -80,14 +80,14 @@ export async function presentValues(
       const now = present.get(key);
       const isThere = now !== undefined && now.operation === 'put';
       if (!isThere) return next.does === 'put' || steps > 1 ? 'create' : 'same';
-      if (existing === 'keep') return 'keep';
       const isSame =
         steps === 1 &&
         next.does === 'put' &&
         now.value !== null &&
         Buffer.compare(now.value, next.value) === 0 &&
         isDeepStrictEqual(now.headers, next.headers ?? {});
-      return isSame ? 'same' : existing === 'fail' ? 'refused' : 'overwrite';
+      if (isSame) return 'same';
+      return existing === 'fail' ? 'refused' : existing;
     },
   };
 }

@@ -33,7 +33,7 @@ export async function setUpKeys(context: SetUpContext, bucket: string, file: str
       if (loss !== undefined) run.remark(`${file}: ${loss}`);
       if (other > 0)
         run.remark(
-          `${formatCountOf(other, 'key')} of ${file} kept another value in ${bucket}. To replace values, use \`jetlab kv import\`.`,
+          `${formatCountOf(other, 'key')} of ${file} kept the value stored in ${bucket}. To replace values, use \`jetlab kv import\`.`,
         );
       return added === 0 ? '' : `${formatCountOf(added, 'key')} of ${bucket}`;
     };
@@ -46,7 +46,8 @@ export async function setUpKeys(context: SetUpContext, bucket: string, file: str
 /**
  * Imports the keys of a file that the bucket lacks.
  *
- * @returns how many keys were added, how many have another value in the bucket, and the import's warning about deleted values
+ * @returns how many keys were added, how many existing ones are not known to equal the file, and the import's warning
+ * about deleted values
  */
 async function importKeys(host: Host, bucket: string, file: string, text: string) {
   const format = importFormatOf(file, text);
