@@ -95,7 +95,7 @@ function limitsOf(jetstream: ConfBlock, leave: Leave): Record<string, string> {
     if (isSync && LimitsInFile.safeParse({ sync_interval: value.value }).success) limits['sync_interval'] = value.value;
     else if (/^(?:max_|limits$)/i.test(key))
       leave(start, `jetstream.${key}`, 'lab.limits has the limits of the account');
-    else leave(start, `jetstream.${key}`, 'JetStream is always on, with the folders of the lab');
+    else leave(start, `jetstream.${key}`, 'the lab sets up JetStream itself');
   }
   return limits;
 }
