@@ -2,6 +2,7 @@ import type { ReactNode } from 'react';
 import type { ErrorValue } from '#domain/error-value.ts';
 import styles from './ErrorNote.module.css';
 import { Note } from './Note.tsx';
+import { withCode } from './with-code.tsx';
 
 interface ErrorNoteProps {
   error: ErrorValue;
@@ -24,18 +25,5 @@ export function ErrorNote({ error, causeTitle = 'Server message', actions }: Err
         </details>
       )}
     </Note>
-  );
-}
-
-/** Errors are also printed in a terminal, so they put commands between backticks. */
-function withCode(text: string): ReactNode {
-  return text.split(/`([^`]+)`/).map((part, i) =>
-    i % 2 === 0 ? (
-      part
-    ) : (
-      <code key={`${i} ${part}`} className="mono">
-        {part}
-      </code>
-    ),
   );
 }

@@ -5,6 +5,7 @@ import { Icon, type IconName } from './Icon.tsx';
 import { IconButton } from './IconButton.tsx';
 import styles from './Toast.module.css';
 import { currentToasts, dismissToast, pauseToast, resumeToast, subscribeToasts, type ToastValue } from './toasts.ts';
+import { withCode } from './with-code.tsx';
 
 /** The corner where toasts appear, at the foot of the screen. Mounted once by the shell. */
 export function ToastRegion() {
@@ -42,7 +43,7 @@ function Toast({ value }: { value: ToastValue }) {
       <Icon name={value.icon ?? iconOfTone[value.tone]} className={styles.icon} />
       <div className={styles.words}>
         <div className="fw-semi">{value.title}</div>
-        {value.text && <div className="text-2 fs-12">{value.text}</div>}
+        {value.text && <div className="text-2 fs-12">{withCode(value.text)}</div>}
       </div>
       {value.action && (
         <Button

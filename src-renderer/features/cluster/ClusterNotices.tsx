@@ -3,6 +3,7 @@ import { cx } from '#renderer/ui/cx.ts';
 import { Icon } from '#renderer/ui/Icon.tsx';
 import { IconButton } from '#renderer/ui/IconButton.tsx';
 import { clock } from '#renderer/ui/times.ts';
+import { withCode } from '#renderer/ui/with-code.tsx';
 import styles from './ClusterNotices.module.css';
 import type { Cluster } from './use-cluster.ts';
 import { useIsProjected } from './use-is-projected.ts';
@@ -25,7 +26,7 @@ export function ClusterNotices({ cluster }: { cluster: Cluster }) {
         <p key={notice.id} className={styles.notice}>
           <Icon name="info" size={14} />
           <span className="grow">
-            {notice.text} <span className={styles.when}>{clock(notice.at)}</span>
+            {withCode(notice.text)} <span className={styles.when}>{clock(notice.at)}</span>
           </span>
           <IconButton
             icon="close"
