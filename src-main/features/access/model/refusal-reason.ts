@@ -26,7 +26,7 @@ export function reasonOfRefusal(facts: RefusalFacts): Pick<RefusedLogin, 'cause'
   if (text === '') {
     return isServed === false
       ? { cause: 'no-service', reason: `No service answered: none is connected${facts.isEdge ? ' to this edge' : ''}.` }
-      : { cause: 'no-answer', reason: `No service answered in time${isServed ? ', although one is connected' : ''}.` };
+      : { cause: 'no-answer', reason: `No service answered in time${isServed ? '. One is connected now' : ''}.` };
   }
   const denied = DENIED.exec(text)?.[1];
   if (denied !== undefined)

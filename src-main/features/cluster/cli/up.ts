@@ -2,6 +2,7 @@ import { InvalidArgumentError, Option, type Command } from 'commander';
 import { integer } from '#cli/arguments.ts';
 import { requireNodeForLabs, type Cli } from '#cli/cli.ts';
 import { isJetlabError } from '#domain/errors.ts';
+import { findProject } from '#platform/workspace/project-folder.ts';
 import type { UpOptions } from './up/up-options.ts';
 
 /** How long to wait for a host that is just starting. */
@@ -43,12 +44,19 @@ export function upCommand(up: Command, cli: () => Cli): void {
       if (options.apply && cli().project === null)
         up.error("error: option '--apply' needs a project with a jetlab.yaml");
       requireNodeForLabs();
+      if (!options.temporary && process.send === undefined) remarkOnUnusedProject(cli());
       if (options.temporary) await (await import('./up/temporary.ts')).upTemporary(cli(), options);
       // With an IPC channel, this process is the child of `up --detach`. It only starts the lab, because the parent
       // sets up the project.
       else if (cli().project === null || process.send !== undefined) await upAnew(cli(), options);
       else await upProject(cli(), options).catch((error: unknown) => upAgain(cli(), options, error));
     });
+}
+
+/** A named workspace has no project, which a user in the folder of one would not expect. */
+function remarkOnUnusedProject({ project, out }: Cli): void {
+  const file = project === null && !out.isJson ? findProject(process.cwd()) : null;
+  if (file !== null) out.remark(`${file} is not used, because --workspace or JETLAB_WORKSPACE names the lab.`);
 }
 
 /** Starts the lab of a project, or uses the project's host if one already runs, so that `jetlab up` can be repeated. */

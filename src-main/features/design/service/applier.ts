@@ -19,6 +19,10 @@ import { withConsumerLosses } from './consumer-losses.ts';
 import { withIrreversible, type Kept, type StreamSnapshots } from './kept-assets.ts';
 import { readLiveAssets } from './live-assets.ts';
 
+const REPEAT_OR_UNDO: { id?: string; advice: string } = {
+  advice: 'Run it again, or take it back with `jetlab design undo`.',
+};
+
 export interface ApplierOptions {
   target: Target;
   /** Edits the account's mappings and users; `null` where Jetlab cannot change the servers' configuration. */
@@ -72,14 +76,19 @@ export class Applier {
     return steps.map((step) => (isRelay(step.name) ? relayStep(step) : step));
   }
 
-  /** @param noticeId the id of the notice that the next start shows if this apply is interrupted */
-  async apply(steps: readonly ApplyStep[], live: LiveAssets, about: About, noticeId?: string): Promise<ApplyReport> {
+  /** @param notice the id and advice of the notice that the next start shows if this apply is interrupted */
+  async apply(
+    steps: readonly ApplyStep[],
+    live: LiveAssets,
+    about: About,
+    notice = REPEAT_OR_UNDO,
+  ): Promise<ApplyReport> {
     const { target, extras, keeper, losses } = this.#options;
     const { account } = target.run;
     const id = `${Date.now()}-${randomUUID().slice(0, 8)}`;
     using _entry = this.#options.journal?.begin({
-      noticeId,
-      notice: `Jetlab stopped during “${about.title}”, so only some of its steps may be done. \`jetlab design history\` lists them. Run it again, or take it back with \`jetlab design undo\`.`,
+      noticeId: notice.id,
+      notice: `Jetlab stopped during “${about.title}”, so only some of its steps may be done. \`jetlab design history\` lists them. ${notice.advice}`,
     });
     const parts: ApplyParts = {
       account,

@@ -51,7 +51,10 @@ export function serveSync(parts: SyncParts): Served<typeof sync> {
         );
         const about = { by: actor, title: `Set-up of ${input.file?.name ?? 'buckets'}`, declared };
         const before = applier.log?.now()[0]?.id;
-        const report = await applier.apply(steps, live, about, INTERRUPTED_SYNC);
+        const report = await applier.apply(steps, live, about, {
+          id: INTERRUPTED_SYNC,
+          advice: '`jetlab up` makes what is missing.',
+        });
         const id = applier.log?.now()[0]?.id;
         return resultOf(report, id === undefined || id === before ? undefined : applier.log?.read(id));
       }),

@@ -83,7 +83,8 @@ export function messagesCommand(command: Command, cli: () => Cli): void {
         const range = await rangeOf(lab, stream, state, { ...(isWhole ? {} : { last: USUAL_LAST }), ...options });
         if (options.export !== undefined) return exportRange(lab, range, options.export);
         if (options.follow) return follow(lab, cli(), range, state.last_ts);
-        if ((await print(lab, cli(), range)) === 0) cli().out.remark(`${stream} has no such message.`);
+        if ((await print(lab, cli(), range)) === 0 && options.last !== 0)
+          cli().out.remark(`${stream} has no such message.`);
       }),
     );
 }
