@@ -1,6 +1,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Msg, NatsConnection } from '@nats-io/nats-core';
 import { apiSubjects } from '#domain/api-subjects.ts';
+import { isServerError } from '#domain/client-errors.ts';
 import type { NodeName } from '#domain/lab/node.ts';
 import { JetStreamApi } from '../../jetstream/api.ts';
 import { hashOf } from '../history/hash.ts';
@@ -29,6 +30,7 @@ const LEADER_MS = 20_000;
 /** Time limit for one replica, including retries: the API refuses requests while there is no meta leader. */
 const TIMEOUT_MS = 40_000;
 const AGAIN_MS = 500;
+const BAD_REQUEST = 10_003;
 
 /**
  * Reads all messages of one replica. Only a leader answers from its own data, so this first makes the node the leader,
@@ -79,19 +81,19 @@ async function infoOf({ connection, stream }: ReadBackOptions): Promise<Info> {
 
 /** Makes the node leader. Returns what the stream contains then. */
 async function lead(options: ReadBackOptions, node: NodeName): Promise<Info> {
-  const { connection, stream } = options;
   const deadline = performance.now() + LEADER_MS;
   let seen = 'no leader was seen';
+  let asked: NodeName | null = null;
   for (let polls = 0; performance.now() < deadline; polls += 1) {
     try {
       const info = await infoOf(options);
       if (info.leader === node) return info;
       seen = `${info.leader ?? 'nobody'} leads`;
-      // Sends the stepdown request again every tenth poll, in case it was refused. The new leader takes over after
-      // about 30 ms.
-      if (polls % 10 === 0) {
-        const body = { placement: { preferred: node } };
-        await api.streamStepDown(stream, connection, body);
+      // Asks each new leader at once, and the same one again every tenth poll, in case it has refused. The next leader
+      // takes over after about 30 ms.
+      if (info.leader !== null && (info.leader !== asked || polls % 10 === 0)) {
+        asked = info.leader;
+        await stepDown(options, node);
       }
     } catch (error) {
       seen = error instanceof Error ? error.message : String(error);
@@ -101,13 +103,24 @@ async function lead(options: ReadBackOptions, node: NodeName): Promise<Info> {
   throw new Error(`${node} did not become leader: ${seen}`);
 }
 
+/** Asks the leader to hand over to the node. A server before 2.11 refuses that, and then chooses its successor itself. */
+async function stepDown({ connection, stream }: ReadBackOptions, node: NodeName): Promise<void> {
+  try {
+    await api.streamStepDown(stream, connection, { placement: { preferred: node } });
+  } catch (error) {
+    const isBadRequest = error instanceof Error && isServerError(error.cause) && error.cause.err_code === BAD_REQUEST;
+    if (!isBadRequest) throw error;
+    await api.streamStepDown(stream, connection);
+  }
+}
+
 const api = new JetStreamApi(request);
 
 async function request(subject: string, body: object, connection: NatsConnection): Promise<Record<string, unknown>> {
   const answer = await connection.request(subject, JSON.stringify(body), { timeout: ANSWER_MS });
   const value: unknown = answer.json();
   if (typeof value !== 'object' || value === null) throw new Error('the answer was not an object');
-  if ('error' in value) throw new Error(JSON.stringify(value.error));
+  if ('error' in value) throw new Error(JSON.stringify(value.error), { cause: value.error });
   return { ...value };
 }
 

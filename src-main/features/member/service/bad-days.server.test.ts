@@ -209,3 +209,27 @@ test('nats-server 2.10 replaces a running and a dead node, and says why it canno
   expect([await on.messagesOf('ORDERS'), await on.messagesOf('ONE')]).toEqual([20, 20]);
   expect((await on.preview({ kind: 'balance' })).refusal?.message).toContain('2.11');
 });
+
+test('an experiment on nats-server 2.10 reads every replica, also that of a new node', async ({ skip }) => {
+  const old = await oldServerProgram();
+  if ('absent' in old) return skip(old.absent);
+  await using lab = await quickLab({ env: { ...process.env, JETLAB_NATS_SERVER: old.path } });
+  const status = lab.topic('experiment.status', null);
+  const text = `name: Replace a follower
+hypothesis: Nothing is lost.
+stream: { name: OLD, subjects: [old], num_replicas: 3 }
+publishers: [{ name: p1, subjects: [old], rate: 50 }]
+steps:
+  - { do: wait, for: publishing, within: 60s }
+  - { do: node.replace, node: { by: follower, group: stream/OLD } }
+`;
+
+  await lab.call('experiment.start', { text });
+  const { verdict } = await until(
+    'the run has ended',
+    () => (status.value.at === 'run' && status.value.run.at === 'ended' ? status.value.run : null),
+    { withinMs: 240_000 },
+  );
+
+  expect(verdict?.word, verdict?.because).toBe('pass');
+});
