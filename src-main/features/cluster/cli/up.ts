@@ -12,7 +12,7 @@ export function upCommand(up: Command, cli: () => Cli): void {
   up.option('-d, --detach', 'run the lab in the background, and return when it is ready')
     .option(
       '--port-base <n>',
-      'the first client port N, or "auto" for 4222 or the next free ports; Jetlab also uses N + 1000, + 2000, + 3000 and + 4000, and up to + 9000 in a lab of several sites',
+      'the first client port N, or "auto" for 4222 or the next free ports; Jetlab also uses N + 1000, + 2000, + 3000 and + 4000, + 6000 for a sixth node, and up to + 9000 in a lab of several sites',
       portBase,
     )
     .addOption(new Option('--ephemeral', 'do not keep messages when the lab stops').conflicts('persistent'))
