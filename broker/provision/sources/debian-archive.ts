@@ -37,7 +37,8 @@ export const debianArchive: ProgramSource = {
     const cacheDir = cacheFor(context);
 
     const mirrors = await findMirrors(release.codename);
-    if (mirrors.length === 0) return { absent: 'Debian archive: apt has no Debian mirror on this machine' };
+    if (mirrors.length === 0)
+      return { absent: 'Debian archive: apt-get is not on the PATH, or names no Debian mirror' };
     const failures: string[] = [];
     for (const mirror of mirrors) {
       for (const suite of suites) {
