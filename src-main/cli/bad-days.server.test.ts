@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
-import { appendFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { appendFileSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { jetstreamManager } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';
@@ -43,6 +43,18 @@ test('a damaged database changes neither shape, logins, server lines nor data, a
   await expect(storedMessage(lab)).rejects.toThrow(/authorization/i);
   expect(await storedMessage(lab, { user: 'lab', pass: 'lab' })).toBe('keep-me');
   expect((await lab.run('config')).out).toBe('max_payload: 2MB\n');
+});
+
+test.skipIf(process.platform === 'win32')('only its owner may read a file with a password of the lab', async () => {
+  await using lab = await CliLab.up();
+
+  await lab.shell('echo correct-horse | jetlab access user bob --password');
+
+  const holders = ['jetlab.db', 'jetlab.db-wal', 'lab/setup.json', 'lab/n1/nats-server.conf']
+    .map((name) => join(lab.workspace, name))
+    .filter((file) => readFileSync(file).includes('correct-horse'));
+  expect(holders.join()).toContain('jetlab.db');
+  expect(holders.filter((file) => (statSync(file).mode & 0o077) !== 0)).toEqual([]);
 });
 
 test('without database and setup file the lab stays off, and a wrong shape is refused', async () => {

@@ -1,4 +1,13 @@
-import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  copyFileSync,
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import Database from 'better-sqlite3';
 import { expect, test } from 'vitest';
@@ -60,6 +69,17 @@ test('an older database is copied before it is migrated', () => {
   expect(backup.prepare('SELECT count(*) AS n FROM timeline').get()).toEqual({ n: 3 });
   backup.close();
   database.close();
+});
+
+test.skipIf(process.platform === 'win32')('a database that others could read becomes private, with its copy', () => {
+  using folder = tempFolder();
+  const path = join(folder.path, 'jetlab.db');
+  copyFileSync(fixture(1), path);
+  chmodSync(path, 0o644);
+
+  openDatabase(path).database.close();
+
+  expect([path, `${path}.v1.bak`].map((file) => statSync(file).mode & 0o777)).toEqual([0o600, 0o600]);
 });
 
 test('a migration that fails leaves the database as it was', () => {

@@ -1,4 +1,5 @@
-import { existsSync, renameSync, rmSync } from 'node:fs';
+import { chmodSync, existsSync, readdirSync, renameSync, rmSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
 import Database from 'better-sqlite3';
 import { workspaceError } from '#domain/workspace-errors.ts';
 import { isDatabaseDamage } from '#domain/workspace-errors.ts';
@@ -32,6 +33,7 @@ export function openDatabase(
     // second may be missing.
     database.pragma('journal_mode = WAL');
     database.pragma('synchronous = NORMAL');
+    makePrivate(path);
   } catch (error) {
     database.close();
     throw error;
@@ -125,4 +127,19 @@ function migrate(database: Database.Database, path: string, migrations: readonly
 function backUp(database: Database.Database, to: string): void {
   rmSync(to, { force: true });
   database.prepare('VACUUM INTO ?').run(to);
+}
+
+/**
+ * Lets only the owner read the database, its write-ahead log and its copies. They hold the passwords of the lab, and a
+ * folder that the user has made may be open to others. SQLite gives each later log the mode of the database.
+ */
+function makePrivate(path: string): void {
+  const folder = dirname(path);
+  for (const name of readdirSync(folder).filter((each) => each.startsWith(basename(path)))) {
+    try {
+      chmodSync(join(folder, name), 0o600);
+    } catch {
+      // Some file systems have no modes, such as FAT. That must not keep the lab from starting.
+    }
+  }
 }

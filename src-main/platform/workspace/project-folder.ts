@@ -138,7 +138,7 @@ const LINK = 'project.json';
 /** Remembers to which project a workspace belongs. */
 export function linkProject(workspace: string, file: string): void {
   if (linkedProject(workspace) === file) return;
-  mkdirSync(workspace, { recursive: true });
+  mkdirSync(workspace, { recursive: true, mode: 0o700 });
   writeFileSync(join(workspace, LINK), `${JSON.stringify({ file }, null, 2)}\n`);
 }
 

@@ -38,7 +38,7 @@ export async function startWebHost(
     ? join(beside, '../../src-main/web/main.ts')
     : join(beside, 'web.js');
   const logFile = join(workspace, 'up.log');
-  mkdirSync(workspace, { recursive: true });
+  mkdirSync(workspace, { recursive: true, mode: 0o700 });
   // Only this user may read the log, because the child prints its address, which contains the token.
   const log = openSync(logFile, 'w', 0o600);
   const child = spawn(process.execPath, [entry, '--workspace', workspace, ...(opensBrowser ? [] : ['--no-open'])], {

@@ -51,7 +51,7 @@ function isNoContact(error: unknown): boolean {
 
 function spawnSelf(cli: Cli, options: UpOptions): ChildProcess {
   const { hostLog } = workspaceFiles(cli.workspaceDir);
-  mkdirSync(cli.workspaceDir, { recursive: true });
+  mkdirSync(cli.workspaceDir, { recursive: true, mode: 0o700 });
   if (cli.project !== null) linkProject(cli.workspaceDir, cli.project);
   const log = openSync(join(hostLog, '..', 'up.log'), 'w', 0o600);
   const flags = [

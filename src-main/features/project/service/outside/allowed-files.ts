@@ -35,7 +35,7 @@ export function projectGuard(workspace: string, folder: string): FolderGuard {
 export function setAllowedFiles(workspace: string, paths: readonly string[]): void {
   const file = allowedFilesPath(workspace);
   if (paths.length === 0) return rmSync(file, { force: true });
-  mkdirSync(workspace, { recursive: true });
+  mkdirSync(workspace, { recursive: true, mode: 0o700 });
   replaceFile(file, JSON.stringify(Object.fromEntries(paths.map((path) => [path, realPathOf(path)]))));
 }
 

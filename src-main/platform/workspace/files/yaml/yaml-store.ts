@@ -109,7 +109,7 @@ export class YamlStore<T, Shipped extends string> {
   /** Writes a file of the workspace, even if its text has problems. */
   save(name: string, text: string): void {
     const { workspace } = this.#parts.dirs;
-    mkdirSync(workspace, { recursive: true });
+    mkdirSync(workspace, { recursive: true, mode: 0o700 });
     writeWhole(join(workspace, name), text);
     // Drops the cached parse, because two texts saved in quick succession can have the same size and time.
     this.#known.delete(join(workspace, name));
