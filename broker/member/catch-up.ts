@@ -48,6 +48,7 @@ export async function catchUp(run: ChangeRun): Promise<string> {
     );
   }, Infinity);
   const { length: all } = run.operation.moves;
+  if (all === 0) return 'No replica is moving.';
   return `${all - open().length} of ${formatCountOf(all, 'group')} ${all === 1 ? 'has' : 'have'} settled.`;
 }
 

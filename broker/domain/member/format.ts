@@ -30,7 +30,7 @@ export function formatChange(change: MemberChange): string {
 /** What a change will do to a group, as the words after its label: "moves from n3 to n4". */
 export function formatOutcome(group: PlannedGroup): string {
   const { from, replicas, members } = group;
-  const to = group.candidates.join(' or ');
+  const to = group.candidates.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true })).join(' or ');
   switch (group.outcome) {
     case 'moves':
       return `moves from ${from} to ${to}`;
