@@ -143,6 +143,7 @@ test.runIf(process.platform === 'linux')('every command that restarts the server
     ['access', 'mode', 'open', '--encryption', 'tls'],
     ['use', 'default'],
     ['config', lines],
+    ['experiment', 'run', 'leader-kill'],
     ['down'],
   ])
     expect(await answered('', ...args)).toBe(1);

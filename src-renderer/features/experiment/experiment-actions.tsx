@@ -1,6 +1,8 @@
 import type { ExperimentEntry, ExperimentRun } from '#domain/experiment/experiment.ts';
+import { nodesStoppedBy, STOPS_REPLICAS } from '#domain/experiment/stopped-nodes.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
 import { defineAction, offer, type Offer } from '#renderer/actions/index.ts';
+import { confirmStop } from '#renderer/actions/lab/index.ts';
 import { useDrafts } from '#renderer/features/files/drafts.ts';
 import type { HostClient } from '#renderer/host/index.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';
@@ -45,9 +47,15 @@ export const startExperiment = defineAction<OnExperiment>({
     if (fault) return 'A fault is set. Clear it first.';
     return world.lab?.phase === 'ready' || 'All nodes must be up. Start them on the Cluster screen.';
   },
-  async run(context, { host }) {
+  async run(context, { host, world }) {
     const text = draftOf(context) ?? (await host.call('experiment.read', context)).text;
-    if (!context.destructive) return start(host, text);
+    if (!context.destructive) {
+      const stops = nodesStoppedBy(text);
+      if (stops === null) return start(host, text);
+      return confirmStop(world, { title: `Run ${context.name}`, cause: STOPS_REPLICAS, stops }, () =>
+        start(host, text),
+      );
+    }
     return openDialog((close) => (
       <ConfirmDialog
         title={`Run ${context.name}`}

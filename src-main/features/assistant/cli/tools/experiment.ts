@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { Lab } from '#cli/lab.ts';
 import { commandError } from '#domain/command-errors.ts';
+import { nodesStoppedBy } from '#domain/experiment/stopped-nodes.ts';
 import { shortened } from '../../model/answer.ts';
 import type { Call } from '../call.ts';
 import { lossOfMemory } from '../losses.ts';
@@ -92,16 +93,10 @@ export const runExperiment = tool({
   },
 });
 
-/**
- * Returns a warning if the experiment restarts nodes and memory streams would lose their messages. It goes by the kinds
- * of faults in the text, because the affected nodes are known only during the run.
- */
+/** Returns a warning if the experiment restarts nodes and memory streams would lose their messages. */
 async function lossByRestarts(text: string, call: Call): Promise<string | null> {
-  const kinds = text.match(
-    /\b(?:node\.(?:kill|stop|restart|lame-duck)|cluster\.(?:kill-all|rolling-restart)|storage\.\w+)/g,
-  );
-  if (kinds === null) return null;
-  return lossOfMemory(call, kinds.length > 1 || kinds[0] === 'cluster.kill-all' ? 'all' : 'any-one');
+  const stops = nodesStoppedBy(text);
+  return stops && lossOfMemory(call, stops === 'all' ? 'all' : 'any-one');
 }
 
 async function textOf(lab: Lab, name: string): Promise<string> {

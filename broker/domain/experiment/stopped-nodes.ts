@@ -1,0 +1,14 @@
+/** The beginning of the question before an experiment that can empty streams in memory. */
+export const STOPS_REPLICAS = 'The experiment can stop every replica of a stream';
+
+/**
+ * Whether an experiment can stop all replicas of a stream (`all`), or one node at a time; `null` if it stops none. It
+ * goes by the kinds of faults in the text, because the nodes that they hit are known only during the run.
+ */
+export function nodesStoppedBy(text: string): 'all' | 'in-turn' | null {
+  const kinds = text.match(
+    /\b(?:node\.(?:kill|stop|restart|lame-duck)|cluster\.(?:kill-all|rolling-restart)|storage\.\w+)/g,
+  );
+  if (kinds === null) return null;
+  return kinds.length > 1 || kinds[0] === 'cluster.kill-all' ? 'all' : 'in-turn';
+}
