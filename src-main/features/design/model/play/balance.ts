@@ -27,6 +27,8 @@ export const LossCause = z.enum([
   'replaced',
   /** The design plans a stream for the subject, but no stream captures the concrete subject of this message. */
   'not-stored',
+  /** The origin of a source or mirror has stored the message, and the copy has caught up without it. */
+  'not-copied',
   /** The stream has interest retention, and no consumer was interested in the message. */
   'no-interest',
   /** The consumer gave up after `max_deliver` deliveries. */

@@ -1,5 +1,6 @@
 import { formatCountOf } from '#domain/text/count.ts';
 import type { Cure, LossCause } from './balance.ts';
+import { explainMissedCopy, type MissedOrigin } from './explain-missed-copy.ts';
 import { isLimit, LIMITS, type PlanLine, type PlanStream } from './plan.ts';
 
 interface Explained {
@@ -20,6 +21,8 @@ export interface LossEvidence {
   errors: readonly (PublishError & { stream: string })[];
   /** The limits that the line's stream has reached; empty if that is unknown. */
   reachedLimits: readonly string[];
+  /** The origins from which the line's stream has failed to copy messages. */
+  missedOrigins: readonly MissedOrigin[];
   streamOf(name: string): PlanStream | undefined;
 }
 
@@ -48,7 +51,7 @@ export function explainLoss(
   cause: LossCause,
   line: PlanLine,
   stream: PlanStream | undefined,
-  { maxReplicas, isSingle, errors, reachedLimits, streamOf }: LossContext,
+  { maxReplicas, isSingle, errors, reachedLimits, missedOrigins, streamOf }: LossContext,
 ): Explained {
   const [them, theyWere, their] = isSingle ? ['it', 'it was', 'its'] : ['them', 'they were', 'their'];
   const { through, consumer, readers } = line;
@@ -145,6 +148,8 @@ export function explainLoss(
         text: `${name} takes only some values of the subject, and no stream takes ${isSingle ? 'this one' : 'theirs'}.`,
         cure: null,
       };
+    case 'not-copied':
+      return explainMissedCopy(name, missedOrigins, { them, maxReplicas, streamOf });
     case 'no-interest':
       return {
         text: `${name} has interest retention and no consumer for ${them}, so it removed ${them} at once.`,

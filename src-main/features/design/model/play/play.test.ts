@@ -117,6 +117,7 @@ test('a cure changes the design once', () => {
     maxReplicas: 3,
     isSingle: false,
     errors: [],
+    missedOrigins: [],
     reachedLimits: [],
     streamOf: () => undefined,
   });

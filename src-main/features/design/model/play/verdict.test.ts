@@ -133,6 +133,33 @@ streams: [{ name: N, subjects: [n.>], ${limit} }${copy}]`);
 );
 
 test.for([
+  { copied: 2, verdict: 'No message was lost.', texts: [] },
+  {
+    copied: 1,
+    verdict: '1 loss-critical message was lost.',
+    texts: ['M did not copy them from N. N lost its messages with a node, and its sequences began again.'],
+  },
+])('a stream loses 2 messages with its node, and its copy has $copied', ({ copied, verdict, texts }) => {
+  const played = new PlayedLedger(`subjects: [{ subject: n.a.x, ${CRITICAL} }]
+streams: [{ name: N, subjects: [n.>], storage: memory }, { name: M, sources: [{ name: N }] }]`);
+  const { ledger, plan } = played;
+  for (const seq of [1, 2]) {
+    const { id } = ledger.nextId(plan.publications[0]!);
+    ledger.published(id, ledger.send(id, 'n.a.x', null, 0), seq, 0);
+    if (seq <= copied) ledger.stored('M', seq, id, 'n.a.x', 0);
+  }
+
+  ledger.streams.get('N')!.restart(0);
+  ledger.streams.get('M')!.copiedAt = 5_000;
+  for (const name of ['N', 'M']) played.read(name, 1);
+
+  expect(played.balance.flatMap(({ losses }) => losses)).toMatchObject(
+    texts.map((text) => ({ text, cure: { stream: 'N', fields: { num_replicas: 3 } } })),
+  );
+  expect(played.verdict.text).toBe(verdict);
+});
+
+test.for([
   { second: 'key-1', text: /^Newer values of their keys/, fields: { max_msgs_per_subject: 64 } },
   { second: 'key-2', text: /^max_age removed them/, fields: { max_age: null } },
 ])('a watch that misses key-1 before $second is told why', ({ second, text, fields }) => {

@@ -173,6 +173,27 @@ streams: [${Object.entries(streams)
   expect(figures[0]?.lastGap?.isOver ?? true).toBe(true);
 });
 
+test('what a source or a mirror does not copy is blamed neither on a limit nor on a node', async () => {
+  const play = await PlayedLab.start(
+    lab,
+    `version: 1
+name: copies
+subjects: [{ subject: in.a, rate: 20, publishers: [pub] }]
+streams:
+  - { name: IN, subjects: [in.>] }
+  - { name: SOURCE, sources: [{ name: IN, opt_start_seq: 4 }] }
+  - { name: MIRROR, mirror: { name: IN, opt_start_seq: 4 } }
+`,
+  );
+
+  for (const name of ['SOURCE', 'MIRROR']) {
+    await play.until(`the losses of ${name}`, () => play.row(`stream ${name}`).lost === 3);
+    expect(play.row(`stream ${name}`).losses).toMatchObject([
+      { cause: 'not-copied', text: `${name} did not copy them from IN.` },
+    ]);
+  }
+});
+
 test('the steps of one message have its republish and its failed deliveries', async () => {
   const play = await PlayedLab.start(
     lab,

@@ -64,8 +64,9 @@ export class Ledger {
     this.streams.clear();
     for (const [at, stream] of plan.streams.entries()) {
       const tracked = ledgers[at];
-      if (tracked) this.streams.set(stream.name, Object.assign(tracked, { stream, lines: [], rest: null }));
+      if (tracked) this.streams.set(stream.name, Object.assign(tracked, { stream, lines: [], rest: null, copies: [] }));
     }
+    for (const copy of ledgers) for (const { name } of copy.stream.origins) this.streams.get(name)?.copies.push(copy);
     const lines = plan.lines.map((line) => this.#useLine(line, now));
     this.#due = new DueLines(lines, this.streams);
     // Remove the old lines only after the new lines are set up, so that the new lines can take over their waiting
@@ -138,7 +139,7 @@ export class Ledger {
     now: number,
     error: PublishError | null = null,
   ): void {
-    const cause = typeof outcome === 'number' ? 'limit' : error?.isRefusal ? 'refused' : 'no-ack';
+    const cause = typeof outcome === 'number' ? 'not-copied' : error?.isRefusal ? 'refused' : 'no-ack';
     const [first] = stops;
     if (first && typeof outcome === 'number') this.stored(first.stream, outcome, id, first.subject, now);
     for (const { stream, subject, origin } of stops) {
@@ -147,7 +148,7 @@ export class Ledger {
         if (waiting === undefined || waiting.seq !== null) continue;
         if (first && error) line.noteError(first.stream, error);
         if (outcome === 'failed') line.lose(id, cause);
-        else waiting.expected = { since: now, cause, isCopy: origin !== null };
+        else waiting.expected = { since: now, cause, origin };
       }
     }
   }
@@ -270,11 +271,15 @@ export class Ledger {
   }
 
   /** What Jetlab has observed about the losses of a line, for `explainLoss`. */
-  evidenceOf({ line: { through }, errors }: LineLedger): LossEvidence {
+  evidenceOf({ line: { through }, errors, missedOrigins }: LineLedger): LossEvidence {
     const stream = through.kind === 'core' ? undefined : this.streams.get(through.stream);
     return {
       errors,
       reachedLimits: [...(stream?.reachedLimits ?? [])],
+      missedOrigins: [...missedOrigins].map((name) => {
+        const { reachedLimits = [], generation = 0 } = this.streams.get(name) ?? {};
+        return { name, reachedLimits: [...reachedLimits], hasRestarted: generation > 0 };
+      }),
       streamOf: (name) => this.streams.get(name)?.stream,
     };
   }

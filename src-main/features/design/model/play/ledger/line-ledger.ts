@@ -17,9 +17,9 @@ export interface Waiting {
   seq: number | null;
   /**
    * Set once the message should be in the stream. `since` is that time, and `cause` is the cause of loss to record if
-   * the message is not found there.
+   * the message is not found there. `origin` is the stream from which it is copied, if any.
    */
-  expected: { since: number; cause: LossCause; isCopy: boolean } | null;
+  expected: { since: number; cause: LossCause; origin: string | null } | null;
   /** When Jetlab first saw that the stream no longer has the message, or that the consumer has passed it. */
   missingSince: number | null;
   /** How many instances of the reader have received the message and not yet finished it. */
@@ -58,6 +58,8 @@ export class LineLedger {
   readonly repeated = new IdSet();
   /** The different errors with which streams have answered publishes for this line. */
   readonly errors: LossEvidence['errors'][number][] = [];
+  /** The origins from which the line's stream has failed to copy messages. */
+  readonly missedOrigins = new Set<string>();
   /** Core NATS: whether a stand-in is subscribed, and when the last one unsubscribed. */
   isSubscribed = false;
   unsubscribedAt = -Infinity;
@@ -192,6 +194,16 @@ export class LineLedger {
     this.handled.delete(id);
     this.expect(id, '', 0);
     this.lose(id, cause);
+  }
+
+  /**
+   * On a line without a consumer: counts a waiting message that the stream no longer has as lost, unless a line of a
+   * copy of the stream accounts for it.
+   */
+  loseUnlessCopied(id: number, cause: LossCause, copies: readonly LineLedger[]): void {
+    if (!copies.some((copy) => copy.knows(id) && !copy.#released.has(id))) return this.lose(id, cause);
+    this.handle(id);
+    this.#released.add(id);
   }
 
   noteError(stream: string, error: PublishError): void {

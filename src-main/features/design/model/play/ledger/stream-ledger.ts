@@ -33,6 +33,8 @@ export class StreamLedger {
   lines: LineLedger[] = [];
   /** The line for the messages that no consumer gets. */
   rest: LineLedger | null = null;
+  /** The streams that mirror or source this one. */
+  copies: StreamLedger[] = [];
   /** The highest sequence that is known to be used. */
   lastSeq = 0;
   /** Increases when the stream has lost its messages and counts from the start again. */
@@ -129,7 +131,7 @@ export class StreamLedger {
     for (const line of this.allLines) {
       for (const [id, waiting] of line.waiting) {
         if (!line.stored.has(id)) continue;
-        Object.assign(waiting, { seq: null, expected: { since: now, cause: 'node-lost', isCopy: false } });
+        Object.assign(waiting, { seq: null, expected: { since: now, cause: 'node-lost', origin: null } });
       }
     }
     this.#index.clear();
@@ -244,18 +246,31 @@ export class StreamLedger {
     return replaces && !others.some((field) => isLimit(config[field]));
   }
 
+  get #hasLimits(): boolean {
+    const { kind, config } = this.stream;
+    return kind !== 'stream' || LIMITS.some((field) => isLimit(config[field]));
+  }
+
   get #keepsByInterest(): boolean {
     return this.stream.config['retention'] === 'interest';
   }
 
   #auditExpected(line: LineLedger, id: number, { expected, subject, expectedAt }: Waiting): void {
-    if (expected === null || (expected.isCopy ? this.copiedAt : this.indexedAt) < expected.since + GRACE_MS) return;
-    if (this.#missed.size === 0 || expected.cause === 'node-lost') return line.lose(id, expected.cause);
-    if (expected.cause === 'no-ack' || expected.cause === 'refused') return line.lose(id, 'unconfirmed');
+    if (expected === null) return;
+    const { origin, since, cause } = expected;
+    if ((origin === null ? this.indexedAt : this.copiedAt) < since + GRACE_MS) return;
+    if (cause === 'node-lost') return this.#loseRemoved(line, id, cause);
+    if (cause !== 'not-copied') return line.lose(id, this.#missed.size === 0 ? cause : 'unconfirmed');
+    // A mirror also has a gap where it has not copied a message, so a gap shows a removal only if the stream can remove.
+    if (this.#missed.size === 0 || !(this.#hasLimits || this.#keepsByInterest || this.reachedLimits.size > 0)) {
+      if (origin !== null) line.missedOrigins.add(origin);
+      return line.lose(id, cause);
+    }
     // The origin stream has acked the message, so this stream must have copied it and removed the copy between two
     // polls.
     line.stored.add(id);
-    if (line !== this.rest || this.#keepsByInterest) return line.lose(id, this.#removalCause(line, subject, Infinity));
+    if (line !== this.rest || this.#keepsByInterest)
+      return this.#loseRemoved(line, id, this.#removalCause(line, subject, Infinity));
     line.handle(id);
     this.#release(0, { id, subject, at: expectedAt }, this.indexedAt);
   }
@@ -280,15 +295,19 @@ export class StreamLedger {
     // Count the message as handled if the consumer passed it while the user's program was the reader: Jetlab missed the
     // ack, or the consumer uses no acks.
     if (isPassed && waiting.expectedAt < line.ownReaderUntil && (!isGone || isRemovedByAck)) line.handle(id);
-    else if (isGone) line.lose(id, this.#removalCause(line, waiting.subject, waiting.seq ?? Infinity));
+    else if (isGone) this.#loseRemoved(line, id, this.#removalCause(line, waiting.subject, waiting.seq ?? Infinity));
     else if (waiting.deliveries > 0) line.lose(id, isLimit(config['max_deliver']) ? 'max-deliver' : 'handler-failed');
     else line.lose(id, config['ack_policy'] === 'none' ? 'disconnected' : 'skipped');
+  }
+
+  #loseRemoved(line: LineLedger, id: number, cause: LossCause): void {
+    const copies = line === this.rest ? this.copies.flatMap(({ allLines }) => allLines) : [];
+    line.loseUnlessCopied(id, cause, copies);
   }
 
   #removalCause(line: LineLedger, subject: string, seq: number): LossCause {
     if (this.#keepsByInterest && line === this.rest) return 'no-interest';
     if (this.#onlyReplaces || this.#newest.isReplaced(this.stream, subject, seq)) return 'replaced';
-    const { config } = this.stream;
-    return LIMITS.some((field) => isLimit(config[field])) || this.stream.kind !== 'stream' ? 'limit' : 'node-lost';
+    return this.#hasLimits ? 'limit' : 'node-lost';
   }
 }
