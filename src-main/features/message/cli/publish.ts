@@ -182,15 +182,17 @@ async function sendOne(lab: Lab, cli: Cli, draft: PublishDraft): Promise<void> {
 
 async function gather(lab: Lab, cli: Cli, draft: PublishDraft): Promise<void> {
   const { contentLines, textOf } = await import('./format-payload.ts');
-  const { replies, failure } = await lab.host.call('publish.gather', draft);
+  const { replies, leftOut, failure } = await lab.host.call('publish.gather', draft);
   for (const [at, reply] of replies.entries()) {
     cli.out.item({ ...reply, text: textOf(reply.payload) }, (style) => [
       `${style.strong(`Answer ${at + 1}`)}  ${style.faint(`after ${formatLength(reply.tookMs)}${reply.ackOf === undefined ? '' : `, the ack of the stream ${reply.ackOf}`}`)}`,
       ...contentLines(reply, style),
     ]);
   }
-  const summary = failure === null ? [`${formatCountOf(replies.length, 'answer')} came.`] : resultLines(failure);
+  const summary =
+    failure === null ? [`${formatCountOf(replies.length + leftOut, 'answer')} came.`] : resultLines(failure);
   for (const line of summary) cli.out.remark(line);
+  if (leftOut > 0) cli.out.remark(`Jetlab shows and checks only the first ${formatCountOf(replies.length, 'answer')}.`);
   if (failure !== null || replies.length === 0 || replies.some(({ error }) => error !== null))
     process.exitCode = EXIT.refused;
 }

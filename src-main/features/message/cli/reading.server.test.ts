@@ -111,6 +111,18 @@ test('subscribes in a queue group for a number of messages, and prints all answe
     return all.length === 2 && all;
   });
   expect(answers.map(({ text }) => text).toSorted()).toEqual(['a', 'b']);
+
+  client.subscribe('many', {
+    callback: (_, request) => {
+      for (let n = 0; n < 1_002; n++) request.respond();
+    },
+  });
+  await client.flush();
+  const many = await until('the service answers', async () => {
+    const { err } = await lab.run('pub', 'many', '--all', '--timeout', '1s');
+    return err.includes('only the first 1,000 answers') && err;
+  });
+  expect(many).toContain('1,002 answers came.');
 });
 
 test('lists schedules with their next time, and cancels one', async () => {

@@ -29,13 +29,13 @@ export const publish = {
     output: PublishResult,
   }),
   /**
-   * Sends a request, and collects its answers until the timeout, or until there are 1,000 of them. `failure` says why
-   * the request could not be sent, or that nobody subscribes.
+   * Sends a request, and collects its answers until the timeout. `leftOut` counts those after the first 1,000.
+   * `failure` says why the request could not be sent, or that nobody subscribes.
    */
   'publish.gather': command({
     effect: 'write',
     input: PublishDraft,
-    output: z.object({ replies: z.array(Reply), failure: PublishResult.nullable() }),
+    output: z.object({ replies: z.array(Reply), leftOut: z.number(), failure: PublishResult.nullable() }),
   }),
   /** Publishes all messages or none, in one stream (2.12). */
   'publish.batch': command({

@@ -59,24 +59,24 @@ export async function publishOne(message: Outgoing, to: PublishTo): Promise<Publ
   }
 }
 
-/** Sends a request, and collects the answers that arrive within the timeout. */
+/** Sends a request, and collects the answers that arrive within the timeout. Beyond a maximum, it only counts them. */
 export async function gatherReplies({ subject, payload, headers }: Outgoing, to: PublishTo) {
   const startedAt = performance.now();
   const replies: Reply[] = [];
+  let leftOut = 0;
   try {
-    const options = {
-      strategy: 'count',
-      maxWait: to.timeoutMs,
-      maxMessages: MAX_ANSWERS,
-      ...(headers ? { headers } : {}),
-    } as const;
+    const options = { strategy: 'timer', maxWait: to.timeoutMs, ...(headers ? { headers } : {}) } as const;
     for await (const answer of await to.connection.requestMany(subject, payload, options)) {
+      if (replies.length === MAX_ANSWERS) {
+        leftOut += 1;
+        continue;
+      }
       const { at: _at, subject: _inbox, ...reply } = replied(answer, performance.now() - startedAt);
       replies.push(reply);
     }
-    return { replies, failure: null };
+    return { replies, leftOut, failure: null };
   } catch (error) {
-    return { replies, failure: failure(error, { ...to, subject, tookMs: performance.now() - startedAt }) };
+    return { replies, leftOut, failure: failure(error, { ...to, subject, tookMs: performance.now() - startedAt }) };
   }
 }
 
