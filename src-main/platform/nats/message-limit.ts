@@ -14,16 +14,18 @@ const askedAt = new WeakMap<NatsConnection, number>();
  * new connection, and updates the limit that the client library checks.
  *
  * @param options.bytes size of the message
+ * @param options.changedAt when Jetlab last changed the limit, by `performance.now()`; `-Infinity` if it never did
  */
 export async function messageLimit(
   connection: NatsConnection,
-  options: { bytes: number; servers: readonly Server[]; login: Login; pace: Pace },
+  options: { bytes: number; changedAt: number; servers: readonly Server[]; login: Login; pace: Pace },
 ): Promise<number | null> {
   const { info } = connection;
   if (!info) return null;
-  if (options.bytes <= Math.min(SMALL_BYTES, info.max_payload)) return info.max_payload;
-  if (performance.now() - (askedAt.get(connection) ?? -Infinity) < KNOWN_MS) return info.max_payload;
-  await refreshMessageLimit(connection, options);
+  const knownAt = askedAt.get(connection) ?? -Infinity;
+  const isSmall = options.bytes <= Math.min(SMALL_BYTES, info.max_payload);
+  const isRecent = performance.now() - knownAt < KNOWN_MS;
+  if (knownAt < options.changedAt || !(isSmall || isRecent)) await refreshMessageLimit(connection, options);
   return info.max_payload;
 }
 

@@ -57,6 +57,7 @@ export class NodeConnections {
   #options: SessionOptions & { name: string; subjects: readonly string[] };
   #preferred: readonly NodeName[] = [];
   #isElecting = false;
+  #limitChangedAt = -Infinity;
 
   constructor(options: SessionOptions & { name: string; subjects: readonly string[] }) {
     this.#about = options.about ?? null;
@@ -130,11 +131,15 @@ export class NodeConnections {
   /** The largest message that the server of a connection accepts now. @param bytes size of the message to send */
   messageLimit(connection: NatsConnection, bytes: number): Promise<number | null> {
     const { servers, login, pace = LOCAL_PACE } = this.#options;
-    return messageLimit(connection, { bytes, servers, login, pace });
+    return messageLimit(connection, { bytes, changedAt: this.#limitChangedAt, servers, login, pace });
   }
 
-  /** Reads max_payload again on every connection. Call it after that limit has changed. */
+  /**
+   * Reads max_payload again on every connection. Call it after that limit has changed. The connection of a task reads it
+   * at its next `messageLimit`.
+   */
   async refreshMessageLimits(): Promise<void> {
+    this.#limitChangedAt = performance.now();
     const { servers, login, pace = LOCAL_PACE } = this.#options;
     const live = this.#connections.flatMap((connection) => connection.live ?? []);
     await Promise.all(live.map((connection) => refreshMessageLimit(connection, { servers, login, pace })));

@@ -10,6 +10,7 @@ import { Access } from '#domain/access/access.ts';
 import { checkStreamLimits, type LimitedStream } from '#domain/limits/breaches.ts';
 import type { Limits } from '#domain/limits/limits.ts';
 import { openWith } from '#features/connection/service/testing/open-with.ts';
+import { EMPTY_DRAFT } from '#features/message/model/empty-draft.ts';
 
 const MIB = 1024 ** 2;
 const ACCOUNT: Limits = {
@@ -168,6 +169,19 @@ test('the limits of a connection are read, with what cannot be read', async () =
   expect(read.values).toEqual({ ...ACCOUNT, max_payload: 2 * MIB });
   expect(read.remarks).toEqual([expect.stringContaining('Not read: sync_interval')]);
   await expect(lab.call('limits.ofConnection', { id, tier: 'R3' })).rejects.toMatchObject({ code: 'tier-unknown' });
+});
+
+test('a publish follows a changed max_payload at once', async () => {
+  await using lab = await shapedLab(1);
+  const publish = () =>
+    lab.call('publish.send', { ...EMPTY_DRAFT, how: 'core', subject: 'a', body: 'x'.repeat(9_000) });
+  expect(await publish()).toMatchObject({ at: 'sent' });
+
+  await set(lab, { max_payload: 4_096 });
+  await expect(publish()).rejects.toThrow('at most 4,096');
+
+  await set(lab, { max_payload: MIB });
+  expect(await publish()).toMatchObject({ at: 'sent' });
 });
 
 test('says that a max_payload in the own lines is in force instead of the limit', async () => {
