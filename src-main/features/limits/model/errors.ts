@@ -6,11 +6,11 @@ const catalogue = {
       `The lab does not fit ${d.limits.join(', ')}. A server does not open what breaks a limit after its next restart.`,
       ...d.summary,
     ].join(' '),
-    help: 'Change or delete these streams and consumers first, or leave the limit out. Nothing was changed.',
+    help: 'Change or delete these streams and consumers first, or leave the limit out.',
   }),
   'limits-unchecked': (d: { silent: string[] }) => ({
     message: `Jetlab cannot check ${d.silent.join(', ')} against the limits, because no server answers for ${d.silent.length === 1 ? 'it' : 'them'}.`,
-    help: 'Start or resume the nodes that are down, and try again. Nothing was changed.',
+    help: 'Start or resume the nodes that are down, and try again.',
   }),
   'tier-unknown': (d: { tier: string; tiers: string[] }) => ({
     message: `The account has no tier ${d.tier}.`,

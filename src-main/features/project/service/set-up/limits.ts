@@ -46,12 +46,18 @@ export async function setUpLimits(context: SetUpContext): Promise<() => Promise<
     run.done(change, 'the limits');
     record.setItem('limits', isDeclared);
   };
-  let isPostponed = false;
+  let interim: Limits | null = null;
   await run.attempt(source, async () => {
     if ((await host.call('limits.conflicts', { values: wanted })).length === 0) return finish();
     const postponed = setLimits(tightenedLimits(present, wanted)).map((name) => [name, present[name]]);
-    await write({ ...wanted, ...Object.fromEntries(postponed) });
-    isPostponed = true;
+    const fitting: Limits = { ...wanted, ...Object.fromEntries(postponed) };
+    await write(fitting);
+    interim = fitting;
   });
-  return async () => void (isPostponed && (await run.attempt(source, finish)));
+  return async () => {
+    if (interim === null || (await run.attempt(source, finish))) return;
+    // The limits of the first phase stay, because the streams that were just set up can need them.
+    const changed = changedLimits(present, interim);
+    if (changed.length > 0) run.done({ ...change, fields: fields.filter(({ field }) => changed.includes(field)) });
+  };
 }
