@@ -15,6 +15,8 @@ export const AssetChange = z.object({
   fields: z.array(z.object({ field: z.string(), from: z.string(), to: z.string() })),
   /** The reasons why the server would refuse the change. */
   refused: z.array(z.string()),
+  /** Set if the server would also refuse to create the asset as the file describes it. */
+  isInvalid: z.boolean().optional(),
   /** The stored data that the change deletes. */
   loses: z.array(z.string()),
   /**

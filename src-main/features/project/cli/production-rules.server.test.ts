@@ -32,6 +32,7 @@ test('`jetlab up` follows the limits and the callout of a project, in the order 
   const conflict = await jetlab('up', '--apply');
   expect(conflict.code).not.toBe(0);
   expect(conflict.out + conflict.err).toContain('jetlab.yaml, line 3: The lab does not fit max_bytes_required.');
+  expect(conflict.out).toMatch(/Changed:[^]*~ setting limits.*\n +max_streams: 1 -> 2\n(?! +max_bytes)/);
 
   // C needs the higher limit first, and max_bytes_required needs the change of A first.
   const C = 'name: C, subjects: [c.>], max_bytes: 1048576';
@@ -44,6 +45,12 @@ test('`jetlab up` follows the limits and the callout of a project, in the order 
   expect((await jetlab('limits', 'set', 'max_payload=1')).err).toContain('max_payload: "1" is too small');
   expect((await jetlab('limits', 'remove', 'max_streams')).out).not.toContain('max_streams');
   expect((await jetlab('up', '--detach')).out).toContain('max_payload');
+
+  // A new stream would be refused too, so deleting the old one is no cure.
+  pull('limits: { max_streams: 3 }', `${A}, max_bytes: 10MB`, B, C);
+  const mistake = await jetlab('up', '--apply');
+  expect(mistake.err).toMatch(/cannot update the stream A.*\nCorrect the file/);
+  expect(mistake.out + mistake.err).not.toContain('stream rm');
 
   pull('limits: { max_storage: 5G }', A);
   expect((await jetlab('up', '--apply')).err).toMatch(/line 3.*two meanings/is);

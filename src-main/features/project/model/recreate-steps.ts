@@ -3,10 +3,11 @@ import type { ProjectChange } from './set-up.ts';
 
 /**
  * What the user can do about an update that the server refuses, such as another `storage`: the commands that create the
- * asset anew, and those that keep its data. `null` for any other change.
+ * asset anew, and those that keep its data. `null` for any other change, and if the server would refuse the new
+ * asset too.
  */
-export function recreateSteps({ kind, name, does, refused }: ProjectChange): string | null {
-  if (does !== 'update' || refused.length === 0) return null;
+export function recreateSteps({ kind, name, does, refused, isInvalid }: ProjectChange): string | null {
+  if (does !== 'update' || refused.length === 0 || isInvalid) return null;
   const steps = (remove: string, rest: string): string =>
     `Change the file back, or create the ${kind} anew: ${remove}, then ${command('up')}. ${rest}`;
   const removeStream = (stream: string): string => command('stream', 'rm', stream, '--confirm', stream);

@@ -29,6 +29,8 @@ export interface ApplyStep {
   title: string;
   /** Why the server would refuse the step. If any step has such a reason, Jetlab applies nothing. */
   refused: string[];
+  /** Whether the server would also refuse the planned configuration for a new stream or consumer. */
+  isInvalid?: boolean;
   /** What the step deletes. */
   loses: string[];
   /** Why Jetlab cannot undo the step after a later failure, as a sentence. `null` if it can. */

@@ -24,7 +24,8 @@ export function withLintRefusals(steps: readonly ApplyStep[], { streams, consume
   const byStep = Map.groupBy(errors, ({ target, also }) => [target, ...also].map(idOf).find((id) => changed.has(id)));
   return steps.map((step) => {
     const texts = byStep.get(step.id)?.map(({ text }) => text.replace(/\.$/, ''));
-    return texts === undefined || step.refused.length > 0 ? step : { ...step, refused: texts };
+    if (texts === undefined) return step;
+    return { ...step, refused: step.refused.length > 0 ? step.refused : texts, isInvalid: true };
   });
 }
 

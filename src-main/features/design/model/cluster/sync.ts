@@ -108,6 +108,7 @@ export function changeOf({ kind, name, state, fields }: Difference, step: ApplyS
       to: formatFieldValue(kind, field, plan),
     })),
     refused,
+    ...(step?.isInvalid && { isInvalid: true }),
     loses,
     // Ask even if there is a snapshot: switching the git branch should not delete data without a question.
     question: isHarmless ? null : (irreversible ?? question),

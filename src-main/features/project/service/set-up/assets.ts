@@ -46,8 +46,8 @@ export async function setUpAssets(context: SetUpContext, buckets: readonly Wante
       changes.map((change) => {
         const id = idOf(change);
         const bucket = id in declared ? undefined : buckets.find(({ stream }) => id === `stream:${stream}`)?.change;
-        const { refused, loses, question } = change;
-        return [id, bucket ? { ...bucket, refused, loses, question } : { ...change, file: name }];
+        const { refused, isInvalid, loses, question } = change;
+        return [id, bucket ? { ...bucket, refused, isInvalid, loses, question } : { ...change, file: name }];
       }),
     );
     const admitted = new Map([...open].filter(([, change]) => run.admits(change)));
