@@ -62,7 +62,7 @@ const catalogue = {
   }),
   'node-wrong-state': (d: { node: string; action: string; state: string }) => ({
     message: `${d.node} cannot ${d.action} while it is ${d.state}.`,
-    help: 'Wait until the state changes, or choose another action.',
+    help: d.state === 'ready' ? 'Choose another action.' : 'Wait until the state changes, or choose another action.',
   }),
   'node-unknown': (d: { node: string; known: string[] }) => ({
     message: `There is no node ${d.node}.`,

@@ -111,7 +111,7 @@ export class ExperimentService {
    */
   start({ text, seed, confirm, leader }: InputOf<'experiment.start'>, by: Actor): { runId: string } {
     const { file, problems } = parseExperiment(text);
-    if (file === null) throw experimentError('experiment-invalid', { name: 'The experiment', problems });
+    if (file === null) throw experimentError('experiment-invalid', { name: 'the experiment', problems });
     if (this.#running) throw experimentError('experiment-running', { name: this.#running.tracker.run.name });
     this.#requireWhole();
     this.#requireNodes(file);

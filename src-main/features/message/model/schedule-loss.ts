@@ -60,7 +60,7 @@ function byAge({ schedule, ttl, storedAt, nextAt }: ScheduleFacts, config: Strea
   const removes = `${isOwn ? 'its TTL' : 'max_age of the stream'} removes it ${formatDuration(nanosFromWire(lifetime))} after it was stored`;
   const remedy = isOwn
     ? 'Publish the schedule without a TTL. The header Nats-Schedule-TTL limits the messages that it publishes'
-    : 'Raise max_age, or turn on allow_msg_ttl and publish the schedule with the TTL never';
+    : `Raise max_age, or ${config.allow_msg_ttl ? '' : 'turn on allow_msg_ttl and '}publish the schedule with the TTL never`;
   if (nextAt !== null && storedAt + lifetime / 1e6 < nextAt)
     return { cause: 'expires', severity: 'critical', text: `It will not fire: ${removes}.`, remedy };
   if (schedule.startsWith('@at ')) return null;
