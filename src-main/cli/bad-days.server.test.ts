@@ -165,11 +165,14 @@ test.runIf(process.platform === 'linux' && process.getuid?.() === 0)(
     expect(await lab.run('access', 'mode', 'users')).toMatchObject({ code: 1, err: expect.stringContaining(full) });
     expect((await lab.json<LabSnapshot>('status')).phase).toBe('ready');
 
+    let said = '';
     // A server writes some messages only after it has acked them.
     const refused = await until('a publish fails', async () => {
       const answer = await lab.run('pub', 'a.2', 'x'.repeat(100_000));
+      said += answer.out;
       return answer.code === 0 ? null : answer;
     });
+    expect(said).not.toContain('no consumer wants it');
     expect(refused).toMatchObject({ code: 1, err: expect.stringContaining(full) });
     await lab.json('kill', 'n1');
     // A server that fails frees a little space, so the start may succeed.

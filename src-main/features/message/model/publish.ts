@@ -13,7 +13,7 @@ const StoredAck = z.object({
   value: z.string().nullable(),
   /** Number of messages in the atomic batch. */
   batchCount: z.number().nullable(),
-  /** The stream has already deleted the message; missing if it has not, or if that was not checked. */
+  /** The retention of the stream has already deleted the message; missing if it has not, or if that was not checked. */
   isGone: z.literal(true).optional(),
   /** The TTL that the server applied, if it differs from the publisher's. */
   ttl: z.string().optional(),

@@ -13,7 +13,8 @@ export async function checkAfterAck(
   const { stream, seq } = result.ack;
   try {
     const stored = await readFromLeader(account, stream, { seq });
-    if (stored === null) return { ...result, ack: { ...result.ack, isGone: true } };
+    if (stored === null)
+      return (await isConsumed(account, stream, seq)) ? { ...result, ack: { ...result.ack, isGone: true } } : result;
     const ttl = stored.headers.find(([name]) => name === 'Nats-TTL')?.[1];
     const isOther = ttl !== undefined && ttl !== headers?.get('Nats-TTL');
     return isOther ? { ...result, ack: { ...result.ack, ttl } } : result;
@@ -21,4 +22,13 @@ export async function checkAfterAck(
     // The ack is still valid if the check fails.
     return result;
   }
+}
+
+/**
+ * Whether the retention of the stream explains a message that cannot be read. On a full disk, the server also answers
+ * "no message found" for a message that it has acked and still counts.
+ */
+async function isConsumed(account: AccountSession, stream: string, seq: number): Promise<boolean> {
+  const { config, state } = await account.api.streamInfo(stream, { request: `the state of ${stream}`, stream });
+  return config.retention !== 'limits' && (seq < state.first_seq || (state.num_deleted ?? 0) > 0);
 }
