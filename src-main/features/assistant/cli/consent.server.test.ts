@@ -66,6 +66,25 @@ test('what cannot be undone asks the user, and a no changes nothing', async () =
   expect(assistant.asked).toHaveLength(calls.length);
 });
 
+test('no fix deletes keys or objects, and discard old for a bucket asks the user', async () => {
+  await lab.json('kv', 'add', 'locks');
+  await lab.json('obj', 'add', 'images');
+  await using assistant = await assistantOf(lab, { user: { action: 'decline' } });
+
+  for (const name of ['KV_locks', 'OBJ_images']) {
+    for (const limit of [{}, { max_bytes: 8_000 }]) {
+      const review = await assistant.call('check_config', { stream: { name, ...limit } });
+      expect(JSON.stringify(review)).not.toMatch(/"discard":"old"|"max_age":|"subjects":/);
+    }
+    expect(await assistant.call('configure', { stream: { name, discard: 'old' } })).toMatchObject({
+      message: expect.stringContaining('the user did not agree'),
+    });
+  }
+
+  const { out, err } = await lab.run('stream', 'edit', 'KV_locks', 'discard=old');
+  expect(out + err).toContain('deletes its oldest keys');
+});
+
 test('the server takes every fix of an answer', async () => {
   await using assistant = await assistantOf(lab, { args: ['--allow', 'delete'] });
   type Answer = { advice: { fixes?: object[] }[] };

@@ -13,7 +13,7 @@ import { codeLanguages, streamCode, type CodeLanguage } from '#features/codegen/
 import { shownCommand } from '#features/codegen/model/shown-command.ts';
 import { readConfigFile } from '#features/config/cli/config-file.ts';
 import { assignedFields } from '#features/config/cli/config-options.ts';
-import { permanentChanges, readStreamConfig, streamFields } from '../model/config/index.ts';
+import { discardOldWarning, permanentChanges, readStreamConfig, streamFields } from '../model/config/index.ts';
 import { streamError } from '../model/errors.ts';
 import { isRefusal } from '../model/refusal.ts';
 import type { StreamDetail } from '../model/stream.ts';
@@ -160,6 +160,8 @@ async function update(
     });
   const undo = snapshot === null ? '' : ` Undo with: ${shownCommand(cli.site, 'undo', snapshot, '--replace')}`;
   if (effects !== '' && !cli.out.isJson) cli.out.remark(effects + undo);
+  const discards = discardOldWarning(now.config, config);
+  if (discards !== null && !cli.out.isJson) cli.out.remark(discards);
   return detail;
 }
 

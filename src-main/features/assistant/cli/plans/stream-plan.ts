@@ -6,6 +6,7 @@ import { addedEntries, originsOf } from '#features/stream/model/arrivals.ts';
 import {
   checkStreamConfig,
   diffStreamConfig,
+  discardOldWarning,
   estimateStream,
   lossOf,
   permanentChanges,
@@ -110,10 +111,12 @@ export async function streamPlan(wanted: { name: string }, call: Call, traffic?:
 function harmOf(now: StreamDetail, config: StreamConfig, changes: readonly StreamChange[]): string[] {
   if (changes.some(({ refused }) => refused !== undefined)) return [];
   const feedsBucket = isBucketStream(config.name) && changes.some(({ field }) => INTAKE_FIELDS.includes(field));
+  const discards = discardOldWarning(now.config, config);
   return [
     ...new Set([
       ...permanentChanges(now.config, config, now.state, Date.now()).map(({ text }) => text),
       ...changes.flatMap((change) => lossOf(change) ?? []),
+      ...(discards === null ? [] : [discards]),
       ...(feedsBucket ? ['Other messages can then replace what the bucket has.'] : []),
     ]),
   ];

@@ -1,5 +1,6 @@
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import { checkAccount } from './checks/account.ts';
+import { fitToBucket } from './checks/bucket.ts';
 import type { StreamCheckContext, StreamProblem } from './checks/context.ts';
 import { checkCopies } from './checks/copies.ts';
 import { checkFeatures } from './checks/features.ts';
@@ -22,7 +23,7 @@ export function checkStreamConfig(config: StreamConfig, context: StreamCheckCont
   const complete = withStreamDefaults(config);
   const numbers = checkNumbers(config, complete, context);
   const isReadable = !numbers.some((problem) => problem.code === 10025);
-  return [
+  return fitToBucket(config, [
     ...checkIdentity(complete, context),
     ...checkNoSubjects(config),
     ...checkSubjects(config, complete, context),
@@ -34,5 +35,5 @@ export function checkStreamConfig(config: StreamConfig, context: StreamCheckCont
       : []),
     ...checkFeatures(config, complete, context),
     ...checkKnown(config, context),
-  ];
+  ]);
 }

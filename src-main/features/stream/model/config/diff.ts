@@ -4,6 +4,7 @@ import { formatLimitBytes } from '#domain/text/bytes.ts';
 import { formatDuration, nanosFromWire } from '#domain/text/duration.ts';
 import { isSameValue, type FieldChange } from '#features/config/model/config-diff.ts';
 import { withStreamDefaults, type CompleteStreamConfig } from './defaults.ts';
+import { discardOldWarning } from './discard-old.ts';
 import { streamFields } from './fields/all.ts';
 
 /** The change of one stream field, which can be a field that this version of Jetlab does not know. */
@@ -145,6 +146,10 @@ const RULES: Record<string, (from: CompleteStreamConfig, to: CompleteStreamConfi
           ? 'The stream deletes the oldest messages over this limit.'
           : `The stream deletes its oldest ${countOf(over)}.`,
     };
+  },
+  discard: (from, to) => {
+    const note = discardOldWarning(from, to);
+    return note === null ? {} : { note };
   },
   max_msgs_per_subject: (from, to) =>
     isTighter(from.max_msgs_per_subject, to.max_msgs_per_subject)

@@ -1,6 +1,7 @@
 export * from './check.ts';
 export * from './defaults.ts';
 export * from './diff.ts';
+export * from './discard-old.ts';
 export * from './estimate.ts';
 export * from './fields/all.ts';
 export * from './intents.ts';

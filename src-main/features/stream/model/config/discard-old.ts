@@ -1,0 +1,16 @@
+import { isBucketStream } from '#domain/stream/bucket-stream.ts';
+import type { StreamConfig } from '#domain/stream/config/schema.ts';
+
+/**
+ * Describes what later writes delete after a switch from discard new to old; `null` if there is no such switch, or no
+ * limit. A bucket is warned of without a limit too, because whoever sets one later expects it to refuse writes.
+ */
+export function discardOldWarning(before: StreamConfig, after: StreamConfig): string | null {
+  if (before.discard !== 'new' || after.discard === 'new') return null;
+  if (isBucketStream(after.name)) {
+    const lost = after.name.startsWith('KV_') ? 'keys, also those with a value' : 'objects, or parts of them';
+    return `When the bucket is full, a write then deletes its oldest ${lost}.`;
+  }
+  const isLimited = (after.max_msgs ?? 0) > 0 || (after.max_bytes ?? 0) > 0;
+  return isLimited ? 'When the stream is full, a publish then deletes its oldest messages.' : null;
+}
