@@ -1,5 +1,6 @@
 import { jsonpath } from 'json-p3';
 import { natsError } from '#domain/nats-errors.ts';
+import { parseExactJson } from '#domain/text/exact-json.ts';
 
 type Path = ReturnType<typeof jsonpath.compile>;
 type Root = Parameters<Path['query']>[0];
@@ -25,17 +26,23 @@ export function maskOf(masks: readonly string[]): Mask {
     payload(data) {
       // Pass an empty payload unchanged, such as the marker of a deleted key.
       if (paths.length === 0 || data.length === 0) return data;
+      const text = Buffer.from(data).toString('utf8');
+      // Filters of a path compare plain numbers, but the copy must keep the digits of those that no mask names.
       let root: Root;
+      let exact: unknown;
       try {
-        root = JSON.parse(Buffer.from(data).toString('utf8')) as Root;
+        root = JSON.parse(text) as Root;
+        exact = parseExactJson(text, 'digits');
       } catch {
         return null;
       }
       for (const path of paths) {
-        for (const { location, value } of path.query(root).nodes)
+        for (const { location, value } of path.query(root).nodes) {
           root = replaced(root, location, masked(value)) as Root;
+          exact = replaced(exact, location, masked(value));
+        }
       }
-      return Buffer.from(JSON.stringify(root));
+      return Buffer.from(JSON.stringify(exact));
     },
   };
 }
