@@ -60,6 +60,12 @@ test('a name with several faults is mended in one step', () => {
 });
 
 describe('the text of the rules', () => {
+  test('keeps words that look like numbers as they are written', () => {
+    const { rules } = parseHouseRules('form: a.v\ntokens:\n  v: { values: [01, 2] }\nwords: { 01: 007 }');
+
+    expect(rules).toMatchObject({ tokens: { v: { values: ['01', '2'] } }, words: { '01': '007' } });
+  });
+
   test.each([
     ['form: a..b', '1:7 form: “” must be a name, perhaps with ?, * or + behind it'],
     [

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { patternFault } from '#features/message/model/token-pattern.ts';
 import { COMMENT_KEY } from '../text/plain-yaml.ts';
 import { readWholeYaml } from '../text/whole-yaml.ts';
+import { putWrittenTexts, wantsText } from '../text/written-texts.ts';
 import { parseForm } from './form.ts';
 import { LETTER_CASES } from './letter-case.ts';
 import { TokenRule } from './token-rule.ts';
@@ -59,7 +60,14 @@ export function parseHouseRules(text: string): { rules: HouseRules | null; probl
   }
   const isMap = read.value !== null && typeof read.value === 'object' && !Array.isArray(read.value);
   const { [COMMENT_KEY]: _comments, ...fields } = isMap ? (read.value as Record<string, unknown>) : {};
-  const parsed = HouseRules.safeParse(isMap ? fields : (read.value ?? {}));
+  const given = isMap ? fields : (read.value ?? {});
+  const notTexts = HouseRules.safeParse(given).error?.issues.filter(wantsText) ?? [];
+  putWrittenTexts(
+    given,
+    notTexts.map(({ path }) => path),
+    (path) => read.writtenAt(path),
+  );
+  const parsed = HouseRules.safeParse(given);
   if (!parsed.success) {
     const problems = parsed.error.issues.map(({ path, message }) =>
       at(read.offsetOf(path), path.length === 0 ? message : `${path.map(String).join('.')}: ${message}`),

@@ -3,7 +3,8 @@ import { NotPlain } from '#domain/yaml/plain-reader.ts';
 import { DESIGN_VERSION, type Design } from '../document.ts';
 import { keysInMemory, readPlainYaml } from './plain-yaml.ts';
 import { readDesign } from './read-design.ts';
-import { readWholeYaml } from './whole-yaml.ts';
+import { readWholeYaml, type WholeYaml } from './whole-yaml.ts';
+import { metadataPaths, putWrittenTexts } from './written-texts.ts';
 
 /** A problem in the text. Line and column start at 1. */
 export interface DesignProblem {
@@ -66,7 +67,7 @@ export function parseDesign(text: string): ParsedDesign {
   const { value } = read;
   if (value === null || typeof value !== 'object' || Array.isArray(value))
     return broken(0, 'A design must be a map with the fields name and subjects');
-  const { design, issues } = readDesign(value as Record<string, unknown>);
+  const { design, issues } = readWithTexts(value as Record<string, unknown>, text);
   const problems = issues.map((issue): DesignProblem => ({
     ...locateOffset(read.offsetOf(issue.path)),
     path: issue.path.join('.'),
@@ -104,6 +105,15 @@ export function isQuickToParse(text: string): boolean {
     if (error instanceof NotPlain) return false;
     throw error;
   }
+}
+
+/** Where a design wants a text, `007` and `1.10` are texts. Only such a file is read twice. */
+function readWithTexts(value: Record<string, unknown>, text: string): ReturnType<typeof readDesign> {
+  const first = readDesign(value);
+  const paths = [...first.issues.filter((issue) => issue.wantsText).map(({ path }) => path), ...metadataPaths(value)];
+  let whole: WholeYaml | null = null;
+  const hasChanged = putWrittenTexts(value, paths, (path) => (whole ??= readWholeYaml(text)).writtenAt(path));
+  return hasChanged ? readDesign(value) : first;
 }
 
 interface ReadText {

@@ -17,6 +17,7 @@ import {
 } from '../document.ts';
 import { tokenTreeOf } from '../tree/token-tree.ts';
 import { COMMENT_KEY } from './plain-yaml.ts';
+import { wantsText } from './written-texts.ts';
 import '#domain/problem-texts.ts';
 
 /** The key that holds the invalid values of an item, so that they are written back. */
@@ -29,6 +30,7 @@ export interface ReadIssue {
   path: (string | number)[];
   kind: 'value' | 'newer' | 'twice';
   text: string;
+  wantsText?: boolean;
 }
 
 const ITEMS: Record<DesignList, z.ZodType> = {
@@ -248,7 +250,7 @@ function unknownField(path: (string | number)[]): ReadIssue {
 function describe(above: readonly (string | number)[], issue: z.core.$ZodIssue): ReadIssue {
   const path = [...above, ...issue.path.map((step) => (typeof step === 'number' ? step : String(step)))];
   const field = issue.path.length === 0 ? String(above.at(-1)) : issue.path.map(String).join('.');
-  return { path, kind: 'value', text: `${field}: ${issue.message}` };
+  return { path, kind: 'value', text: `${field}: ${issue.message}`, wantsText: wantsText(issue) };
 }
 
 /** Reports names that must be unique but occur twice. The first occurrence is the one that counts. */

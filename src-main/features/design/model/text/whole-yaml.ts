@@ -5,6 +5,7 @@ import { NotPlain } from '#domain/yaml/plain-reader.ts';
 import { parseTypedYaml } from '#domain/yaml/typed-yaml.ts';
 import { jsonPositions, yamlPositions } from './key-positions.ts';
 import { COMMENT_KEY, isDesignList, keyInMemory, keysInMemory } from './plain-yaml.ts';
+import { keepWrittenKeys, writtenOf } from './written-texts.ts';
 
 /** An error in the text itself. */
 export interface TextProblem {
@@ -18,6 +19,8 @@ export interface WholeYaml {
   problems: TextProblem[];
   /** The position of a value. For a missing value, the position where it should be. */
   offsetOf(path: readonly PropertyKey[]): number;
+  /** The characters of a number or a boolean, such as `007`; `null` for any other value. */
+  writtenAt(path: readonly PropertyKey[]): string | null;
 }
 
 /** The maximum nesting depth. A deeper file is either not a design or an attack. */
@@ -33,16 +36,18 @@ export function readWholeYaml(text: string): WholeYaml {
   } catch (error) {
     return failed(0, unreadable(error));
   }
+  keepWrittenKeys(document);
   const offsetOf = offsetsIn(document);
+  const writtenAt = (path: readonly PropertyKey[]): string | null => writtenOf(document.getIn(path, true));
   if (document.errors.length > 0) {
-    return { value: undefined, problems: problemsOf(document), offsetOf };
+    return { value: undefined, problems: problemsOf(document), offsetOf, writtenAt };
   }
   try {
     const cycle = ownAlias(document);
     if (cycle !== null) return failed(cycle, OWN_ALIAS);
     const value = valueOf(document);
     addComments(document, value);
-    return { value, problems: [], offsetOf };
+    return { value, problems: [], offsetOf, writtenAt };
   } catch (error) {
     return failed(0, unreadable(error));
   }
@@ -129,7 +134,7 @@ function valueOf(document: Document): unknown {
 }
 
 function failed(offset: number, text: string): WholeYaml {
-  return { value: undefined, problems: [{ offset, text }], offsetOf: () => 0 };
+  return { value: undefined, problems: [{ offset, text }], offsetOf: () => 0, writtenAt: () => null };
 }
 
 /** Finds brackets that are nested so deeply that they would exhaust the stack of the parser. */

@@ -1,0 +1,58 @@
+import { isScalar, visit, type Document } from 'yaml';
+import type { z } from 'zod';
+
+type Path = readonly PropertyKey[];
+
+/** The characters of a node that YAML reads as a number or a boolean; `null` for any other node. */
+export function writtenOf(node: unknown): string | null {
+  return isScalar(node) && isTyped(node.value) ? (node.source ?? null) : null;
+}
+
+/** Makes each key the text that is written, so that `01` does not become `1`. */
+export function keepWrittenKeys(document: Document): void {
+  visit(document, {
+    Scalar(role, node) {
+      if (role === 'key') node.value = writtenOf(node) ?? node.value;
+    },
+  });
+}
+
+/** Whether a schema has refused a value because it wants a text there. */
+export function wantsText(issue: z.core.$ZodIssue): boolean {
+  return issue.code === 'invalid_type' && issue.expected === 'string';
+}
+
+/**
+ * Replaces the numbers and booleans at these paths of `value` by the characters that are written there, such as `1.10`.
+ *
+ * @returns whether it has replaced any
+ */
+export function putWrittenTexts(
+  value: unknown,
+  paths: readonly Path[],
+  writtenAt: (path: Path) => string | null,
+): boolean {
+  let hasReplaced = false;
+  for (const path of paths) {
+    const holder = path.slice(0, -1).reduce(fieldOf, value);
+    const key = path.at(-1) ?? '';
+    const written = isTyped(fieldOf(holder, key)) ? writtenAt(path) : null;
+    if (written !== null && isHolder(holder)) hasReplaced = Reflect.set(holder, key, written);
+  }
+  return hasReplaced;
+}
+
+/** The paths of the metadata of a design's streams and consumers. The server takes only texts there. */
+export function metadataPaths(value: unknown): Path[] {
+  return ['streams', 'consumers'].flatMap((list) => {
+    const items = fieldOf(value, list);
+    return (Array.isArray(items) ? items : []).flatMap((item, at) =>
+      Object.keys(fieldOf(item, 'metadata') ?? {}).map((key) => [list, at, 'metadata', key]),
+    );
+  });
+}
+
+const isTyped = (value: unknown): boolean => typeof value === 'number' || typeof value === 'boolean';
+const isHolder = (value: unknown): value is object => typeof value === 'object' && value !== null;
+const fieldOf = (holder: unknown, key: PropertyKey): unknown =>
+  isHolder(holder) ? Reflect.get(holder, key) : undefined;
