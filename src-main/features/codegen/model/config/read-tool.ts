@@ -117,7 +117,10 @@ export function readTool(values: Values, fields: ToolFields): ToolConfig {
     if (value === undefined) continue;
     const read = wireOf(name, value, field, problems);
     if (read === undefined) {
-      problems.push(`${name} is ${JSON.stringify(value)}, not ${/^[io]/.test(field.type) ? 'an' : 'a'} ${field.type}`);
+      const wanted = field.enum
+        ? `one of ${field.enum.join(', ')}`
+        : `${/^[io]/.test(field.type) ? 'an' : 'a'} ${field.type}`;
+      problems.push(`${name} is ${JSON.stringify(value)}, not ${wanted}`);
       continue;
     }
     const path = field.wire.split('.');

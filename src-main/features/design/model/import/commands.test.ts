@@ -91,3 +91,20 @@ test('reads the streams of a project, by name or in a list, with the names that 
   ]);
   expect(read(byName).lines[0]).toMatchObject({ line: 4, why: 'Left out: colour.' });
 });
+
+test.each([
+  'if [ -n "$F" ]; then cmd="nats consumer add ORDERS w"; fi\neval "$cmd"',
+  'if [ -n "$F" ]; then cmd="nats consumer add ORDERS w"; fi\n$cmd',
+])('says that a command which the script puts together is missing: %j', (script) => {
+  const { remarks } = read(`nats stream add ORDERS ${OPTIONS}\n${script}\n`);
+
+  expect(remarks).toContainEqual(
+    expect.objectContaining({ line: 3, text: expect.stringContaining('cannot work out') }),
+  );
+});
+
+test('names the words that an option takes', () => {
+  const { lines } = read(`nats stream add ORDERS ${OPTIONS} --retention forever`);
+
+  expect(JSON.stringify(lines)).toContain('not one of limits, interest, workq, work');
+});

@@ -27,6 +27,8 @@ export const importCommands: ImportFormat = (source) => {
   const files = filesIn(source.text);
   /** Maps each command that adds nothing to a design to the first line where it occurs. */
   const others = new Map<string, number>();
+  /** The lines that run a command which only the running script knows. */
+  const computed = new Set<number>();
   const ofTopics = new Set<string>();
   const ofTool = new ToolDefaults('the nats command');
   for (const { words, line } of typeof source.documents[0] === 'object' ? scriptsIn(source) : commandsIn(source.text)) {
@@ -37,7 +39,9 @@ export const importCommands: ImportFormat = (source) => {
       for (const topic of topicsIn(words)) found.subject(topic, line, facts, why);
       if (found.lines.length > known) for (const option of otherOptions(words)) ofTopics.add(option);
       const name = nameOf(words);
-      if (found.lines.length === known && name !== '' && !others.has(name)) others.set(name, line);
+      if (found.lines.length > known) continue;
+      if (COMPUTED_COMMAND.test(words[0] ?? '')) computed.add(line);
+      else if (name !== '' && !others.has(name)) others.set(name, line);
       continue;
     }
     const { name, stream, config, problems, defaults = [] } = assetOf(command, files);
@@ -73,6 +77,7 @@ export const importCommands: ImportFormat = (source) => {
   }
   if (found.lines.length === 0) return null;
   found.remarks.push(...usedDefaults(source), ...ofTool.remarks());
+  for (const line of computed) found.remarks.push(leftOut(NOT_WORKED_OUT, line));
   if (ofTopics.size > 0)
     found.remarks.push(leftOut(`Jetlab left out these settings of topics: ${[...ofTopics].join(', ')}.`));
   const named = [...others].slice(0, MAX_NAMED).map(([name, line]) => `${name} (line ${line})`);
@@ -82,6 +87,10 @@ export const importCommands: ImportFormat = (source) => {
 };
 
 const MAX_NAMED = 20;
+/** Matches the first word of `eval …`, and of `$command` with an unknown value or with a whole command as its value. */
+const COMPUTED_COMMAND = /^(?:eval$|\$\{?\w+(?:\[[@*]\])?\}?$|(?:\S*\/)?nats\s)/;
+const NOT_WORKED_OUT =
+  'Jetlab cannot work out a command that the script puts together as it runs. Streams and consumers that it adds are missing.';
 
 /** Returns a remark for each `${NAME:-default}`, whose value the environment can replace. */
 function usedDefaults(source: ImportSource): Remark[] {
