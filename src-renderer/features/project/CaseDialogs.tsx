@@ -71,10 +71,7 @@ export function SaveCaseDialog({ onClose }: { onClose: () => void }) {
       {plan === null && !isCurrent && <p role="status">Jetlab reads the files and the newest messages.</p>}
       {plan && <Contents contents={plan} />}
       {plan?.restarts && (
-        <Note
-          kind={plan.loses.length > 0 ? 'late' : 'plain'}
-          title="The lab restarts to save its state, which ends its mocks"
-        >
+        <Note kind={plan.loses.length > 0 ? 'late' : 'plain'} title="The lab restarts to save its state">
           {plan.loses.length > 0 &&
             `${plan.loses.join(', ')} will lose all messages. With a mask, Jetlab needs no restart.`}
         </Note>

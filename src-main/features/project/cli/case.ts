@@ -78,7 +78,7 @@ async function save(cli: Cli, file: string, options: SaveOptions): Promise<void>
   const wish = { masks: options.mask, withData: options.data, withRecording: options.recording };
   await withOwnedWork(cli, async ({ host }) => {
     const plan = await host.call('case.plan', wish);
-    const restart = plan.restarts ? ['', 'The lab restarts to save its state, which ends its mocks.'] : [];
+    const restart = plan.restarts ? ['', 'The lab restarts to save its state.'] : [];
     if (options.dryRun) return out.answer(plan, (style) => [...caseLines(plan, style), ...restart]);
     if (!out.isJson) out.lines([...caseLines(plan, out.style), ...restart]);
     const reasons = [
