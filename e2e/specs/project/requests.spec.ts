@@ -117,7 +117,7 @@ test('a user writes a mock, changes it while it runs, and sends a folder', async
   await page.getByRole('button', { name: 'Edit Payments' }).click();
   await dialog.getByRole('textbox').fill(PAYMENTS);
   await meetsAA(page, 'mock editor');
-  await dialog.getByRole('button', { name: 'Save' }).click();
+  await dialog.getByRole('textbox').press('ControlOrMeta+s');
   await places.getByRole('link', { name: /^Services/ }).click();
   await expect(page.getByRole('row', { name: /payments.*1\.0\.0/ })).toBeVisible();
   await sendFolder();

@@ -1,3 +1,5 @@
+import type { KeyboardEvent } from 'react';
+import { matches } from '#renderer/actions/index.ts';
 import { YamlEditor } from '#renderer/features/files/YamlEditor.tsx';
 import { useAnswer, useCall } from '#renderer/host/index.ts';
 import { Button } from '#renderer/ui/Button.tsx';
@@ -31,6 +33,11 @@ export function MockDialog({ path, isFile, onClose }: MockDialogProps) {
   const write = async () => {
     if (text !== null && (await save.call({ path, text, base: base?.version ?? null })) !== undefined) finish();
   };
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (!matches(event.nativeEvent, 'Mod+S')) return;
+    event.preventDefault();
+    if (draft && !save.isBusy) void write();
+  };
   const error = save.error ?? read.error;
   return (
     <Dialog
@@ -51,7 +58,7 @@ export function MockDialog({ path, isFile, onClose }: MockDialogProps) {
       }
     >
       {error && <ErrorNote error={error} />}
-      <div className={styles.editor}>
+      <div className={styles.editor} role="presentation" onKeyDown={onKeyDown}>
         {text !== null && (
           <YamlEditor
             label={`Text of ${path}`}
