@@ -163,6 +163,7 @@ test.runIf(process.platform === 'linux' && process.getuid?.() === 0)(
     const full = `The disk of ${lab.workspace} is full.`;
 
     expect(await lab.run('access', 'mode', 'users')).toMatchObject({ code: 1, err: expect.stringContaining(full) });
+    expect(await lab.run('audit')).toMatchObject({ code: 1, err: expect.stringContaining(full) });
     expect((await lab.json<LabSnapshot>('status')).phase).toBe('ready');
 
     let said = '';

@@ -5,6 +5,7 @@ import { EXIT } from '#cli/exit-codes.ts';
 import { askServers, type OnServers } from '#cli/on-servers.ts';
 import { readTextFile, writeTextFile } from '#cli/text-file.ts';
 import { forTarget } from '#features/diagnosis/model/for-target.ts';
+import { hasNoSpace } from '#platform/workspace/disk-space.ts';
 import type { HealthReport } from '../model/report.ts';
 import { auditLines } from './format.ts';
 
@@ -29,7 +30,9 @@ export function auditCommand(command: Command, cli: () => Cli): void {
         writeTextFile(page, page.endsWith('.md') ? auditMarkdown(report) : auditPage(report));
       }
       cli().out.answer(report, (style) => auditLines(report, style, command.optsWithGlobals()['verbose'] === true));
-      if (report.findings.some(({ severity }) => severity !== 'info')) process.exitCode = EXIT.refused;
+      // No server reports a full disk before a write fails. The command line names the disk after any failure.
+      const isDiskFull = from === undefined && cli().context === null && hasNoSpace(cli().workspaceDir);
+      if (isDiskFull || report.findings.some(({ severity }) => severity !== 'info')) process.exitCode = EXIT.refused;
     });
 }
 
