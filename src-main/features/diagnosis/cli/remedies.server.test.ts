@@ -2,6 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { jetstream, jetstreamManager, type JetStreamManager, type StreamConfig } from '@nats-io/jetstream';
+import { Objm } from '@nats-io/obj';
 import { connect, type NatsConnection } from '@nats-io/transport-node';
 import { afterAll, beforeAll, expect, test, vi } from 'vitest';
 import { until } from '#broker/testing/index.ts';
@@ -164,6 +165,53 @@ test('chunks without an object are named by verify, by why and by the audit', as
     });
   const { findings } = await ask<ShownVerdict>('why', 'obj/photos');
   expect(findings.filter(({ cause }) => cause.includes(named))).toHaveLength(1);
+});
+
+test('an object that has lost a chunk is named', async () => {
+  const store = await new Objm(connection).create('scans');
+  for (const name of ['torn', 'whole']) await store.putBlob({ name }, new Uint8Array(200_000));
+  await manager.streams.deleteMessage('OBJ_scans', 1);
+
+  expect(await lab.run('why', 'obj/scans')).toMatchObject({
+    code: 10,
+    out: expect.stringContaining('1 object with missing chunks: torn.'),
+  });
+});
+
+test('the ways out of a misspelt filter deliver the messages that the consumer has passed', async () => {
+  await fill('SLIP', {}, 'orders.a', 'orders.b');
+  await manager.consumers.add('SLIP', { durable_name: 'w', ack_policy: 'explicit', filter_subject: 'SLIP.order.*' });
+  const worker = await jetstream(connection).consumers.get('SLIP', 'w');
+  await worker.next({ expires: 1_000 });
+
+  const [correct = '', goBack = ''] = commandsOf(await ask('why', 'SLIP/w'), 'consumer.matches-nothing');
+  await lab.shell(correct);
+  expect(commandsOf(await ask('why', 'SLIP/w'), 'consumer.passed-over')).toEqual([goBack]);
+  expect(await lab.shell(goBack)).toMatchObject({ code: 0 });
+
+  expect((await worker.info()).num_pending).toBe(2);
+});
+
+test('an idle filter of a source, a second subscriber and a purge are findings', async () => {
+  await fill('FEED', {}, 'a', 'a');
+  await manager.streams.add({ name: 'PICKED', sources: [{ name: 'FEED', filter_subject: 'FEED.b' }] });
+  await manager.consumers.add('FEED', { durable_name: 'push', ack_policy: 'none', deliver_subject: 'to.push' });
+  const subscribers = [connection.subscribe('to.push'), connection.subscribe('to.push')];
+  await fill('WIPED', {}, 'a', 'a');
+  await manager.consumers.add('WIPED', { durable_name: 'w', ack_policy: 'explicit' });
+  await (await (await jetstream(connection).consumers.get('WIPED', 'w')).next())?.ackAck();
+  await manager.streams.purge('WIPED');
+
+  const answers = await Promise.all(['PICKED', 'FEED/push', 'WIPED/w', 'WIPED'].map((about) => lab.run('why', about)));
+  for (const subscriber of subscribers) subscriber.unsubscribe();
+
+  expect(answers.map(({ out }) => out)).toEqual([
+    expect.stringContaining('No message stored in FEED matches FEED.b'),
+    expect.stringContaining('to.push has 2 subscribers outside a queue group'),
+    expect.stringContaining('went without a delivery to this consumer'),
+    expect.stringContaining('went without a delivery to w'),
+  ]);
+  for (const { out } of answers) expect(out).not.toContain('No cause found');
 });
 
 test('a key says how long it lives if the server raises its TTL', async () => {

@@ -55,7 +55,7 @@ async function compared(
   const { config, state, created } = reported;
   const differs = isMirror ? await differenceOf([account, copy], [there, reported]) : {};
   const { messages, first_seq, last_seq } = state;
-  const origin = {
+  const told = {
     at: 'told',
     messages,
     first_seq,
@@ -63,7 +63,8 @@ async function compared(
     subjects: storedSubjects(config, new Map()),
     ...differs,
   } as const;
-  if (filters.length > MAX_FILTERS) return { origin, position: isMirror ? copy.state.last_seq : null, lacks: null };
+  if (filters.length > MAX_FILTERS)
+    return { origin: told, position: isMirror ? copy.state.last_seq : null, lacks: null };
   const read = async (query: (filter: string) => DirectQuery): Promise<StoredMessage[]> => {
     const all = await Promise.all(
       (filters.length > 0 ? filters : ['>']).map((item) => readFromLeader(there, from.name, query(item))),
@@ -71,6 +72,7 @@ async function compared(
     return all.flatMap((message) => message ?? []).toSorted((a, b) => a.seq - b.seq);
   };
   const newest = messages === 0 ? undefined : (await read((filter) => ({ last_by_subj: filter }))).at(-1);
+  const origin = { ...told, isMatched: newest !== undefined };
   const position = isMirror ? copy.state.last_seq : await positionOf(account, copy, from, { newest, created });
   const isWanted =
     newest !== undefined &&

@@ -31,6 +31,20 @@ export const BUCKET_RULES: readonly Rule<StreamCase>[] = [
     },
   },
   {
+    code: 'bucket.missing-chunks',
+    judge({ who, unusedChunks: counted }) {
+      if (!counted?.incomplete?.count) return null;
+      const { count, names } = counted.incomplete;
+      return {
+        severity: 'warning',
+        cause: `${who} lists ${formatCountOf(count, 'object')} with missing chunks: ${names.join(', ')}${count > names.length ? ' and more' : ''}.`,
+        evidence: [],
+        effect: 'No client can read such an object to its end. A limit, a purge or a deletion removed the chunks.',
+        ways: [advice('Put such an object again')],
+      };
+    },
+  },
+  {
     code: 'bucket.unused-chunks',
     isFor: ({ bucket, stream }) => bucket === 'object' && stream.state.messages > 0,
     judge({ who, stream, unusedChunks: unused, now }) {

@@ -2,6 +2,7 @@ import { toFigures, type Figure } from '#domain/check-result.ts';
 import { formatCount, formatCountOf, formatFew } from '#domain/text/count.ts';
 import { describeGivenUp, givenUp } from '#features/consumer/model/given-up.ts';
 import { severityOfRepeats, severityOfUnread } from '#features/diagnosis/model/consumer/remainders.ts';
+import type { Finding } from '#features/diagnosis/model/finding.ts';
 import { advice, command, timeOf } from '#features/diagnosis/model/format.ts';
 import { keptWithoutAck } from '#features/diagnosis/model/retention/explain-retention.ts';
 import type { Rule } from '#features/diagnosis/model/rule.ts';
@@ -51,6 +52,7 @@ function ofReaders(
   code: string,
   effect: string,
   describe: (reader: StreamReader, context: StreamCase) => string | null,
+  severity: Finding['severity'] = 'warning',
 ): Rule<StreamCase> {
   return {
     code,
@@ -64,7 +66,7 @@ function ofReaders(
       const more =
         found.length > shown.length ? ` The same is true of ${formatCount(found.length - shown.length)} more.` : '';
       return {
-        severity: 'warning',
+        severity,
         cause: `${shown.map(({ text }) => text).join(' ')}${more}`,
         evidence: [],
         effect,
@@ -72,6 +74,17 @@ function ofReaders(
       };
     },
   };
+}
+
+/** A rule that reports the consumers whose unread messages have this severity. A bucket is made to replace values. */
+function unread(code: string, severity: Finding['severity']): Rule<StreamCase> {
+  const describe = ({ name, tally, created }: StreamReader, context: StreamCase): string | null => {
+    if (tally.unread === 0 || context.bucket !== null) return null;
+    if (severityOfUnread(tally, { ...context, created }) !== severity) return null;
+    const doubt = tally.lost < tally.unread ? ', perhaps before it was created or reset' : '';
+    return `At least ${formatCountOf(tally.unread, 'message')} went without a delivery to ${name}${doubt}.`;
+  };
+  return ofReaders(code, 'No client of such a consumer gets them.', describe, severity);
 }
 
 /** Causes in the consumers of a stream. */
@@ -89,11 +102,8 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
       };
     },
   },
-  ofReaders('stream.unread', 'No client of such a consumer gets them.', ({ name, tally, created }, context) =>
-    tally.unread > 0 && severityOfUnread(tally, { ...context, created }) === 'warning'
-      ? `At least ${formatCountOf(tally.unread, 'message')} went without a delivery to ${name}.`
-      : null,
-  ),
+  unread('stream.unread', 'warning'),
+  unread('stream.unread-earlier', 'info'),
   ofReaders('stream.given-up', 'The stream keeps them, but that consumer does not deliver them again.', (reader) =>
     givenUpBy(reader).least > 0
       ? `${reader.name} gave up ${describeGivenUp(givenUpBy(reader))} after max_deliver, ${reader.config.max_deliver}.`

@@ -3,7 +3,7 @@ import { subjectsCollide } from '#domain/subject/subject.ts';
 import { formatCountOf, formatFew } from '#domain/text/count.ts';
 import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
 import { countSequences, limitsAtWork, removersOf, startOf } from '#features/diagnosis/model/balance/stream-balance.ts';
-import { advice, timeOf } from '#features/diagnosis/model/format.ts';
+import { advice, command, timeOf } from '#features/diagnosis/model/format.ts';
 import { editStream } from '#features/diagnosis/model/publish/facts.ts';
 import { acksRemedy } from '#features/diagnosis/model/publish/stored.ts';
 import { reviveAll, states } from '#features/diagnosis/model/replicas.ts';
@@ -28,6 +28,11 @@ function copyTroubles({ who, copies, stream, now }: StreamCase) {
     const isConnecting = isNew && copy.activeMs === null && copy.error === null;
     return compareCopy(who, isConnecting ? { ...copy, activeMs: 0 } : copy, LASTING_MS) ?? [];
   });
+}
+
+/** Whether the origin has messages, none of which matches the filters, and nothing is known to be copied from it. */
+function takesNothing({ origin, filters, position }: CopyFacts): boolean {
+  return origin.at === 'told' && origin.messages > 0 && origin.isMatched === false && filters.length > 0 && !position;
 }
 
 /** Causes in the stream itself, and in its copying of others. Several can be true at once. */
@@ -85,12 +90,30 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
       const positions = Object.fromEntries(
         copies.map(({ name, position }) => [`${name} copied up to`, position ?? 'its end']),
       );
-      const isWhole = copies.every(({ lacks, error }) => lacks === false && error === null);
+      const isWhole = copies.every((copy) => copy.lacks === false && copy.error === null && !takesNothing(copy));
       return first
         ? causeOf({ ...first, effect: [first.effect, ...more.map(({ cause }) => cause)].join(' ') }, 'warning')
         : isWhole
           ? ruledOut('It has the newest message of each origin.', positions)
           : null;
+    },
+  },
+  {
+    code: 'stream.copy-matches-nothing',
+    isFor: (streamCase) => copyTroubles(streamCase).length === 0,
+    judge({ who, copies }) {
+      const idle = copies.filter(takesNothing);
+      if (idle.length === 0) return null;
+      return {
+        // The filter can be right, and its messages still to come.
+        severity: 'info',
+        cause: idle.map(({ name, filters }) => `No message stored in ${name} matches ${filters.join(', ')}.`).join(' '),
+        evidence: [],
+        effect: `${who} copies only what matches.`,
+        ways: idle
+          .slice(0, MAX_ASKED)
+          .map(({ name }) => command(`Compare the filter with the subjects in ${name}`, 'messages', name)),
+      };
     },
   },
   {

@@ -14,6 +14,8 @@ export const UnusedChunks = z.object({
   objectBytes: z.number(),
   /** The number of deleted objects whose marker is stored. */
   markers: z.number().optional(),
+  /** The objects of which fewer chunks are stored than were written: their number, and the first names. */
+  incomplete: z.object({ count: z.number(), names: z.array(z.string()) }).optional(),
 });
 export type UnusedChunks = z.infer<typeof UnusedChunks>;
 

@@ -9,6 +9,7 @@ const INFO_MS = 8_000;
 /** The number of subjects in one page of the server's response. */
 const PAGE = 100_000;
 const PAGE_OF_NAMES = 1_000;
+const MAX_NAMED = 3;
 
 /** Counts the chunks in a bucket for each nuid, the id that ties chunks to their object. */
 async function chunkCounts(account: AccountSession, bucket: string): Promise<Map<string, number>> {
@@ -47,6 +48,7 @@ export async function countUnusedChunks(account: AccountSession, bucket: string)
   const counts = await chunkCounts(account, bucket);
   const all = await listEntries(account, bucket, 'leader');
   const objects = all.filter(({ deleted }) => !deleted);
+  const incomplete = await confirmIncomplete(account, bucket, objects.filter(lacksChunks(counts)));
   for (const { entry } of objects) counts.delete(entry.nuid);
   return {
     chunks: [...counts.values()].reduce((sum, count) => sum + count, 0),
@@ -54,7 +56,20 @@ export async function countUnusedChunks(account: AccountSession, bucket: string)
     objects: objects.length,
     markers: all.length - objects.length,
     objectBytes: objects.reduce((sum, { entry }) => sum + entry.size, 0),
+    incomplete: { count: incomplete.length, names: incomplete.slice(0, MAX_NAMED).map(({ entry }) => entry.name) },
   };
+}
+
+function lacksChunks(counts: ReadonlyMap<string, number>): (object: Entry) => boolean {
+  return ({ entry }) => (counts.get(entry.nuid) ?? 0) < entry.chunks;
+}
+
+/** Reads the bucket again, because an object that was uploaded or deleted between two requests seems incomplete too. */
+async function confirmIncomplete(account: AccountSession, bucket: string, suspects: Entry[]): Promise<Entry[]> {
+  if (suspects.length === 0) return [];
+  const counts = await chunkCounts(account, bucket);
+  const listed = new Set((await listObjects(account, bucket)).map(({ entry }) => entry.nuid));
+  return suspects.filter(lacksChunks(counts)).filter(({ entry }) => listed.has(entry.nuid));
 }
 
 /**

@@ -23,6 +23,8 @@ export const CopyFacts = z.object({
       last_seq: z.number(),
       /** A sequence at which the mirror and its origin have different messages. */
       differsAt: z.number().optional(),
+      /** Whether a stored message matches the copy's filters; missing if not looked up. */
+      isMatched: z.boolean().optional(),
       /** The subjects under which the origin stores messages; `null` if unknown. */
       subjects: z.array(z.string()).nullable(),
     }),

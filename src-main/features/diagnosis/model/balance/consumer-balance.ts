@@ -13,7 +13,9 @@ export function consumerBalance(context: ConsumerCase): Figure[] {
   const counted = tally(context);
   const { consumer_seq: deliveries, stream_seq: position } = second.delivered;
   const lately = deliveries - first.delivered.consumer_seq;
-  const all = `${formatCountOf(deliveries, 'time')}, up to sequence ${position}${lastAgo(lastDelivery(context), now)}`;
+  // The server also renews this time when a client reports progress, so it need not be that of a delivery.
+  const active = lastAgo(lastDelivery(context), now, 'last active');
+  const all = `${formatCountOf(deliveries, 'time')}, up to sequence ${position}${active}`;
   const meanwhile = `${lately <= 0 ? 'none' : formatCount(lately)} in ${formatLength(apartMs)}`;
   return [
     ...(flow
@@ -26,8 +28,8 @@ export function consumerBalance(context: ConsumerCase): Figure[] {
   ];
 }
 
-function lastAgo(at: number | null, now: number): string {
-  return at === null ? '' : `, the last ${formatUptime(now - at)} ago`;
+function lastAgo(at: number | null, now: number, what = 'the last'): string {
+  return at === null ? '' : `, ${what} ${formatUptime(now - at)} ago`;
 }
 
 function repeated({ repeats, isExact }: Tally, deliveries: number): string {

@@ -205,7 +205,8 @@ function untilWhen(context: ConsumerCase): string {
   const next = nextOf(context);
   if (next.gets === 'unknown') return `When one of them is delivered again is unknown, because ${next.because}.`;
   if (next.gets === 'messages') return describeNext(next);
-  if (next.until !== null) return `What a client holds is delivered again from ${moment(next.until)} on.`;
+  if (next.until !== null)
+    return `Without an ack or a report of progress, what a client holds is delivered again from ${moment(next.until)} on.`;
   if (next.unknown !== null) return `When it delivers one again is unknown, because ${next.unknown}.`;
   return `Each of them had its last delivery (max_deliver ${context.config.max_deliver}), so without an ack nobody gets it again.`;
 }

@@ -51,6 +51,7 @@ const RULES: readonly Rule<ConsumerCase>[] = [
   remainders.repeated,
   remainders.acksAll,
   remainders.sharedSubject,
+  remainders.fannedOut,
   remainders.deletedUnacked,
   remainders.recreated,
   remainders.missed,
@@ -84,6 +85,7 @@ const MINOR = new Set(
     remainders.repeated,
     remainders.acksAll,
     remainders.sharedSubject,
+    remainders.fannedOut,
     remainders.deletedUnacked,
     remainders.recreated,
     remainders.missed,
@@ -100,7 +102,9 @@ export function diagnoseConsumer(context: ConsumerCase): Verdict {
   const judged = judgeBy(RULES, context);
   const isRepeatExplained = judged.findings.some(({ code }) => EXPLAIN_REPEATS.has(code));
   const isLossExplained = judged.findings.some(({ code }) => code === position.lost.code);
-  const isTroubled = judged.findings.some(({ severity }) => severity !== 'info');
+  const isTroubled = judged.findings.some(
+    ({ code, severity }) => severity !== 'info' || code === remainders.missed.code,
+  );
   const findings = judged.findings.filter(
     ({ code }) =>
       !(isRepeatExplained && code === remainders.repeated.code) &&

@@ -1,3 +1,4 @@
+import { formatCountOf } from '#domain/text/count.ts';
 import { nanosFromWire, writeDuration } from '#domain/text/duration.ts';
 import { nameOfClient } from '../clients.ts';
 import type { Remedy } from '../finding.ts';
@@ -16,7 +17,7 @@ export function figures(context: ConsumerCase): Evidence {
       : { label: 'num_waiting', value: String(second.num_waiting) },
     {
       label: 'delivered',
-      value: `${second.delivered.consumer_seq} times, up to sequence ${second.delivered.stream_seq}`,
+      value: `${formatCountOf(second.delivered.consumer_seq, 'time')}, up to sequence ${second.delivered.stream_seq}`,
     },
     { label: 'delivered.last_active', value: ago(lastDelivery(context), context.now, 'never, or before a restart') },
   ];
@@ -51,14 +52,31 @@ export function moreTime(context: ConsumerCase, text: string): Remedy {
 }
 
 /**
- * Returns a remedy that changes the consumer's filter. On a work-queue or interest stream the consumer must also be
- * reset. Otherwise the stream would delete the waiting messages that the new filter matches and the old filter did not.
+ * Returns the remedies that change the consumer's filter. The consumer must also be reset, because it has passed the
+ * messages that only the new filter matches. A work-queue or interest stream would delete them, so there both steps are
+ * one command.
  */
-export function editFilter(context: ConsumerCase, text: string, filter: string): Remedy {
+export function editFilter(context: ConsumerCase, text: string, filter: string): Remedy[] {
   const change = `filter_subject=${filter}`;
-  if (context.of.retention === 'limits') return edit(context, text, change);
-  if (isResettable(context)) return edit(context, text, change, '--keep-messages');
-  return advice(`${text}: create the consumer again with the filter ${filter}`);
+  if (context.of.retention === 'limits')
+    return [edit(context, text, change), restart(context, 'Then let it go back to the stored messages')];
+  if (isResettable(context)) return [edit(context, text, change, '--keep-messages')];
+  return [advice(`${text}: create the consumer again with the filter ${filter}`)];
+}
+
+/** Returns a remedy that makes the consumer start again at the first stored message. */
+export function restart(
+  context: ConsumerCase,
+  text = 'Let it continue from the first message, or from another one',
+): Remedy {
+  const { stream, consumer } = context;
+  if (!isResettable(context))
+    return advice('To get earlier messages, create the consumer again with deliver_policy all');
+  return action(
+    'consumer.reset',
+    { stream, consumer },
+    command(text, 'consumer', 'reset', stream, consumer, '--to', 'first'),
+  );
 }
 
 /**

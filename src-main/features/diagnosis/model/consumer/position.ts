@@ -2,7 +2,7 @@ import { ruledOut } from '#domain/check-result.ts';
 import { hasWildcard } from '#domain/subject/subject.ts';
 import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
 import { describeLosses, reasonOfLoss } from '#features/consumer/model/retained.ts';
-import { action, advice, ago, command, messages, moment, waiting, timeOf } from '../format.ts';
+import { advice, ago, command, messages, moment, waiting, timeOf } from '../format.ts';
 import type { Rule } from '../rule.ts';
 import {
   filters,
@@ -17,24 +17,7 @@ import {
   standsStill,
   type ConsumerCase,
 } from './case.ts';
-import { edit, editFilter, figures, isResettable } from './facts.ts';
-
-const restart = (context: ConsumerCase) =>
-  isResettable(context)
-    ? action(
-        'consumer.reset',
-        { stream: context.stream, consumer: context.consumer },
-        command(
-          'Let it continue from the first message, or from another one',
-          'consumer',
-          'reset',
-          context.stream,
-          context.consumer,
-          '--to',
-          'first',
-        ),
-      )
-    : advice('To get earlier messages, create the consumer again with deliver_policy all');
+import { edit, editFilter, figures, isResettable, restart } from './facts.ts';
 
 /** The rules in this file find problems with the consumer's position, or with the messages that match its filter. */
 export const futureStart: Rule<ConsumerCase> = {
@@ -113,7 +96,10 @@ export const futureTime: Rule<ConsumerCase> = {
  */
 export const passedOver: Rule<ConsumerCase> = {
   code: 'consumer.passed-over',
-  isFor: ({ of, config, isMatched }) => of.retention === 'workqueue' && isMatched !== null && config.max_deliver !== 1,
+  isFor: (context) =>
+    context.of.retention === 'workqueue'
+      ? context.isMatched !== null && context.config.max_deliver !== 1
+      : hasSkippedAll(context),
   judge(context) {
     const { newest, first, second } = context;
     const isBusy = !standsStill(context) || owed(context) > 0 || first.num_ack_pending > 0;
@@ -126,11 +112,21 @@ export const passedOver: Rule<ConsumerCase> = {
         { label: 'Newest of them', value: `${newest.seq}, ${ago(newest.at, context.now)}` },
         ...figures(context),
       ],
-      effect: 'Nobody gets them. The server deletes them within minutes, after an election or at its next start.',
+      effect:
+        context.of.retention === 'workqueue'
+          ? 'Nobody gets them. The server deletes them within minutes, after an election or at its next start.'
+          : 'It gets only new messages.',
       ways: [restart(context)],
     };
   },
 };
+
+/** Whether a consumer of all messages has delivered none, although one matched before the first sample. */
+function hasSkippedAll(context: ConsumerCase): boolean {
+  const { second, newest, now, apartMs } = context;
+  const isUnused = second.delivered.consumer_seq === 0 && second.delivered.stream_seq === 0;
+  return isUnused && isResettable(context) && now - (newest?.at ?? now) > apartMs;
+}
 
 /** The longest time until a work queue deletes the messages that its consumer has passed. */
 const WITHIN_MS = 180_000;
@@ -217,16 +213,24 @@ export const matchesNothing: Rule<ConsumerCase> = {
       ],
       effect: canMatch ? 'It gets the first such message that is published.' : 'The consumer will never get anything.',
       // Offer a command only for a typo. Any other filter could give the clients messages that are not meant for them.
-      ways: [
+      ways:
         typo === undefined || own.length > 1
-          ? advice(
-              `If it should get some of these messages, choose a filter within ${subjects.join(', ') || 'their subjects'}`,
-            )
-          : editFilter(context, 'Correct the filter', typo),
-      ],
+          ? [
+              advice(
+                `If it should get some of these messages, choose a filter within ${subjects.join(', ') || 'their subjects'}`,
+              ),
+            ]
+          : editFilter(context, 'Correct the filter', withWildcardsOf(named, typo)),
     };
   },
 };
+
+/** Keeps a filter's wildcards when its typo is corrected: `order.*` and `orders.new` give `orders.*`. */
+function withWildcardsOf(filter: string, subject: string): string {
+  const [own, tokens] = [filter.split('.'), subject.split('.')];
+  if (own.length !== tokens.length) return subject;
+  return tokens.map((token, at) => (token !== '>' && hasWildcard(own[at] ?? '') ? own[at] : token)).join('.');
+}
 
 export const onlyNew: Rule<ConsumerCase> = {
   code: 'consumer.only-new',

@@ -5,6 +5,7 @@ import { formatLength } from '#domain/text/elapsed.ts';
 import type { Background } from '../background.ts';
 import { limitsAtWork, type StreamFlow } from '../balance/stream-balance.ts';
 import type { Tally } from '../balance/tally.ts';
+import { nameOfClient } from '../clients.ts';
 import type { Finding } from '../finding.ts';
 import { action, advice, duration, messages } from '../format.ts';
 import type { Rule } from '../rule.ts';
@@ -163,6 +164,27 @@ export const sharedSubject: Rule<ConsumerCase> = {
       evidence: [],
       effect: 'A client that subscribes to it can get a message once for each of these consumers.',
       ways: [advice('Give each consumer a deliver subject of its own. To share work, let clients share one consumer')],
+    };
+  },
+};
+
+/** Finds several subscribers outside a queue group. The server counts one delivery for all of them. */
+export const fannedOut: Rule<ConsumerCase> = {
+  code: 'consumer.several-subscribers',
+  isAside: true,
+  judge({ config: { deliver_subject: subject }, listeners }) {
+    const plain = (listeners ?? []).filter(
+      (one) => one.subject === subject && one.queue === null && !one.name?.startsWith('jetlab-'),
+    );
+    if (plain.length < 2) return null;
+    return {
+      severity: 'warning',
+      cause: `${subject} has ${formatCount(plain.length)} subscribers outside a queue group: ${formatFew(plain.map(nameOfClient))}.`,
+      evidence: [],
+      effect: 'Each of them gets each message, and the counters show one delivery.',
+      ways: [
+        advice('To share the work, use a pull consumer, or a consumer with a deliver_group that the clients join'),
+      ],
     };
   },
 };
