@@ -18,7 +18,7 @@ import { onStdoutError } from './stdout-errors.ts';
 
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 /** The errors for a name that does not exist. */
-const NOT_FOUND = new Set(['stream-not-found', 'consumer-not-found', 'bucket-not-found']);
+const NOT_FOUND = new Set(['stream-not-found', 'consumer-not-found', 'bucket-not-found', 'group-unknown']);
 /** bin/jetlab.mjs listens for this event, and runs the command again with a newer Node. */
 const NODE_TOO_OLD = 'jetlab:node-too-old';
 

@@ -1,5 +1,6 @@
 import type { Command } from 'commander';
 import { pathOf } from '#cli/help/examples.ts';
+import { OPEN_USAGE } from '#cli/help/open-usage.ts';
 import { optionsOf, type Cursor } from './cursor.ts';
 import type { NameKind } from './names.ts';
 
@@ -28,12 +29,16 @@ const NAMED: readonly [place: RegExp, kinds: NameKind[], words?: string[]][] = [
   [/^stream \w+ <name>$| (<stream>|--stream|--expected-stream)$/, ['stream']],
 ];
 
+/** Commander does not know `jetlab open`, so its options come from its help. */
+const OPEN_OPTIONS = OPEN_USAGE.match(/(?<=^ {2})--[\w-]+/gm) ?? [];
+
 /**
  * The candidates for the word at the cursor. `typed` is the part that is written so far. Without candidates, the shell
  * completes file names.
  */
 export function candidatesAt({ command, args, option, isAfterDashes }: Cursor, typed: string): Candidates {
   if (isAfterDashes) return { words: [], kinds: [] };
+  if (command.parent === null && args[0] === 'open' && typed.startsWith('-')) return { words: OPEN_OPTIONS, kinds: [] };
   if (option !== null) return valuesOf(command, option.long ?? '', option.argChoices);
   const [flag = '', value] = typed.split('=');
   if (typed.startsWith('--') && value !== undefined) {

@@ -29,6 +29,7 @@ test.each([
   ['--json stream in', ['info']],
   ['help kv hi', ['history']],
   ['load ORDERS --ra', ['--rate']],
+  ['open --', ['--web', '--port', '--workspace', '--no-open']],
   ['stream info ', ['KV_settings', 'OBJ_releases', 'ORDERS', ODD]],
   ['stream info "OR', ['ORDERS']],
   ['stream add ', []],
@@ -54,12 +55,13 @@ test.each([
   ['consumer info ORDERS biling', 'billing'],
   ['kv get setings key', 'settings'],
   ['obj ls release', 'releases'],
+  ['kill leader:ORDRS', 'leader:ORDERS'],
   ['stream info PAYMENTS', undefined],
 ])('jetlab %s suggests the name %s', async (typed, name) => {
   const { code, err } = await lab.shell(`cd '${lab.workspace}'; jetlab ${typed}`);
 
   expect(code).toBe(1);
-  expect(/Did you mean (\w+)/.exec(err)?.[1]).toBe(name);
+  expect(/Did you mean ([\w:]+)/.exec(err)?.[1]).toBe(name);
 });
 
 const TYPED = [
