@@ -38,7 +38,7 @@ export function signalsOf({ streams, consumers, groups, nodes }: Lists): Signal[
     {
       label: 'Redelivered',
       title: 'Messages that a consumer delivered again and that still have no ack',
-      ...ofConsumers(consumers, 'num_redelivered', 'No redelivered message waits for an ack'),
+      ...ofConsumers(consumers, 'num_redelivered', 'None waits for an ack'),
     },
     {
       label: 'Replica lag',
@@ -80,7 +80,7 @@ function ofReplicas(groups: Lists['groups']): Description {
     return { figure: count(worst.behind), worst: { kind: 'stream', stream: worst.stream }, text: `on ${worst.node}` };
   const silent = members.find(({ behind, role }) => behind === null && role !== 'follower');
   if (silent)
-    return { figure: '–', worst: { kind: 'stream', stream: silent.stream }, text: `${silent.node} does not tell` };
+    return { figure: '–', worst: { kind: 'stream', stream: silent.stream }, text: `on ${silent.node}: not known` };
   return { figure: '0', worst: null, text: 'All replicas are up to date' };
 }
 
@@ -110,7 +110,7 @@ function ofStorage(streams: Lists['streams'], nodes: Lists['nodes']): Descriptio
   return {
     figure: share > 0 && share < 0.1 ? '< 0.1%' : percent(share),
     worst: worst.about,
-    text: `of ${limitBytes(worst.most)}`,
+    text: `may store ${limitBytes(worst.most)}`,
   };
 }
 

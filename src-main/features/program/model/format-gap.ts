@@ -21,7 +21,7 @@ export function describeGap(program: string, gap: ProgramGap, verdict: ProgramVe
   const publishes = formatCountOf(count > 0 ? count : gap.publishes, 'publish', 'publishes');
   const what =
     gap.publishes === 0
-      ? `its connection broke${length === null ? '.' : `, and it was without it${time}.`}`
+      ? `its connection broke${length === null || length < 1 ? '.' : `, and it was disconnected${time}.`}`
       : `${publishes} had no ${count > 0 ? 'ack' : 'answer'}${time}.`;
   const broke = gap.publishes > 0 && gap.broken > 0 ? ['Its connection broke.'] : [];
   return [`${program}: ${what}`, ...broke, ...(verdict === null ? [] : describeFate(verdict))].join(' ');
