@@ -42,3 +42,18 @@ test('the empty list of object buckets offers an example', async ({ app }) => {
 
   await expect(app.page.getByRole('row', { name: /welcome\.txt.*SHA-256/ })).toBeVisible();
 });
+
+test('in a narrow window the inspector of Live waits until it is asked for', async ({ app }) => {
+  const { page } = app;
+  const inspector = page.getByRole('complementary', { name: 'Live inspector' });
+  await page.setViewportSize({ width: 1100, height: 760 });
+  await app.ready();
+  await app.open('Live');
+
+  await page.getByRole('button', { name: 'Subscribe to all subjects' }).click();
+  await expect(page.getByRole('button', { name: 'Pause', exact: true })).toBeVisible();
+  await expect(inspector).toBeHidden();
+
+  await page.getByRole('button', { name: 'Details' }).click();
+  await expect(inspector).toBeVisible();
+});

@@ -40,6 +40,9 @@ test('the tutorial works as it is written', async ({ app, lab }) => {
   await expect(page.getByRole('status', { name: 'Your program' })).toContainText(/checkout is connected to n\d/);
   await expect.poll(() => printed).toContain('order 1: failed (jetstream is not enabled)');
 
+  // In a narrow window, panels cover the content and the nodes have little room.
+  await page.setViewportSize({ width: 1100, height: 760 });
+
   await test.step('draws', async () => {
     await press(next('Draw a system'));
     await press(new RegExp(`^${next('Empty design')}`));
@@ -75,7 +78,8 @@ test('the tutorial works as it is written', async ({ app, lab }) => {
     .getByRole('link', { name: next('Cluster') })
     .click();
   const leader = await app.cluster.leaderName('ORDERS');
-  next('Kill −9');
+  const kills = page.getByRole('button', { name: next('Kill −9') });
+  await expect(kills.last()).toBeInViewport({ ratio: 0.9 });
   await app.cluster.kill(leader);
   printed = '';
   await expect.poll(() => printed).toMatch(/failed.*stored/s);

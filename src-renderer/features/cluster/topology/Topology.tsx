@@ -30,7 +30,7 @@ import type { Cluster } from '../use-cluster.ts';
 import { useCutDrag } from '../use-cut-drag.ts';
 import { useIsProjected } from '../use-is-projected.ts';
 import { nextStop, type Direction, type Stop } from './focus-stops.ts';
-import { layoutTopology, topologyFit, wholeFit } from './geometry.ts';
+import { heightFit, layoutTopology, topologyFit, wholeFit } from './geometry.ts';
 import { layoutSites, sitesFit } from './layout-sites.ts';
 import { pressOnTopology } from './shortcuts.ts';
 import styles from './Topology.module.css';
@@ -66,10 +66,9 @@ export function Topology({ cluster }: { cluster: Cluster }) {
       sites
         ? layoutSites(available, sites, links, joins)
         : layoutTopology(available, names.split(' '), links, isProjectorLayout);
-    const normalFit = sites ? sitesFit(size, sites) : topologyFit(size, 0.9);
-    const scale = isWhole
-      ? wholeFit(size, layout({ width: 0, height: 0 }), isProjectorLayout ? Infinity : 1) || 1
-      : normalFit;
+    const minSize = layout({ width: 0, height: 0 });
+    const normalFit = sites ? sitesFit(size, sites) : Math.min(topologyFit(size, 0.9), heightFit(size, minSize, 0.85));
+    const scale = isWhole ? wholeFit(size, minSize, isProjectorLayout ? Infinity : 1) || 1 : normalFit;
     return { fit: scale, geometry: layout({ width: size.width / scale, height: size.height / scale }) };
   }, [size, names, links, joins, sites, isProjectorLayout, isWhole]);
   const views = new Map([

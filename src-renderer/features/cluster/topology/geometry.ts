@@ -31,6 +31,11 @@ export function topologyFit(size: Size, min: number): number {
   return Math.max(min, Math.min(1, size.width / leastWidth(16)));
 }
 
+/** Like `topologyFit`, for the height. The buttons of the lowest cards are the first thing that a low view cuts off. */
+export function heightFit(size: Size, minSize: Size, min: number): number {
+  return Math.max(min, wholeFit({ ...size, width: Infinity }, minSize, 1));
+}
+
 /** The scale factor at which a topology view of the minimum size fits in both directions; at most `max`. */
 export function wholeFit(size: Size, minSize: Size, max: number): number {
   // Round down, so that rounding never causes a scroll bar.

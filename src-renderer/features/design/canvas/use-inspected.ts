@@ -1,18 +1,12 @@
-import { useEffect, useEffectEvent, useSyncExternalStore } from 'react';
+import { useEffect, useEffectEvent } from 'react';
 import type { Design } from '#features/design/model/document.ts';
 import { kindAndName } from '#features/design/model/system/system.ts';
 import { useView } from '#renderer/state/view.ts';
+import { useIsDocked } from '#renderer/ui/use-is-docked.ts';
 import { useDesign, type Chosen } from '../document/design-state.ts';
 import { isPlaying, usePlay } from '../play/play-state.ts';
 import { useCanvas } from './canvas-state.ts';
 import { elementOf, type Selection } from './scene.ts';
-
-/** From this width the inspector stands beside the content. In a narrower window it covers the content. */
-const DOCKED = '(min-width: 1280px)';
-
-export function useIsDocked(): boolean {
-  return useSyncExternalStore(onDockedChange, () => matchMedia(DOCKED).matches);
-}
 
 /** What the inspector shows for a selection on the canvas; `null` unless it is one part of the design. */
 export function chosenIn(design: Design, { items: [item, ...others] }: Selection): Chosen | null {
@@ -45,10 +39,11 @@ export function useInspected(keys: readonly string[], chosenNow: () => Chosen | 
     if (hasKnobs) useView.getState().showInspector(true);
   });
   useEffect(() => inspect(), [keys]);
-}
 
-function onDockedChange(notify: () => void): () => void {
-  const query = matchMedia(DOCKED);
-  query.addEventListener('change', notify);
-  return () => query.removeEventListener('change', notify);
+  // When the play ends, the service's form would replace its knobs, and cover the final balance in a narrow window.
+  const isPlayed = usePlay(isPlaying);
+  const closeKnobs = useEffectEvent(() => {
+    if (!isDocked) useDesign.getState().choose(null);
+  });
+  useEffect(() => (isPlayed ? () => closeKnobs() : undefined), [isPlayed]);
 }

@@ -4,6 +4,7 @@ import { useView } from '#renderer/state/view.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { Note } from '#renderer/ui/Note.tsx';
 import { ScreenBar } from '#renderer/ui/ScreenBar.tsx';
+import { useIsDocked } from '#renderer/ui/use-is-docked.ts';
 import { useLive } from './live-store.ts';
 import { LiveEmpty } from './LiveEmpty.tsx';
 import { LiveFigures } from './LiveFigures.tsx';
@@ -17,8 +18,16 @@ import { useLiveSession } from './use-live-session.ts';
 /** Shows new messages of any subject or stream, with rates, requests and queue groups. */
 export function LiveScreen() {
   const live = useLiveSession();
-  const { id, ended } = useLive();
+  const { id, ended, selected } = useLive();
   const isInspectorOpen = useView((view) => view.isInspectorOpen);
+  const isDocked = useIsDocked();
+  const [isAskedFor, setAskedFor] = useState(false);
+  // In a narrow window the inspector covers the payloads and Pause, so it waits until the user wants it.
+  const showsInspector = isInspectorOpen && (isDocked || isAskedFor || selected !== null);
+  const showInspector = () => {
+    setAskedFor(true);
+    useView.getState().showInspector(true);
+  };
   const phase = useTopic('lab.snapshot', null)?.phase;
   const [isFollowing, setFollowing] = useState(true);
   const { status } = live;
@@ -31,6 +40,7 @@ export function LiveScreen() {
           actions={
             status && (
               <>
+                {!showsInspector && <Button onPress={showInspector}>Details</Button>}
                 <Button
                   icon={status.isPaused ? 'play' : 'pause'}
                   onPress={() => live.pause(!status.isPaused)}
@@ -65,7 +75,7 @@ export function LiveScreen() {
           </>
         )}
       </div>
-      {status && isInspectorOpen && <LiveInspector status={status} onWatchReplies={live.watchReplies} />}
+      {status && showsInspector && <LiveInspector status={status} onWatchReplies={live.watchReplies} />}
     </div>
   );
 }
