@@ -10,6 +10,8 @@ interface ScreenBarProps {
   children?: ReactNode;
   /** At the right end: actions, the primary one last. */
   actions?: ReactNode;
+  /** Moves the actions to a second line when they do not fit. For a bar in which nothing can be shortened. */
+  wraps?: boolean;
 }
 
 /** The length in characters up to which a title is never shortened. */
@@ -19,10 +21,10 @@ const SHORT = 12;
 export const BarExtras = createContext<ReactNode>(null);
 
 /** The bar at the top of every screen: title on the left, actions on the right. */
-export function ScreenBar({ title, crumb, children, actions }: ScreenBarProps) {
+export function ScreenBar({ title, crumb, children, actions, wraps = false }: ScreenBarProps) {
   const extras = useContext(BarExtras);
   return (
-    <header className={styles.bar}>
+    <header className={cx(styles.bar, wraps && styles.wraps)}>
       {crumb && <span className={styles.crumb}>{crumb}</span>}
       <h1 className={cx(styles.title, title.length <= SHORT && styles.short)} tabIndex={-1}>
         {title}

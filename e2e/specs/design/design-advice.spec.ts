@@ -164,7 +164,7 @@ test('an architect sees a table of 60 subjects as one system, arranges it, and g
     await page.getByRole('button', { name: 'If a node stops' }).click();
     await expect(page.getByRole('menuitem', { name: /^n\d$/ }), 'PARCELS has the one replica of dev').toHaveCount(1);
     await page.keyboard.press('Escape');
-    await page.getByRole('switch', { name: 'Live' }).press('Space');
+    await page.getByRole('switch', { name: 'Traffic' }).press('Space');
     const client = await connect({ port: lab.firstPort });
     const publishing = setInterval(() => client.publish('debug.7'), 50);
     await expect(box(/^Subject debug\.>, [1-9].*not in the design/))

@@ -31,7 +31,7 @@ export function Differences({ differences, removing, onRemove }: DifferencesProp
       </header>
       {shown.length > 0 && (
         <table className={styles.table}>
-          <TableHead titles={['Type', 'State', 'Field', 'Plan', 'Live']} />
+          <TableHead titles={['Type', 'State', 'Field', 'Plan', 'Cluster']} />
           <tbody>
             {shown.map((row) => (
               <DifferenceRows

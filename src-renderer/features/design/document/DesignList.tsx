@@ -77,7 +77,7 @@ export function DesignList() {
       >
         <BarLinks label="Designer" links={tabLinks(null)} onGo={navigate} />
         {files && (
-          <span className="text-3 fs-12" role="status">
+          <span className="text-3 fs-12 ellipsis" role="status">
             {counted(files.length, 'design')}
           </span>
         )}

@@ -27,11 +27,12 @@ export const DesignerBar = memo(function DesignerBar({ id, view, model }: Design
   return (
     <ScreenBar
       title="Designer"
+      wraps
       actions={
         <>
           {(view === 'map' || (view === 'system' && !isPlayed)) && (
             <Switch isOn={isOn} onChange={(next) => useTraffic.setState({ isOn: next })}>
-              Live
+              Traffic
             </Switch>
           )}
           {!(isPlayed && view === 'system') && <PlanMenu model={model} />}

@@ -45,7 +45,7 @@ import { useObserved } from './use-observed.ts';
 interface SystemViewProps {
   id: string;
   design: Design;
-  /** The live traffic; set only while the Live switch is on. */
+  /** The live traffic; set only while the switch Traffic is on. */
   traffic: DesignTraffic | undefined;
 }
 

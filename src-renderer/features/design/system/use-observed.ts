@@ -4,7 +4,7 @@ import type { Observed } from '#features/design/model/system/observed.ts';
 import { useAnswer, useTopic } from '#renderer/host/index.ts';
 
 /**
- * The data that the cluster adds to the map while Live is on: the current rates, and the subjects and clients that
+ * The data that the cluster adds to the map while Traffic is on: the current rates, and the subjects and clients that
  * Jetlab has observed under Traffic.
  */
 export function useObserved(traffic: DesignTraffic | undefined): Observed | undefined {
