@@ -13,10 +13,5 @@ export interface MemberLab {
   /** Called before a node joins. Throw to refuse it. */
   prepare?(node: NodeName, replacing: NodeName | undefined): Promise<void>;
   /** The streams of the lab's account as they were last seen, to tell what a silent node had in memory. */
-  lastSeen?(): readonly {
-    name: string;
-    replicas: readonly NodeName[];
-    messages: number | null;
-    bytes: number | null;
-  }[];
+  lastSeen?(): readonly { name: string; replicas: readonly NodeName[] }[];
 }

@@ -51,7 +51,10 @@ export async function readPlanInput(lab: MemberLab, change: MemberChange): Promi
   };
 }
 
-/** The groups of a silent node that no other node reports: those on its disk, and those that were last seen on it. */
+/**
+ * The groups of a silent node that no other node reports: those on its disk, and those that were last seen on it. They
+ * have no count of messages, because the last one that Jetlab saw lacks what was acked after it.
+ */
 async function groupsOnlyOn(node: NodeName, lab: MemberLab, survey: Survey): Promise<SurveyedGroup[]> {
   const { cluster } = lab;
   const seen = lab.lastSeen?.().filter(({ replicas }) => replicas.includes(node)) ?? [];
@@ -71,11 +74,8 @@ async function groupsOnlyOn(node: NodeName, lab: MemberLab, survey: Survey): Pro
       (consumer !== null && replicas !== 1 && survey.groups.has(groupName(account, stream, null).id));
     if (isDeleted || survey.groups.has(name.id)) return [];
     const last = account === null && consumer === null ? seen.find((item) => item.name === stream) : undefined;
-    const { messages = null, bytes = null } = last ?? {};
-    const counts = { first_seq: 0, last_seq: 0, num_subjects: 0, num_deleted: 0, consumer_count: 0 };
-    const state = messages === null ? null : { ...counts, messages, bytes: bytes ?? 0 };
     const group = { ...name, replicas: replicas || 1, isDurable: true, tags: [], leader: null, current: [] };
-    return [{ ...group, members: [...(last?.replicas ?? [node])], desired: null, copies: new Map([[node, state]]) }];
+    return [{ ...group, members: [...(last?.replicas ?? [node])], desired: null, copies: new Map([[node, null]]) }];
   });
 }
 

@@ -111,6 +111,7 @@ function formatGap({ longestGapMs, isWaiting }: LoadVerdict): string {
 
 function formatContents({ messages, bytes }: PlannedGroup): string {
   if (messages === null) return 'all its messages';
-  const size = bytes === null ? '' : ` (${formatBytes(bytes)})`;
-  return `${messages.toLocaleString('en-US')} ${messages === 1 ? 'message' : 'messages'}${size}`;
+  const size = bytes === null ? '' : `, ${formatBytes(bytes)}`;
+  // Clients may publish more before the user confirms.
+  return `all its messages (${messages.toLocaleString('en-US')} so far${size})`;
 }

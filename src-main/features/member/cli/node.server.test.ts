@@ -28,7 +28,7 @@ test('a dry run shows the groups and the commands, and a removal that loses data
   expect(preview.out).toMatch(/ORDERS +moves from n\d to n4/);
   expect(preview.out).toContain(`nats request '$JS.API.SERVER.EVACUATE' '{"peer":"${plan.confirm}"}'`);
   expect(refused).toMatchObject({ code: 1, err: expect.stringContaining(`add --confirm ${plan.confirm}`) as string });
-  expect(refused.err).toMatch(/ONE +exists only on n\d, and loses 1 message/);
+  expect(refused.err).toMatch(/ONE +exists only on n\d, and loses all its messages \(1 so far/);
   expect((await lab.run('node', 'evacuate', 'n9')).err).toContain('There is no node n9');
   expect(await nodes()).toEqual(['n1', 'n2', 'n3']);
 });
