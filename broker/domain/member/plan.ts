@@ -9,7 +9,7 @@ import { hasQuorum, quorumOf, tolerates } from '#domain/lab/topology.ts';
 import { memberError } from './errors.ts';
 import { formatChange, losesData } from './format.ts';
 import type { MemberChange, MemberPlan, PlannedGroup, PlannedStep } from './member-change.ts';
-import { planBalance, planDeparture, planFilling, type Taker } from './plan-groups.ts';
+import { planBalance, planDeparture, planFilling, streamIdOf, type Taker } from './plan-groups.ts';
 import { steps } from './plan-steps.ts';
 import type { Survey } from './survey.ts';
 
@@ -103,13 +103,13 @@ class Planner {
   #evacuate(lab: LabMembers, node: NodeName): Draft {
     this.#requireConnected(node);
     const { groups, steps: moves, notes = [] } = this.#moveOff(node, this.#takers(lab));
-    const lacksSpare = groups.some(({ outcome }) => outcome !== 'moves');
+    const wayOuts = groups.filter(({ outcome }) => outcome !== 'moves').map((group) => this.#describeNoTaker(group));
     return {
       groups,
       steps: moves,
       notes: [
         ...notes,
-        ...(lacksSpare ? ['Add a node first, so that every replica has a place.'] : []),
+        ...new Set(wayOuts),
         `${node} stays in the cluster, and the servers can place new streams on it.`,
       ],
     };
@@ -233,6 +233,13 @@ class Planner {
     return [...(this.#connected.includes(node) ? [steps.handOver(node)] : []), steps.remove(node), steps.retire(node)];
   }
 
+  #describeNoTaker(group: PlannedGroup): string {
+    const { label, tags = [] } = this.#input.survey.groups.get(streamIdOf(group)) ?? {};
+    return tags.some((tag) => tag.startsWith('node:'))
+      ? `The placement of ${label} demands ${tags.join(', ')}. Change it, or replace the node.`
+      : 'Add a node first, so that every replica has a place.';
+  }
+
   #describeReturn(node: NodeName, groups: readonly PlannedGroup[]): string[] {
     if (this.#connected.includes(node) || !groups.some(losesData)) return [];
     return [`If ${node} can come back, let it, and replace it then: that keeps the data.`];
@@ -287,6 +294,6 @@ function catchUp(groups: readonly PlannedGroup[]): PlannedStep[] {
 
 function describeEvenSize(size: number): string[] {
   if (size % 2 === 1) return [];
-  const spare = tolerates(size) === 0 ? 'none may be down' : `no more may be down than of ${size - 1}`;
+  const spare = tolerates(size) === 0 ? 'none may be down' : `${size} nodes survive no more failures than ${size - 1}`;
   return [`The meta group then needs ${quorumOf(size)} of ${size} nodes: ${spare}.`];
 }

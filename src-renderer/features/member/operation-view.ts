@@ -78,7 +78,10 @@ export function isEmptied({ id }: ReplicaMove, { plan, result }: MemberOperation
 }
 
 /** The worst that the servers report after a change. `ok` needs their report, and the check of the load if one ran. */
-export function verdictOf({ state, result, load }: MemberOperation): { kind: 'ok' | 'late' | 'down'; text: string } {
+export function verdictOf({ state, plan, result, load }: MemberOperation): {
+  kind: 'ok' | 'late' | 'down';
+  text: string;
+} {
   const lost = result?.groups.filter(({ isLost }) => isLost) ?? [];
   const impaired = result?.groups.filter(isImpaired).length ?? 0;
   if (load?.missing)
@@ -88,6 +91,11 @@ export function verdictOf({ state, result, load }: MemberOperation): { kind: 'ok
   if (state === 'failed') return { kind: 'down', text: 'It was not finished' };
   if (!result?.meta.leader) return { kind: 'late', text: 'No meta leader reports the members' };
   if (impaired > 0) return { kind: 'late', text: counted(impaired, 'group is not whole', 'groups are not whole') };
+  const stayed = plan.groups.filter(({ id, outcome, from }) => {
+    return outcome === 'stays' && result.groups.some((group) => group.id === id && group.members.includes(from ?? ''));
+  });
+  if (stayed.length > 0)
+    return { kind: 'late', text: `${counted(stayed.length, 'group is', 'groups are')} still on ${stayed[0]?.from}` };
   const unchecked = load?.missing === null ? load.acked : load?.unchecked;
   if (unchecked)
     return { kind: 'late', text: `${counted(unchecked, 'acked message was', 'acked messages were')} not checked` };

@@ -47,6 +47,6 @@ export function summarizePlan(plan: MemberPlan): { kind: 'down' | 'late' | 'plai
 }
 
 function nothingMoves({ change, newNode }: MemberPlan): string {
-  if (change.kind === 'add') return `${newNode} joins the cluster. No replica moves to it.`;
+  if (change.kind === 'add') return `${newNode} joins the cluster.`;
   return change.kind === 'balance' ? 'No leader needs to move.' : 'No replica moves.';
 }

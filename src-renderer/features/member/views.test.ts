@@ -45,10 +45,14 @@ test('a change is green only if the servers report whole groups and the load was
   const meta = { leader: 'n1', members: ['n1', 'n4'] };
   const load = { stream: 'A', acked: 10, missing: 0, longestGapMs: 0 };
   const kindOf = (more: Partial<MemberOperation>) =>
-    verdictOf({ state: 'done', result: { meta, groups: [whole] }, load, ...more } as MemberOperation).kind;
+    verdictOf({ state: 'done', plan: planOf(), result: { meta, groups: [whole] }, load, ...more } as MemberOperation)
+      .kind;
 
   expect(kindOf({})).toBe('ok');
   expect(kindOf({ result: null })).toBe('late');
+  const stays = planOf('stays');
+  const groups = stays.groups.map((group) => ({ ...group, id: whole.id, from: 'n1' }));
+  expect(kindOf({ plan: { ...stays, groups } })).toBe('late');
   expect(kindOf({ load: { ...load, missing: null } })).toBe('late');
   expect(kindOf({ result: { meta, groups: [{ ...whole, members: ['n1'] }] } })).toBe('late');
   expect(kindOf({ result: { meta, groups: [{ ...whole, isLost: true }] } })).toBe('down');

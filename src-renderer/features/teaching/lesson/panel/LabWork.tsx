@@ -82,7 +82,7 @@ function wordsOf(run: LessonRun): { title: string; text: string } {
     case 'put-back':
       return {
         title: 'The lesson is done',
-        text: 'The lab is as it was before the lesson. Your predictions and results are kept.',
+        text: 'Jetlab has cleaned up after the lesson. Your predictions and results are kept.',
       };
     case 'step':
       return { title: run.step.title, text: '' };
