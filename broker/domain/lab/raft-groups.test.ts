@@ -53,6 +53,19 @@ describe('recorded server answers', () => {
     expect(groupOf(groups, 'stream/SOLO').members).toEqual([{ node: 'n2', role: 'leader', behind: 0, percent: 100 }]);
   });
 
+  test('a consumer has the replicas of its stream, also if it was first seen with one member', () => {
+    const views = look('healthy');
+    const streams = views.flatMap(({ jsz }) => jsz?.account_details[0]?.stream_detail ?? []);
+    for (const consumer of streams.flatMap((stream) => stream.consumer_detail))
+      consumer.config = { durable_name: consumer.name, num_replicas: 0 };
+    const memory = after('healthy');
+    const seenAlone = memory.groups.map((group) => ({ ...group, replicas: 1 }));
+
+    const { groups } = deriveRaftGroups(views, { ...memory, groups: seenAlone });
+
+    expect(groupOf(groups, 'consumer/ORDERS/billing').replicas).toBe(3);
+  });
+
   test('servers before 2.10.17, without /raftz, tell leaders and members but no terms', () => {
     const views = look('healthy').map((view) => ({ ...view, raftz: null }));
 

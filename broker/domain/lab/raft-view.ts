@@ -63,7 +63,11 @@ interface StreamView {
   config: { retention: string; num_replicas: number } | null;
   state: { messages: number; first_seq: number; last_seq: number };
   stream_raft_group: string | null;
-  consumer_detail: { name: string; cluster: PlacementView | null }[];
+  consumer_detail: {
+    name: string;
+    cluster: PlacementView | null;
+    config?: { durable_name?: string | null; num_replicas?: number } | null;
+  }[];
   consumer_raft_groups: { name: string; raft_group: string }[];
 }
 
@@ -163,7 +167,12 @@ export function opinionsOf(view: NodeView): Opinion[] {
         ...consumer.cluster,
         raft_group: consumer.cluster.raft_group ?? groups.get(consumer.name) ?? null,
       };
-      opinions.push(opinion(view, consumerName(stream.name, consumer.name), cluster, raft));
+      // A durable consumer without a number of its own has as many replicas as its stream.
+      const inherited = consumer.config?.durable_name ? stream.config?.num_replicas : null;
+      opinions.push({
+        ...opinion(view, consumerName(stream.name, consumer.name), cluster, raft),
+        wanted: consumer.config?.num_replicas || inherited || null,
+      });
     }
   }
   return opinions;
