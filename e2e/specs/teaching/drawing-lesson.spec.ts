@@ -39,6 +39,9 @@ test('a learner draws, plays and breaks a system by hand, as the lesson says', a
   await nextStep('Stop the reader');
   await canvas.box('Service shipping').click();
   await button('Stop shipping').click();
+  // A trial click fails if the inspector covers what the step tells the learner to watch.
+  await canvas.balance.getByRole('columnheader', { name: 'lost', exact: true }).click({ trial: true });
+  await canvas.box('Service shipping').click({ trial: true });
   await nextStep('Read through a consumer');
   await canvas.balance.getByRole('button', { name: 'Read it through a consumer' }).click();
   await canvas.box('Service shipping').click();

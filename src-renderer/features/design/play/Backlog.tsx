@@ -1,6 +1,6 @@
 import type { BalanceRow } from '#features/design/model/play/balance.ts';
 import { Chip } from '#renderer/ui/Chip.tsx';
-import { count } from '#renderer/ui/figures.ts';
+import { count, counted } from '#renderer/ui/figures.ts';
 import { Section } from '#renderer/ui/Inspector.tsx';
 import { sparklinePaths } from '#renderer/ui/sparkline-paths.ts';
 import { HISTORY_MS, usePlay } from './play-state.ts';
@@ -52,7 +52,7 @@ function BacklogChart({ row, now, stoppedAt }: { row: BalanceRow; now: number; s
         </span>
         <Chip kind={isBacklog(row.waiting) ? 'late' : 'outline'}>{count(row.waiting)} waiting</Chip>
       </figcaption>
-      <svg viewBox={`0 0 ${WIDTH} ${HEIGHT}`} role="img" aria-label={`At most ${count(max)} messages waited`}>
+      <svg viewBox={`0 0 ${WIDTH} ${HEIGHT}`} role="img" aria-label={`At most ${counted(max, 'message')} waited`}>
         <path d={area} className={styles.area} />
         <path d={line} className={styles.curve} />
         {stoppedAt !== null && xOf(stoppedAt) >= 0 && (
