@@ -117,7 +117,7 @@ export class Cluster {
 
   /**
    * Gives the cluster other members. A new node gets its links and is left stopped. A node that is no longer a member
-   * is stopped, and its stored data is deleted. This tells the servers nothing: `broker/member` does.
+   * is stopped, and its stored data is deleted. It sends the servers no request: `broker/member` does that.
    *
    * @throws JetlabError `port-in-use`
    */
@@ -131,7 +131,7 @@ export class Cluster {
     for (const [node] of leaving) this.#supervisors.delete(node);
     for (const node of nodes) if (!this.#supervisors.has(node)) this.#supervisors.set(node, this.#supervise(node));
     this.#layoutListeners.emit(next);
-    // The mark of Play's account is in every store, also in that of a new node.
+    // Writes the marker file of Play's account into every store, so that a new node has it too.
     if (this.#config.play) await this.#config.change({ play: this.#config.play });
     for (const store of leaving.map(([node]) => this.#storeOf(node)))
       await Promise.all([store.dropCopy(), store.wipe()]);

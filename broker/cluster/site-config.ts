@@ -49,7 +49,7 @@ function configOfMember(
   const dials = dialsOfSlot(base, lab.founded, slot);
   // Padded for the reason that `padded` gives: after a reset, the members start with empty stores.
   const padding = [...NOWHERE, nodes[node]?.route ?? 0].slice(0, Math.max(0, lab.members.length - dials.length));
-  // A replacement announces the port that it will take over, so that no client learns its temporary one.
+  // A replacement node advertises the client port that it will take over, so that no client learns its temporary port.
   const announced = nodes[predecessorOf(lab, node)?.name ?? node]?.client ?? 0;
   return {
     cluster: { name: cluster, dials: [...dials, ...padding] },

@@ -42,9 +42,9 @@ export interface ClusterConfig {
 interface MemberConfig {
   /** The value of `{node}` in the user's lines. It has one digit, also for n12. */
   number: number;
-  /** The nodes whose tags it has too. */
+  /** The nodes that this node replaces. It gets their tags in addition to its own. */
   replaces: readonly NodeName[];
-  /** The client port that it announces. */
+  /** The client port that this node advertises to clients. */
   announced: number;
 }
 

@@ -65,7 +65,7 @@ export async function watchOf(program: string, { programs, directPort, call }: P
   const from = Date.now();
   const figures = async () => {
     const found = (await programs.list()).find(({ name }) => name === program);
-    // Its figures would be 0 and its verdict clean, whatever it did.
+    // For a client whose traffic cannot be read, the figures would be 0 and the verdict clean, whatever it did.
     if (found?.notWatched)
       throw new ClusterError('program-not-watched', `${program} cannot be watched. ${found.notWatched}`);
     if (found) return found;

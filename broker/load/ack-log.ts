@@ -1,6 +1,6 @@
 /**
- * The most ranges that are kept. A load that has its stream to itself needs a new range only after a retry; beside other
- * publishers it can need one for each message.
+ * The most ranges that are kept. If the load is the stream's only publisher, it needs a new range only after a retry.
+ * With other publishers it can need one for each message.
  */
 const MAX_RANGES = 100_000;
 

@@ -9,7 +9,7 @@ import type { ChangeRun } from './change-run.ts';
 /** How long a move may make no progress. */
 const STALL_MS = 60_000;
 /**
- * How long to wait for a group of which the plan promises nothing, such as one without a majority. The servers need
+ * How long to wait for a group whose outcome the plan cannot predict, such as one without a majority. The servers need
  * about 8 s to create a lost stream again.
  */
 const UNSURE_MS = 20_000;
@@ -67,7 +67,10 @@ function requireNodes(run: ChangeRun, moves: readonly ReplicaMove[]): void {
   }
 }
 
-/** Changes whenever a move gets further. The messages of a replica that keeps up with a load do not count. */
+/**
+ * Returns a fingerprint that changes whenever a move makes progress. It ignores the message count of a replica that has
+ * caught up, which keeps growing under load.
+ */
 function markOf(moves: readonly ReplicaMove[]): string {
   const copiedOf = ({ copied }: ReplicaMove) => (copied && copied.messages < copied.of * 0.99 ? copied.messages : '');
   return moves.map((move) => [move.id, move.state, move.status?.description, copiedOf(move)].join(' ')).join('\n');

@@ -87,8 +87,8 @@ export class ChangeRun {
   }
 
   /**
-   * Waits for a meta leader that can place replicas on every connected node, and returns it. One that takes a node for
-   * offline would leave a group short of a replica, although there is a spare.
+   * Waits for a meta leader that can place replicas on every connected node, and returns it. A leader that still
+   * considers a node offline would leave a group with too few replicas, although that node could take one.
    *
    * @throws JetlabError `member-change-failed`
    */

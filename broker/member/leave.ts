@@ -10,7 +10,7 @@ import { isUnanswered, type ChangeRun } from './change-run.ts';
 /** How long to wait for the effect of a request before it is sent again. */
 const EFFECT_MS = 3_000;
 const TRIES = 5;
-/** The server is no member; another change of the members is in progress. */
+/** Error codes: the server is not a member (10044), and another change of the members is in progress (10202). */
 const PASSING = new Set([10044, 10202]);
 
 /** Kills a node that is paused or cut off, and cancels the restart of one that has crashed. */
@@ -34,8 +34,8 @@ export async function handOver(run: ChangeRun, node: NodeName): Promise<string |
 }
 
 /**
- * Takes a node out of the meta group. The answer proves nothing: there can be none although the node was removed. So
- * this reads the members of the meta group.
+ * Removes a node from the meta group, and reads the group's members to confirm it. The response is not reliable: it can
+ * be missing although the node was removed.
  */
 export async function takeOut(run: ChangeRun, node: NodeName): Promise<string> {
   const { lab } = run;

@@ -140,7 +140,7 @@ export class MemberChanges {
     }
   }
 
-  /** An evacuated server is not closed, so streams that are created meanwhile can be placed on it. */
+  /** The servers can still place new streams on an evacuated node, so this moves those that were created meanwhile. */
   async #moveLatecomers(run: ChangeRun): Promise<string | null> {
     let evidence: string | null = null;
     for (let round = 0; round < MAX_ROUNDS; round += 1) {
@@ -171,7 +171,7 @@ export class MemberChanges {
   }
 }
 
-/** Hands the leadership of one group over, and says who leads afterwards. */
+/** Transfers the leadership of one group, and reports who leads afterwards. */
 async function lead(run: ChangeRun, { id, request }: MemberStep): Promise<string | null> {
   const to = run.plan.groups.find((group) => group.id === id)?.candidates[0];
   const from = (await run.watch(() => true, 0)).groups.get(id)?.leader ?? null;

@@ -12,6 +12,6 @@ export interface MemberLab {
   keep(members: LabMembers): void;
   /** Called before a node joins. Throw to refuse it. */
   prepare?(node: NodeName, replacing: NodeName | undefined): Promise<void>;
-  /** The streams of the lab's account as they were last seen, to tell what a silent node had in memory. */
+  /** The streams of the lab's account as they were last seen, to find out what an unresponsive node had in memory. */
   lastSeen?(): readonly { name: string; replicas: readonly NodeName[] }[];
 }

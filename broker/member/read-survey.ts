@@ -11,10 +11,10 @@ import { jetStreamOn } from '../jetstream/ask-once.ts';
 import { MonitorError, NodeMonitor } from '../monitor/index.ts';
 import type { MemberLab } from './member-lab.ts';
 
-/** Long, because a node that is only slow must not be taken for gone. */
+/** The timeout is long, so that a slow node is not mistaken for a dead one. */
 const ANSWER_MS = 10_000;
 
-/** Asks every running node where the groups of all accounts are. `starting` is that of `SurveyOptions`. */
+/** Asks every running node where the groups of all accounts are. For `starting`, see `SurveyOptions`. */
 export async function readSurvey(lab: MemberLab, starting = 0): Promise<Survey> {
   const { layout, accountId } = lab.cluster;
   const reports = await askRunning(lab, async (monitor): Promise<NodeReport> => {
@@ -52,8 +52,8 @@ export async function readPlanInput(lab: MemberLab, change: MemberChange): Promi
 }
 
 /**
- * The groups of a silent node that no other node reports: those on its disk, and those that were last seen on it. They
- * have no count of messages, because the last one that Jetlab saw lacks what was acked after it.
+ * The groups of an unresponsive node that no other node reports: those on its disk, and those that were last seen on
+ * it. They have no message count, because Jetlab's last count misses the messages that were acked after it.
  */
 async function groupsOnlyOn(node: NodeName, lab: MemberLab, survey: Survey): Promise<SurveyedGroup[]> {
   const { cluster } = lab;
@@ -68,7 +68,7 @@ async function groupsOnlyOn(node: NodeName, lab: MemberLab, survey: Survey): Pro
   const existing = await streamNames(lab, survey);
   return stored.flatMap(({ account, stream, consumer, replicas }): SurveyedGroup[] => {
     const name = groupName(account, stream, consumer);
-    // The node has missed what was deleted since it went down.
+    // The node's disk still has the streams that were deleted after it went down.
     const isDeleted =
       (account === null && existing?.includes(stream) === false) ||
       (consumer !== null && replicas !== 1 && survey.groups.has(groupName(account, stream, null).id));
@@ -79,7 +79,7 @@ async function groupsOnlyOn(node: NodeName, lab: MemberLab, survey: Survey): Pro
   });
 }
 
-/** The streams of the lab's account that the meta leader knows; `null` if it does not tell all of them. */
+/** The streams of the lab's account that the meta leader knows; `null` if it does not list all of them. */
 async function streamNames({ cluster }: MemberLab, { meta }: Survey): Promise<string[] | null> {
   if (meta.leader === null) return null;
   const api = jetStreamOn(portsIn(cluster.layout.block, meta.leader).directClient, cluster.logins.account);

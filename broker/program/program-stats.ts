@@ -34,7 +34,7 @@ export class Pages {
     return this.#marksLeft >= 1 && this.#marksLeft-- > 0;
   }
 
-  /** Adds the allowance for the time that has passed. */
+  /** Raises the number of payloads that may be searched, in proportion to the time that has passed. */
   allowMarks(ms: number): void {
     this.#marksLeft = Math.min(MARKED.burst, this.#marksLeft + (MARKED.perSecond * ms) / 1_000);
   }

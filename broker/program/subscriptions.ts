@@ -16,7 +16,7 @@ export class Subscriptions {
    * client's request.
    */
   readonly #sids = new Map<string, string>();
-  /** The reply subjects of the program's open questions about consumers. */
+  /** The reply subjects of the program's pending API requests about consumers. */
   readonly #asked = new Map<string, true>();
   /** The push consumers that the program has asked about, by the subject that they deliver to. */
   readonly #pushes = new Map<string, { stream: string; name: string }>();
@@ -34,7 +34,10 @@ export class Subscriptions {
     else if (!/^(?:_INBOX|\$)/.test(subject)) this.#stats.subscribes(subject);
   }
 
-  /** Notes the subscription on which an answer came, which may be older than the watch. */
+  /**
+   * Records the subscription on which a response arrived. The program may have subscribed before Jetlab began to
+   * observe it.
+   */
   answeredOn(reply: string, sid: string): void {
     if (this.#sids.size === 0 || this.#stats.trips.length > 0) remember(this.#sids, inboxOf(reply), sid);
   }

@@ -170,8 +170,8 @@ const MemberAim = z.union([NodeAim, z.strictObject({ fault: Name })]);
 export type MemberAim = z.infer<typeof MemberAim>;
 
 /**
- * A change of the lab's members, as `jetlab node` makes it. The step ends when the change has. It is refused if it
- * would lose or thin out another stream than that of the experiment.
+ * A step that changes the lab's members, like `jetlab node`, and waits for the end of the change. It is refused if a
+ * stream other than the experiment's would lose data or replicas.
  */
 const MemberStep = z.discriminatedUnion('do', [
   z.strictObject({ do: z.enum(['node.add', 'leaders.balance']) }),

@@ -3,7 +3,7 @@ export const STOPS_REPLICAS = 'The experiment can stop every replica of a stream
 
 /**
  * Whether an experiment can stop all replicas of a stream (`all`), or one node at a time; `null` if it stops none. It
- * goes by the kinds of faults in the text, because the nodes that they hit are known only during the run.
+ * looks only at the kinds of faults in the text, because the nodes that they hit are known only during the run.
  */
 export function nodesStoppedBy(text: string): 'all' | 'in-turn' | null {
   const kinds = text.match(

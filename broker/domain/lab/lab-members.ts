@@ -6,7 +6,10 @@ export const MAX_NODES = 6;
 
 export const LabMember = z.strictObject({
   name: NodeName,
-  /** Decides the server's own ports and its routes. A later node takes the slot of a removed one. */
+  /**
+   * The node's position in the port block, which determines the server's own ports and its routes. A later node reuses
+   * the slot of a removed one.
+   */
   slot: z
     .number()
     .int()
@@ -106,7 +109,7 @@ export function withoutMember(lab: LabMembers, node: NodeName, running: readonly
   return { ...lab, members: others.map((m) => (m === heir ? { ...m, clientSlots: slotsOf(m) } : m)) };
 }
 
-/** Marks the node whose removal has begun, or with `null` takes the mark away. */
+/** Marks the node whose removal has begun. `null` clears the mark. */
 export function withLeaving({ leaving: _, ...lab }: LabMembers, node: NodeName | null): LabMembers {
   return node === null ? lab : { ...lab, leaving: node };
 }

@@ -1,9 +1,9 @@
 import { z } from 'zod';
 import type { NodePorts } from './node.ts';
 
-/** In a list of origins, this word stands for every page that is served from this computer, on any port. */
+/** In a list of origins, this word matches every page that is served from this computer, on any port. */
 export const LOCALHOST = 'localhost';
-/** The address that stands for every IPv4 address of this computer. */
+/** The wildcard address, which binds to every IPv4 address of this computer. */
 export const ALL_ADDRESSES = '0.0.0.0';
 /** The user of the account LAB that exists while the lab is open to the network. */
 export const NETWORK_USER = 'lab-network';

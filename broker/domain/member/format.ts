@@ -64,7 +64,10 @@ export function losesData({ outcome }: PlannedGroup): boolean {
   return outcome === 'lost' || outcome === 'at-risk';
 }
 
-/** Says how a change would lose or thin out a stream or consumer that is not of these streams; `null` if it would not. */
+/**
+ * Describes how a change would cost data or replicas of a stream or consumer outside `ownStreams`; `null` if it would
+ * not.
+ */
 export function describeHarm({ groups }: MemberPlan, ownStreams: readonly string[]): string | null {
   const isOwn = ({ account, stream }: PlannedGroup): boolean => account === null && ownStreams.includes(stream);
   const harmed = groups.find((group) => !isOwn(group) && (losesData(group) || group.outcome === 'too-few'));

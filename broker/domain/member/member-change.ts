@@ -112,7 +112,7 @@ export type MemberStep = z.infer<typeof MemberStep>;
 export const ServerStatus = z.object({ type: z.string(), description: z.string() });
 export type ServerStatus = z.infer<typeof ServerStatus>;
 
-/** A replica on its way. */
+/** A replica that is being moved to another node. */
 export const ReplicaMove = GroupName.extend({
   /** `null` if the group gains a member and loses none. */
   from: NodeName.nullable(),
@@ -148,10 +148,10 @@ export const MemberResult = z.object({
 });
 export type MemberResult = z.infer<typeof MemberResult>;
 
-/** What became of the messages of the load that ran during a change. */
+/** What happened to the messages that the load generator published during a change. */
 export const LoadVerdict = z.object({
   stream: z.string(),
-  /** How many acked messages the verdict is about: all of the load, but for `unchecked`. */
+  /** How many acked messages the verdict covers: all that the load published, except `unchecked`. */
   acked: z.number().int(),
   /** How many of them the stream does not have at their sequence; `null` if Jetlab could not check. */
   missing: z.number().int().nullable(),

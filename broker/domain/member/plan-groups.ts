@@ -3,7 +3,7 @@ import { quorumOf } from '#domain/lab/topology.ts';
 import type { GroupOutcome, PlannedGroup } from './member-change.ts';
 import { groupName, type Survey, type SurveyedGroup } from './survey.ts';
 
-/** A node that can take replicas, with the names whose tags it has. */
+/** A node that can take replicas. `names` are the node names for which it has placement tags. */
 export interface Taker {
   node: NodeName;
   names: readonly NodeName[];
@@ -13,8 +13,9 @@ export interface Taker {
 export interface Departure {
   node: NodeName;
   /**
-   * `evacuate`: each replica is copied first, and dropped even without a taker unless it is the only one. `move`: each
-   * is copied first, and stays without a taker. `remove`: nothing is copied from the node.
+   * How the replicas leave the node. `evacuate`: each is copied first; if no node can take it, it is dropped anyway,
+   * unless it is the only one. `move`: each is copied first, and stays if no node can take it. `remove`: nothing is
+   * copied from the node.
    */
   how: 'evacuate' | 'move' | 'remove';
   takers: readonly Taker[];
@@ -43,8 +44,8 @@ export function planFilling(survey: Survey, taker: Taker): PlannedGroup[] {
 }
 
 /**
- * The fewest changes of leader that leave no node with two leaders more than a follower that could take one. Streams
- * and consumers are counted apart, and only those of the lab's own account are moved.
+ * Plans the fewest leader changes after which no node leads two groups more than a follower that could take one over.
+ * Streams and consumers are balanced separately, and only in the lab's own account.
  */
 export function planBalance(survey: Survey): PlannedGroup[] {
   return (['stream', 'consumer'] as const).flatMap((kind) => {
@@ -93,7 +94,7 @@ function outcomeOf(group: SurveyedGroup, survey: Survey, { node, how }: Departur
 function candidatesFor(group: SurveyedGroup, survey: Survey, departure: Departure): NodeName[] {
   const { node, takers } = departure;
   const chosen = group.desired?.members ?? [];
-  // In a move that is under way, the servers have chosen.
+  // If a move is already in progress, the servers have chosen its target node.
   const arriving = chosen.includes(node) ? [] : chosen.filter((member) => !group.current.includes(member));
   const isFree = (name: NodeName): boolean => name !== node && !group.members.includes(name);
   if (group.kind === 'stream') {

@@ -2,7 +2,7 @@ import type { NodeName } from '#domain/lab/node.ts';
 import type { PlannedGroup, PlannedStep } from './member-change.ts';
 import { evacuateServer, moveReplica, removeServer, stepDownMeta, stepDownTo } from './requests.ts';
 
-/** The steps of which the changes consist. */
+/** Builders for the steps of a change's plan. */
 export const steps = {
   start: (node: NodeName): PlannedStep => ({
     ...plain('start', `Start ${node} with routes to the others, and wait until the meta leader lists it`),

@@ -20,7 +20,7 @@ const PREFERRED_LEADER_SINCE = '2.11.0';
 export interface PlanInput {
   shape: LabShape;
   states: Readonly<Record<NodeName, NodeState>>;
-  /** Includes the groups that only a silent node has, as far as Jetlab knows them. */
+  /** Includes the groups that exist only on an unresponsive node, as far as Jetlab knows them. */
   survey: Survey;
   /** The oldest nats-server that runs. */
   version: string;
@@ -147,7 +147,7 @@ class Planner {
       const wayOut = `Finish that with \`jetlab node replace ${old}\`, or give it up with \`jetlab node remove ${node}\`.`;
       throw this.#impossible(`${node} was started to replace ${old}, which is still a member`, wayOut);
     }
-    // A replacement that was not finished goes on with the node that it had started.
+    // An unfinished replacement continues with the new node that it has already started.
     const started = successorOf(lab, node)?.name;
     const newNode = started ?? this.#requireNewName(lab);
     const replaces = lab.members.find(({ name }) => name === node)?.replaces ?? [];

@@ -2,7 +2,7 @@ import type { NodeName } from '#domain/lab/node.ts';
 import type { MemberResult, PlannedGroup, ReplicaMove } from './member-change.ts';
 import { groupName, type Survey, type SurveyedGroup } from './survey.ts';
 
-/** The replicas that a plan sends on their way. */
+/** The replica moves that a plan causes. */
 export function movesOf(groups: readonly PlannedGroup[]): ReplicaMove[] {
   return groups
     .filter(({ outcome }) => outcome !== 'stays' && outcome !== 'leads')
@@ -30,7 +30,8 @@ export function advance(
   if (move.state === 'done') return move;
   const group = now.groups.get(move.id);
   if (group === undefined) {
-    // The group was deleted, unless it is one that the servers create again, or a node that may have it is silent.
+    // The group was deleted, unless it is one that the servers create again, or a node that may have it does not
+    // respond.
     const holders = planned.members.filter((node) => node !== planned.from);
     const isDeleted =
       (planned.outcome !== 'lost' || planned.candidates.length === 0) &&

@@ -49,7 +49,10 @@ export interface SurveyOptions {
   starting: number;
   /** The id of the lab's account for applications. */
   account: string;
-  /** The node with a peer id. A server knows only the ids of the peers that it has not met since its start. */
+  /**
+   * Returns the node that has this peer id. Servers report only the id, not the name, of a peer that they have not met
+   * since their start.
+   */
   nameOf(peer: string): NodeName | undefined;
 }
 

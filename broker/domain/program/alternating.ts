@@ -2,14 +2,19 @@ import { isKeyWrite, shapeOf } from './ledger.ts';
 import type { Message } from './messages.ts';
 import type { Outlet } from './verdict.ts';
 
-/** How often a program must turn to a subject. One that it uses only at its start does not come again for a fault. */
+/**
+ * How often a program must switch to a subject for it to count. A subject that is used only at startup cannot be hit by
+ * a later fault.
+ */
 const MIN_TURNS = 3;
-/** The least share of a program's messages. A fault would wait too long for a rarer subject. */
+/**
+ * The smallest share of a program's messages that a subject must have. A fault would wait too long for a rarer subject.
+ */
 const MIN_SHARE = 1 / 8;
 
 /**
- * Finds the kinds of subject that a program keeps publishing on in turn, such as the mail and the text message for each
- * order. Each has its own code, and a fault that hits the next publish always hits the first of them.
+ * Finds the kinds of subject that a program publishes on alternately, such as an email and a text message for each
+ * order. Different code handles each, but a fault on "the next publish" would always hit the first of them.
  */
 export function alternatingOf(messages: readonly Message[]): Outlet[] {
   const acked = messages.filter(({ first }) => first.reply !== null && first.batch === null && !isKeyWrite(first));

@@ -10,12 +10,15 @@ import type { Work } from './verdict.ts';
  *
  *     input (a message of a consumer) ──► its deliveries ──► the publishes for each ──► their copies in the streams
  *
- * The entries that no fault touched show what the worker usually does. The others are held against that.
+ * The entries that no fault touched show what the worker usually does. The other entries are compared with them.
  */
 
 /** The shortest time that Jetlab waits for the result of an input that is already acked. */
 const MIN_RESULT_WAIT_MS = 2_000;
-/** The share of untouched inputs that must have equally many results, if only their order ties them. */
+/**
+ * If results are matched to inputs only by their order, this share of the inputs that no fault hit must have the same
+ * number of results.
+ */
 const REGULAR = 0.9;
 
 export interface Entry {
@@ -37,7 +40,7 @@ export interface Output {
   /** The fewest and the most results that an untouched input has there. */
   min: number;
   max: number;
-  /** Whether each input gets a result there. */
+  /** Whether every input is expected to have a result in this stream. */
   isDue: boolean;
 }
 
@@ -122,8 +125,8 @@ function isFinished(last: Taken, consumer: ConsumerReading | undefined): boolean
 }
 
 /**
- * Learns how many results an input gets in a stream. `null` if the publishes are no results: only their order ties
- * them, and they do not keep step with the inputs.
+ * Learns how many results an input gets in a stream. `null` if the publishes are not results: they match inputs only by
+ * their order, and their number per input varies.
  *
  * @param dueBefore an input that was acked after this time may still get its result
  */
@@ -141,7 +144,7 @@ function outputOf(stream: string, ties: readonly Tie[], entries: readonly Entry[
   return isRegular ? { stream, min: usual, max: usual, isDue: min > 0 } : null;
 }
 
-/** Sums up a book for the judged period. */
+/** Summarizes one program's inputs and results for one consumer in the judged period. */
 export function workOf({ program, stream, consumer, needsAcks, entries, outputs }: Book, evidence: Evidence): Work {
   const judged = entries.filter(({ arrived }) => arrived.some(({ at }) => isInPeriod(at, evidence)));
   const times = judged

@@ -63,11 +63,11 @@ export const Question = z.object({
     .max(10_000)
     .optional(),
   /**
-   * Whether callers make the work, and `failedCalls` has all their failures. A killed publisher must then send every
-   * other message after its restart.
+   * Whether the programs get their work from calls, all of whose failures are in `failedCalls`. A killed publisher must
+   * then send the message of each successful call after its restart.
    */
   hasCallers: z.boolean().optional(),
-  /** From when on the traffic shows how the programs usually behave. By default 5 s before the period. */
+  /** The start of the traffic from which the programs' usual behaviour is learned. By default 5 s before the period. */
   since: z.number().optional(),
 });
 export type Question = z.infer<typeof Question>;

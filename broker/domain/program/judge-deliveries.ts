@@ -41,8 +41,8 @@ export function judgeDeliveries(all: Deliveries[], evidence: Evidence, tally: Ta
 }
 
 /**
- * Returns stand-ins for the consumers without acks that no longer exist. A client replaces an ordered consumer when it
- * misses a message, and the new consumer must deliver that message.
+ * Returns placeholders for the consumers without acks that no longer exist. A client replaces an ordered consumer when
+ * it misses a message, and the new consumer must deliver that message.
  */
 function replacedConsumers(all: Deliveries[], { consumers, unread }: Evidence): ConsumerReading[] {
   if (unread.length > 0) return [];

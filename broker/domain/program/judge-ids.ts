@@ -15,7 +15,10 @@ export function judgeIds(messages: readonly Message[], { results }: Books, evide
     const tie = results.get(attempt)?.tie;
     return tie?.by === 'content' ? tie.input[0].gist : null;
   };
-  /** Whether another delivery of the input decides about this result: one that stored it, or a later one. */
+  /**
+   * Whether another delivery of the same input supersedes this attempt: it stored the same result, or tried again
+   * later.
+   */
   const isSuperseded = (attempt: Sent) => {
     const { entry, tie } = results.get(attempt) ?? {};
     return (entry?.ties ?? []).some(
@@ -48,7 +51,7 @@ export function judgeIds(messages: readonly Message[], { results }: Books, evide
       const dropped = tries.find(({ answer }) => answer === 'duplicate');
       if (tries.some(({ answer }) => answer === 'stored') || isSuperseded(attempt)) continue;
       if (dropped === undefined) {
-        // The message with this id counts as acked, so nothing else notices that this result never arrived.
+        // This id was acked for another message, so no other check notices that this result was never stored.
         const entry = input === null ? undefined : results.get(attempt)?.entry;
         const isMissing = entry?.isFinished === true && entry.ties.every((tie) => !isSettled(tie.attempt));
         if (isMissing && evidence.now - (tries.at(-1)?.at ?? 0) < evidence.patienceMs) tally.open++;

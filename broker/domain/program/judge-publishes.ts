@@ -15,7 +15,7 @@ const HASTY = { retries: 10, withinMs: 15 };
 /**
  * Finds published messages that were lost, stored twice or stored out of order.
  *
- * @param evidence.counted the messages whose copies the books of a worker have accounted for
+ * @param evidence.counted the messages whose stored copies `judgeWork` has already judged
  */
 export function judgePublishes(
   all: readonly Message[],
@@ -39,8 +39,8 @@ export function judgePublishes(
 }
 
 /**
- * Holds every acked message against its stream, also those from before the judged period. A message that is gone counts
- * in the period in which its stream began to use old sequences again.
+ * Checks that every acked message is still in its stream, including those from before the judged period. A missing
+ * message counts in the period in which its stream began to reuse old sequences.
  */
 function judgeGone(all: readonly Message[], stored: Map<string, Stored>, e: Evidence, tally: Tally): Set<Message> {
   const gone = new Set<Message>();
@@ -59,7 +59,10 @@ function judgeGone(all: readonly Message[], stored: Map<string, Stored>, e: Evid
   return gone;
 }
 
-/** The publishes that a stream stored under a sequence that it had acked before they were sent. */
+/**
+ * Finds where a stream's sequence went back: the publishes that were stored at or below a sequence that was already
+ * acked.
+ */
 function resetsOf(stream: string, sent: readonly Sent[]): Sent[] {
   const resets: Sent[] = [];
   let highest: Sent | undefined;
@@ -144,15 +147,15 @@ function judgeUnsettled(
   const result = e.books.results.get(last);
   const work = result?.tie.by === 'guess' ? undefined : result;
   if (work ? isReplaced(work.tie, work.entry, work.book) && !isStored : isOverwritten(last, e)) return;
-  // The input comes again, and the books judge what the program does then.
+  // The input will be redelivered, and `judgeWork` judges what the program does then.
   if (work && !work.entry.isFinished) return;
   const killedAt = killAfter(last.at, e);
   const wasKilled = killedAt !== null && killedAt - last.at < e.patienceMs;
-  // A publisher that is killed cannot send its message again, which is no mistake. For a worker it is one if its input
-  // is finished, and for a service if its caller has had a success.
+  // A killed publisher cannot retry, which is normally no mistake. It is a mistake for a worker that has finished the
+  // input, and for a service that has reported success to its caller.
   const isOwed = wasKilled && result === undefined && e.called.has(last.program);
   if (wasKilled && !isOwed && (isStored || result === undefined)) return;
-  // A kill fails whichever call is running, and a retry can fall into that one by chance.
+  // A kill fails the call that is running. A retry may happen during that call by chance, so the first attempt decides.
   const calledAt = isOwed ? message.first.at : last.at;
   if (e.failedCalls?.some((call) => isInPeriod(calledAt, call)) && result === undefined) return;
   if (isOwed && mayBeSentAgain(message, killedAt, e))
@@ -211,7 +214,10 @@ function isDoneAgain(delivery: Taken, { at }: Sent, taken: readonly Taken[]): bo
   );
 }
 
-/** Whether a publish after the kill, on the same kind of subject, has a word that until then only this message had. */
+/**
+ * Whether the message may have been sent again after the kill: a later publish on the same kind of subject contains an
+ * id that only this message had before.
+ */
 function mayBeSentAgain({ first, attempts }: Message, killedAt: number, { ledger }: Evidence): boolean {
   const own = new Set(first.marks?.filter((mark) => mark > 0));
   for (const sent of ledger.sent) {

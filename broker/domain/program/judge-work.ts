@@ -8,8 +8,8 @@ import type { Tie } from './ties.ts';
 const UNTIED = 'which results are theirs: the program handles several at once, and its results repeat no id of theirs';
 
 /**
- * Holds each input against its results. Finds work that was done twice, and inputs that were acked without their
- * result. Returns the messages whose copies are accounted for.
+ * Compares each input with its results. Finds work that was done twice, and inputs that were acked without their
+ * result. Returns the messages whose stored copies it has judged.
  */
 export function judgeWork({ all }: Books, evidence: Evidence, tally: Tally): Set<Message> {
   const counted = new Set<Message>();
@@ -109,7 +109,7 @@ function addRepeat(copies: [Tie, ...Tie[]], evidence: Evidence, tally: Tally): v
   tally.add(kind, { ...attempt, stream: message.stream, sequence: sequences[0] ?? null }, did);
 }
 
-/** Whether a later result of the same input is stored in place of this one, which is not. */
+/** Whether this result was not stored, but a later result of the same input was stored in its place. */
 export function isReplaced({ attempt, delivery, message }: Tie, { ties }: Entry, { outputs }: Book): boolean {
   const stored = ties.filter((tie) => tie.message.stream === message.stream && tie.message.sequences.length > 0);
   const { min = 0, max = 0 } = outputs.find(({ stream }) => stream === message.stream) ?? {};

@@ -41,7 +41,8 @@ export function messagesOf(evidence: Evidence): Message[] {
   const [contentOf, gistOf] = [keyOf('print'), keyOf('gist')];
   const equals = new Set(repeatsIn(forStreams, again, contentOf).map(contentOf));
   const stamped = forStreams.filter((attempt) => attempt.gist !== null && attempt.gist !== attempt.print);
-  // If messages for a stream can differ in their time stamps alone, as readings do, equal ones are no retries there.
+  // Some streams get messages that differ only in their time stamps, such as sensor readings. There, such messages do
+  // not count as retries.
   const withReadings = new Set(repeatsIn(stamped, again, gistOf).map(streamOf));
   const isStamped = new Set(stamped.filter((attempt) => !isKeyWrite(attempt) && !withReadings.has(streamOf(attempt))));
   const messages: Message[] = [];
@@ -71,7 +72,8 @@ export function messagesOf(evidence: Evidence): Message[] {
     for (const key of keys) known.set(key, message);
     const restart = called.has(attempt.program) && !isEqual ? starts.find((at) => at > attempt.at) : undefined;
     if (restart === undefined || isSettled(attempt) || attempt.reply === null) continue;
-    // The next run owes this message, so an equal one is its retry there too.
+    // The restarted program must send this message again, so an equal publish after the restart also counts as its
+    // retry.
     const owed = { ...attempt, at: restart + 1 };
     known.set(contentOf(owed), message);
     if (isStamped.has(attempt)) known.set(gistOf(owed), message);
@@ -80,7 +82,10 @@ export function messagesOf(evidence: Evidence): Message[] {
   return messages;
 }
 
-/** The programs that get their work from callers and from no consumer. Only they themselves can keep it over a crash. */
+/**
+ * The programs that get their work from callers, not from a consumer. Nothing redelivers that work after a crash, so
+ * they must persist it themselves.
+ */
 export function calledPublishersOf({ hasCallers, programs, ledger }: Evidence): Set<string> {
   const workers = new Set(ledger.taken.flatMap(({ program, reply }) => (reply === null ? [] : program)));
   return new Set(hasCallers ? programs.filter((program) => !workers.has(program)) : []);

@@ -3,9 +3,15 @@ import type { Deliveries } from './judge-deliveries.ts';
 import { isKeyWrite, isSettled, shapeOf, TIMELY_MS, wasFine, type Sent, type Taken } from './ledger.ts';
 import type { Message } from './messages.ts';
 
-/** Limits the work of tying by order. A busy program with many inputs in its hands is then left without results. */
+/**
+ * Limits the cost of matching results to inputs by order. Beyond it, a busy program with many inputs in progress gets
+ * no matches.
+ */
 const MAX_COMPARISONS = 500_000;
-/** Among more inputs than this, a short word is likely to be equal by chance. */
+/**
+ * With more inputs in progress than this, short words are not used for matching, because they are likely to be equal by
+ * chance.
+ */
 const MAX_TOLD_APART = 32;
 /** How long after its ack an input without a result can still get one. */
 const RESULT_AFTER_ACK_MS = 30_000;
@@ -19,7 +25,7 @@ export interface Tie {
   message: Message;
   /**
    * - `content`: the publish has a word that only this input has, such as an order id.
-   * - `order`: the program had only this input in its hands.
+   * - `order`: the program had only this input in progress.
    * - `guess`: it had several, and this one was next. A guess keeps the counts right, but proves no mistake.
    */
   by: 'content' | 'order' | 'guess';
@@ -27,7 +33,7 @@ export interface Tie {
 
 type Publish = Pick<Tie, 'attempt' | 'message'>;
 
-/** Ties the publishes of one program to its inputs, for each stream that it publishes to. */
+/** Matches the publishes of one program to the inputs that caused them, for each stream that it publishes to. */
 export function tiesOf(inputs: readonly Deliveries[], messages: readonly Message[], evidence: Evidence): Tie[] {
   const consumers = [...Map.groupBy(inputs, ([{ stream, consumer }]) => `${stream} ${consumer}`).values()];
   const finders = new Map(consumers.map((own) => [own, inputFinder(own)]));
@@ -56,7 +62,7 @@ export function tiesOf(inputs: readonly Deliveries[], messages: readonly Message
   });
 }
 
-/** Returns a function that finds the input whose own long words a publish repeats. */
+/** Returns a function that finds the input of a publish by a long word, such as an id, that only this input has. */
 function inputFinder(inputs: readonly Deliveries[]): (publish: Publish) => Tie | null {
   const owners = new Map<number, Deliveries[] | 'common'>();
   for (const input of inputs) {
@@ -85,8 +91,9 @@ function inputFinder(inputs: readonly Deliveries[]): (publish: Publish) => Tie |
 }
 
 /**
- * Keeps one tie for each publish. An id passes all stages of a pipeline, so several consumers can match. The result
- * belongs to the stream that usually delivers last before it, and there to the consumer whose acks are closest to it.
+ * Keeps one input for each publish. The same id passes through all stages of a pipeline, so several consumers can
+ * match. Chooses the stream that usually delivers last before the publish, and then the consumer whose acks are closest
+ * in time.
  */
 function closestOf(byConsumer: Tie[][]): Tie[] {
   const median = (ties: Tie[], timeOf: (delivery: Taken) => number) =>
@@ -107,7 +114,10 @@ function closestOf(byConsumer: Tie[][]): Tie[] {
   );
 }
 
-/** Ties each publish to an input that the program had in its hands: one without a reply, or acked and without a result. */
+/**
+ * Matches each publish to an input that the program had in progress: one that is not yet answered, or acked but still
+ * without a result.
+ */
 function tieByOrder(inputs: readonly Deliveries[], publishes: readonly Publish[], evidence: Evidence): Tie[] {
   const coming = inputs
     .flatMap((input) =>
@@ -174,8 +184,9 @@ function isFailedWrite(sent: Sent): boolean {
 }
 
 /**
- * Whether a write of a key is the retry of the failed write just before it. Its value does not tell, because a counter
- * is read again first. It is one if the program has waited, and finishes the same input before it does anything else.
+ * Whether a write of a key retries the failed write just before it. The values cannot be compared, because a counter is
+ * read again first. It counts as a retry if the program has waited, and finishes the same input before it does anything
+ * else.
  */
 function isRewrite(
   { attempt: failed, delivery }: Tie,
@@ -191,7 +202,7 @@ function isRewrite(
   return hasWaited && isStillOpen && isFirstDone && (!isSettled(write) || next === undefined || next.at > repliedAt);
 }
 
-/** Whether a publish has a word that this delivery has, and no other input in the program's hands. */
+/** Whether a publish shares a word with this delivery that no other input in progress has. */
 function sharesOwnMark({ marks }: Sent, delivery: Taken, inHand: readonly { delivery: Taken }[]): boolean {
   const isOwn = (mark: number) =>
     inHand.every((other) => other.delivery === delivery || !other.delivery.marks?.includes(mark));

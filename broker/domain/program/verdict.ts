@@ -62,7 +62,7 @@ export const Work = z.object({
   program: z.string(),
   stream: z.string(),
   consumer: z.string(),
-  /** Whether the consumer waits for acks. That of a watcher does not. */
+  /** Whether the consumer waits for acks. The consumer of a watcher does not. */
   needsAcks: z.boolean(),
   inputs: z.number(),
   acked: z.number(),
@@ -70,7 +70,7 @@ export const Work = z.object({
   rejected: z.number(),
   /** Deliveries of inputs that had reached the program before. */
   again: z.number(),
-  /** Those among them whose input has no result that Jetlab can see. */
+  /** The repeated deliveries whose input has no result that Jetlab can see. */
   againUnseen: z.number(),
   /** The streams in which the program stores its results. Empty if Jetlab sees no results. */
   resultsIn: z.array(z.string()),

@@ -33,7 +33,7 @@ const MAX_CHARACTERS = 16_000_000;
 export function parseYaml(text: string, { keyOf, ...options }: YamlOptions = {}): Document.Parsed {
   if (text.length > MAX_CHARACTERS) return tooLong();
   const document = parseDocument(text, { ...options, uniqueKeys: false, prettyErrors: false });
-  // The library's own sentence names a function to call.
+  // Replaces the YAML library's message, which tells the reader to call a function.
   for (const error of document.errors)
     if (error.code === 'MULTIPLE_DOCS') error.message = 'A second YAML document begins here, and only one is allowed';
   return withRepeatedKeys(document, keyOf);

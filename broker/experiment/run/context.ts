@@ -60,6 +60,6 @@ export interface FaultPort {
 interface MemberPort {
   /** The node that has a role now. @throws JetlabError */
   nodeOf(aim: NodeAim): Promise<NodeName>;
-  /** Makes a change, unless it would lose or thin out another stream than this one. @throws JetlabError */
+  /** Changes the lab's members, unless a stream other than this one would lose data or replicas. @throws JetlabError */
   make(change: MemberChange, stream: string): Promise<MemberOperation>;
 }

@@ -59,7 +59,7 @@ interface Word {
   says: 'silent' | 'no process' | Dialled[];
 }
 
-/** What the servers that connect through these proxies report about their connections. */
+/** Reads what the servers that connect through these proxies report about their connections. */
 function wordsOf(context: FaultContext, links: readonly SiteLinkAim[]): Promise<Word[]> {
   const dialers = [...new Set(links.map(({ dialer }) => dialer))].toSorted();
   return Promise.all(dialers.map(async (node) => ({ node, says: await wordOf(context, node) })));

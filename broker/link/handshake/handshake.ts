@@ -3,8 +3,8 @@ import { NETWORK_USER } from '#domain/lab/listeners.ts';
 import type { ConnectInfo } from '../connect-info.ts';
 
 /**
- * The origin that the servers' own WebSocket ports allow. No page can have it, so a page cannot go around the links.
- * A link puts it in the place of each origin that it has checked.
+ * The origin that the servers' own WebSocket ports allow. No page can have it, so a page cannot go around the links. A
+ * link replaces each origin that it has checked with this one.
  */
 export const CHECKED_ORIGIN = 'http://jetlab.invalid';
 
@@ -12,11 +12,11 @@ export const CHECKED_ORIGIN = 'http://jetlab.invalid';
 export interface Admission {
   /** The origins of the pages that may connect by WebSocket. */
   origins: readonly string[];
-  /** The logins that a client from the network may use; `null` if the servers themselves let no stranger in. */
+  /** The logins that a client from the network may use; `null` if the servers themselves refuse unknown clients. */
   logins: readonly { user: string; password: string }[] | null;
 }
 
-/** Refuses a connection. `answer` tells the client in its own protocol. */
+/** Refuses a connection. `answer` is the error for the client, in the client's protocol. */
 export interface Refused {
   reason: string;
   answer: Buffer;

@@ -13,7 +13,7 @@ type Rewrite = (chunk: Buffer) => Buffer;
 /**
  * A stage that rewrites each INFO for a client from the network. The servers advertise the links on 127.0.0.1, where
  * such a client would find nothing after a failover, or another lab. And some clients send their login only if INFO
- * asks for one, which that of an open lab does not.
+ * asks for one, and the INFO of an open lab does not.
  *
  * @param address the address of this computer that the client has connected to
  */
