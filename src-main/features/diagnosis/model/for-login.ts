@@ -22,7 +22,8 @@ export function proposesChange({ findings }: Verdict): boolean {
 }
 
 /**
- * Fits the remedies to a login. A command that it may not run becomes advice, which names the missing permission.
+ * Adapts the remedies to the permissions of a login. A command that it may not run becomes advice, which names the
+ * missing permission.
  *
  * @param permissions `null` if the server did not report them
  */

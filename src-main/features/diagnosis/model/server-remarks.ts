@@ -11,7 +11,7 @@ export function remarksIn(answer: unknown): string[] {
 function* walk(value: unknown, path: string): Generator<string> {
   if (typeof value !== 'object' || value === null) return;
   for (const [key, inner] of Object.entries(value)) {
-    // A configuration holds the user's own words, such as metadata.
+    // Skips the configuration, which contains the user's own texts, such as metadata.
     if (key === 'config') continue;
     const at = Array.isArray(value) ? `${path}[${nameOf(inner) ?? key}]` : path === '' ? key : `${path}.${key}`;
     if (!REMARKS.has(key)) yield* walk(inner, at);

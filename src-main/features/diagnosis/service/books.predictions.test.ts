@@ -8,7 +8,7 @@ import { playRandom, type Books } from './testing/play-random.ts';
 import { randomConsumer, type RandomConsumer } from './testing/random-consumer.ts';
 
 /*
- * Compares the balance of random consumers with the books of their clients. The oracle knows no causes: it only has the
+ * Compares the balance of random consumers with what their clients recorded. The expected values come only from the
  * deliveries that the clients received, and the messages that the stream still has.
  */
 const SITUATIONS = Number(process.env['JETLAB_SITUATIONS'] ?? 48);
@@ -21,7 +21,7 @@ const lab = forAllTests(async () => {
   return { core, connection, [Symbol.asyncDispose]: () => core[Symbol.asyncDispose]() };
 });
 
-/** A random consumer whose deliveries all reach a client that writes them down. */
+/** A random consumer whose deliveries all reach a client that records them. */
 function bookedConsumer(seed: number): RandomConsumer {
   const { consumer, steps, ...rest } = randomConsumer(seed);
   const { ack_policy, ack_wait, max_deliver, deliver_policy, opt_start_seq, filter_subject, filter_subjects } =

@@ -82,7 +82,7 @@ const MAX_SEARCHED = 20;
 
 /**
  * The unacked messages, each with the latest time of its redelivery (`checkPending` in server/consumer.go). `null` if
- * the state file cannot be read, as for a consumer in memory, or does not tell these times.
+ * the state file cannot be read, as for a consumer in memory, or does not contain these times.
  */
 export async function heldMessages(target: Target, consumer: ConsumerDetail): Promise<HeldMessage[] | null> {
   const { stream, config, figures } = consumer;

@@ -4,7 +4,7 @@ import type { Verdict } from '../model/finding.ts';
 import { forLogin, proposesChange } from '../model/for-login.ts';
 import { ANSWER_MS } from './servers.ts';
 
-/** Fits the remedies of a verdict about other servers to the permissions of the connection's login. */
+/** Adapts the remedies in a verdict about remote servers to the permissions of the connection's login. */
 export async function fitToLogin({ run }: Target, verdict: Verdict): Promise<Verdict> {
   if (!proposesChange(verdict)) return verdict;
   const user = await userInfo(run.account.pick('the permissions'), ANSWER_MS);

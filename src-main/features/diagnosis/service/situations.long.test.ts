@@ -6,8 +6,8 @@ import { SituationContext, type Servers, type Situation } from './testing/situat
 import { CONSUMERS, HEALTHY, PUBLISHES, ROLES } from './testing/situations.ts';
 
 /*
- * Produces every situation on a cluster of the lab, and asks the doctor as the window does. Then kills nodes. Run by
- * `npm test -- long situations`, or one situation by `-t 'it is paused'`.
+ * Produces every situation on a cluster of the lab, and diagnoses it as the window does. Then kills nodes. Run by `npm
+ * test -- long situations`, or one situation by `-t 'it is paused'`.
  */
 const LIMIT_MS = 3_000;
 

@@ -23,7 +23,7 @@ export function watchLoad(load: LoadService, account: AccountSession): JudgeLoad
   return async (operation) => {
     const run = load.status;
     if (run.at === 'idle' || (run.endedAt ?? Infinity) < operation.startedAt) return null;
-    // Asked before any other wait, in which another load could begin.
+    // Requested before any other `await`, during which another load could start.
     const acks = await load.acks();
     const { stream } = run.plan;
     const isSameRun = before.at !== 'idle' && before.runId === run.runId;
@@ -37,7 +37,7 @@ export function watchLoad(load: LoadService, account: AccountSession): JudgeLoad
       acks && (await countMissing(account, run, acks.ranges, { firstBefore, isEmptied }).catch(() => null));
     const latest = load.status;
     const { gaps } = latest.at !== 'idle' && latest.runId === run.runId ? latest : run;
-    // A gap counts whole, as on the timeline, also if it began with the death of the node.
+    // A gap counts with its full length, as on the timeline, even if it began earlier, when the node died.
     const during = gaps.filter(({ endedAt }) => (endedAt ?? Infinity) >= operation.startedAt);
     return {
       stream,

@@ -117,7 +117,7 @@ export class MemberService {
     );
   }
 
-  /** Takes back the request to repeat an interrupted change, once it is done or its node has left. */
+  /** Dismisses the notice that asks to repeat an interrupted change, once the change is done or its node has left. */
   #dismissInterrupted(done: MemberChange): void {
     const { status } = this.#options.lab;
     const outdated =

@@ -11,7 +11,10 @@ import { readText } from '../service/read-file.ts';
 const COMPOSE_FILES = ['compose.yaml', 'compose.yml', 'docker-compose.yaml', 'docker-compose.yml'];
 const SERVER_FILES = ['nats-server.conf', 'nats.conf'];
 
-/** A file in the folder from which NATS has been started so far; `null` if there is none. */
+/**
+ * Finds the file with which the folder's project has started NATS so far, such as a Compose file; `null` if there is
+ * none.
+ */
 export function findEarlierSetUp(folder: string): string | null {
   const startsNats = (name: string): boolean => {
     try {

@@ -24,7 +24,7 @@ test('`jetlab up` follows the limits and the callout of a project, in the order 
   const refused = await jetlab('stream', 'add', 'X', '--subjects', 'x');
   expect(refused.err).toContain('The lab has the limit max_streams 1, set in jetlab.yaml.');
 
-  // Lint knows a limit before the lab has it.
+  // The linter reports a limit from the project before it is applied to the lab.
   pull('limits: { max_streams: 2, max_bytes_required: true }', A, B);
   const lint = await jetlab('design', 'lint', 'design.yaml');
   expect(lint).toMatchObject({ code: 10, out: expect.stringContaining('A: The account requires max_bytes') });
@@ -46,7 +46,7 @@ test('`jetlab up` follows the limits and the callout of a project, in the order 
   expect((await jetlab('limits', 'remove', 'max_streams')).out).not.toContain('max_streams');
   expect((await jetlab('up', '--detach')).out).toContain('max_payload');
 
-  // A new stream would be refused too, so deleting the old one is no cure.
+  // A new stream would be refused too, so deleting the old one does not help.
   pull('limits: { max_streams: 3 }', `${A}, max_bytes: 10MB`, B, C);
   const mistake = await jetlab('up', '--apply');
   expect(mistake.err).toMatch(/cannot update the stream A.*\nCorrect the file/);

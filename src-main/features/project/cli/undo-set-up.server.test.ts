@@ -31,7 +31,7 @@ test('after `design undo`, `up` knows what came back, and neither reports a loss
   design('name: OLD');
   expect(await succeeds('up')).toContain('OLD/c');
   await succeeds('up', '--apply', '--confirm', 'OLD/c');
-  // An undo counts once: this consumer is not the project's.
+  // The set-up undoes its own change only once: this new consumer of the same name is the user's.
   await succeeds('consumer', 'add', 'OLD', 'c');
   expect(await succeeds('up')).not.toContain('OLD/c');
 

@@ -1,6 +1,6 @@
 const UUID = /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i;
 const ID_FIELD = /^(?:id|uuid|key)$|[_-]id$|[a-z]I[dD]$/;
-/** Stands for a field in the JSON text, because a field for a number has no quotes. */
+/** A placeholder for a numeric template field. It is replaced in the JSON text, because such a field has no quotes. */
 const NUMBER = '\u0000number';
 
 /**

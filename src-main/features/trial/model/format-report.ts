@@ -58,7 +58,7 @@ export function mistakesOf({ situations }: TrialReport) {
 
 /** Notes beside the table: situations that were skipped, and what could not be observed. */
 export function remarksOf({ situations, fed, notes }: TrialReport): string[] {
-  // These two are for special programs, and would be named in nearly every report.
+  // These two situations apply to few programs, so nearly every report would list them as skipped.
   const usual = situations.filter(({ id }) => id !== 'holder-stalled' && id !== 'node-killed');
   const skipped = Map.groupBy(situations.length > 2 ? usual : situations, (situation) => situation.skipped);
   const unknown = Map.groupBy(

@@ -7,7 +7,7 @@ import { timeOf } from '../format.ts';
 import { streamBalance } from './stream-balance.ts';
 import type { Tally } from './tally.ts';
 
-/** The balance of a consumer, which follows the balance of its stream. */
+/** The balance of a consumer: its message counts, shown after those of its stream. */
 export function consumerBalance(context: ConsumerCase): Figure[] {
   const { flow, of, now, first, second, apartMs } = context;
   const counted = tally(context);

@@ -159,8 +159,8 @@ export const full: Rule<ConsumerCase> = {
       return ruledOut('It is below its limit of messages without an ack.', counters);
     }
     const lastAck = timeOf(second.ack_floor.last_active);
-    // If nothing was redelivered yet, report only `info`: the clients may just be busy with long jobs.
-    // After ack_wait, only a delay or reports of progress can have kept the messages from coming again.
+    // If nothing was redelivered yet, report only `info`: the clients may just be busy with long jobs. After ack_wait,
+    // only a delayed nak or in-progress acks can have prevented a redelivery.
     const isOverdue = now - (lastDelivery(context) ?? now) > ackWaitMs(config) && (config.backoff ?? []).length === 0;
     const isAtWork = second.num_redelivered === 0;
     const delayed = isOverdue && isAtWork && isAsked(context);

@@ -12,7 +12,10 @@ import type { Rule } from '../rule.ts';
 import { isCopyBehind, isPush, standsStill, tally, type ConsumerCase } from './case.ts';
 import { pullers } from './facts.ts';
 
-/* The rules in this file report what the balance leaves over, whether or not another rule knows the cause. */
+/*
+ * The rules in this file report repeated and missed deliveries that the counters prove, whether or not another rule
+ * knows the cause.
+ */
 
 /** The share of repeated deliveries above which the wasted work matters. */
 const MANY = 0.1;
@@ -30,8 +33,8 @@ export function severityOfRepeats({ repeats }: Tally, deliveries: number): Findi
 }
 
 /**
- * The severity of messages that are gone without a delivery. It is a warning only if they probably went while the
- * consumer existed.
+ * The severity of messages that are gone without a delivery. It is a warning only if they were probably removed while
+ * the consumer existed.
  */
 export function severityOfUnread(
   { lost }: Tally,
@@ -123,7 +126,7 @@ export const missed: Rule<ConsumerCase> = {
 
 /** The sequences that the consumer has passed without a delivery between the two samples. */
 function skippedMeanwhile({ first, second, of, config }: ConsumerCase): number {
-  // With gaps in the stream, the consumer also passes messages that went before it was created.
+  // With gaps in the stream, the consumer also passes messages that were removed before it was created.
   const hasGaps = of.messages !== of.last_seq - of.first_seq + 1;
   if (hasGaps || first.delivered.consumer_seq === 0 || config.deliver_policy === 'last_per_subject') return 0;
   const moved = second.delivered.stream_seq - first.delivered.stream_seq;

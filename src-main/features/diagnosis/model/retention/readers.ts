@@ -25,7 +25,7 @@ const WORDS = {
   passed: 'is past it, and waits for no ack',
 } as const;
 
-/** A consumer that may not have acked the message, and where the message stands with it. */
+/** A consumer that may not have acked the message, and the message's delivery state in that consumer. */
 export interface Holder {
   name: string;
   stage: keyof typeof WORDS;

@@ -33,7 +33,7 @@ roles:
 `;
 export type Users = Readonly<Record<(Step & { does: 'forbidden' })['user'], NatsConnection>>;
 
-/** What the clients of a situation have written down, for a comparison with the diagnosis. */
+/** What the clients of a situation have recorded, for a comparison with the diagnosis. */
 export interface Books {
   /** The stream sequence of each delivery that a client received. */
   deliveries: number[];

@@ -30,7 +30,7 @@ export function onLab(lab: TestCore) {
     /** Creates a stream on the subject of its name, with a durable consumer `c` and some messages. */
     async addStream(name: string, config: Partial<StreamConfig>, messages = 20, bytes = 16): Promise<void> {
       await using app = await client();
-      // Jetlab's own command tries again while a meta leader that has just started takes a node for offline.
+      // Uses Jetlab's own command, which retries while a new meta leader still considers a node offline.
       await lab.call('stream.create', { name, subjects: [name], ...config });
       await app.manager.consumers.add(name, { durable_name: 'c', ack_policy: 'explicit' });
       for (let i = 0; i < messages; i += 1) await app.js.publish(name, new Uint8Array(bytes));

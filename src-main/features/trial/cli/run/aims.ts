@@ -40,7 +40,8 @@ export function aimsOf(situation: Situation, context: TrialContext, leases: read
     );
     const [target] = targets;
     const worker = consumersOf(program).at(-1);
-    // The watcher of a worker or publisher may get nothing during the trial.
+    // A watcher's consumer is used only if the program neither works on a consumer nor publishes, because it may get no
+    // messages during the trial.
     const consumer = worker ?? (target === undefined ? program.consumers.at(-1) : undefined);
     const waits = target !== undefined && streams.length > 0;
     const takes = consumer !== undefined && total.taken > 0;
@@ -79,7 +80,7 @@ export function aimsOf(situation: Situation, context: TrialContext, leases: read
     if (!['takes', 'acks', 'work'].includes(situation.needs) || acked.length === 0) return [aim];
     return acked.map(({ consumer: own, resultsIn }) => ({
       ...aim,
-      // A program can make its consumer anew at each start.
+      // A program may recreate its consumer at each start.
       consumer: acked.length === 1 ? aim.consumer : own,
       subject: targets.find((each) => resultsIn.includes(each.stream))?.subject,
     }));
@@ -88,8 +89,8 @@ export function aimsOf(situation: Situation, context: TrialContext, leases: read
 }
 
 /**
- * The streams whose publishes are tripped, each with its matching subject: the first that the program publishes to, and
- * those that get its results. Streams come before buckets.
+ * The streams whose publishes get faults, each with its matching subject: the first stream that the program publishes
+ * to, and those that get its results. Streams come before buckets.
  */
 function targetsOf({ subjects }: WatchedProgram, view: LabView, resultsIn: readonly string[]) {
   const found = view.streams

@@ -72,7 +72,7 @@ export class Candidate {
   /** When Jetlab killed an instance, and when it started the command again. */
   readonly kills: number[] = [];
   readonly starts: number[] = [];
-  /** What a running program listened to before the trial. */
+  /** The consumers and subscriptions that a running program had before the trial. */
   earlier: Pick<WatchedProgram, 'consumers' | 'subscriptions'> = { consumers: [], subscriptions: [] };
   readonly #view: LabView;
   readonly #command: ProgramCommand | null;
@@ -82,7 +82,7 @@ export class Candidate {
   readonly #instances: Instance[] = [];
   readonly #since = Date.now();
   #signs: Sign[] = [];
-  /** How many kinds of activity the programs had shown when `learn` ended, also those of their start. */
+  /** How many kinds of activity the programs had shown when `learn` ended, including one-time activity at startup. */
   #kinds = 0;
   /** The longest time that a run of the job took. */
   #jobMs = 0;

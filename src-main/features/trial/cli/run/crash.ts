@@ -7,10 +7,12 @@ import { startJob } from './get-going.ts';
 import type { TrialContext } from './plan.ts';
 import { settle } from './verdicts.ts';
 
-/** How long a kill waits for the running call of the drive. A call that takes longer is waiting for the lost publish. */
+/**
+ * How long a kill waits for the running `--drive` command. A call that takes longer is waiting for the lost publish.
+ */
 const CALL_ENDS_MS = 1_000;
 
-/** What the crash needs of the situation that plays it. */
+/** What `crash` needs from the running situation. */
 interface Stage {
   /** Whether the feed is paused, so that the programs get only the messages that the crash gives them. */
   isOneAtATime: boolean;
@@ -20,8 +22,8 @@ interface Stage {
 }
 
 /**
- * The aims whose crash can be judged. A consumer shows what a worker must do again. For a publisher only its callers or
- * the user's check do.
+ * The targets whose crash can be judged. For a worker, its consumer shows what must be done again. A publisher can be
+ * judged only with `--drive` or `--check`.
  */
 export function killableOf(aims: readonly SituationAim[], { drive, check }: TrialContext): SituationAim[] {
   return aims.filter((aim) => !isPublisher(aim) || drive !== null || check !== null);
@@ -46,7 +48,8 @@ export async function crash(aims: readonly SituationAim[], context: TrialContext
     if (!(await killAt(trip, context, stage))) return;
   }
   if (check === null || candidate.isJob || aims.every(({ subject }) => subject !== undefined)) return;
-  // The lost ack brought the message again, and so hid an ack that came before the work. This kill follows an ack.
+  // The lost ack caused a redelivery, which would hide that the program acks before it works. So kill it once more,
+  // right after an ack.
   await recover();
   const acked = candidate.sum('acked');
   await giveWork(context, stage);
@@ -76,7 +79,7 @@ async function killAt(trip: FaultRecipe, context: TrialContext, stage: Stage): P
   // Retries are lost too, so that a quick one does not store the result before the kill.
   if (trip.kind === 'program.lose-publish') await retries.inject([{ ...trip, count: MAX_HITS }]);
   const isHit = () => faults.areProved || candidate.ended !== undefined;
-  // A worker that has results for only some inputs gets one input after the other, until one has a result.
+  // If only some inputs lead to a result, the worker gets one input after the other until one does.
   const isChoosy =
     stage.isOneAtATime && work.some(({ resultsIn, isResultDue }) => resultsIn.length > 0 && !isResultDue);
   const deadline = Date.now() + GOES_ON_MS;
@@ -85,7 +88,8 @@ async function killAt(trip: FaultRecipe, context: TrialContext, stage: Stage): P
     await giveWork(context, stage);
     await view.until(() => isHit() || (isChoosy && candidate.sum('acked') > acked), deadline - Date.now());
   } while (!isHit() && Date.now() < deadline);
-  // The kill must not fail the call that made this work, because that would excuse its loss.
+  // Let the `--drive` call that caused this work finish first. If the kill failed that call, losing the work would not
+  // count as a mistake.
   if (drive !== null && !work.some(({ acked }) => acked > 0)) {
     const { finished } = drive;
     await view.until(() => drive.finished > finished, CALL_ENDS_MS);

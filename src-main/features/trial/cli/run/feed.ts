@@ -8,12 +8,18 @@ import type { LabView } from './lab-view.ts';
 export type Consumers = WatchedProgram['consumers'];
 
 const EVERY_MS = 140;
-/** How many of Jetlab's messages may wait for a quick program. A slow one gets one at a time, and so no backlog. */
+/**
+ * How many of Jetlab's messages may be outstanding for a fast program. A slow program gets one at a time, so that no
+ * backlog builds up.
+ */
 const AHEAD = 3;
 const SLOW_MS = 1_000;
-/** Sends the next message after this time anyway, or twice the program's, because a lost message is never done. */
+/**
+ * The next message is sent after this time, or twice the program's processing time, even if the last one is unfinished:
+ * it may be lost.
+ */
 const ANYWAY_MS = 2_000;
-/** The same before the program has finished its first message. */
+/** Like `ANYWAY_MS`, until the program has finished its first message. */
 const FIRST_ANYWAY_MS = 5_000;
 
 export interface FeedPlan {
@@ -35,7 +41,7 @@ export interface FeedPlan {
 export class Feed implements Disposable {
   subjects: readonly string[];
   isPaused = false;
-  /** Why the latest message was not taken. It is set only while none has been. */
+  /** Why the latest message was refused. Set only as long as no message has been accepted. */
   refusal: string | null = null;
   /** Where the payload for a subject is from, unless it is the user's or the default. */
   readonly origins = new Map<string, string>();
@@ -114,7 +120,7 @@ export class Feed implements Disposable {
     return source;
   }
 
-  /** How many messages the programs have finished. A watcher has finished a message when it has it. */
+  /** How many messages the programs have finished. For a watcher, each received message counts. */
   #done(): number {
     const sum = this.#candidate.sum.bind(this.#candidate);
     if (this.#plan.how === 'request') return sum('replied') || sum('received');
@@ -122,8 +128,8 @@ export class Feed implements Disposable {
   }
 
   /**
-   * Follows consumers that move to a new stream, as some do at each start. Leaves a later stage of a pipeline to the
-   * stage before it.
+   * Follows consumers that move to a new stream, as some do at each start. Sends nothing to a later stage of a
+   * pipeline, which gets its messages from the stage before it.
    */
   #follow(): void {
     if (this.#plan.follows === null) return;

@@ -28,12 +28,13 @@ export async function getGoing(context: TrialContext, plan: TrialPlan): Promise<
 
   const earlier = plan.client === null ? null : await listenersOf(plan.client, view);
   if (earlier) candidate.earlier = earlier;
-  // A running worker shows its consumer only with its next pull request, so a given subject is fed at once.
+  // A running worker reveals its consumer only with its next pull request, so publishing on a given subject starts at
+  // once.
   if (earlier?.mayPull && plan.feed === null && !drive)
     await candidate.until(() => isActive() || consumes(), Math.max(NEXT_PULL_MS, patienceMs));
   else if (plan.feed === null || plan.command !== null)
     await candidate.until(() => isActive() || (!drive && listens()), patienceMs);
-  // One run of the drive can be a whole test suite.
+  // One run of the `--drive` command can be a whole test suite.
   if (drive) await candidate.until(() => isActive() || drive.finished > 0, GOES_ON_MS);
   const fed = await feedPlanOf(context, plan);
   if (fed !== null) {
@@ -69,7 +70,7 @@ function isStored(subject: string, { streams }: TrialContext['view']): boolean {
   return streams.some(({ subjects }) => subjects.some((pattern) => subjectMatches(subject, pattern)));
 }
 
-/** Decides what Jetlab sends. `null` if the programs have their work without it. */
+/** Decides what Jetlab publishes for the programs. `null` if they get work without that. */
 async function feedPlanOf(context: TrialContext, plan: TrialPlan): Promise<Omit<FeedPlan, 'needsAcks'> | null> {
   const { view, candidate, drive } = context;
   const { payload } = plan;
@@ -80,7 +81,7 @@ async function feedPlanOf(context: TrialContext, plan: TrialPlan): Promise<Omit<
   // Waits a moment first, because a program may begin by filling its own stream.
   if (plan.feed === null || all().length === 0) await letRun();
   if (plan.feed !== null) {
-    // The feed of a project is meant for its workers, and not for its publishers.
+    // A project's `try.feed` setting is meant for its workers, not for its publishers.
     const onlyPublishes =
       plan.command !== null && all().length + subscriptions().length === 0 && candidate.sum('published') > 0;
     const isRequest = !isStored(plan.feed.replaceAll(/[*>]/g, 'a'), view) && all().length === 0;

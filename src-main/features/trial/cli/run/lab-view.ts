@@ -52,7 +52,9 @@ export class LabView implements Disposable {
     );
   }
 
-  /** The address of a ready node past the links. A client that connects there is not part of the trial. */
+  /**
+   * The address of a ready node that bypasses the client links. A client that connects there is not part of the trial.
+   */
   get directUrl(): string {
     const node = this.lab.nodes.find(({ state }) => state.at === 'ready') ?? this.lab.nodes[0];
     return `nats://127.0.0.1:${node?.ports.directClient}`;

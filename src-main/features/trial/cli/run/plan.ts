@@ -35,8 +35,8 @@ export interface TrialContext {
   check: UserCheck | null;
   patienceMs: number;
   startedAt: number;
-  /** What the workers did while nothing went wrong. */
+  /** What the workers did in the first situation, which has no fault. */
   work: Work[];
-  /** The kinds of subject that the programs published on in turn then. */
+  /** The kinds of subject that the programs published on alternately in that situation. */
   alternating: Outlet[];
 }

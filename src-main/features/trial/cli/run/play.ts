@@ -23,7 +23,7 @@ import { settle, verdictOf, type Period } from './verdicts.ts';
 const MEANWHILE_MS = 25_000;
 const NO_SUCCESSOR_MS = 5_000;
 const SECOND_INSTANCE_MS = 1_000;
-/** How many messages come again at most, in search of one that has a result. */
+/** The most redeliveries that are caused while looking for a message that leads to a result. */
 const MAX_REDELIVERIES = 8;
 /** The delay of each ack of a job until a fault of the lab has begun, so that a short job is still running then. */
 const JOB_PACE_MS = 200;
@@ -68,7 +68,10 @@ export class Play {
     };
   }
 
-  /** Takes the verdict of the audit. Its period is longer, and its pause may be that of the next situation. */
+  /**
+   * Replaces the verdict with that of the final audit. Keeps the longest pause, because the audit's longer period may
+   * include the pause of the next situation.
+   */
   revise(verdict: ProgramVerdict): void {
     this.#verdict = { ...verdict, longestPauseMs: this.#verdict?.longestPauseMs ?? null };
   }
@@ -180,7 +183,7 @@ export class Play {
     this.#wentOn(stuck ?? (await candidate.whyNotGoingOn()));
   }
 
-  /** Whether the message that came again is one without a result, of a worker that has results for only some. */
+  /** Whether the redelivered message led to no result, in a worker that has results for only some of its inputs. */
   #hitNoResult(): boolean {
     if (this.#id !== 'redelivery' || this.#seen.unknown.length > 0) return false;
     return (this.#verdict?.work ?? []).some(
@@ -189,7 +192,10 @@ export class Play {
     );
   }
 
-  /** Refuses publishes for one aim after the other, because a worker has none while those of its producer are refused. */
+  /**
+   * Refuses the publishes of one target after the other, because a worker has nothing to publish while its producer's
+   * publishes are refused.
+   */
   async #strikeInTurn(aims: readonly SituationAim[], isOneAtATime: boolean): Promise<void> {
     const { needs, lasts } = this.#situation;
     if (needs !== 'waits' || lasts === 'over') return this.#strike(aims, isOneAtATime);
@@ -199,7 +205,7 @@ export class Play {
     }
   }
 
-  /** Sets the faults of the situation, lets them last, and heals them. */
+  /** Injects the faults of the situation, waits for their duration, and clears them. */
   async #strike(aims: readonly SituationAim[], isOneAtATime: boolean): Promise<void> {
     const { view, candidate, feed } = this.#context;
     const { lasts, process } = this.#situation;

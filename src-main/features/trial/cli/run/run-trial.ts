@@ -46,7 +46,7 @@ export async function runTrial(
   try {
     await requireWhole(view);
     context.startedAt = Date.now();
-    // The drive starts at once, because a service may connect only for its first call.
+    // The `--drive` command starts at once, because a service may connect only when it is first called.
     context.drive = plan.drive && new Drive(view, plan.drive);
     return await playAll(context, plan, options.progress);
   } catch (error) {

@@ -4,7 +4,7 @@ import { GOES_ON_MS } from './candidate.ts';
 import type { TrialContext } from './plan.ts';
 import { verdictOf } from './verdicts.ts';
 
-/** A key that is written this often is taken for a lease. */
+/** A key that is written this often counts as a lease. */
 const MIN_WRITES = 3;
 /** How long the stalled instance gets to write its lease again after it continues. */
 const RESUMES_MS = 3_000;
@@ -40,7 +40,7 @@ export async function stallHolder(leases: readonly Lease[], context: TrialContex
   let taken: Lease | null;
   candidate.setStalled(true);
   try {
-    // A write that was on its way is not one of the other instance.
+    // Refresh first, so that a write that was still in flight is not attributed to the other instance.
     await view.refresh();
     taken = await nextWrite(leases, context);
   } finally {

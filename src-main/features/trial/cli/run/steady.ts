@@ -6,8 +6,8 @@ import type { TrialContext } from './plan.ts';
 const GIVE_PAYLOAD = 'Give --payload a message that it accepts, or --drive a command that makes real work.';
 
 /**
- * Says why the programs' real work has not run while nothing went wrong, and what to give them. `null` if it has. No
- * fault is worth playing then.
+ * Explains why the programs did no real work in the situation without faults, and what input they need. Injecting
+ * faults is pointless then. `null` if they did work.
  */
 export function whyNoWork(verdict: ProgramVerdict, context: TrialContext): string | null {
   const { candidate, feed, drive } = context;
@@ -41,7 +41,7 @@ export function missingStream({ unanswered: [subject], unread }: ProgramVerdict)
   return `No stream takes ${subject}, and no service answers there. Make a stream: jetlab stream add ${name} --subjects ${subjects}`;
 }
 
-/** Names the streams of the programs that have one replica, in a lab that has nodes for more. */
+/** Returns notes on the programs' streams that have only one replica, although the lab has nodes for more. */
 export function replicaNotes({ view, candidate }: TrialContext): string[] {
   const used = candidate.programs.flatMap(({ streams, consumers }) => [
     ...streams,

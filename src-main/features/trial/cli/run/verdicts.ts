@@ -5,14 +5,14 @@ import type { TrialContext } from './plan.ts';
 const JUDGE_EVERY_MS = 300;
 /** The longest wait for a retry or a redelivery, whatever the ack_wait. */
 const SETTLES_MS = 120_000;
-/** The same at the end of the trial, when each situation has had its own wait. */
+/** Like `SETTLES_MS`, for the audit at the end of the trial, when each situation has already waited. */
 const AUDIT_SETTLES_MS = 20_000;
 /** How much earlier traffic the verdict of one situation learns from. The audit learns from all of it. */
 const LEARNS_MS = 60_000;
 /** How often a job is run again for the messages that its consumer delivers again. */
 const MAX_RERUNS = 2;
 
-/** The part of the trial that one situation stands for. */
+/** The time span of the trial that belongs to one situation. */
 export type Period = Pick<Question, 'from' | 'to' | 'stalledAt'>;
 
 /** Returns the verdict of a period as it is now. */
@@ -58,7 +58,7 @@ function isDecided(verdicts: readonly ProgramVerdict[], waitedMs: number, maxMs:
   return waitedMs > maxMs || (isRead && verdicts.every(({ open }) => open === 0));
 }
 
-/** Brings forward the redeliveries that the verdict waits for. */
+/** Triggers the redeliveries that the verdict waits for, so that it need not wait for ack_wait. */
 async function hurry({ from }: Period, { view, candidate, startedAt }: TrialContext): Promise<void> {
   // An ack can be lost in this period for a delivery of an earlier one.
   const since = Math.max(startedAt, from - AUDIT_SETTLES_MS);

@@ -1,5 +1,5 @@
 /*
- * A program for the tests of `jetlab try`, built from parts. It keeps books of its own.
+ * A program for the tests of `jetlab try`, built from parts. It logs its own work to the file BOOKS.
  *
  *     node generated-program.ts PARTS BOOKS          runs it
  *     node generated-program.ts PARTS BOOKS check    is its --check

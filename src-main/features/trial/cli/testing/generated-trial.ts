@@ -15,13 +15,13 @@ const EDGE_MS = 300;
 
 export interface Comparison {
   outcome: TrialReport['outcome'];
-  /** Each way in which the report contradicts the program's own books. */
+  /** Each way in which the report contradicts the program's own log. */
   contradictions: string[];
   /** The parts and the findings, for the message of a failed test. */
   story: string;
 }
 
-/** Tries a generated program on streams of its own, and holds the report against the program's books. */
+/** Tries a generated program on streams of its own, and compares the report with the program's own log. */
 export async function tryGenerated(lab: CliLab, parts: Parts, situations: readonly SituationId[]): Promise<Comparison> {
   const books = join(lab.workspace, `${parts.name}.books`);
   writeFileSync(books, '');
@@ -49,7 +49,7 @@ export async function tryGenerated(lab: CliLab, parts: Parts, situations: readon
   if (report.outcome === 'pass' && least.lost + least.twice > 0) contradictions.push('passed, and the books show harm');
   if (report.outcome === 'fail' && most.lost + most.twice === 0) contradictions.push('failed, and the books show none');
   const isWhole = report.situations.every(({ unknown }) => unknown.length === 0);
-  // A client drops what it is given while its connection is cut, and that never reaches a link.
+  // A client drops publishes while its connection is cut, so no link sees them.
   const unseen = { lost: parts.onError === 'ignores' && !isWorker(parts) ? parts.concurrency : 0, twice: 0 };
   for (const harm of usesTable(parts) ? [] : (['lost', 'twice'] as const)) {
     if (reported[harm] > most[harm] || (isWhole && reported[harm] < least[harm] - unseen[harm]))

@@ -19,7 +19,7 @@ export interface Parts {
   results: 'plain' | 'stamped' | 'numbered' | 'bucket' | 'table' | 'unique-table';
 }
 
-/** A line in the books that a generated program keeps of itself. */
+/** A line of the log in which a generated program records its own work. */
 export interface BookLine {
   at: number;
   /** `tried`: it began to store the result. `done`: it will not work on the piece again. `row`: a row of its table. */
@@ -35,7 +35,10 @@ export function usesTable({ results }: Parts): boolean {
   return results === 'table' || results === 'unique-table';
 }
 
-/** The parts for a seed. The right choices are the likelier ones, so that about a third of the programs are right. */
+/**
+ * The parts for a seed. Correct choices are more likely than faulty ones, so that about a third of the programs are
+ * correct.
+ */
 export function partsOf(seed: number): Parts {
   const random = seededRandom(seed * 7_919);
   const pick = <const T>(...choices: [T, ...T[]]): T => choices[Math.floor(random() * choices.length)] ?? choices[0];

@@ -22,7 +22,7 @@ const SHAPES: Record<string, () => Promise<unknown>> = {
   async 'no-stream'() {
     for (; ; await pause(100)) await js.publish('nowhere.new', 'x').catch(() => null);
   },
-  /** Accepts only orders with a total, and keeps its results to itself. */
+  /** Accepts only orders with a total, and publishes no results. */
   strict: () =>
     work((message) => (typeof message.json<{ total?: unknown }>().total === 'number' ? message.ack() : message.term())),
   async counter() {
@@ -62,7 +62,7 @@ const SHAPES: Record<string, () => Promise<unknown>> = {
     await js.publish('lab.invoices.new', crypto.randomUUID()).catch(() => null);
     await nc.close();
   },
-  /** Publishes for each call, and hands a failure to its caller. Writes its address into the file of its argument. */
+  /** Publishes for each call, and reports a failure to its caller. Writes its address into the file of its argument. */
   async http() {
     listen((request, response) => {
       const id = request.url ?? '';
