@@ -24,14 +24,17 @@ interface ChangeDialogProps {
 
 const explain = (thrown: unknown): ErrorData => toErrorData(thrown, 'member.change');
 
-/** Shows what a change would do, and starts it. One that deletes a node or may lose data asks as a wipe does. */
+/**
+ * Shows what a change would do, and starts it. A change that deletes a node or may lose data needs the same
+ * confirmation as a wipe.
+ */
 export function ChangeDialog({ change, title = formatChange(change), children, onClose }: ChangeDialogProps) {
   const host = useHost();
   // Keeps the topic open, so that `startChange` knows the operation before the new one.
   useTopic('member.operation', null);
   const [isBusy, setBusy] = useState(false);
   const [failure, setFailure] = useState<ErrorData | null>(null);
-  // The plan depends on which nodes are up and on the meta leader, so it follows them.
+  // The plan depends on which nodes are up and on the meta leader, so it is requested again when these change.
   const again = useTopicPart('lab.snapshot', null, (lab) =>
     [lab?.meta.leader, ...(lab?.nodes ?? []).map(({ name, state }) => `${name} ${state.at}`)].join(),
   );

@@ -16,7 +16,7 @@ interface ChangeStatusProps {
   box: { x: number; y: number; width: number };
 }
 
-/** A change on the stage, in two lines: how far it is, or how it has ended. Its title opens the inspector. */
+/** Shows a change in two lines on the cluster diagram: its progress, or its result. Its title opens the inspector. */
 export function ChangeStatus({ operation, box }: ChangeStatusProps) {
   const { plan, startedAt, endedAt } = operation;
   const title = formatChange(plan.change);

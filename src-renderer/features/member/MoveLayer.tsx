@@ -28,8 +28,9 @@ interface MoveLayerProps {
 }
 
 /**
- * Draws a running change over the stage: a word on each node that it is about, and the replicas on the link between
- * their old and their new node. They advance with each report of the servers. The inspector has the same as text.
+ * Draws a running change over the cluster diagram: a label on each affected node, and the moving replicas on the link
+ * between their old and their new node. They advance with each report of the servers. The inspector shows the same as
+ * text.
  */
 export function MoveLayer({ operation, groups, links, geometry }: MoveLayerProps) {
   const { cards, width, height } = geometry;

@@ -1,6 +1,6 @@
 import type { MemberOperation } from '#domain/member/member-change.ts';
 
-/** How long the stage shows the result of a change. */
+/** How long the cluster diagram shows the result of a change. */
 const SHOWN_MS = 30_000;
 
 /** Whether a change runs, or has just ended. */

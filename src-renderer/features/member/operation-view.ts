@@ -3,11 +3,11 @@ import { isImpaired } from '#domain/member/format.ts';
 import type { MemberOperation, ReplicaMove } from '#domain/member/member-change.ts';
 import { count, counted, percent } from '#renderer/ui/figures.ts';
 
-/** The replicas that are on their way between two nodes. */
+/** The replicas that are being moved between two nodes. */
 export interface Journey {
   from: string;
   to: string;
-  /** How far they are, from 0 to 1. */
+  /** Their progress, from 0 to 1. */
   share: number;
   /** The first of them, and how many more there are: "ORDERS 64% +2". */
   label: string;
@@ -46,12 +46,12 @@ export function journeysOf(
   });
 }
 
-/** A move that has copied everything still has to change the members, so it is not at its end. */
+/** A move that has copied everything still has to change the members, so it is not shown as complete. */
 function shareOf(move: ReplicaMove): number {
   return move.state === 'done' ? 1 : move.state === 'waiting' ? 0 : 0.7 * (copiedShare(move) ?? 0);
 }
 
-/** The word on the card of each node that a running change is about. */
+/** The label on the card of each node that a running change affects. */
 export function tagsOf({ plan: { change, newNode } }: MemberOperation): { node: string; word: string }[] {
   return [
     ...('node' in change ? [{ node: change.node, word: change.kind === 'evacuate' ? 'Evacuating' : 'Leaving' }] : []),
@@ -77,7 +77,10 @@ export function isEmptied({ id }: ReplicaMove, { plan, result }: MemberOperation
   return plan.groups.some((group) => group.id === id && group.outcome === 'lost');
 }
 
-/** The worst that the servers report after a change. `ok` needs their report, and the check of the load if one ran. */
+/**
+ * The most severe outcome that the servers report after a change. `ok` requires their report and, if a load ran, its
+ * check.
+ */
 export function verdictOf({ state, plan, result, load }: MemberOperation): {
   kind: 'ok' | 'late' | 'down';
   text: string;

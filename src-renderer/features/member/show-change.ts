@@ -9,7 +9,10 @@ export function inspectChange(): void {
   useView.getState().showInspector(true);
 }
 
-/** Shows a change that has just begun. Where the inspector would cover the stage (Inspector.module.css), only the stage shows it. */
+/**
+ * Shows a change that has just begun. The inspector is not opened if it would cover the cluster diagram
+ * (Inspector.module.css).
+ */
 export function watchChange(): void {
   const isNarrowed = document.documentElement.matches('[data-projector], [data-narrowed], [data-presenting]');
   if (innerWidth >= (isNarrowed ? 1640 : 1280)) return inspectChange();

@@ -10,7 +10,10 @@ import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
 import { Meter } from '#renderer/ui/Meter.tsx';
 import { TrialResult } from './TrialResult.tsx';
 
-/** Starts a trial of a connected program, and shows its progress and its report. The trial goes on when it is closed. */
+/**
+ * Starts a trial of a connected program, and shows its progress and its report. The trial continues when the dialog is
+ * closed.
+ */
 export function TrialDialog({ program, onClose }: { program: string; onClose: () => void }) {
   const latest = useTopic('trial.run', null);
   const run = latest?.program === program ? latest : null;

@@ -6,7 +6,7 @@ import styles from './TrialResult.module.css';
 
 const KINDS = { pass: 'ok', fail: 'down', inconclusive: 'late' } as const;
 
-/** The report of a trial: what was proved, the figures of each situation, and each mistake with its mend. */
+/** The report of a trial: what was proved, the figures of each situation, and each mistake with its fix. */
 export function TrialResult({ summary }: { summary: TrialSummary }) {
   const { outcome, headline, scope, columns, rows, mistakes, remarks } = summary;
   return (
