@@ -78,7 +78,7 @@ describe.skipIf(process.platform !== 'linux')('files that are too large, for Jet
     const folder = join(lab.workspace, 'exports');
     mkdirSync(folder);
     writeFileSync(join(folder, 'earlier.ndjson'), 'earlier');
-    // The limit of the file size ends a write as a full disk does: after a part of it.
+    // The file size limit fails a write like a full disk does: after a part of it was written.
     const limited = (rest: string) => lab.shell(`cd '${folder}'; ulimit -f 8; jetlab kv ${rest}`);
 
     const answers = [

@@ -37,8 +37,8 @@ const OTHER_WORDS = ['open', '--version'];
 const MAX_SUGGESTIONS = 3;
 
 /**
- * Suggests commands for an unknown `word` after `parent`. The word can be a misspelling, a synonym, the beginning of
- * a name, or a command that stands at another level. The first kind of match that finds something decides.
+ * Suggests commands for an unknown `word` after `parent`. The word can be a misspelling, a synonym, the beginning of a
+ * name, or a command that exists at another level. The first kind of match that finds something decides.
  */
 export function suggestCommands(parent: Command, word: string): string[] {
   const isRoot = parent.parent === null;

@@ -19,7 +19,7 @@ interface RunOptions {
   onProgress?: (progress: { done: number; total: number; doing: string }) => void;
   /** Receives each error that the command reports, even one after which it continues. */
   onError?: (error: ErrorData) => void;
-  /** Receives each line that the command prints beside its answer, such as a file that it passes over. */
+  /** Receives each line that the command prints besides its result, such as a note about a skipped file. */
   onRemark?: (line: string) => void;
   /** Decides whether the output of a failed command is still returned as its result, instead of an error. */
   isEnough?: (printed: string) => boolean;

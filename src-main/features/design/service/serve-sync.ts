@@ -112,7 +112,7 @@ async function plan(parts: SyncParts, source: SyncSource): Promise<SyncPlan> {
   const unknown = [...sections.map((key) => [key]), ...unknownConfigFields(whole, followed)];
   const parsed = changes.length + unknown.length > 0 ? parsedIfQuick(source.file?.text) : null;
   const lineOf = (path: (string | number)[] | null) => (path && parsed?.locate(path).line) ?? null;
-  // A misspelt section, such as `consumer:`, looks like the removal of all that it lists.
+  // A misspelt section, such as `consumer:`, would look as if all its items had been removed from the design.
   const doubt = sections.length === 0 ? null : `The file may still list it, under ${sections.join(' or ')}.`;
   return {
     changes: changes.map((change) => ({

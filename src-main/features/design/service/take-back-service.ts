@@ -99,7 +99,7 @@ export class TakeBackService {
     return {
       live,
       steps: [...relays, ...steps.filter((step) => !relays.includes(step))],
-      // Asks nothing for a relay stream, because its messages are copies.
+      // Needs no confirmation for a relay stream, because its messages are copies.
       questions: steps.flatMap(({ kind, name, title, question }) =>
         kind === 'stream' && question !== undefined && !isRelay(name) ? [{ name, text: `${title}. ${question}` }] : [],
       ),

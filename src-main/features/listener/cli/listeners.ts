@@ -72,7 +72,7 @@ export function listenersCommand(listeners: Command, cli: () => Cli): void {
     command.action(({ confirm }: Options) => write(name, () => NO_LISTENERS[name], confirm));
   }
 
-  /** Gives one listener the setting that `wanted` makes of its present one. */
+  /** Changes one listener. `wanted` computes the new setting from the current one. */
   function write<N extends ListenerName>(name: N, wanted: (now: Listeners[N]) => Listeners[N], confirm?: string) {
     return withLab(cli(), async (lab) => {
       const before: Listeners = await valueOf(lab, 'listener.state', null);

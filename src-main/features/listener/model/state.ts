@@ -21,7 +21,7 @@ export const ListenerState = Listeners.extend({
   openOn: z.string().nullable(),
   /** Whether the network listener is switched on, but the running lab did not find its address at the start. */
   lacksAddress: z.boolean(),
-  /** The addresses that `network.address` stands for, which other machines connect to. */
+  /** The concrete addresses that `network.address` resolves to. Other machines connect to these. */
   hosts: z.array(z.string()),
   /** Why the network listener does not work although it is switched on. */
   problems: z.array(z.string()),

@@ -14,7 +14,7 @@ export const ProjectListeners = z.object({
     .describe('for containers and other devices, with a login; true listens on every address of the computer'),
 });
 
-/** The listeners that these fields stand for. */
+/** Converts these fields to the lab's listener settings. */
 export function listenersOf({ websocket, mqtt = false, network }: z.infer<typeof ProjectListeners>): Listeners {
   return {
     websocket: websocket === true ? { origins: [LOCALHOST] } : websocket || null,

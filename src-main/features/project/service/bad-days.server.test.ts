@@ -109,7 +109,7 @@ test('a service that answers after its time fails the request, and stays on the 
   for (const subscription of toAll) subscription.unsubscribe();
   await client.flush();
 
-  // The late answer to the first request is not taken for that of the second.
+  // The late reply to the first request must not be mistaken for the reply to the second.
   for (const step of [first, second])
     expect(failures(step)).toEqual([
       'No service answered: The subject has subscribers, but none of them answered in time.',

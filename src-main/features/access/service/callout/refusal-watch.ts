@@ -21,7 +21,7 @@ const PAIR_MS = 400;
 /** Older servers report a client's token as its user. */
 const HIDES_TOKENS_SINCE = '2.11.4';
 const MAX_TEXT = 300;
-/** Matches the requests to the service. The wildcard tells Jetlab's subscription from that of a service. */
+/** Matches the requests to the service. The wildcard distinguishes Jetlab's subscription from that of a service. */
 const OWN_SUBJECT = '$SYS.*.USER.AUTH';
 /** How long the secrets of a login are kept: longer than a server waits for the service. */
 const SECRETS_MS = 15_000;

@@ -12,7 +12,7 @@ const COLUMNS: Column[] = [
   ...FIGURES.map((title): Column => ({ title, align: 'right' })),
 ];
 
-/** The balance as a table, then each loss with its cause and cure, and the verdict. */
+/** The balance as a table, then each loss with its cause and fix, and the verdict. */
 export function balanceLines(
   { balance, scaledDown }: PlayStatus,
   { verdict, text }: PlayVerdict,

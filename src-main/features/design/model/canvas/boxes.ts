@@ -27,7 +27,7 @@ export interface ConsumerBox {
   consumer: Consumer;
 }
 
-/** What an element of the canvas stands for. `name` is the name that the canvas shows. */
+/** The part of the design that an element of the canvas represents. `name` is the name that the canvas shows. */
 export type Box =
   | { is: 'service'; name: string; service: Service }
   | { is: 'stream' | 'bucket'; name: string; store: Store }

@@ -48,7 +48,7 @@ export interface Refusal {
 export type Outcome = { offers: readonly [Offer, ...Offer[]] } | { refusal: Refusal };
 
 /**
- * A line on the canvas, which stands for one decision in the design. Messages flow from `from` to `to`, and the kinds
+ * A line on the canvas, which represents one decision in the design. Messages flow from `from` to `to`, and the kinds
  * of the two elements give the meaning: a line from a service to a subject means that the service publishes the
  * subject.
  */

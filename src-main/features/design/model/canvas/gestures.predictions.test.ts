@@ -33,8 +33,8 @@ import { renameBox } from './rename.ts';
 import { after, canvasOf, elementsOf, picker, randomGesture, START_TEXTS, WIRED } from './testing/gestures.ts';
 
 /*
- * Draws random designs, and asks a real server: it must accept each design, and refuse each line that the canvas has
- * refused in its name. `JETLAB_TEST_SEED=123 JETLAB_SITUATIONS=1` repeats one design.
+ * Draws random designs, and asks a real server: it must accept each design, and refuse each line that the canvas
+ * predicts it to refuse. `JETLAB_TEST_SEED=123 JETLAB_SITUATIONS=1` repeats one design.
  */
 const SITUATIONS = Number(process.env['JETLAB_SITUATIONS'] ?? 5);
 const FIRST_SEED = Number(process.env['JETLAB_TEST_SEED'] ?? 1);
@@ -247,7 +247,7 @@ function mappingsError({ mappings }: Pick<Design, 'mappings'>): string | null {
   return mappingErrors.get(text) ?? null;
 }
 
-/** Does on the server what the line says, without the canvas's care. Returns the server's error. */
+/** Applies the line directly on the server, without the canvas's checks. Returns the server's error. */
 async function force(connection: NatsConnection, canvas: Canvas, line: Line): Promise<string | null> {
   const [from, to] = [boxesOf(canvas).get(line.from), boxesOf(canvas).get(line.to)];
   if (!from || !to || from.is === 'service' || from.is === 'consumer') return null;

@@ -29,7 +29,7 @@ export interface ChangedRecipient {
 
 /**
  * Sends sample messages of every planned subject through a design before and after a rename, in each environment.
- * Returns a difference, by preference a loss; `null` if everybody gets the same messages.
+ * Returns one difference, preferably a loss; `null` if all recipients get the same messages.
  */
 export function findChangedRecipient(
   before: Design,

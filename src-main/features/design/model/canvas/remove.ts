@@ -30,7 +30,7 @@ export function removeBoxes(canvas: Canvas, elements: readonly ElementId[]): Out
 
 /**
  * Removes lines. This never widens the subjects of a stream or the filters of a consumer. A line that starts or ends at
- * a domain stands for the lines of all its subjects.
+ * a domain represents the lines of all its subjects.
  */
 export function removeLines(canvas: Canvas, selected: readonly Line[]): Outcome {
   const boxes = boxesOf(canvas);

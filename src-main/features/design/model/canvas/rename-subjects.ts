@@ -25,8 +25,8 @@ type Renames = ReadonlyMap<Subject, string>;
 
 /**
  * Renames a subject, or the domain in each of its subjects. Every stream, consumer and subscriber must get the same
- * messages as before, or else the rename is refused. Only a subject that is new, or that nobody gets, may get other
- * lines from its name.
+ * messages as before, or else the rename is refused. Only a subject that is new, or has no recipient, may be connected
+ * differently under its new name.
  */
 export function renameSubjectsBox(canvas: Canvas, box: SubjectsBox, name: string, isNew: boolean): Draft | Refused {
   const renames = new Map(
@@ -45,8 +45,8 @@ export function renameSubjectsBox(canvas: Canvas, box: SubjectsBox, name: string
   const bySubjects = attempt(withSameLines(canvas, withDrawnMappings(canvas, named, renames), renames, isNew));
   const [from, to] = commonBranch(renames) ?? [];
   if (!('refusal' in bySubjects) || box.is === 'subject' || from === undefined || to === undefined) return bySubjects;
-  // Mappings and transforms can create subjects in the domain that are not planned. They follow only if every pattern
-  // in the branch is renamed.
+  // Mappings and transforms can create subjects in the domain that are not planned. They are renamed too only if every
+  // pattern in the branch is renamed.
   const { subjects, placeholders } = named;
   const byBranch = attempt({
     ...applied(canvas.design, { steps: followRename(canvas.design, from, to) }),
@@ -142,7 +142,7 @@ function checkNames({ system }: Canvas, renames: Renames): Refused | null {
   return null;
 }
 
-/** Finds for each token of the new name the token of the old name that it stands for. */
+/** For each token of the new name, finds the corresponding token of the old name. */
 function aligned(before: string, after: string): RenamedToken[] {
   const [old, next] = [before.split('.'), after.split('.')];
   const unused = new Set(old.keys());

@@ -1,4 +1,7 @@
-/** Tells how to get back the messages that an update has deleted. Only the user may replace a live stream. */
+/**
+ * Describes how to restore the messages that an update has deleted. Jetlab does not do it itself, because only the user
+ * may replace a live stream.
+ */
 export function formatRestore(stream: string, snapshot: string): string {
   return `A snapshot has the deleted messages. \`jetlab undo ${snapshot} --replace --confirm ${stream}\` restores ${stream} as it was then, without later messages and acks.`;
 }

@@ -77,7 +77,7 @@ export function partWith(design: Design, ids: ReadonlySet<string>): Design {
   };
 }
 
-/** Where an asset stands in a design, as a path for `locate`; `null` if the design does not have it. */
+/** The position of an asset in a design, as a path for `locate`; `null` if the design does not have it. */
 export function pathOfAsset({ streams, consumers, mappings, roles }: Design, id: string): [string, number] | null {
   const ids = {
     streams: streams.map(streamId),

@@ -3,7 +3,7 @@ import { accountOf, describeEntry, type AccountEntry } from './account.ts';
 import { importDesign } from './index.ts';
 import { read } from './testing/read-import.ts';
 
-/** An input for each importer. Each value that a mutation changes stands in ⟦brackets⟧. */
+/** An input for each importer. Each value that a mutation changes is in ⟦brackets⟧. */
 const INPUTS: Record<string, string> = {
   Commands: `AGE=⟦7d⟧
 for i in ⟦1⟧ 2; do
@@ -92,7 +92,7 @@ const VALUE = /⟦([^⟧]*)⟧/g;
 const fill = (input: string, at = -1, by = ''): string =>
   input.replaceAll(VALUE, (_, value: string, index: number) => (index === at ? by : value));
 
-/** Whether the account names a place: by its line, or by a name that stands before the value. */
+/** Whether the import's report mentions a place in the input: by its line, or by a name that precedes the value. */
 function names(account: readonly AccountEntry[], input: string, at: number): boolean {
   const before = fill(input.slice(0, at)).split('\n');
   const line = before.length;

@@ -2,7 +2,7 @@ import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import type { ImportedDesign, ReadLine } from './imported-design.ts';
 import type { Remark } from './remark.ts';
 
-/** The kinds of entries, the gravest first. */
+/** The kinds of entries, the most severe first. */
 const KINDS = ['assumed', 'left out', 'changed', 'taken'] as const;
 
 /**
@@ -11,7 +11,7 @@ const KINDS = ['assumed', 'left out', 'changed', 'taken'] as const;
  */
 export type AccountEntry = Omit<Remark, 'kind'> & { kind: (typeof KINDS)[number] };
 
-/** The account of an import: what was assumed, left out, changed and taken, in this order. */
+/** The report of an import: what was assumed, left out, changed and taken, in this order. */
 export function accountOf({ lines, remarks }: Pick<ImportedDesign, 'lines' | 'remarks'>): AccountEntry[] {
   // Lists the remarks on kept lines before the dropped lines, because a setting that a stream has lost matters more.
   const [dropped, kept] = [lines.filter(({ is }) => is === 'left out'), lines.filter(({ is }) => is !== 'left out')];

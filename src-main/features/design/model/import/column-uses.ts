@@ -235,7 +235,7 @@ function looksLikeSubject(cell: string): boolean {
   });
 }
 
-/** Whether a cell only stands for "no value". */
+/** Whether a cell is only a placeholder for "no value". */
 export function isNothing(cell: string): boolean {
   return /^(?:|[-–—*]+|n\/?a|none|tbd|\?)$/i.test(cell);
 }

@@ -120,7 +120,7 @@ async function importFolder(
   }
   if (kinds.size === 0)
     return { imported: null, fault: `None of the ${files.length} files has anything for a design.` };
-  // One file can list the subjects, and another the permissions for them. Drop the wildcards that only stand for listed
+  // One file can list the subjects, and another the permissions for them. Drop the wildcards that only cover listed
   // subjects.
   const others = standForOthers(design.subjects);
   const names = new Set([...others].map((other) => other.subject));

@@ -25,7 +25,7 @@ export const importMosquitto: ImportFormat = (source) => {
     if (kind === undefined) continue;
     const subject = subjectOf(topic).replaceAll(/\{[^{}.]+\}/g, '*');
     const name = kind === 'pattern' ? 'everyone' : user;
-    // These topics are no planned subjects, but the role has them.
+    // These topics do not become planned subjects, but stay in the role's permissions.
     if (subject === '>' || subject.startsWith('$SYS.'))
       found.lines.push({ part: '', line: at + 1, found: rule, is: 'role', became: name, why: '' });
     else found.subject(topic, at + 1);

@@ -12,9 +12,9 @@ const remarkOf =
   (kind: Remark['kind']) =>
   (text: string, line: number | null = null): Remark => ({ kind, part: '', line, text });
 
-/** The design has something that the input does not say. */
+/** Creates a remark that the design has something that the input does not state. */
 export const assumed = remarkOf('assumed');
-/** The input has something that the design lacks. */
+/** Creates a remark that the input has something that the design lacks. */
 export const leftOut = remarkOf('left out');
-/** The design has it, in another form or under another name. */
+/** Creates a remark that the design has a part of the input in another form or under another name. */
 export const changed = remarkOf('changed');

@@ -9,7 +9,7 @@ const BULLET = /^\s*(?:(?:[-*+•–·]|\d+[.)])\s+)+/;
 const SEVERAL_TOKENS = /^(?![\d.]+$)[^\s.:]+(?:\.[^\s.]+)+$/;
 /** Matches a name without spaces, which may have only one token. */
 const PLAIN = /^(?![\d.]+$)[\w.*#{}-]+$/;
-/** An option of a command. A line that has one is no name. */
+/** Matches an option of a command. A line that has one is not a subject name. */
 const OPTION = /\s--?[a-z]/i;
 
 interface ListedName {

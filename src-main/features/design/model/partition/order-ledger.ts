@@ -16,8 +16,8 @@ interface Row extends KeyOrder {
 }
 
 /**
- * Stands in for the workers' database in a partition trial: it records each processed message before the worker acks
- * it, and checks that each key's messages are in order. The same message twice in a row counts as in order, because a
+ * Simulates the workers' database in a partition trial: it records each processed message before the worker acks it,
+ * and checks that each key's messages are in order. The same message twice in a row counts as in order, because a
  * worker can die between its work and its ack. An older message after a newer one does not.
  */
 export class OrderLedger {

@@ -19,7 +19,7 @@ interface Context {
 
 /**
  * Says that a source or mirror has not copied messages. The server gives no reason, so this adds only what is known of
- * the origins, and offers an edit of the first one that has a cure.
+ * the origins, and offers a fix for the first origin that has one.
  */
 export function explainMissedCopy(
   copy: string,

@@ -48,7 +48,7 @@ export interface PlanConsumer {
   stream: string;
   name: string;
   filters: string[];
-  /** Whether it stands for a service's watch of a bucket, and is not in the design. */
+  /** Whether the consumer simulates a service's watch of a bucket. Such a consumer is not in the design. */
   isWatch: boolean;
   /** After how long without a reader the server would delete the planned consumer; `null` for never. */
   inactiveMs: number | null;

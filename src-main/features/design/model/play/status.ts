@@ -119,7 +119,7 @@ export type MessageTrace = z.infer<typeof MessageTrace>;
 
 /** A design that plays, or the last one that played. */
 export const PlayStatus = z.object({
-  /** `stopping`: nothing is published any more, and Jetlab closes the balance and cleans up. */
+  /** `stopping`: nothing is published any more, and Jetlab computes the final balance and cleans up. */
   state: z.enum(['starting', 'playing', 'stopping', 'ended']),
   /** `null` if the design was given as text without an id. */
   designId: z.string().nullable(),

@@ -13,11 +13,11 @@ const MAX_VARIANTS = 1_024;
 /** Matches a transform whose result depends on the text of a token, such as `partition`. */
 const COMPUTED_TOKEN = /\{\{\s*(?!\s|wildcard)/i;
 
-/** One token of a planned subject, with the values that streams and filters tell apart. */
+/** One token of a planned subject, with the values that streams and filters distinguish. */
 interface Position {
   text: string;
   values: string[];
-  /** The value that stands for all values that no pattern names. */
+  /** A sample value that represents all values that no pattern names. */
   other: string;
 }
 

@@ -70,7 +70,7 @@ class PlayedLedger {
     this.ledger.handled(line, id, line.line.readers[0]!, null, this.#now);
   }
 
-  /** Lets time pass, in which the stream says twice where its messages begin. */
+  /** Advances the clock, and reports the stream's first sequence twice in that time. */
   read(name: string, firstSeq: number): void {
     const stream = this.ledger.streams.get(name)!;
     for (const _ of [1, 2]) {

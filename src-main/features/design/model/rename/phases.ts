@@ -101,7 +101,7 @@ export function afterTargets(live: LiveAssets, targets: readonly PhaseGoal[]): L
   return next;
 }
 
-/** Returns the next phase; `null` after the last one. `hasEnded` tells whether the last phase was already applied. */
+/** Returns the next phase; `null` after the last one. `hasEnded` is whether the last phase was already applied. */
 export function nextPhase(context: RenameContext, hasEnded: boolean): RenamePhase | null {
   const changes = (phase: RenamePhase): boolean =>
     targetsOf(phase, context).some(

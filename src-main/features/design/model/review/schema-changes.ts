@@ -1,7 +1,7 @@
 import { isSameValue } from '#features/config/model/config-diff.ts';
 import type { ReviewedChange } from './change.ts';
 
-/** A change of a payload schema. `side` tells who must adapt: the publishers, the readers, or both. */
+/** A change of a payload schema. `side` is who must adapt: the publishers, the readers, or both. */
 export type SchemaChange = Pick<ReviewedChange, 'what' | 'risk' | 'text'> & { side: 'publishers' | 'readers' | 'both' };
 
 type Schema = Record<string, unknown>;

@@ -1,7 +1,7 @@
 import { MARGIN, textWidth, within, type Column, type Purpose } from './drawing.ts';
 import type { Service, System } from './system.ts';
 
-/* The horizontal part of the layout by domain: which services stand on which side, and how wide the columns are. */
+/* The horizontal part of the layout by domain: which services are on which side, and how wide the columns are. */
 
 const WIDEST_GAP = 230;
 /** The width of the gap before each column, relative to the others. Lines cross most before the readers. */
@@ -14,7 +14,7 @@ export interface Sides {
   readers: Service[];
 }
 
-/** A service that both publishes and reads stands on both sides. */
+/** A service that both publishes and reads is drawn on both sides. */
 export function sidesOf({ routes, stores, services, bucketUses }: System): Sides {
   const users = (wanted: 'put' | 'watch') => bucketUses.filter(({ use }) => use === wanted).map((use) => use.service);
   const publishers = new Set([...routes.flatMap((route) => route.publisher ?? []), ...users('put')]);

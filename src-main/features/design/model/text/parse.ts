@@ -107,7 +107,10 @@ export function isQuickToParse(text: string): boolean {
   }
 }
 
-/** Where a design wants a text, `007` and `1.10` are texts. Only such a file is read twice. */
+/**
+ * Where the schema expects a string, values such as `007` and `1.10` keep their spelling. Only a file with such values
+ * is parsed twice.
+ */
 function readWithTexts(value: Record<string, unknown>, text: string): ReturnType<typeof readDesign> {
   const first = readDesign(value);
   const paths = [...first.issues.filter((issue) => issue.wantsText).map(({ path }) => path), ...metadataPaths(value)];

@@ -8,7 +8,7 @@ export function writtenOf(node: unknown): string | null {
   return isScalar(node) && isTyped(node.value) ? (node.source ?? null) : null;
 }
 
-/** Makes each key the text that is written, so that `01` does not become `1`. */
+/** Keeps each key as it is written, so that `01` does not become `1`. */
 export function keepWrittenKeys(document: Document): void {
   visit(document, {
     Scalar(role, node) {
@@ -17,7 +17,7 @@ export function keepWrittenKeys(document: Document): void {
   });
 }
 
-/** Whether a schema has refused a value because it wants a text there. */
+/** Whether a schema has refused a value because it expects a string. */
 export function wantsText(issue: z.core.$ZodIssue): boolean {
   return issue.code === 'invalid_type' && issue.expected === 'string';
 }

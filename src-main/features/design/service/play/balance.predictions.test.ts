@@ -71,7 +71,7 @@ test.for(Array.from({ length: COUNT }, (_, at) => FIRST_SEED + at))(
   { timeout: 300_000 },
   async (seed) => {
     const [given] = fc.sample(situation, { seed, numRuns: 1, unbiased: true }) as [Situation];
-    // The witness is connected to n1.
+    // The `Witness`, which computes the expected balance, is connected to n1.
     const kills = [null, 'n2', 'n3'][seed % 3] ?? null;
     const setAll = (names: string[], patch: Parameters<PlayedLab['set']>[1]) =>
       Promise.all(names.map((name) => play.set(name, patch)));
@@ -84,7 +84,7 @@ test.for(Array.from({ length: COUNT }, (_, at) => FIRST_SEED + at))(
     const logFile = join(lab.workspace, `clients-${seed}.log`);
     writeFileSync(logFile, '');
     process.env[CLIENT_LOG] = logFile;
-    // Nothing is sent until the witness listens.
+    // Nothing is sent until the `Witness` has subscribed.
     const play = await PlayedLab.start(lab, designOf(given, 0));
     await play.set('witness', { isOwnProgram: true });
     const connect = (node: string) => lab.connect([node], { user: 'play-witness', pass: 'play-witness' });

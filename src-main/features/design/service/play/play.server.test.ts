@@ -76,7 +76,7 @@ test('a stopped reader loses what comes over core NATS, a consumer keeps it, and
   const ended = await play.stop();
 
   expect(ended).toMatchObject({ state: 'ended', failure: null, refusedEdit: null, unchecked: [] });
-  // The consumer delivers what was missed, unless it had passed the message before its filter took it.
+  // The consumer delivers what was missed, unless it had passed the message before its filter matched it.
   expect(play.row(CORE).lost).toBeLessThan(Number(lost));
   expect(ended.balance.filter((row) => row.key !== CORE && row.lost !== 0)).toEqual([]);
   expect(play.row(SHIPPING).stored).toBe(play.row(SHIPPING).sent);
@@ -178,7 +178,7 @@ mappings:
 
   expect(play.row('consumer MEMORY/all').losses[0]?.cure).toMatchObject({ fields: { num_replicas: 3 } });
   await lab.waitForLab('all nodes', ({ nodes }) => nodes.every(({ state }) => state.at === 'ready'));
-  // The kill can take messages of split.a before any subscriber has seen their subject.
+  // The kill can lose messages of split.a before any subscriber has seen their subject.
   expect((await play.stop()).unchecked.filter((text) => !text.includes('out of a mapping'))).toEqual([]);
 });
 

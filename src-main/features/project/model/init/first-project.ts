@@ -8,7 +8,7 @@ export interface TakenUser {
   allow_responses?: boolean;
 }
 
-/** What a project takes from a Compose file or a server configuration. */
+/** What a project imports from a Compose file or a server configuration. */
 export interface TakenSetUp {
   nodes: 1 | 3 | 5;
   server?: string;
@@ -23,7 +23,7 @@ export interface TakenSetUp {
   limits?: Record<string, string>;
   users: TakenUser[];
   needsLogin: boolean;
-  /** What was not taken, each with its place and the reason. */
+  /** What was not imported, each with its location and the reason. */
   left: string[];
 }
 

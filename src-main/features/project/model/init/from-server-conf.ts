@@ -41,7 +41,7 @@ export interface ServerSetUp extends Omit<TakenSetUp, 'nodes' | 'server' | 'port
 }
 
 /**
- * Takes from a `nats-server.conf` what a project can say. Passwords are never taken.
+ * Imports the settings of a `nats-server.conf` that a project supports. Passwords are never imported.
  *
  * @throws JetlabError `project-file-invalid`
  */

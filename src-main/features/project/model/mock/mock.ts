@@ -31,7 +31,7 @@ export const RunningMock = z.object({
   file: z.string(),
   name: z.string(),
   subject: z.string(),
-  /** The version of the text by which the mock answers. */
+  /** The version of the file's text that the mock currently uses. */
   version: z.string(),
   startedAt: z.number(),
   calls: z.number().int(),
@@ -42,7 +42,7 @@ export const RunningMock = z.object({
    * them and the mock; otherwise both they and the mock answer.
    */
   others: z.array(z.string()),
-  /** Why the mock does not answer now, or not by the newest text of its file. */
+  /** Why the mock is not answering, or is not using the newest text of its file. */
   problem: z.string().nullable(),
   /** Probable mistakes in its text, such as unknown fields. */
   remarks: z.array(z.string()),

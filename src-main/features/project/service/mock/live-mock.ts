@@ -43,7 +43,7 @@ export class LiveMock {
     return this.#inTurn(() => this.#connect());
   }
 
-  /** Takes a new text. If it has a mistake, the mock answers as before and says so. */
+  /** Loads a new text. If it has a mistake, the mock keeps its previous answers and reports the problem. */
   reload(text: string): Promise<void> {
     return this.#inTurn(async () => {
       const { file, problems, ...read } = parseMock(text);

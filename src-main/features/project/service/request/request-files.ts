@@ -21,8 +21,8 @@ export function yamlFilesIn(folder: string): string[] {
 }
 
 /**
- * What `yamlFilesIn` passes over, although a user may expect it: hidden YAML files, and links with the name of a YAML
- * file or a folder. It goes by the name, because a link can lead anywhere.
+ * The entries that `yamlFilesIn` skips although a user may expect them: hidden YAML files, and links named like a YAML
+ * file or a folder. Links are judged by name only, because they can lead anywhere.
  */
 export function unreadIn(folder: string): string[] {
   const { links, hidden } = entriesIn(folder);

@@ -5,7 +5,9 @@ import type { SetUpContext } from './context.ts';
 import { memoryLoss } from './memory-loss.ts';
 import { plainChange } from './set-up-run.ts';
 
-/** Brings the auth callout to the project's. If the project has never named one, the user's choice is kept. */
+/**
+ * Sets the lab's auth callout to that of the project. If the project has never named one, the user's choice is kept.
+ */
 export async function setUpCallout(context: SetUpContext): Promise<void> {
   const { host, project, run, streams, record } = context;
   const { callout: declared } = project.lab;

@@ -31,7 +31,8 @@ async function setUpListener(context: SetUpContext, name: ListenerName): Promise
   if (isDeepStrictEqual(before[name], wanted[name])) return true;
   const source = project.sourceOf('lab', name);
   const next = { ...before, [name]: wanted[name] };
-  // Origins and the network let strangers in, so a folder that was only opened cannot set them.
+  // Extra origins and the network listener admit outside clients, so merely opening a project's folder must not set
+  // them.
   const letsOthersIn = name === 'network' ? isOpen(next, name) : typeof project.lab[name] === 'object';
   if (letsOthersIn && !access.mayConfigureServers(source.file)) return false;
   const loss = await memoryLoss(context, needsRestart(before, next) ? 'in-turn' : null);

@@ -11,7 +11,9 @@ import { plainChange } from './set-up-run.ts';
 
 const OPEN = { mode: 'open', encryption: 'none' } as const;
 
-/** Brings the login mode and the encryption to the project's. If it never had `logins`, the user's choice stays. */
+/**
+ * Sets the login mode and the encryption to those of the project. If it never had `logins`, the user's choice is kept.
+ */
 export async function setUpLoginMode(context: SetUpContext): Promise<void> {
   const { host, project, run, streams, record } = context;
   if (project.logins !== undefined) record.setItem('logins', true);
@@ -46,13 +48,13 @@ export async function setUpLoginMode(context: SetUpContext): Promise<void> {
 }
 
 /**
- * Brings accounts, users and shares to the project's. Passwords stay, and so does whatever the project has never
+ * Updates accounts, users and shares to match the project. Keeps passwords, and anything that the project has never
  * declared.
  */
 export async function setUpUsers(context: SetUpContext): Promise<void> {
   const { host, project, run, record } = context;
   const declared = declaredItems(project.logins);
-  // Remove in the reverse order of creation, so that an account goes after what it holds.
+  // Remove in the reverse order of creation, so that an account is removed after its contents.
   const removed = LOGIN_KINDS.toReversed().flatMap((kind) =>
     record.items.filter((id) => id.startsWith(`${kind}:`) && !declared.some((item) => idOf(item) === id)),
   );
@@ -91,7 +93,9 @@ function differences(before: LoginItem, after: LoginItem): ProjectChange['fields
     .map(([field, value]) => ({ field, from: shown(before.values[field]), to: shown(value) }));
 }
 
-/** What goes with an account. The question is always asked, because Jetlab lists only the streams of LAB. */
+/**
+ * Describes what is deleted with an account. The user is always asked, because Jetlab lists only the streams of LAB.
+ */
 function accountLoss(access: Access, account: LoginItem): Pick<ProjectChange, 'loses' | 'question'> {
   const kept = new Set([account, ...itemsOf(account.removeFrom(access))].map(idOf));
   const others = itemsOf(access).filter((item) => !kept.has(idOf(item)));

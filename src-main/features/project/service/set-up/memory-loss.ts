@@ -6,7 +6,8 @@ import { valueOfOther } from '../call-other.ts';
 import type { SetUpContext } from './context.ts';
 
 /**
- * The question for a change that stops servers, if streams in memory lose data by it. Spread it into the change.
+ * Returns the confirmation question for a change that stops servers, if that empties memory streams. Spread the result
+ * into the change.
  *
  * @param stops `null` if the change stops no server
  */

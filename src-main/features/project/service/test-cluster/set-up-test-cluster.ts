@@ -34,7 +34,7 @@ const NO_KEYCHAIN = { read: async () => null, write: async () => undefined, remo
 
 /**
  * Runs the set-up of `jetlab up` on a test cluster without streams. It reaches the cluster through a connection in a
- * temporary workspace. Both are gone afterwards, so that the test meets no client of Jetlab.
+ * temporary workspace. Both are gone afterwards, so that the test sees no connection of Jetlab.
  */
 export async function setUpTestCluster(
   project: Project,
@@ -44,7 +44,8 @@ export async function setUpTestCluster(
   using workspace = temporaryWorkspace();
   const { root } = workspace;
   linkProject(root, project.file);
-  // The test has named the project, as a user does who types `jetlab up`, so files outside its folder are read.
+  // Files outside the project's folder may be read, because naming the project in a test counts like typing `jetlab
+  // up`.
   const access = new SetUpAccess(root, project.folder, { readsOutside: true });
   for (const name of allowNamedFiles(root, project)) access.read.add(name);
 

@@ -256,7 +256,7 @@ export class Ledger {
   }
 
   /**
-   * The number of messages whose fate is still open: no reader is handling them, and they are not known to wait in a
+   * The number of messages whose outcome is still open: no reader is handling them, and they are not known to wait in a
    * stream.
    */
   get undecided(): number {

@@ -53,7 +53,8 @@ function figuresOf(
       return { cause, count: ids.size, critical, text, cure: tracked.isRemoved ? null : cure };
     })
     .toSorted((a, b) => b.count - a.count);
-  // What was measured before the user's program took over stays true. A zero would claim too much.
+  // Keep what was measured before the user's program took over, but not a count of zero, which would falsely suggest
+  // that nothing happened since.
   const partly = {
     ...UNMEASURED,
     lost: tracked.lostCount || null,

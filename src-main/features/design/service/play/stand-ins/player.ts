@@ -155,7 +155,8 @@ export class Player implements Requests {
     const read = (): MessageTrace => ({ ...head, steps: traceSteps(ledger, { id, subject: head.subject, passes }) });
     const before = this.#followed;
     this.#followed = { id, read };
-    // The call for the message before may still wait, and needs its passes until it returns.
+    // The `sendOne` call for the previous message may still be waiting, and needs that message's trace until it
+    // returns.
     if (before) setTimeout(() => ledger.traced.delete(before.id), MAPPING_TIMEOUT_MS + TRACE_TIMEOUT_MS);
     this.#sender.send(standIn, instance, paced.publication, id, message, sentAt);
     const isOnItsWay = (): boolean =>

@@ -30,7 +30,10 @@ export interface Requests {
   open(endpoints: Endpoints): Promise<null>;
   /** Pauses the publishers until the next `play`, so that no message is on its way while the servers are changed. */
   hold(input: null): Promise<null>;
-  /** Applies a plan and the knobs, and resolves when they are in effect. With `plan: null`, the current plan stays. */
+  /**
+   * Applies a plan and the settings of the stand-ins, and resolves when they are in effect. With `plan: null`, the
+   * current plan stays.
+   */
   play(input: { plan: PlayPlan | null; renames: Rename[]; knobs: [service: string, knobs: Knobs][] }): Promise<Figures>;
   sendOne(input: { subject: string; concrete: string | null; payload: string | null }): Promise<MessageTrace>;
   /** Stops publishing and computes the final balance. */

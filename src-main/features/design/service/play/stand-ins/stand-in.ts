@@ -60,7 +60,7 @@ export class StandIn implements InstanceOwner {
     this.handled.total += 1;
   }
 
-  /** Starts or stops instances as the knobs say, and makes each read these lines. */
+  /** Starts or stops instances to match the stand-in's settings, and makes each read these lines. */
   async run(lines: readonly LineLedger[]): Promise<void> {
     this.#lines = lines;
     const leaving = this.instances.slice(this.#wanted);
