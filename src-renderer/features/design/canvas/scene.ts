@@ -85,7 +85,7 @@ export interface Selection {
 }
 
 /**
- * Returns the element to which gestures on an item apply; `null` if the item stands for several elements, or is not in
+ * Returns the element to which gestures on an item apply; `null` if the item represents several elements, or is not in
  * the design.
  */
 export function elementOf({ holds, isUnplanned }: Item): ElementId | null {

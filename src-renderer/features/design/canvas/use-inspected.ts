@@ -29,8 +29,8 @@ export function useInspected(keys: readonly string[], chosenNow: () => Chosen | 
   const isDocked = useIsDocked();
   const inspect = useEffectEvent(() => {
     const chosen = chosenNow();
-    // Always open the inspector for a service while the design plays, because only the inspector has the knobs of its
-    // stand-in.
+    // Always open the inspector for a service while the design plays, because only the inspector has the settings of
+    // its stand-in.
     const hasKnobs = chosen?.kind === 'service' && isPlaying(usePlay.getState());
     // Keep an open inspector open after a gesture, because a rename in the inspector changes the selection to the new
     // name.
@@ -40,7 +40,8 @@ export function useInspected(keys: readonly string[], chosenNow: () => Chosen | 
   });
   useEffect(() => inspect(), [keys]);
 
-  // When the play ends, the service's form would replace its knobs, and cover the final balance in a narrow window.
+  // When the play ends, the service's form would replace the settings of its stand-in, and cover the final balance in a
+  // narrow window.
   const isPlayed = usePlay(isPlaying);
   const closeKnobs = useEffectEvent(() => {
     if (!isDocked) useDesign.getState().choose(null);

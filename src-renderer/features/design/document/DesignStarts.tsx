@@ -15,7 +15,9 @@ import { BLANK, SAMPLES, type Start } from './starts.ts';
 /** The size for which a sample is laid out. Its picture is that drawing, scaled down. */
 const FRAME = { width: 880, height: 520 };
 
-/** The empty canvas and the samples, as pictures. A press makes a design of one, and opens it on the canvas. */
+/**
+ * Shows the empty canvas and the samples as pictures. A click creates a design from one, and opens it on the canvas.
+ */
 export function DesignStarts({ isLarge }: { isLarge: boolean }) {
   return (
     <ul className={cx(styles.starts, isLarge && styles.large)} aria-label="Start a design">

@@ -180,7 +180,7 @@ export function ImportDialog({ host, onClose, given: first }: ImportDialogProps)
   );
 }
 
-/** What the import assumed, left out and changed, the gravest first. */
+/** What the import assumed, left out and changed, the most severe first. */
 function Account({ imported }: { imported: ImportedDesign }) {
   const account = useMemo(() => accountOf(imported), [imported]);
   const remarks = account.filter(({ kind }) => kind !== 'taken').map(describeEntry);

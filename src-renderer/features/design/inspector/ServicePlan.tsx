@@ -26,7 +26,7 @@ interface ServicePlanProps {
   onClose: () => void;
 }
 
-/** The inspector for a service: its details and lines, and the knobs of its stand-in while the design plays. */
+/** The inspector for a service: its details and lines, and the settings of its stand-in while the design plays. */
 export function ServicePlan({ design, name, onClose }: ServicePlanProps) {
   const canvas = canvasOf(design);
   const isPlayed = usePlay(isPlaying);

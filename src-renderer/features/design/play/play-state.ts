@@ -14,7 +14,7 @@ export const HISTORY_MS = 30_000;
 interface PlayState {
   /** The status of the open design while it plays, and afterwards until the user closes its balance. */
   status: PlayStatus | null;
-  /** The path of the last single message as the canvas lights it: without the steps that cannot be observed. */
+  /** The path of the last single message as the canvas highlights it: without the steps that cannot be observed. */
   trace: MessageTrace | null;
   /** Recent samples, oldest first. Each maps the key of a balance row to its number of waiting messages. */
   history: readonly { at: number; waiting: ReadonlyMap<string, number | null> }[];

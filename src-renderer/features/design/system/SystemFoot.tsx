@@ -27,7 +27,7 @@ interface SystemFootProps {
   scene: Scene;
   system: System;
   selection: Selection;
-  /** The legend's text for what the widths of the lines stand for. */
+  /** The legend's text for what the widths of the lines mean. */
   rates: string;
   onOpen: (part: Pick<Item, 'label' | 'holds'>) => void;
   onStop: (stopped: Stopped) => void;

@@ -12,7 +12,10 @@ const SCALES = [1, 0.9, 0.8, 0.72, 0.65];
 /** More streams than this do not fit with their figures at any of the scales. */
 const MAX_STORES = 12;
 
-/** How far a drawing that plays is scaled down in a frame, so that its streams keep space for their measured figures. */
+/**
+ * Returns the scale at which a playing design is drawn in a frame, so that its streams keep space for their measured
+ * figures.
+ */
 export function scaleToPlay(system: System, frame: Size): number {
   const usual = within(frame.height / HEIGHT_TO_PLAY, USUAL_MIN_SCALE, 1);
   const hasFigures = (scale: number): boolean => {
