@@ -28,7 +28,7 @@ export async function lossOfMemory(call: Call, ended: EndedServers): Promise<str
 
 /** Describes the messages that a tool call will cause to be published. */
 interface Sent {
-  /** The subjects of the messages. A subject can have placeholder fields, which stand for any token. */
+  /** The subjects of the messages. A subject can have placeholder fields, which match any token. */
   entries: readonly Entry[];
   /** The number of messages; `Infinity` if it is unknown. */
   count: number;

@@ -53,7 +53,9 @@ export function upCommand(up: Command, cli: () => Cli): void {
     });
 }
 
-/** A named workspace has no project, which a user in the folder of one would not expect. */
+/**
+ * A workspace that is given by name has no project. Say so, because a user in a project's folder would not expect that.
+ */
 function remarkOnUnusedProject({ project, out }: Cli): void {
   const file = project === null && !out.isJson ? findProject(process.cwd()) : null;
   if (file !== null) out.remark(`${file} is not used, because --workspace or JETLAB_WORKSPACE names the lab.`);

@@ -14,12 +14,12 @@ export class ClientBlock {
     this.#log = log;
   }
 
-  /** Whether `during` is at work. */
+  /** Whether clients are blocked now, because a call of `during` is running. */
   get isOn(): boolean {
     return this.#isOn;
   }
 
-  /** Registers a step that ends Jetlab's own traffic, which passes no link, before the work of `during`. */
+  /** Registers a step that runs before the work of `during`, to end Jetlab's own traffic, which bypasses the links. */
   before(step: () => Promise<void>): void {
     this.#before.push(step);
   }

@@ -93,7 +93,7 @@ export class LabStatus {
     this.publish();
   }
 
-  /** Follows the running cluster, which a node has joined or left. */
+  /** Updates the nodes and ports after a node has joined or left the running cluster. */
   useLayout({ nodes, sites, block }: ClusterLayout): void {
     for (const node of this.allNodes.filter((name) => !nodes.includes(name))) {
       for (const known of [this.states, this.vitals, this.routes, this.reached]) known.delete(node);

@@ -29,7 +29,8 @@ export interface OpenRunOptions {
 export async function openRun(options: OpenRunOptions): Promise<FreeBlock & { run: LabRun }> {
   const { files, lab, setup, settings } = options.workspace;
   const stored = setup.read('listeners') ?? NO_LISTENERS;
-  // A laptop on another network lacks the address. The lab then starts without it, and says so.
+  // A laptop on another network may lack the configured address. The lab then starts without the network listener, and
+  // shows a notice.
   const listeners = stored.network && !hasAddress(stored.network.address) ? { ...stored, network: null } : stored;
   const { block, moved } = await choosePorts({
     sites: options.sites,

@@ -20,7 +20,7 @@ export const CopyPlan = z.object({
   until: time,
   /** Values that are replaced before anything is written: JSONPaths such as `$.customer.email`, and names of headers. */
   masks: z.array(z.string().min(1).max(500)).max(50),
-  /** Also copies the durable consumers. Each goes on after the messages that its original has acked. */
+  /** Also copies the durable consumers. Each continues after the messages that its original has acked. */
   consumers: z.boolean(),
   /** Lets the consumers begin with the first copied message instead. */
   fromStart: z.boolean().optional(),

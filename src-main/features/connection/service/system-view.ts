@@ -103,7 +103,7 @@ export class SystemView implements Insight {
   }
 
   /**
-   * Returns a stand-in for a server's monitor port, which fetches the server's reports about the target's account
+   * Returns a substitute for a server's monitor port, which fetches the server's reports about the target's account
    * through the system account. Returns `null` without a separate system account login: the target's own login either
    * lacks the permission, or is in the system account, which has no streams.
    */

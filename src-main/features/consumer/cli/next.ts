@@ -67,7 +67,7 @@ async function takeNext(lab: Lab, cli: Cli, id: string, config: ConsumerConfig, 
   const needsAck = config.ack_policy !== 'none';
   const answer = needsAck ? answerOf(options) : null;
   const maxExpiresMs = limitOf(config.max_expires) / 1e6;
-  // A nak does not open the window of unacked messages for a new one: the same message would come again in the next
+  // A nak does not free a slot of max_ack_pending for a new message: the same message would be redelivered in the next
   // round.
   const window = answer === null || answer.how === 'nak' ? Infinity : limitOf(config.max_ack_pending);
   let taken = 0;

@@ -87,7 +87,7 @@ function summaryOf(group: RaftGroup | undefined, held: readonly Held[], observed
 
 const NOWHERE = { consumer_seq: 0, stream_seq: 0, last_active: null };
 
-/** The row of a consumer that exists, but of which no server reports anything. */
+/** The row of a consumer that exists, but that no server reports. */
 function untoldSummary({ stream, consumer, members }: RaftGroup): ConsumerSummary {
   const replicas = members.map(({ node }) => node);
   return {

@@ -48,7 +48,7 @@ const RULES = [
   ...SCHEDULE_RULES,
 ];
 
-/** Gives the balance of a stream or bucket, the causes that fit it, and what else may matter. */
+/** Diagnoses a stream or bucket: its message counts (the balance), the causes that explain them, and related facts. */
 export function diagnoseStream(context: StreamCase): Judged & Pick<Verdict, 'balance' | 'facts'> {
   const { flow, background, keyCounts, unusedChunks: objects, bucket, now } = context;
   const { findings, checks } = judgeByAll(RULES, context);

@@ -74,7 +74,7 @@ const application: fc.Arbitrary<Everyday> = fc
     };
   });
 
-/** What the health checks and the doctor find about the consumers of these applications, once for each cause. */
+/** What the health checks and the diagnosis find about the consumers of these applications, once for each cause. */
 function findingsAbout(all: readonly Everyday[], seconds: number): string[] {
   const running = all.map((options, i) => ({
     name: `worker${i}`,

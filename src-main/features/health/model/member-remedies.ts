@@ -6,7 +6,7 @@ import { action, advice, command } from '#features/diagnosis/model/format.ts';
 import { groupsOn, type View } from './view.ts';
 
 const NO_META_LEADER = advice('To remove a member, the meta group needs a leader. Start enough of the others first');
-/** What the servers call a member that has not run since they started themselves. */
+/** The name that the servers report for a member that has not run since their own start. */
 const NAMELESS = /^Server name unknown/;
 
 /** What to do about a node of the lab that has been down for long. */

@@ -76,7 +76,10 @@ function ofReaders(
   };
 }
 
-/** A rule that reports the consumers whose unread messages have this severity. A bucket is made to replace values. */
+/**
+ * A rule that reports the consumers whose unread messages have this severity. Buckets are exempt, because they are
+ * meant to replace values.
+ */
 function unread(code: string, severity: Finding['severity']): Rule<StreamCase> {
   const describe = ({ name, tally, created }: StreamReader, context: StreamCase): string | null => {
     if (tally.unread === 0 || context.bucket !== null) return null;

@@ -105,7 +105,7 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
       const idle = copies.filter(takesNothing);
       if (idle.length === 0) return null;
       return {
-        // The filter can be right, and its messages still to come.
+        // The filter may be correct, with matching messages yet to be published.
         severity: 'info',
         cause: idle.map(({ name, filters }) => `No message stored in ${name} matches ${filters.join(', ')}.`).join(' '),
         evidence: [],

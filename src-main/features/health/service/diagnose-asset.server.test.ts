@@ -23,7 +23,7 @@ async function why(thing: Asset) {
 
 async function make(name: string, config: Partial<StreamConfig> = {}, messages = 0): Promise<string> {
   const manager = await jetstreamManager(connection);
-  // After a restart, the meta leader takes the node for offline for a moment.
+  // After a restart, the meta leader considers the node offline for a moment.
   await until(`${name} has its place`, () =>
     manager.streams.add({ name, subjects: [`${name}.>`], num_replicas: 1, ...config }),
   );

@@ -4,7 +4,7 @@ import { OPEN_USAGE } from '#cli/help/open-usage.ts';
 import { optionsOf, type Cursor } from './cursor.ts';
 import type { NameKind } from './names.ts';
 
-/** What can stand at the cursor: fixed words, and kinds of names that the servers or the workspace know. */
+/** The possible completions at the cursor: fixed words, and kinds of names that the servers or the workspace know. */
 export interface Candidates {
   words: readonly string[];
   kinds: readonly NameKind[];

@@ -81,7 +81,7 @@ describe.each([
     async (_, typed, word) => {
       const result = join(lab.workspace, 'completed');
       rmSync(result, { force: true });
-      // npm sets EDITOR to vi, and zsh would then take the keys of vi.
+      // npm sets EDITOR to vi, and zsh would then use the vi key bindings.
       const variables = `HOME='${lab.workspace}' TERM=dumb EDITOR= VISUAL=`;
       const terminal = lab.startInShell(
         `cd '${lab.workspace}'; ${variables} script -qec '${command}' /dev/null`,

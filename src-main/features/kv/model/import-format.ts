@@ -30,8 +30,8 @@ export function requireImportSize(format: ImportFormat, length: number): void {
 }
 
 /**
- * Returns the size limit for reading an import file. It goes by the file's name, because the content has not been read
- * yet.
+ * Returns the size limit for reading an import file. It is chosen by the file's name, because the content has not been
+ * read yet.
  */
 export function importLimit(name: string, format: ImportFormat | null = formatByName(name)): FileLimit {
   // Give a `.json` file the higher NDJSON limit, because it can have one record per line.

@@ -3,7 +3,7 @@ import { describeLostPositions } from '#features/stream/model/source-position.ts
 import { describeKept } from './contents.ts';
 import { LabState } from './lab-state.ts';
 
-/** What became of the data when the lab got another shape. */
+/** What happened to the data when the lab got another shape. */
 export const Resized = z.object({
   /** The earlier lab, as a saved state. */
   kept: z.array(LabState),

@@ -49,7 +49,7 @@ export async function moveStreams(
     const accounts = [LAB_ACCOUNT, ...(before.access?.tenants ?? []).map(({ name }) => name)];
     const moves = accounts.map((account) => ({ account, move: parts.use(new StreamMove(join(dir, account), work)) }));
     await lab.start(by);
-    // Clients are shut out, because anything that they publish or ack after a stream's snapshot would be missing in the
+    // Clients are blocked, because anything that they publish or ack after a stream's snapshot would be missing in the
     // restored stream.
     const kept = await lab.clientBlock.during(async () => {
       for (const { account, move } of moves) await inAccount(lab.run, account, (at) => move.pack(at, signal));

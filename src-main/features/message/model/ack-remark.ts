@@ -7,7 +7,7 @@ export function ackRemark({ isGone, ttl }: StoredAck): string {
   return ttl === undefined ? '' : ` The stream keeps it for ${ttlText(ttl)}, as its delete markers need.`;
 }
 
-/** Tells the user that the reply to their request is the ack of a stream. */
+/** Describes a reply to a request that is really the ack of a stream. */
 export function describeAckAsReply(stream: string): string {
   return `This is the ack of the stream ${stream}, not the answer of a service. ${stream} captures this subject, so it answers each request on it.`;
 }

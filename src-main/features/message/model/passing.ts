@@ -1,6 +1,6 @@
 /*
- * Helpers that tell published messages from the other traffic that a subscription to `>` receives: the protocol traffic
- * between servers and clients, and a copy of each message that a stream delivers to a consumer.
+ * Helpers that distinguish published messages from the other traffic that a subscription to `>` receives: the protocol
+ * traffic between servers and clients, and a copy of each message that a stream delivers to a consumer.
  */
 
 /**

@@ -20,7 +20,7 @@ const LONGEST = [31, 29, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
 interface CronField {
   from: number;
   to: number;
-  /** The names that can be written instead of numbers, such as `jan`. The first name stands for the value `from`. */
+  /** The names that can be written instead of numbers, such as `jan`. The first name means the value `from`. */
   names?: readonly string[];
 }
 

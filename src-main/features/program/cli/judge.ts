@@ -87,7 +87,7 @@ async function answer(question: string, { program, from, patienceMs }: Watch, la
   ]);
 }
 
-/** The verdict on a program that Jetlab has not seen would be clean, whatever it did. */
+/** Refuses a program that Jetlab has not observed: its verdict would be clean, whatever it did. */
 async function requireWatched(name: string, { host }: Lab): Promise<void> {
   let all: WatchedProgram[] = [];
   const listed = Promise.withResolvers<void>();

@@ -2,8 +2,8 @@ import type { Question } from '#domain/program/evidence.ts';
 import type { Ledger, Taken } from '#domain/program/ledger.ts';
 
 /**
- * How long a sent ack may take to reach the server. After that Jetlab takes it as lost, and may nak the message. If the
- * ack did arrive, the server ignores the nak.
+ * How long a sent ack may take to reach the server. After that Jetlab considers it lost, and may nak the message. If
+ * the ack did arrive, the server ignores the nak.
  */
 const ARRIVED_MS = 2_000;
 

@@ -221,7 +221,7 @@ function configsOf(target: Target): StreamConfig[] {
   return [...found.values()].toSorted((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-/** Notes in an overlap error that the other stream is offline, because such a stream is not easy to find. */
+/** Adds to an overlap error that the other stream is offline, because such a stream is hard to find. */
 function withOfflineOwner(refusal: unknown, groups: readonly RaftGroup[]): unknown {
   if (!isJetlabError(refusal, 'subject-overlap') || refusal.details.other === null) return refusal;
   const why = whyDown(groups, refusal.details.other);

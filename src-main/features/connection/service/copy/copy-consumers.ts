@@ -5,7 +5,7 @@ import { createConsumer, listConsumers, nameOf } from '#features/stream/service/
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { addProblem, type Copying } from './copy-stream.ts';
 
-/** A consumer in the lab, and how far its original has come. */
+/** A consumer in the lab, and the position of its original. */
 export interface CopiedConsumer {
   config: ConsumerConfig;
   /** The original is done with every message up to this sequence of its stream. */
@@ -42,7 +42,7 @@ export async function copyConsumers(
   return copied;
 }
 
-/** Moves each consumer behind the messages that its original has acked. Records a problem where it cannot. */
+/** Moves each consumer past the messages that its original has acked. Records a problem where it cannot. */
 export async function restorePositions(
   { config: stream, state }: Copying,
   consumers: readonly CopiedConsumer[],

@@ -27,7 +27,8 @@ export function maskOf(masks: readonly string[]): Mask {
       // Pass an empty payload unchanged, such as the marker of a deleted key.
       if (paths.length === 0 || data.length === 0) return data;
       const text = Buffer.from(data).toString('utf8');
-      // Filters of a path compare plain numbers, but the copy must keep the digits of those that no mask names.
+      // JSONPath filters compare plain numbers, but the copy must keep the exact digits of the numbers that are not
+      // masked.
       let root: Root;
       let exact: unknown;
       try {

@@ -96,7 +96,7 @@ const MINOR = new Set(
 /** Findings that say more about repeated deliveries than their number. */
 const EXPLAIN_REPEATS = new Set([acks.poison, acks.lateAcks, acks.backoff, acks.gaveUp].map(({ code }) => code));
 
-/** Gives the balance of a consumer, the causes that fit it, and what else may matter. */
+/** Diagnoses a consumer: its message counts (the balance), the causes that explain them, and related facts. */
 export function diagnoseConsumer(context: ConsumerCase): Verdict {
   const { flow, background, config, now } = context;
   const judged = judgeBy(RULES, context);

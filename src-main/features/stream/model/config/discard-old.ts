@@ -3,7 +3,8 @@ import type { StreamConfig } from '#domain/stream/config/schema.ts';
 
 /**
  * Describes what later writes delete after a switch from discard new to old; `null` if there is no such switch, or no
- * limit. A bucket is warned of without a limit too, because whoever sets one later expects it to refuse writes.
+ * limit. A bucket gets the warning even without a limit, because a user who sets one later expects the bucket to refuse
+ * writes.
  */
 export function discardOldWarning(before: StreamConfig, after: StreamConfig): string | null {
   if (before.discard !== 'new' || after.discard === 'new') return null;

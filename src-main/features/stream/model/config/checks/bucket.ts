@@ -4,8 +4,9 @@ import { diffStreamConfig, lossOf } from '../diff.ts';
 import type { StreamProblem } from './context.ts';
 
 /**
- * Removes what would harm the stream of a bucket: advice to give up its subjects, and every remedy that deletes keys or
- * objects, at once or at a limit. Advice goes whole with such a remedy, an error keeps its other ones.
+ * Removes advice that would harm the stream of a bucket: advice to drop its subjects, and every remedy that deletes
+ * keys or objects, at once or at a limit. Advice with such a remedy is dropped entirely; an error keeps its other
+ * remedies.
  */
 export function fitToBucket(config: StreamConfig, problems: StreamProblem[]): StreamProblem[] {
   if (!isBucketStream(config.name)) return problems;
