@@ -21,7 +21,7 @@ import { isBacklog, isRowOf, throughText } from './row-lines.ts';
 const MAX_ROWS = 100;
 const FIGURES = ['sent', 'stored', 'handled', 'waiting', 'lost', 'twice'] as const;
 
-/** What became of the messages on each line, with the cause of each loss and the edit that prevents it. */
+/** What happened to the messages on each line, with the cause of each loss and the edit that prevents it. */
 export function Balance({ canvas, selection }: { canvas: Canvas; selection: Selection }) {
   const status = usePlay((state) => state.status);
   if (status === null) return null;
