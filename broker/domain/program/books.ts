@@ -6,7 +6,7 @@ import { tiesOf, type Tie } from './ties.ts';
 import type { Work } from './verdict.ts';
 
 /*
- * The books of a worker have one entry for each piece of work:
+ * The books are a worker's record of inputs and results, with one entry for each piece of work:
  *
  *     input (a message of a consumer) ──► its deliveries ──► the publishes for each ──► their copies in the streams
  *
@@ -125,8 +125,8 @@ function isFinished(last: Taken, consumer: ConsumerReading | undefined): boolean
 }
 
 /**
- * Learns how many results an input gets in a stream. `null` if the publishes are not results: they match inputs only by
- * their order, and their number per input varies.
+ * Learns how many results an input usually gets in a stream. `null` if the publishes are not results: they match inputs
+ * only by their order, and their number per input varies.
  *
  * @param dueBefore an input that was acked after this time may still get its result
  */
