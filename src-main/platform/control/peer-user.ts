@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 
 /**
- * Whether the program at the other end of a loopback connection belongs to another user. Only Linux can tell; in all
- * other cases the answer is no. Root does not count as another user, because it can read everything anyway.
+ * Whether the program at the other end of a loopback connection belongs to another user. Only Linux reports that; in
+ * all other cases the answer is no. Root does not count as another user, because it can read everything anyway.
  */
 export function isOfOtherUser(socket: { localPort?: number | undefined; remotePort?: number | undefined }): boolean {
   if (process.platform !== 'linux' || socket.localPort === undefined || socket.remotePort === undefined) return false;

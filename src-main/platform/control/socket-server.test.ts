@@ -66,7 +66,7 @@ describe('access to the host', () => {
     tab.say({ t: 'hello', token });
     await soon(() => expect(tab.frames[0]).toMatchObject({ t: 'welcome', token: control.server.token }));
 
-    // Only the run before counts.
+    // Only the token of the immediately preceding run is accepted.
     await control.startAgain({ rendererDir: control.workspace });
     const late = control.dial();
     await once(late.socket, 'open');

@@ -39,7 +39,7 @@ test('two workspaces do not disturb each other', () => {
 test('refuses a workspace that another process has open, until that process is killed', async () => {
   using folder = tempFolder();
   const module = pathToFileURL(join(import.meta.dirname, 'workspace.ts')).href;
-  // The timer keeps the workspace. Otherwise the garbage collector closes its lock.
+  // The timer holds a reference to the workspace. Otherwise the garbage collector would close its lock.
   const script = `import { Workspace } from ${JSON.stringify(module)};
     const held = Workspace.open(process.argv[1]); console.log('held'); setInterval(() => held, 1000);`;
   const holder = spawn(process.execPath, ['--input-type=module', '-e', script, folder.path], {

@@ -8,10 +8,7 @@ import { consumerElement, type BucketUse, type Route, type System, type ElementI
 export type Outage =
   /** An outage of services or streams. */
   | { elements: readonly ElementId[] }
-  /**
-   * An outage of a node; `null` stands for any single node. `placed` has the current placement of the cluster's
-   * streams.
-   */
+  /** An outage of a node; `null` means any single node. `placed` has the current placement of the cluster's streams. */
   | { node: string | null; placed: readonly { name: string; leader: string | null; replicas: readonly string[] }[] };
 
 export interface Impact extends Emphasis {

@@ -186,14 +186,14 @@ export const LessonAction = z.discriminatedUnion('do', [
   /** Adds a node. With `upTo`, only if the lab has fewer nodes, so that the action can be repeated. */
   z.strictObject({ do: z.literal('node.add'), upTo: z.number().int().min(3).max(6).optional() }),
   /**
-   * Changes the members, as `jetlab node` does. Refused if that would lose or thin out a stream that does not belong to
-   * the lesson. After the lesson the lab has as many nodes as before.
+   * Changes the members, as `jetlab node` does. Refused if a stream outside the lesson would lose data or replicas.
+   * After the lesson the lab has as many nodes as before.
    */
   z.strictObject({ do: z.enum(['node.evacuate', 'node.remove', 'node.replace']), node }),
   z.strictObject({ do: z.literal('replica.move'), stream, from: node, to: node.optional() }),
   /**
-   * Moves a stream of one replica to a node that has no only copy of the user's data, so that the lesson can lose that
-   * node. Refused if there is none.
+   * Moves a stream with one replica to a node that does not hold the only copy of any user data, so that the lesson can
+   * lose that node. Refused if there is no such node.
    */
   z.strictObject({ do: z.literal('replica.setApart'), stream }),
   z.strictObject({ do: z.literal('leaders.balance') }),

@@ -178,8 +178,8 @@ export const READINGS = {
   'design.critical': { of: { subject: BoxName }, unit: 'yes-no' },
   'service.running': { of: { service: BoxName }, unit: 'yes-no' },
   /**
-   * What became of the messages for a reading service in the played design, summed over its core subscriptions or over
-   * its consumers (`through`). Empty if the service has none of that kind.
+   * What happened to the messages for a reading service in the played design, summed over its core subscriptions or
+   * over its consumers (`through`). Empty if the service has none of that kind.
    */
   'balance.handled': { of: ofReader, unit: 'messages' },
   'balance.waiting': { of: ofReader, unit: 'messages' },

@@ -10,7 +10,7 @@ import { SampleName } from '../../../model/lesson/samples.ts';
  */
 const TIMEOUT_MS = 4_000;
 
-/** The sample programs of a lesson, and what has become of their messages. */
+/** The sample programs of a lesson, and what has happened to their messages. */
 export class SampleFacts {
   readonly close: () => void;
   #programs: readonly WatchedProgram[] = [];

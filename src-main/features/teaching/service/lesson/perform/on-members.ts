@@ -26,8 +26,8 @@ export const onMembers = {
 } satisfies Partial<Performers>;
 
 /**
- * Gives the lab the number of nodes that it had before a lesson. A node that a stream of the user needs stays, and so
- * does a lab that the user has resized.
+ * Restores the number of nodes that the lab had before a lesson. Keeps a node that a stream of the user needs, and
+ * leaves the lab alone if the user has resized it.
  */
 export async function putMembersBack(size: number, context: LessonContext): Promise<void> {
   await untilIdle(context);
