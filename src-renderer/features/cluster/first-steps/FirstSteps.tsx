@@ -15,7 +15,7 @@ import { showFailover } from '../failover/index.ts';
 import { LabAddress } from '../inspector/LabAddress.tsx';
 import styles from './FirstSteps.module.css';
 
-/** The three uses of Jetlab, each with the one press that begins it. */
+/** The three ways to start using Jetlab, each with a button that begins it. */
 export function FirstSteps({ lab, steps }: { lab: LabSnapshot; steps: readonly FirstStep[] }) {
   const host = useHost();
   return (

@@ -17,7 +17,7 @@ export function ClusterInspector({ cluster }: { cluster: Cluster }) {
   const close = () => showInspector(false);
   const operation = useTopic(cluster.hasFigures ? 'member.operation' : null, null);
   const isGone = selection.at === 'node' && !cluster.nodes.some(({ name }) => name === selection.node);
-  // A change takes the empty panel while it is new, also one from the command line or a lesson.
+  // Show a recent change of members in the empty panel, even if it was started from the command line or a lesson.
   if (
     operation &&
     (selection.at === 'change' || isGone || (selection.at === 'nothing' && isRecent(operation, cluster.now)))

@@ -100,7 +100,7 @@ export function Topology({ cluster }: { cluster: Cluster }) {
     stops.current.get(nextStop(focusStops, from, direction))?.focus();
   };
   const inset = sites ? 16 : geometry.raft.x;
-  // The result of a change gives its place to newer events.
+  // The result of a change of members is hidden when newer events need its place.
   const isCalm = cluster.faults.length === 0 && viewCatchUp(cluster.group) === null;
   const isMeasured = size.width > 0;
   return (

@@ -14,7 +14,7 @@ import { toast } from '#renderer/ui/toasts.ts';
 import { PlanWarnings } from './PlanWarnings.tsx';
 
 interface RepublishDialogProps {
-  /** The stream and consumer whose dead letters are published again; `null` stands for all. */
+  /** The stream and consumer whose dead letters are published again; `null` means all. */
   of: { stream: string | null; consumer: string | null };
   onClose: () => void;
 }

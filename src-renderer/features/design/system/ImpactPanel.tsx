@@ -6,7 +6,7 @@ import styles from './SystemView.module.css';
 
 /**
  * The outage that the user wants to see the effects of on the system map: some of its elements, or a node. The node
- * `null` stands for any single node.
+ * `null` means any single node.
  */
 export type Stopped = { label: string; elements: readonly ElementId[] } | { node: string | null };
 
