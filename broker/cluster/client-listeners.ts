@@ -38,7 +38,7 @@ export function clientListeners(ports: NodePorts, listeners: LabListeners, login
   };
 }
 
-/** The users with a password that a stranger cannot guess from their name; `null` if every login is a signed JWT. */
+/** The users whose password cannot be guessed from their name; `null` if every login is a signed JWT. */
 function networkLogins({ account, access }: Logins): ClientListeners['logins'] {
   if (access.mode === 'operator') return null;
   return accountsOf(account, access)

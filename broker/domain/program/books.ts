@@ -44,7 +44,7 @@ export interface Output {
   isDue: boolean;
 }
 
-/** The books of one program for one consumer. */
+/** The inputs and results of one program for one consumer. */
 export interface Book {
   program: string;
   stream: string;
@@ -56,7 +56,7 @@ export interface Book {
   resultWaitMs: number;
 }
 
-/** The books of all programs, and the entry for each publish that is a result. */
+/** The inputs and results of all programs, and the entry for each publish that is a result. */
 export interface Books {
   all: Book[];
   results: Map<Sent, { book: Book; entry: Entry; tie: Tie }>;
