@@ -16,7 +16,7 @@ import { leftOut, type Remark } from './remark.ts';
 import { unnamedLines } from './unnamed-lines.ts';
 
 /**
- * Collects the subjects that an importer finds in a file, and records what became of each line, for the import's
+ * Collects the subjects that an importer finds in a file, and records what happened to each line, for the import's
  * report.
  */
 export class Found {
