@@ -13,7 +13,7 @@ interface FieldProps {
   error?: string | null | undefined;
   /** `true` marks a value that differs from the default with an accent bar. */
   changed?: boolean;
-  /** The control; gets the ids that tie it to label, help and error. */
+  /** The control; gets the ids that link it to label, help and error. */
   children: (ids: FieldIds) => ReactNode;
 }
 

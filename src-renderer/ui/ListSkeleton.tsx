@@ -8,7 +8,7 @@ interface ListSkeletonProps {
   rows: readonly (readonly number[])[];
   /** The columns as a CSS grid. */
   columns: string;
-  /** The room above and below the rows, in pixels. */
+  /** The space above and below the rows, in pixels. */
   height: number;
   /** The text that says what the list is waiting for, shown after a long wait. */
   children: ReactNode;

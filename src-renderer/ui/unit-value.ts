@@ -35,7 +35,7 @@ export function writeValue(
   return { text: plain(value / unit.factor), unit: unit.id };
 }
 
-/** Reads the typed number; `null` if it is not one. */
+/** Parses the typed number; `null` if it is not a number. */
 export function readValue({ text, unit }: WrittenValue, none: number | null, units: readonly Unit[]): number | null {
   const typed = text.trim();
   if (typed === '') return none;

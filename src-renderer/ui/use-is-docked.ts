@@ -3,7 +3,7 @@ import { useSyncExternalStore } from 'react';
 /** The width at which Inspector.module.css changes the layout. */
 const DOCKED = '(min-width: 1280px)';
 
-/** Whether the inspector stands beside the content. In a narrower window it covers the content. */
+/** Whether the inspector is beside the content. In a narrower window it covers the content. */
 export function useIsDocked(): boolean {
   return useSyncExternalStore(onDockedChange, () => matchMedia(DOCKED).matches);
 }

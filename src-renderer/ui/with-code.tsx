@@ -1,6 +1,9 @@
 import type { ReactNode } from 'react';
 
-/** Shows what stands between backticks as code. The host's texts mark commands so, because a terminal prints them too. */
+/**
+ * Shows text between backticks as code. The host marks commands with backticks, because its texts are also printed in a
+ * terminal.
+ */
 export function withCode(text: string): ReactNode {
   return text.split(/`([^`]+)`/).map((part, i) =>
     i % 2 === 0 ? (

@@ -1,6 +1,6 @@
 import { Button } from '#renderer/ui/Button.tsx';
 
-/** Stands in place of a list when nothing matches the filter of the screen. */
+/** Shown in place of a list when nothing matches the filter of the screen. */
 export function NoMatch({ kind, filter, onClear }: { kind: string; filter: string; onClear: () => void }) {
   const clear = () => {
     onClear();

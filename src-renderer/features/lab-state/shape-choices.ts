@@ -19,7 +19,10 @@ export const SHAPES: readonly ShapeChoice[] = [
   { name: 'edge', label: 'a centre and an edge', shape: NAMED_SHAPES.edge },
 ];
 
-/** Returns the predefined topology that the lab has now; `null` if it has a custom one from a file, or members of its own. */
+/**
+ * Returns the predefined topology that the lab has now; `null` if it has a custom one from a file, or its members were
+ * changed.
+ */
 export function shapeNow(lab: LabSnapshot | null | undefined): ShapeChoice | null {
   const sites = lab?.sites;
   if (!sites) {

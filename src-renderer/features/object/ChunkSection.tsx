@@ -11,7 +11,7 @@ import { cellsOf } from './chunk-cells.ts';
 import styles from './ObjectInspector.module.css';
 
 /**
- * Draws an object's chunks as cells, to show which chunks are stored and where. With many chunks, a cell stands for
+ * Draws an object's chunks as cells, to show which chunks are stored and where. With many chunks, a cell represents
  * several.
  */
 export function ChunkSection({ bucket, entry }: { bucket: string; entry: ObjectEntry }) {

@@ -26,7 +26,7 @@ import { usePlotPointer } from './use-plot-pointer.ts';
 import { useHistory } from './use-timeline-feed.ts';
 import { ZoomButtons } from './ZoomButtons.tsx';
 
-/** Returns the redraw interval of the plot: the time that one pixel stands for, but at least 250 ms. */
+/** Returns the redraw interval of the plot: the time that one pixel represents, but at least 250 ms. */
 const tickFor = (span: number, width: number) => Math.max(250, Math.round(span / Math.max(1, width)));
 
 interface PlotAreaProps {

@@ -10,7 +10,7 @@ interface DiffViewProps {
   label: string;
   before: string;
   after: string;
-  /** Heads of the two columns. */
+  /** The titles of the two columns. */
   beforeTitle: string;
   afterTitle: string;
 }

@@ -1,6 +1,6 @@
 /**
  * The maximum height of the scrolled element, because browsers can draw only about 33 million pixels. If the rows are
- * taller in total, one scrolled pixel stands for several pixels of rows.
+ * taller in total, one scrolled pixel represents several pixels of rows.
  */
 const MAX_PX = 16_000_000;
 
@@ -44,7 +44,7 @@ function virtualTop(rows: Rows): number {
   return rows.scrollTop * scaleOf(rows).ratio;
 }
 
-/** How many pixels of rows one pixel of the scroll bar stands for. */
+/** The number of pixels of rows per pixel of the scroll bar. */
 function scaleOf({ count, rowHeight, height }: Rows): { totalHeight: number; ratio: number } {
   const whole = count * rowHeight;
   if (whole <= MAX_PX) return { totalHeight: whole, ratio: 1 };

@@ -14,8 +14,8 @@ const ONCE =
   /^Nats-(Msg-Id|Expected-.*|Batch-.*|Stream|Subject|Sequence|Time-Stamp|Last-Sequence|Num-Pending|Schedul.*)$/i;
 
 /**
- * Converts a message to the content of the Publish drawer. Text stays text, with `{{` escaped so that it is not taken
- * for a template field; anything else becomes base64.
+ * Converts a message to the content of the Publish drawer. Text stays text, with `{{` escaped so that it is not
+ * mistaken for a template field; anything else becomes base64.
  */
 export function draftOfMessage({ subject, headers = [], payload = '' }: PublishedMessage): PublishDraft {
   const kept = headers
