@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { isBuilt } from './build-record.ts';
 import { BuildFailed, ensureBuilt } from './built-app.ts';
 
-/** Stands in for electron-vite, and records the build like it: see electron.vite.config.ts. */
+/** Replaces electron-vite, and records the build as it does: see electron.vite.config.ts. */
 const builder = `
   const { recordBuild } = await import(${JSON.stringify(join(import.meta.dirname, 'build-record.ts'))});
   const fs = await import('node:fs');

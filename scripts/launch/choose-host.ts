@@ -17,7 +17,7 @@ export function whyNoWindow({ platform, uid, env }: Surroundings): string | null
   if (platform === 'linux' && !env['DISPLAY'] && !env['WAYLAND_DISPLAY']) {
     return 'this machine has no display (DISPLAY and WAYLAND_DISPLAY are not set)';
   }
-  // Chromium refuses to start as root with its sandbox on, and turning the sandbox off is not done behind the user's back.
+  // Chromium refuses to start as root with its sandbox on, and Jetlab never turns the sandbox off on its own.
   if (platform === 'linux' && uid === 0) return 'Electron’s sandbox does not work for root';
   return null;
 }

@@ -124,7 +124,7 @@ describe.runIf(oldNode !== null)('the launcher under an old Node', () => {
 
     launcher.kill('SIGKILL');
 
-    // The output closes only when both have ended.
+    // The output closes only when both the launcher and the newer Node have exited.
     expect(await once(launcher, 'close')).toEqual([null, 'SIGKILL']);
   });
 });

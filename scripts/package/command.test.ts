@@ -12,7 +12,10 @@ import { buildWindowsCommand } from './windows-command.ts';
 const root = join(import.meta.dirname, '../..');
 const NOT_INSTALLED = 127;
 
-/** Like Electron with its fuse, the program removes two variables. Then it runs this code as Jetlab's command line would. */
+/**
+ * Writes a fake program. It unsets two variables, as Electron's fuse does, and then runs `code` as Jetlab's command
+ * line would.
+ */
 function writeProgram(path: string, code: string): void {
   const prepare = JSON.stringify(join(root, 'src-main/platform/workspace/prepare-process.ts'));
   mkdirSync(join(path, '..'), { recursive: true });

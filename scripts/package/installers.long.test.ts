@@ -88,7 +88,7 @@ describe('on a minimal Debian 12', { timeout: MINUTES }, () => {
   });
 
   test('so does the .rpm', async () => {
-    // Debian's packages are not in the database of rpm.
+    // Use --nodeps, because rpm's database does not have Debian's packages.
     const there = (...args: string[]) => run('rpm', `--root=${system}`, '--nodeps', ...args);
     await there('--install', rpm);
     await there('--reinstall', rpm);
@@ -116,7 +116,7 @@ test('the .rpm asks for sound and graphics, not for what RHEL 10 lacks, and has 
 
   expect(needs).toMatch(/libasound\.so[^]*libgbm\.so/);
   expect(needs).not.toMatch(/libXss|libXScrnSaver/);
-  // The number of SHA-256 in OpenPGP.
+  // 8 is OpenPGP's id for SHA-256.
   expect(await run('rpm', '--query', '--package', '--queryformat=%{FILEDIGESTALGO}', rpm)).toBe('8');
 });
 

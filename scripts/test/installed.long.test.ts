@@ -8,8 +8,8 @@ import { runQuietly } from '../console/run.ts';
 import { userPath } from './user-path.ts';
 
 /*
- * Installs Jetlab as its users do, into empty folders and without a compiler, and breaks a cluster there. The git URL is this checkout's, so it brings
- * what is committed. Run by `npm test -- package`.
+ * Installs Jetlab as its users do, into empty folders and without a compiler, and breaks a cluster there. The git URL
+ * is this checkout's, so only committed files are installed. Run by `npm test -- package`.
  */
 const root = join(import.meta.dirname, '../..');
 /** From a git URL, npm installs all packages of the checkout and builds it, for `npm install` and again for `npm ci`. */
@@ -64,7 +64,7 @@ async function installAndKillLeader(name: string, source: string): Promise<void>
     const page = await fetch(/http:\S+/.exec(opened)?.[0] ?? '');
     expect(await page.text()).toContain('<title>Jetlab</title>');
 
-    // Without npx.
+    // Run the launcher directly, without npx.
     const launcher = join(folder, 'node_modules', 'jetlab', 'bin', 'jetlab.mjs');
     const verdict = await run(folder, 'node', [launcher, 'experiment', 'run', 'leader-kill'], lab);
     expect(verdict).toMatch(/^pass\./m);
