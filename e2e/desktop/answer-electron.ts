@@ -1,6 +1,8 @@
 import { registerHooks } from 'node:module';
 
-/** Loaded before the built main process (`--import`). Answers the import of `electron` with the file next to this one. */
+/**
+ * Loaded before the built main process (`--import`). Resolves the import of `electron` to the file next to this one.
+ */
 const standIn = new URL('./electron.ts', import.meta.url).href;
 
 registerHooks({

@@ -34,7 +34,7 @@ export interface DesktopApp {
   readonly said: string;
   /** The exit code of the app. */
   readonly ended: Promise<number | null>;
-  /** Ends the app as a signal does, without a question, if it still runs. */
+  /** Quits the app if it still runs, as a signal does, without a confirmation dialog. */
   quit(): Promise<void>;
 }
 

@@ -39,7 +39,7 @@ const windows: StandInWindow[] = [];
 const withheld = withheldIn(process.env);
 const released = Promise.withResolvers<void>();
 
-/** Lets a withheld `ready` or `answer` come after all, as on a slow machine. */
+/** Releases a withheld `ready` or `answer` late, as on a slow machine. */
 export const release = (): void => released.resolve();
 
 function emitUnlessWithheld(emitter: EventEmitter | undefined, name: Withheld, ...args: unknown[]): void {
@@ -415,7 +415,7 @@ async function answer(message: ToApp): Promise<void> {
     }
     case 'evaluate':
       try {
-        // The function of a test, as Playwright runs it in Electron's own main process.
+        // Runs a test's function, as Playwright does in Electron's own main process.
         const run = runInThisContext(`(${message.source})`) as (electron: unknown, arg: unknown) => unknown;
         const value = await run(await import('./electron.ts'), message.arg);
         tell({ t: 'evaluated', id: message.id, value });

@@ -1,4 +1,4 @@
-/** From the app's process, which has no browser, to the test, which has one. */
+/** A message from the app's process, which has no browser, to the test, which has one. */
 export type FromApp =
   | { t: 'load'; window: number; url: string; preload: string }
   | { t: 'deliver'; window: number; args: unknown[] }

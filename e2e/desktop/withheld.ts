@@ -23,7 +23,7 @@ export type Withheld =
   | 'page'
   | 'scripts';
 
-/** The environment of an app whose stand-in withholds these. */
+/** Returns the environment variables that make the stand-in withhold the given items. */
 export function withholding(...what: Withheld[]): Record<string, string> {
   return { STAND_IN_WITHHOLDS: what.join(',') };
 }

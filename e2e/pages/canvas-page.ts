@@ -91,7 +91,7 @@ export class CanvasPage {
     return this.#pressUntilFocused(key, control);
   }
 
-  /** The figures of the row of the balance that leads to this reader. A dash is `NaN`. */
+  /** Returns the figures in this reader's row of the balance. A dash is `NaN`. */
   async figuresOf(reader: string): Promise<Record<'sent' | 'handled' | 'waiting' | 'lost', number>> {
     const row = this.balance
       .getByRole('row')

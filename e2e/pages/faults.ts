@@ -1,6 +1,6 @@
 import type { Locator, Page } from '@playwright/test';
 
-/** Faults as every screen shows them: the count in the bar, the list behind it, the controls in the inspector. */
+/** The fault controls on every screen: the count in the bar, the list that it opens, and the inspector's controls. */
 export class Faults {
   readonly #page: Page;
   /** "2 faults set · Clear all"; there only while something is set. */

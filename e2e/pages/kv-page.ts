@@ -32,7 +32,7 @@ export class KvPage {
     return this.#page.getByRole('dialog');
   }
 
-  /** Puts a text in place of the value in the editor. */
+  /** Replaces the value in the editor with a text. */
   async write(text: string): Promise<void> {
     const editor = this.value.getByRole('textbox', { name: /^Value of / });
     await editor.click();

@@ -48,7 +48,7 @@ export class LabPage {
     await expect(lists.getByRole('link', { name: list })).toHaveAttribute('aria-current', 'page');
   }
 
-  /** A new file of the user's own with this text, without problems. */
+  /** Creates a user's experiment file with this text, and checks that it has no problems. */
   async write(text: string): Promise<void> {
     await this.#page.getByRole('button', { name: 'New experiment' }).first().click();
     await expect(this.editor).toContainText('# What must hold');

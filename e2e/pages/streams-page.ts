@@ -16,7 +16,7 @@ export class StreamsPage {
     return this.#page.getByRole('row', { name: new RegExp(`^${name}\\b`) });
   }
 
-  /** The form of a new stream, begun as an event log. */
+  /** Opens the form for a new stream, starting from the event log preset. */
   async openForm(): Promise<void> {
     await this.#page.getByRole('button', { name: 'New stream' }).first().click();
     await this.#page.getByRole('button', { name: /^Event log/ }).click();

@@ -14,7 +14,7 @@ const SCREENS: Screen[] = [
   'Connect',
   'Settings',
 ];
-/** Colours do not change with the size: one theme is enough for the second. */
+/** Colours do not depend on the window size, so the second size is checked in one theme only. */
 const SIZES = [
   { width: 1440, height: 900, themes: ['light', 'dark'] },
   { width: 1024, height: 700, themes: ['light'] },

@@ -9,7 +9,7 @@ import { findTestBlock } from '#broker/testing/index.ts';
 import { userPath } from '../../../scripts/test/user-path.ts';
 import { App } from '../../pages/app.ts';
 
-// The clone has what is committed.
+// The clone has only committed files.
 test('`npm start` in a clean clone needs no compiler, prints a few lines, and the first failover works', async ({
   page,
 }) => {
@@ -30,7 +30,7 @@ test('`npm start` in a clean clone needs no compiler, prints a few lines, and th
   const npm = spawn('npm', ['start', '--', '--web', '--no-open'], { cwd: clone, env, detached: true });
   const closed = once(npm, 'close');
   cleanup.defer(async () => {
-    // To the whole process group, as Ctrl C does.
+    // Signal the whole process group, as Ctrl C does.
     if (npm.exitCode === null && npm.pid !== undefined) process.kill(-npm.pid, 'SIGINT');
     await closed;
   });

@@ -16,7 +16,7 @@ async function applicationOf(app: App): Promise<NatsConnection> {
   return connect({ servers: /nats:\/\/127\.0\.0\.1:\d+/.exec(address)?.[0] ?? '' });
 }
 
-/** Typing a long text takes a browser minutes. */
+/** Paste, because typing a long text takes minutes in a browser. */
 async function paste(into: Locator, text: string): Promise<void> {
   await into.evaluate((element, pasted) => {
     const clipboardData = new DataTransfer();

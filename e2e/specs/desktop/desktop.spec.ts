@@ -71,7 +71,7 @@ test('the window has a menu, keeps its screen after a reload, and the cluster en
   await expect(audience.getByRole('main', { name: 'Settings' })).toBeVisible();
   await expect(audience.getByRole('switch', { name: 'Start with the app' })).toBeChecked();
   if (!hasElectron) {
-    // The page of the audience has no top bar to drag. A change of the theme must not ask it for an overlay.
+    // The audience's window has no top bar to drag, so a theme change must not set a title bar overlay on it.
     const titleBars = await desktop.evaluate(({ nativeTheme, seen }) => {
       nativeTheme.emit('updated');
       return seen.windows.map(({ titleBarStyle }) => titleBarStyle ?? 'default');

@@ -8,7 +8,7 @@ import { VERDICT_TIMEOUT_MS } from '../../pages/lab-page.ts';
 
 // `npm run pictures` runs this file. Each test makes one picture of the README or the manual.
 
-// One after the other, because the pictures show the usual ports. Stop your own lab first.
+// Run serially, because the pictures show the usual ports. Stop your own lab first.
 test.describe.configure({ mode: 'default' });
 test.use({ colorScheme: 'dark', firstPort: 4222 });
 

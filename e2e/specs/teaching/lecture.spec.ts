@@ -88,7 +88,7 @@ test('a lecture runs by a clicker alone, and the class guesses on a page of its 
   await expect(audience.getByText('Only for the speaker.')).toHaveCount(0);
   await expect(learner.getByRole('list', { name: 'Guesses' })).toContainText('Another one ✓');
 
-  // The replay, and back to the beginning of the scene: the dead node is up again.
+  // Go on to the replay, then back to the beginning of the scene, where the dead node is up again.
   await page.keyboard.press('PageDown');
   await expect(audience.getByText(/, not live/).first()).toBeVisible();
   await page.keyboard.press('PageUp');

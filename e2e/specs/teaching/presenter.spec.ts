@@ -48,7 +48,7 @@ test('the audience window follows screen, spotlight, captions, replay and the bl
   await page.keyboard.press('b');
   await expect(audiencePage.getByText('Blank', { exact: true })).toHaveCount(0);
 
-  // Not even for a moment between live and past, in which the audience would be alone.
+  // The presentation must never have ended, not even briefly while switching between live and replay.
   expect(await page.locator('body').getAttribute('data-has-ended')).toBeNull();
 
   await app.open('Streams');
