@@ -144,6 +144,8 @@ test.runIf(process.platform === 'linux')('every command that restarts the server
     ['use', 'default'],
     ['config', lines],
     ['experiment', 'run', 'leader-kill'],
+    ['lesson', 'run', 'one-beside-three', '--auto'],
+    ['lecture', 'try', 'when-a-broker-dies'],
     ['down'],
   ])
     expect(await answered('', ...args)).toBe(1);

@@ -1,9 +1,11 @@
 import type { Command } from 'commander';
 import type { Cli } from '#cli/cli.ts';
+import { confirmStop } from '#cli/confirm-stop.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { valueOf, withLab } from '#cli/lab.ts';
 import { readTextFile, requireReplaceable, writeTextFile } from '#cli/text-file.ts';
 import { SMALL_FILE } from '#domain/text/file-limit.ts';
+import { stopsReplicas } from '../model/lesson/node-stops.ts';
 import { lectureLines, trialLines } from './format-lecture.ts';
 import { problemLines } from './format-lesson.ts';
 
@@ -39,6 +41,8 @@ export function lectureCommand(lecture: Command, cli: () => Cli): void {
     .option('--rounds <n>', 'how often to play it', '1')
     .action((id: string, { scene = null, rounds }: { scene?: string | null; rounds: string }) =>
       withLab(cli(), async (lab) => {
+        const stops = (await valueOf(lab, 'lecture.list', null)).find((item) => item.id === id)?.stops;
+        if (stops) await confirmStop(lab, cli(), { cause: stopsReplicas('lecture'), stops }, undefined);
         const trial = await Promise.race([
           lab.host.call('lecture.try', { id, scene, rounds: Number(rounds) }),
           lab.lost,

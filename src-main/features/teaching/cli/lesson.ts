@@ -1,11 +1,13 @@
 import { basename } from 'node:path';
 import type { Command } from 'commander';
 import type { Cli } from '#cli/cli.ts';
+import { confirmStop } from '#cli/confirm-stop.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { valueOf, withLab } from '#cli/lab.ts';
 import { readTextFile, requireReplaceable, writeTextFile } from '#cli/text-file.ts';
 import { SMALL_FILE } from '#domain/text/file-limit.ts';
 import type { FileProblem } from '#domain/yaml/file-problem.ts';
+import { stopsReplicas } from '../model/lesson/node-stops.ts';
 import { driveLesson } from '../service/lesson/drive-lesson.ts';
 import { drivenLines, lessonLines, problemLines, stepLines } from './format-lesson.ts';
 
@@ -41,6 +43,8 @@ export function lessonCommand(lesson: Command, cli: () => Cli): void {
     .action((id: string) =>
       withLab(cli(), async (lab) => {
         const { out } = cli();
+        const stops = (await valueOf(lab, 'lesson.list', null)).find((item) => item.id === id)?.stops;
+        if (stops) await confirmStop(lab, cli(), { cause: stopsReplicas('lesson'), stops }, undefined);
         const driven = await Promise.race([
           driveLesson(lab.host, id, (step) => {
             if (!out.isJson) out.lines(stepLines(step, out.style));

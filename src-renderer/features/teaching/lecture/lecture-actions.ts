@@ -1,10 +1,12 @@
 import type { LectureSummary } from '#features/teaching/model/lecture/lecture.ts';
-import { confirmStop, defineAction, offer, type Offer } from '#renderer/actions/index.ts';
+import type { NodeStops } from '#features/teaching/model/lesson/node-stops.ts';
+import { defineAction, offer, type Offer } from '#renderer/actions/index.ts';
 import { isLoadActive } from '#renderer/state/load.ts';
 import { usePresenter } from '#renderer/state/presenter.ts';
 import { navigate } from '#renderer/state/route.ts';
 import { useView } from '#renderer/state/view.ts';
 import type { World } from '#renderer/state/world.ts';
+import { confirmNodeStops } from '../confirm-node-stops.ts';
 import { LECTURES } from './lecture-path.ts';
 
 /** What is presented: a lecture, or one scene of it. */
@@ -13,14 +15,11 @@ interface OnLecture {
   title: string;
   scene: { id: string; title: string } | null;
   problems: number;
-  stopsLab: boolean;
+  stops: NodeStops;
 }
 
-export function onLecture(
-  { id, title, problems, stopsLab = false }: LectureSummary,
-  scene: OnLecture['scene'] = null,
-): OnLecture {
-  return { id, title, scene, problems: problems.length, stopsLab };
+export function onLecture({ id, title, problems, stops }: LectureSummary, scene: OnLecture['scene'] = null): OnLecture {
+  return { id, title, scene, problems: problems.length, stops };
 }
 
 /** Returns `true` if a lecture can start now, or else the reason why not. */
@@ -40,17 +39,13 @@ export const startLecture = defineAction<OnLecture>({
   title: ({ title, scene }) => (scene ? `Play the scene “${scene.title}” alone` : `Present ${title}`),
   detail: () => 'lecture',
   available: ({ problems }, world) => whyNot(problems, world),
-  async run({ id, scene, stopsLab }, { host, world }) {
-    const start = async () => {
+  run: ({ id, scene, stops }, { host, world }) =>
+    confirmNodeStops(world, { what: 'lecture', title: 'Present', stops }, async () => {
       if (isLoadActive(world.load)) await host.call('load.stop', null);
       await host.call('lecture.start', { id, scene: scene?.id ?? null });
       usePresenter.getState().present(true);
       useView.getState().showInspector(false);
-    };
-    await (stopsLab
-      ? confirmStop(world, { title: 'Present', cause: 'This lecture can stop the lab' }, start)
-      : start());
-  },
+    }),
 });
 
 export const endLecture = defineAction({

@@ -1,8 +1,10 @@
 import type { LessonSummary } from '#features/teaching/model/lesson/lesson.ts';
+import type { NodeStops } from '#features/teaching/model/lesson/node-stops.ts';
 import { defineAction, offer, type Offer } from '#renderer/actions/index.ts';
 import { isLoadActive } from '#renderer/state/load.ts';
 import { navigate } from '#renderer/state/route.ts';
 import type { World } from '#renderer/state/world.ts';
+import { confirmNodeStops } from '../confirm-node-stops.ts';
 import { LESSONS } from './lesson-path.ts';
 import { heldPlaces, useLessonView } from './lesson-view.ts';
 import { goesOnAt } from './list/lesson-groups.ts';
@@ -16,12 +18,13 @@ interface OnLesson {
   /** The step at which to continue, from 1; `null` starts at the first step. */
   step: number | null;
   problems: number;
+  stops: NodeStops;
 }
 
 export function onLesson(lesson: LessonSummary): OnLesson {
-  const { id, title, problems } = lesson;
+  const { id, title, problems, stops } = lesson;
   const step = goesOnAt(lesson);
-  return { id, title, from: step === null ? 'beginning' : 'where-left', step, problems: problems.length };
+  return { id, title, from: step === null ? 'beginning' : 'where-left', step, problems: problems.length, stops };
 }
 
 export const startLesson = defineAction<OnLesson>({
@@ -41,12 +44,13 @@ export const startLesson = defineAction<OnLesson>({
     if (open) return `${open.title} is open. Leave it first.`;
     return world.lab?.phase === 'ready' || 'All nodes must be up. Start them on the Cluster screen.';
   },
-  async run({ id, from }, { host, world }) {
-    // Stop the load, because a lesson needs a lab without one. The start button has already told the user so.
-    if (isLoadActive(world.load)) await host.call('load.stop', null);
-    await host.call('lesson.start', { id, from });
-    useLessonView.getState().fold(false);
-  },
+  run: ({ id, from, stops }, { host, world }) =>
+    confirmNodeStops(world, { what: 'lesson', title: 'Start the lesson', stops }, async () => {
+      // Stop the load, because a lesson needs a lab without one. The start button has already told the user so.
+      if (isLoadActive(world.load)) await host.call('load.stop', null);
+      await host.call('lesson.start', { id, from });
+      useLessonView.getState().fold(false);
+    }),
 });
 
 const openLesson = (world: World) => world.topic('lesson.run') ?? null;

@@ -15,6 +15,7 @@ export function sampleLesson(over: Partial<LessonSummary> = {}): LessonSummary {
     requires: [],
     sees: [],
     changes: { streams: ['LAB_ORDERS'], buckets: [], mappings: [], cluster: 'n1 killed once' },
+    stops: null,
     steps: 7,
     progress: { at: 'not-started' },
     problems: [],

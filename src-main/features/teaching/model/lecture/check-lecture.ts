@@ -1,17 +1,23 @@
+import type { LessonAction } from '../lesson/action.ts';
 import { checkCluster, checkComparisons, checkNames, checkQuestion, type Wrong } from '../lesson/check-lesson.ts';
 import { valuesIn } from '../lesson/lesson-text.ts';
 import { meantNode } from '../lesson/names.ts';
 import type { LectureFile, Scene } from './lecture-file.ts';
 
+/** Every action of a lecture, in order. */
+export function lectureActions({ lab = [], scenes }: LectureFile): LessonAction[] {
+  return [...lab, ...scenes.flatMap((scene) => [...(scene.lab ?? []), ...(scene.act?.do ?? [])])];
+}
+
 /** Problems that the schema cannot find: names that the lecture does not list, and values that nothing measures. */
 export function checkLecture(file: LectureFile): Wrong[] {
-  const { scenes, lab = [] } = file;
+  const { scenes } = file;
   const ids = scenes.map(({ id }) => id);
   const known = new Set<string>();
   return [
     ...checkNames(file, [], file),
     ...checkComparisons(file, []),
-    ...checkCluster(file, [...lab, ...scenes.flatMap((scene) => [...(scene.lab ?? []), ...(scene.act?.do ?? [])])]),
+    ...checkCluster(file, lectureActions(file)),
     ...scenes.flatMap((scene, at) => {
       const path = ['scenes', at];
       const isTwice = ids.indexOf(scene.id) < at;

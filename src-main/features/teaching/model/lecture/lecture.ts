@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { ErrorValue } from '#domain/error-value.ts';
 import { FileProblem } from '#domain/yaml/file-problem.ts';
 import { LessonFileName, LessonPrediction, LessonText, LessonValue, LessonWork } from '../lesson/lesson.ts';
+import { NodeStops } from '../lesson/node-stops.ts';
 import { BEATS, REPLAY_SPEEDS } from './lecture-file.ts';
 
 const time = z.number().describe('milliseconds since the epoch');
@@ -35,8 +36,7 @@ export const LectureSummary = z.object({
    * The saved lab states that the lecture needs from this workspace, because the lecture's file does not contain them.
    */
   states: z.array(z.string()),
-  /** Whether the lecture or a scene needs a lab state or a number of nodes, for which the lab stops. */
-  stopsLab: z.boolean().optional(),
+  stops: NodeStops,
   changes: z.array(z.string()),
   problems: z.array(FileProblem),
 });

@@ -26,7 +26,8 @@ export function checkLesson(file: LessonFile): Wrong[] {
   ];
 }
 
-function actionsOf({ setUp, steps }: LessonFile): LessonAction[] {
+/** Every action of a lesson, in order. */
+export function actionsOf({ setUp, steps }: LessonFile): LessonAction[] {
   return [...setUp, ...steps.flatMap((step) => [...(step.enter ?? []), ...('forMe' in step ? step.forMe : [])])];
 }
 

@@ -3,6 +3,7 @@ import { ErrorValue } from '#domain/error-value.ts';
 import { NodeName } from '#domain/lab/node.ts';
 import { FileProblem } from '#domain/yaml/file-problem.ts';
 import { SeesIcon } from './lesson-file.ts';
+import { NodeStops } from './node-stops.ts';
 import { POINT_NAMES } from './points.ts';
 
 const time = z.number().describe('milliseconds since the epoch');
@@ -75,6 +76,7 @@ export const LessonSummary = z.object({
     design: z.string().optional(),
     cluster: z.string().nullable(),
   }),
+  stops: NodeStops,
   steps: z.number().int(),
   progress: LessonProgress,
   problems: z.array(FileProblem),

@@ -7,8 +7,10 @@ import { serve, type Served } from '#platform/rpc/serve.ts';
 import type { TargetStore } from '#platform/workspace/lab-store.ts';
 import { lecture as lecturePart } from '../../contract/lecture.ts';
 import { teachingError } from '../../model/errors.ts';
+import { lectureActions } from '../../model/lecture/check-lecture.ts';
 import type { LectureFile } from '../../model/lecture/lecture-file.ts';
 import type { LectureRun, LectureSummary } from '../../model/lecture/lecture.ts';
+import { nodeStopsOf } from '../../model/lesson/node-stops.ts';
 import type { CourseEntry, CourseStore } from '../course-store.ts';
 import type { FactSources } from '../lesson/facts/lab-facts.ts';
 import { putBackLeftover } from '../lesson/open/put-back-leftover.ts';
@@ -179,6 +181,7 @@ export class LectureService {
     if (file === null) return { ...own, ...UNREAD, id: name.replace(/\.yaml$/, ''), title: name };
     const { id, title, summary, scenes, changes } = file;
     const states = [file.state, ...scenes.map(({ state }) => state)].filter((state) => state !== undefined);
+    const restartsLab = [file, ...scenes].some(({ state, nodes }) => state !== undefined || nodes !== undefined);
     return {
       ...own,
       id,
@@ -192,10 +195,10 @@ export class LectureService {
         ...this.#times.of(file, scene),
       })),
       states: [...new Set(states)].filter((state) => !isShipped(state)),
-      stopsLab: [file, ...scenes].some(({ state, nodes }) => state !== undefined || nodes !== undefined),
+      stops: restartsLab ? 'all' : nodeStopsOf(lectureActions(file)),
       changes: [changes.cluster ?? [], changes.streams, changes.buckets, changes.mappings, changes.design ?? []].flat(),
     };
   }
 }
 
-const UNREAD = { summary: '', minutes: 0, scenes: [], states: [], changes: [] };
+const UNREAD = { summary: '', minutes: 0, scenes: [], states: [], stops: null, changes: [] };

@@ -1,6 +1,8 @@
 import type { LearnerRecord } from '#platform/workspace/learner-store.ts';
+import { actionsOf } from '../../model/lesson/check-lesson.ts';
 import type { LessonFile } from '../../model/lesson/lesson-file.ts';
 import type { LessonProgress, LessonSummary } from '../../model/lesson/lesson.ts';
+import { nodeStopsOf } from '../../model/lesson/node-stops.ts';
 import type { CourseEntry } from '../course-store.ts';
 import { enterable } from './steps.ts';
 import { plainBlocks } from './text-blocks.ts';
@@ -27,6 +29,7 @@ export function summariesOf(
       requires: file.requires.map((id) => ({ id, title: titles.get(id) ?? id, done: isDone(id) })),
       sees: file.sees,
       changes: { ...file.changes, cluster: file.changes.cluster ?? null },
+      stops: nodeStopsOf(actionsOf(file)),
       steps: file.steps.length + 1,
       progress: progressOf(file, records.get(file.id)),
     };
@@ -42,6 +45,7 @@ const UNREAD = {
   requires: [],
   sees: [],
   changes: { streams: [], buckets: [], mappings: [], cluster: null },
+  stops: null,
   steps: 0,
   progress: { at: 'not-started' as const },
 };

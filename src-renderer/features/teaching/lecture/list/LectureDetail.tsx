@@ -14,6 +14,7 @@ import { counted } from '#renderer/ui/figures.ts';
 import { Note } from '#renderer/ui/Note.tsx';
 import { SafeText } from '#renderer/ui/SafeText.tsx';
 import { saveText } from '#renderer/ui/save-text.ts';
+import { confirmNodeStops } from '../../confirm-node-stops.ts';
 import { formatMinutes } from '../format.ts';
 import { onLecture, startLecture, whyNot } from '../lecture-actions.ts';
 import { LECTURES, pathOfLecture } from '../lecture-path.ts';
@@ -36,7 +37,7 @@ export function LectureDetail({ lecture, taken }: LectureDetailProps) {
   const trial = useCall('lecture.try');
   const [found, setFound] = useState<LectureTrial | null>(null);
   const [isEditing, setEditing] = useState(lecture.problems.length > 0);
-  const { id, file, title, summary, minutes, scenes, states, problems } = lecture;
+  const { id, file, title, summary, minutes, scenes, states, stops, problems } = lecture;
   const open = world.topic('lecture.run');
   const isTried = trial.isBusy || (open?.isTrial === true && open.id === id);
   const canTry = whyNot(problems.length, world);
@@ -45,6 +46,9 @@ export function LectureDetail({ lecture, taken }: LectureDetailProps) {
     const answer = await trial.call({ id, scene: null, rounds: ROUNDS });
     if (answer) setFound(answer);
   };
+  // The question closes at once, since a trial takes minutes.
+  const askAndTry = () =>
+    confirmNodeStops(world, { what: 'lecture', title: 'Try it', stops }, async () => void tryAll());
   const download = async () => {
     const { text } = await host.call('lecture.read', { file });
     saveText(file, text);
@@ -71,7 +75,7 @@ export function LectureDetail({ lecture, taken }: LectureDetailProps) {
             <Button
               icon={isTried ? 'stop' : 'check'}
               isDisabled={!isTried && canTry !== true}
-              onPress={() => void (isTried ? callOrToast('lecture.end', host.call('lecture.end', null)) : tryAll())}
+              onPress={() => void (isTried ? callOrToast('lecture.end', host.call('lecture.end', null)) : askAndTry())}
             >
               {isTried ? 'Stop the trial' : 'Try it on this machine'}
             </Button>

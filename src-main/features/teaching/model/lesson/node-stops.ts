@@ -1,0 +1,18 @@
+import { z } from 'zod';
+import type { LessonAction } from './action.ts';
+
+/** Whether a lesson or lecture can stop `all` replicas of a stream, or one node at a time; `null` if it stops none. */
+export const NodeStops = z.enum(['all', 'in-turn']).nullable();
+export type NodeStops = z.infer<typeof NodeStops>;
+
+/** The beginning of the question before a lesson or lecture that can empty streams in memory. */
+export const stopsReplicas = (what: 'lesson' | 'lecture'): string => `The ${what} can stop every replica of a stream`;
+
+const STOPPING = /^(node\.(kill|stop|restart)|rolling-restart|experiment\.run)$/;
+
+/** Goes by the kinds of the actions, because the nodes that they hit are known only when they run. */
+export function nodeStopsOf(actions: readonly LessonAction[]): NodeStops {
+  const [first, second] = actions.filter((action) => STOPPING.test(action.do));
+  if (first === undefined) return null;
+  return second !== undefined || first.do === 'experiment.run' ? 'all' : 'in-turn';
+}
