@@ -116,7 +116,11 @@ test('a node: stopped by whom, paused, and a stream that lost its only replica',
   connection = await lab.connect(['n1']);
   await make('ALONE', { placement: { tags: ['node:n3'] } } as Partial<StreamConfig>, 1);
   await lab.waitForLab('n3 is ready after its restart', ({ nodes }) => nodes[2]?.state.at === 'ready');
-  expect((await why({ kind: 'node', node: 'n3' })).codes).toEqual(['node.fine']);
+  const caughtUp = await until('n3 has caught up', async () => {
+    const { codes } = await why({ kind: 'node', node: 'n3' });
+    return codes.includes('node.behind') ? null : codes;
+  });
+  expect(caughtUp).toEqual(['node.fine']);
 
   await lab.call('node.pause', { node: 'n2' });
   expect(await why({ kind: 'node', node: 'n2' })).toMatchObject({ codes: ['node.paused'] });
