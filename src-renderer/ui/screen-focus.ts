@@ -74,6 +74,7 @@ const FRAMES = 120;
 /**
  * Focuses the first element that matches, at once or when it appears. Gives up when the user has moved on to another
  * control, which would otherwise lose what is typed into it.
+ * @public for optional features
  */
 export function focusWhenShown(selector: string): void {
   const from = document.activeElement;

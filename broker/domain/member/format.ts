@@ -67,6 +67,7 @@ export function losesData({ outcome }: PlannedGroup): boolean {
 /**
  * Describes how a change would cost data or replicas of a stream or consumer outside `ownStreams`; `null` if it would
  * not.
+ * @public for optional features
  */
 export function describeHarm({ groups }: MemberPlan, ownStreams: readonly string[]): string | null {
   const isOwn = ({ account, stream }: PlannedGroup): boolean => account === null && ownStreams.includes(stream);

@@ -1,5 +1,4 @@
 /** Actions on nodes, Raft groups and the whole cluster. */
-export { confirmStop } from './confirm-stop.tsx';
 export { copyUrls, makeEphemeral, makePersistent, resetLab, startAll, stopAll } from './lab-actions.tsx';
 export { labOffers } from './lab-offers.ts';
 export {

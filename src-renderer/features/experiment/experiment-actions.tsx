@@ -1,8 +1,7 @@
 import type { ExperimentEntry, ExperimentRun } from '#domain/experiment/experiment.ts';
 import { nodesStoppedBy, STOPS_REPLICAS } from '#domain/experiment/stopped-nodes.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
-import { defineAction, offer, type Offer } from '#renderer/actions/index.ts';
-import { confirmStop } from '#renderer/actions/lab/index.ts';
+import { confirmStop, defineAction, offer, type Offer } from '#renderer/actions/index.ts';
 import { useDrafts } from '#renderer/features/files/drafts.ts';
 import type { HostClient } from '#renderer/host/index.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';
