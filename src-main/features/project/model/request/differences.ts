@@ -1,3 +1,4 @@
+import { formatCountOf } from '#domain/text/count.ts';
 import { ANY } from './fill-in.ts';
 import { hasParts, isSame, jsonOr, type Json } from './json-value.ts';
 import { judged, type RequestCheck } from './outcome.ts';
@@ -15,7 +16,8 @@ export function differences(expected: Json, found: Json | undefined, path = ''):
   const differs = (): string[] => [`${at}expected ${shortJson(expected)}, got ${shortJson(found)}`];
   if (Array.isArray(expected)) {
     if (!Array.isArray(found)) return differs();
-    if (found.length !== expected.length) return [`${at}expected ${expected.length} items, got ${found.length}`];
+    if (found.length !== expected.length)
+      return [`${at}expected ${formatCountOf(expected.length, 'item')}, got ${found.length}`];
     return expected.flatMap((item, i) => differences(item, found[i], `${path}[${i}]`)).slice(0, MAX_DIFFERENCES);
   }
   if (!hasParts(expected)) return isSame(expected, found) ? [] : differs();

@@ -33,7 +33,7 @@ test.each([
   ['fewer fields', { a: 1 }, { a: 1, b: 2 }, []],
   ['a wrong value', { a: { b: [1, 2] } }, { a: { b: [1, 3] } }, ['a.b[1]: expected 2, got 3']],
   ['a missing field', { a: null }, {}, ['a: missing']],
-  ['a list of another length', [1], [], ['expected 1 items, got 0']],
+  ['a list of another length', [1], [], ['expected 1 item, got 0']],
   ['text for a number', { a: 1 }, { a: '1' }, ['a: expected 1, got "1"']],
   ['anything', { a: '{{any}}' }, { a: [] }, []],
   ['an object for a list', [], {}, ['expected [], got {}']],
