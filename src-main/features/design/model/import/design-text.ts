@@ -23,7 +23,10 @@ export function isPlainlyDesign(text: string): boolean {
 export const importDesignText: ImportFormat = (source) => {
   if (!isPlainlyDesign(source.text) && !isDesign(source.documents.map(fields)[0], source.text)) return null;
   const { design, problems } = parseDesign(source.text);
-  const remarks = problems.map(({ line, text }) => leftOut(`Line ${line}: ${text}.`));
+  // `importDesign` names rounded numbers, for all formats.
+  const remarks = problems
+    .filter(({ kind }) => kind !== 'rounded')
+    .map(({ line, text }) => leftOut(`Line ${line}: ${text}.`));
   if (design === null) return { offset: problems[0]?.offset ?? 0, text: problems[0]?.text ?? '' };
   return { kind: 'Jetlab design', design, remarks };
 };

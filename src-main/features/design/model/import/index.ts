@@ -1,5 +1,6 @@
 import { consumerName, type Design } from '../document.ts';
 import { lintDesign } from '../lint/lint-session.ts';
+import { roundedNumbers } from '../text/rounded-numbers.ts';
 import { importAsyncApiText } from './asyncapi.ts';
 import type { ChosenColumns, ReadColumn } from './column-uses.ts';
 import { importCommands, importCommandsInYaml, importScript } from './commands.ts';
@@ -99,6 +100,7 @@ export function importDesign(
     const reported = [
       ...remarks,
       ...twins.map((text) => leftOut(text)),
+      ...roundedNumbers(source.text, design).map(({ offset, text }) => leftOut(`${text}.`, source.lineAt(offset))),
       ...refusedIn(design).map((text) => changed(text)),
     ];
     return {

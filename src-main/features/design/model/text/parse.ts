@@ -3,6 +3,7 @@ import { NotPlain } from '#domain/yaml/plain-reader.ts';
 import { DESIGN_VERSION, type Design } from '../document.ts';
 import { keysInMemory, readPlainYaml } from './plain-yaml.ts';
 import { readDesign } from './read-design.ts';
+import { roundedNumbers } from './rounded-numbers.ts';
 import { readWholeYaml, type WholeYaml } from './whole-yaml.ts';
 import { metadataPaths, putWrittenTexts } from './written-texts.ts';
 
@@ -21,8 +22,9 @@ export interface DesignProblem {
    * - `value`: a value that the field cannot have. The text keeps it, but the design does not have it.
    * - `newer`: an unknown field, perhaps from a newer version. It is kept.
    * - `twice`: a name or subject that occurs twice.
+   * - `rounded`: a number with more digits than the design can hold.
    */
-  kind: 'text' | 'value' | 'newer' | 'twice';
+  kind: 'text' | 'value' | 'newer' | 'twice' | 'rounded';
   severity: 'error' | 'warning';
   text: string;
 }
@@ -75,6 +77,8 @@ export function parseDesign(text: string): ParsedDesign {
     severity: issue.kind === 'newer' ? 'warning' : 'error',
     text: issue.text,
   }));
+  for (const { offset, text: reported } of roundedNumbers(text, design))
+    problems.push({ ...locateOffset(offset), path: '', kind: 'rounded', severity: 'warning', text: reported });
   if (design.version > DESIGN_VERSION) {
     problems.unshift({
       ...locateOffset(read.offsetOf(['version'])),
