@@ -17,7 +17,7 @@ const UNSURE_MS = 20_000;
 /**
  * Follows the replicas of a change until they have arrived.
  *
- * @throws JetlabError `member-change-failed` if a move stalls, or if a node that it needs goes down
+ * @throws JetlabError `member-change-failed` if a move stalls, or if a node that it needs is down
  */
 export async function catchUp(run: ChangeRun): Promise<string> {
   const planned = new Map(run.plan.groups.map((group) => [group.id, group]));
@@ -61,8 +61,8 @@ function requireNodes(run: ChangeRun, moves: readonly ReplicaMove[]): void {
     const down = [to, isOnlyCopy ? source : null].find((node) => node !== null && states[node]?.at === 'stopped');
     if (!down) continue;
     throw run.failure(
-      `${down} went down while ${label} was moving`,
-      `Start it again with \`jetlab start ${down}\`. The servers then go on with the move.`,
+      `the move of ${label} needs ${down}, which is down`,
+      `The servers go on after \`jetlab start ${down}\`. If it is gone for good, use \`jetlab node replace ${down}\`.`,
     );
   }
 }

@@ -71,6 +71,25 @@ export function planBalance(survey: Survey): PlannedGroup[] {
   });
 }
 
+/**
+ * Warns of the absent nodes to which the servers may send a moving consumer. They choose among all members of its
+ * stream, also those that are down, and the stream's move then waits for the consumer.
+ */
+export function describeAbsentTargets(survey: Survey, groups: readonly PlannedGroup[]): string[] {
+  const notes = groups
+    .filter(({ kind, outcome }) => kind === 'consumer' && outcome === 'moves')
+    .flatMap((consumer) => {
+      const { label, members = [] } = survey.groups.get(streamIdOf(consumer)) ?? {};
+      return members
+        .filter((node) => !survey.connected.includes(node) && !consumer.members.includes(node))
+        .map(
+          (node) =>
+            `The servers may send a consumer of ${label} to ${node}, which is not reachable. The move then waits for ${node}. Bring it back or replace it first.`,
+        );
+    });
+  return [...new Set(notes)];
+}
+
 /** The id of a stream, or of the stream of a consumer. */
 export function streamIdOf({ account, stream }: Pick<SurveyedGroup, 'account' | 'stream'>): string {
   return groupName(account, stream, null).id;

@@ -9,7 +9,14 @@ import { hasQuorum, quorumOf, tolerates } from '#domain/lab/topology.ts';
 import { memberError } from './errors.ts';
 import { formatChange, losesData } from './format.ts';
 import type { MemberChange, MemberPlan, PlannedGroup, PlannedStep } from './member-change.ts';
-import { planBalance, planDeparture, planFilling, streamIdOf, type Taker } from './plan-groups.ts';
+import {
+  describeAbsentTargets,
+  planBalance,
+  planDeparture,
+  planFilling,
+  streamIdOf,
+  type Taker,
+} from './plan-groups.ts';
 import { steps } from './plan-steps.ts';
 import type { Survey } from './survey.ts';
 
@@ -191,7 +198,11 @@ class Planner {
       const wayOut = own.tags.length > 0 ? `Its placement demands ${own.tags.join(', ')}.` : 'Add a node first.';
       throw this.#impossible(reason, wayOut);
     }
-    return { groups, steps: [steps.move(first, account, from, to), steps.catchUp()] };
+    return {
+      groups,
+      steps: [steps.move(first, account, from, to), steps.catchUp()],
+      notes: describeAbsentTargets(survey, groups),
+    };
   }
 
   #balance(): Draft {
@@ -213,7 +224,7 @@ class Planner {
     const { survey, version, account } = this.#input;
     if (compareVersions(version, EVACUATE_SINCE) >= 0) {
       const groups = planDeparture(survey, { node, how: 'evacuate', takers });
-      return { groups, steps: [steps.evacuate(node), steps.catchUp()] };
+      return { groups, steps: [steps.evacuate(node), steps.catchUp()], notes: describeAbsentTargets(survey, groups) };
     }
     const groups = planDeparture(survey, { node, how: 'move', takers });
     const streams = groups.filter(({ kind, outcome }) => kind === 'stream' && outcome === 'moves');

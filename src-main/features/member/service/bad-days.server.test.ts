@@ -50,6 +50,22 @@ test('when the spare dies in the middle, the old node stays, and the same comman
   expect([await on.messagesOf('ORDERS'), await on.messagesOf('ONE')]).toEqual([20, 20]);
 });
 
+test('the preview warns that a consumer of one replica may be sent to a dead member of its stream', async () => {
+  await using lab = await quickLab();
+  const on = onLab(lab);
+  await on.addStream('ORDERS', { num_replicas: 3 });
+  await using app = await on.client();
+  await app.manager.consumers.add('ORDERS', { durable_name: 'one', ack_policy: 'explicit', num_replicas: 1 });
+  const node = await on.leaderOf('consumer/ORDERS/one');
+  const [dead, other] = node === 'n3' ? ['n2', 'n1'] : ['n3', node === 'n1' ? 'n2' : 'n1'];
+
+  await lab.call('node.kill', { node: dead });
+
+  const notesOf = async (node: string) => (await on.preview({ kind: 'replace', node })).notes;
+  expect(await notesOf(node)).toEqual([expect.stringContaining(`may send a consumer of ORDERS to ${dead}`)]);
+  expect(await notesOf(other)).toEqual([]);
+});
+
 test('without a quorum nothing changes, and no removal may take the quorum away', async () => {
   await using lab = await quickLab();
   const on = onLab(lab);
