@@ -60,14 +60,14 @@ export class Lab {
       stdio: ['ignore', 'pipe', 'pipe'],
     });
     this.#process = child;
-    const said: string[] = [];
-    child.stderr.on('data', (chunk: Buffer) => said.push(chunk.toString()));
+    const output: string[] = [];
+    child.stderr.on('data', (chunk: Buffer) => output.push(chunk.toString()));
     this.#url = await new Promise<string>((resolve, reject) => {
-      const fail = (why: string): void => reject(new Error(`${why}. It said: ${said.join('').slice(-2_000)}`));
+      const fail = (why: string): void => reject(new Error(`${why}. It said: ${output.join('').slice(-2_000)}`));
       const timer = setTimeout(() => fail('The host did not print its address within a minute'), HOST_TIMEOUT_MS);
       child.once('exit', (code) => fail(`The host ended with ${code}`));
       createInterface({ input: child.stdout }).on('line', (line) => {
-        said.push(`${line}\n`);
+        output.push(`${line}\n`);
         const found = /http:\/\/127\.0\.0\.1:\d+\/#\S+/.exec(line);
         if (found === null) return;
         clearTimeout(timer);

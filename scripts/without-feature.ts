@@ -60,7 +60,7 @@ const LISTS = [
  * Checks that need every feature: they compare the whole product with its documentation and releases, measure it, or
  * use it in a browser.
  */
-const ABOUT_THE_WHOLE = [
+const WHOLE_PRODUCT_CHECKS = [
   'e2e',
   'scripts/bench',
   'src-main/cli/docs.test.ts',
@@ -103,7 +103,7 @@ function takeOut(copy: string, features: readonly string[]): void {
     globSync(pattern, { cwd: copy, exclude: ['**/node_modules'] }).map((path) => path.replaceAll(sep, '/'));
   const gone = [
     ...features.flatMap((feature) => [...(OWN[feature] ?? []), ...all(`src-*/features/${feature}`)]),
-    ...ABOUT_THE_WHOLE,
+    ...WHOLE_PRODUCT_CHECKS,
   ];
   const commands = features.flatMap((feature) => namesIn(copy, all(`src-main/features/${feature}/contract{,/*}.ts`)));
   for (const path of gone) rmSync(join(copy, path), { recursive: true, force: true });

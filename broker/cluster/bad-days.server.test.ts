@@ -169,7 +169,7 @@ test.skipIf(process.platform === 'win32')('lame duck mode ends by itself when th
 });
 
 test.skipIf(process.platform === 'win32')('uses SIGKILL to stop a server that was frozen outside Jetlab', async () => {
-  const stopLadder = STOP_LADDER.map((rung) => ({ ...rung, patienceMs: rung.step === 'kill' ? 5_000 : 100 }));
+  const stopLadder = STOP_LADDER.map((attempt) => ({ ...attempt, patienceMs: attempt.step === 'kill' ? 5_000 : 100 }));
   await using lab = await startTestCluster({ servers: 1, timings: { stopLadder } });
   await lab.host.signalServer('n1', 'stop');
 

@@ -10,7 +10,7 @@ import { neverStarted, nextMemory, pidOf, type ExitFacts, type NodeEvent, type N
 import { NodeRun } from './node-run.ts';
 import type { Evidence } from './readiness.ts';
 import { SerialQueue } from './serial-queue.ts';
-import { descend, happensWithin, rungsFor } from './stop-ladder.ts';
+import { escalate, happensWithin, stopAttemptsFor } from './stop-ladder.ts';
 import type { ClusterTimings } from './timings.ts';
 
 /**
@@ -95,7 +95,7 @@ export class NodeSupervisor {
       if (before.at === 'paused') await this.#signalUnlessGone('cont');
       return { run: this.#run, before };
     });
-    if (stopping.run) await this.#descend(stopping.run, stopping.before);
+    if (stopping.run) await this.#escalate(stopping.run, stopping.before);
   }
 
   /**
@@ -291,15 +291,15 @@ export class NodeSupervisor {
     run?.ended(labError('node-exited-at-start', { node, exitCode, signal, fatal }));
   }
 
-  async #descend(run: NodeRun, before: NodeState): Promise<void> {
-    const rungs = rungsFor(before, this.#options.timings.stopLadder);
-    const step = await descend(rungs, run.gone, async (how) => {
+  async #escalate(run: NodeRun, before: NodeState): Promise<void> {
+    const attempts = stopAttemptsFor(before, this.#options.timings.stopLadder);
+    const step = await escalate(attempts, run.gone, async (how) => {
       if (this.#run !== run) return;
       this.#apply({ type: 'stop-step', step: how }, null);
       await this.#signalUnlessGone(how);
     });
     if (step !== null) return;
-    throw this.#outlived(rungs.reduce((total, rung) => total + rung.patienceMs, 0));
+    throw this.#outlived(attempts.reduce((total, attempt) => total + attempt.patienceMs, 0));
   }
 
   #outlived(ms: number): JetlabError {

@@ -19,12 +19,12 @@ test('the survivors of a killed leader are asked, and groups with a leader are l
   await jetstream(client).publish('orders');
   const elections = lab.cluster.quickElections();
 
-  await elections.stir();
+  await elections.watchForLeaderless();
   expect(elections.asked).toEqual(new Set());
 
   const leader = info.cluster?.leader ?? '';
   await lab.kill(leader);
-  await elections.stir();
+  await elections.watchForLeaderless();
   const monitors = lab.nodes
     .filter((node) => node !== leader)
     .map((node) => new NodeMonitor({ node, monitorPort: lab.ports(node).monitor }));

@@ -9,18 +9,18 @@ import { NodeMonitor, nodesAcross } from '../monitor/index.ts';
 
 /** The poll interval is short, because Raft groups appear one after the other while the servers load their data. */
 const POLL_MS = 30;
-const CALM_POLL_MS = 90;
+const SLOW_POLL_MS = 90;
 /**
  * How long to wait before a vote request is repeated. A member begins its election within 0.8 s of a request, and
  * another request would restart that timer.
  */
 const BEGINS_WITHIN_MS = 1_000;
 /**
- * Polling continues for at least this long after a call of `stir`, even if every Raft group still has a leader. Servers
- * need up to this long to notice a cut link or to load their groups.
+ * Polling continues for at least this long after a call of `watchForLeaderless`, even if every Raft group still has a
+ * leader. Servers need up to this long to notice a cut link or to load their groups.
  */
-const CALM_MS = 1_000;
-const LONGEST_MS = 15_000;
+const MIN_WATCH_MS = 1_000;
+const MAX_WATCH_MS = 15_000;
 /** The fraction of time that may be spent on parsing poll responses, which grow with the number of streams. */
 const SHARE = 0.1;
 
@@ -49,7 +49,7 @@ export class QuickElections {
   readonly #lines = new Map<NodeName, NatsConnection | null>();
   readonly #asked = new Map<string, { term: number; at: number }>();
   readonly #over = new AbortController();
-  #stirredAt = 0;
+  #requestedAt = 0;
   #watching: Promise<void> | null = null;
 
   constructor(options: QuickElectionsOptions) {
@@ -66,8 +66,8 @@ export class QuickElections {
    * leader. Resolves when all groups have had a leader for a while, or after a timeout. The timeout is reached if most
    * members of a group are down.
    */
-  stir(): Promise<void> {
-    this.#stirredAt = performance.now();
+  watchForLeaderless(): Promise<void> {
+    this.#requestedAt = performance.now();
     this.#watching ??= this.#watch().finally(() => (this.#watching = null));
     return this.#watching;
   }
@@ -92,11 +92,11 @@ export class QuickElections {
         else this.#connect(vote.to);
       }
       seen = new Set(votes.map((vote) => vote.group + vote.seen));
-      const isCalm = nodes !== null && leaderless.length === 0;
-      if (startedAt - this.#stirredAt > (isCalm ? CALM_MS : LONGEST_MS)) return;
+      const allHaveLeaders = nodes !== null && leaderless.length === 0;
+      if (startedAt - this.#requestedAt > (allHaveLeaders ? MIN_WATCH_MS : MAX_WATCH_MS)) return;
       // The pause between polls grows with the time spent on parsing, to limit CPU use. It ignores the response time: a
       // server responds slowly while it loads its Raft groups, and that is just when the next poll must come soon.
-      const pauseMs = Math.max(isCalm ? CALM_POLL_MS : POLL_MS, (this.#spentMs - spentBefore) / SHARE);
+      const pauseMs = Math.max(allHaveLeaders ? SLOW_POLL_MS : POLL_MS, (this.#spentMs - spentBefore) / SHARE);
       await delay(pauseMs, undefined, { signal }).catch(() => undefined);
     }
   }

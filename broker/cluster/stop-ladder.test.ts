@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
-import { descend, rungsFor, STOP_LADDER, type StopRung } from './stop-ladder.ts';
+import { escalate, stopAttemptsFor, STOP_LADDER, type StopAttempt } from './stop-ladder.ts';
 
-const quick: StopRung[] = [
+const quick: StopAttempt[] = [
   { step: 'term', patienceMs: 20 },
   { step: 'interrupt', patienceMs: 20 },
   { step: 'kill', patienceMs: 20 },
@@ -21,27 +21,27 @@ function heeds(wanted: string | null) {
 test('sends no further signal after the one that worked', async () => {
   const server = heeds('term');
 
-  expect(await descend(quick, server.gone, server.send)).toBe('term');
+  expect(await escalate(quick, server.gone, server.send)).toBe('term');
   expect(server.sent).toEqual(['term']);
 });
 
 test('a process that ignores SIGTERM and SIGINT is killed', async () => {
   const server = heeds('kill');
 
-  expect(await descend(quick, server.gone, server.send)).toBe('kill');
+  expect(await escalate(quick, server.gone, server.send)).toBe('kill');
   expect(server.sent).toEqual(['term', 'interrupt', 'kill']);
 });
 
 test('returns null when the process survives every step', async () => {
   const server = heeds(null);
 
-  expect(await descend(quick, server.gone, server.send)).toBeNull();
+  expect(await escalate(quick, server.gone, server.send)).toBeNull();
 });
 
 test('skips SIGTERM in lame duck mode, because the server would ignore it', () => {
-  const lameDuck = rungsFor({ at: 'lame-duck', since: 0, pid: 1, by: null });
-  const ready = rungsFor({ at: 'ready', since: 0, pid: 1 });
+  const lameDuck = stopAttemptsFor({ at: 'lame-duck', since: 0, pid: 1, by: null });
+  const ready = stopAttemptsFor({ at: 'ready', since: 0, pid: 1 });
 
-  expect(lameDuck.map((rung) => rung.step)).toEqual(['interrupt', 'kill']);
+  expect(lameDuck.map((attempt) => attempt.step)).toEqual(['interrupt', 'kill']);
   expect(ready).toEqual(STOP_LADDER);
 });

@@ -2,7 +2,7 @@ import type { NodeState } from '#domain/lab/node.ts';
 import type { StopStep } from './node-machine.ts';
 
 /** One step of stopping a process: the signal to send, and how long to wait for the process to exit. */
-export interface StopRung {
+export interface StopAttempt {
   step: StopStep;
   patienceMs: number;
 }
@@ -11,7 +11,7 @@ export interface StopRung {
  * The signals that stop a server, gentlest first. After SIGTERM the server first transfers its Raft leaderships, in 10
  * to 50 ms. The rest of the timeout allows for a busy disk.
  */
-export const STOP_LADDER: readonly StopRung[] = [
+export const STOP_LADDER: readonly StopAttempt[] = [
   { step: 'term', patienceMs: 10_000 },
   { step: 'interrupt', patienceMs: 3_000 },
   { step: 'kill', patienceMs: 5_000 },
@@ -21,22 +21,22 @@ export const STOP_LADDER: readonly StopRung[] = [
  * Returns the stop steps for a node in this state. SIGTERM is left out in lame duck mode, where nats-server ignores it
  * (server/signal.go).
  */
-export function rungsFor(state: NodeState, ladder: readonly StopRung[] = STOP_LADDER): StopRung[] {
-  return ladder.filter((rung) => rung.step !== 'term' || state.at !== 'lame-duck');
+export function stopAttemptsFor(state: NodeState, ladder: readonly StopAttempt[] = STOP_LADDER): StopAttempt[] {
+  return ladder.filter((attempt) => attempt.step !== 'term' || state.at !== 'lame-duck');
 }
 
 /**
  * Tries each step until the process has ended. Returns the step that worked, or `null`. Calls `send` once for each
  * step, before it waits.
  */
-export async function descend(
-  rungs: readonly StopRung[],
+export async function escalate(
+  attempts: readonly StopAttempt[],
   gone: Promise<unknown>,
   send: (step: StopStep) => Promise<void>,
 ): Promise<StopStep | null> {
-  for (const rung of rungs) {
-    await send(rung.step);
-    if (await happensWithin(gone, rung.patienceMs)) return rung.step;
+  for (const attempt of attempts) {
+    await send(attempt.step);
+    if (await happensWithin(gone, attempt.patienceMs)) return attempt.step;
   }
   return null;
 }

@@ -1,5 +1,5 @@
 import { DEFAULT_BACK_OFF, type BackOffPolicy } from './back-off.ts';
-import { STOP_LADDER, type StopRung } from './stop-ladder.ts';
+import { STOP_LADDER, type StopAttempt } from './stop-ladder.ts';
 
 /** All time limits of the cluster, so that tests can make them short. Milliseconds. */
 export interface ClusterTimings {
@@ -8,7 +8,7 @@ export interface ClusterTimings {
   /** From the start of the cluster until all nodes are ready. A restart with data needs 4 to 9 s for the election. */
   bootMs: number;
   backOff: BackOffPolicy;
-  stopLadder: readonly StopRung[];
+  stopLadder: readonly StopAttempt[];
 }
 
 export const DEFAULT_TIMINGS: ClusterTimings = {

@@ -96,10 +96,10 @@ export async function openParts(options: RunOptions): Promise<Parts> {
       stepDown: (group) => stepDown(group, { portOf, groups: () => context.groups() }),
     });
     const elections = options.elections === 'quick' ? cluster.quickElections() : null;
-    const injector = new FaultInjector(context, () => void elections?.stir());
+    const injector = new FaultInjector(context, () => void elections?.watchForLeaderless());
     cluster.onState(() => {
       injector.nodeChanged();
-      void elections?.stir();
+      void elections?.watchForLeaderless();
     });
     cluster.onLayout(() => injector.membersChanged());
     const own = { dir, runFile, temporary, releasePorts, project, systemPassword };

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
-import { FrameFilter, type Fate } from './frame-filter.ts';
+import { FrameFilter, type FrameAction } from './frame-filter.ts';
 
 /** Payloads that look like the protocol must not mislead it. */
 const payload = fc.oneof(fc.string(), fc.constant('\r\nPUB drop 2\r\nno\r\n'), fc.constant('größe\n'));
@@ -13,12 +13,15 @@ function publish(subject: string, body = ''): string {
   return `PUB ${subject} ${Buffer.byteLength(body)}\r\n${body}\r\n`;
 }
 
-function open(fateOf: (subject: string | undefined) => Fate) {
+function open(actionFor: (subject: string | undefined) => FrameAction) {
   const out: Buffer[] = [];
-  const state = { isSifting: true, hasEnded: false };
+  const state = { isFiltering: true, hasEnded: false };
   const filter = new FrameFilter(
     { push: (chunk) => out.push(chunk), end: () => (state.hasEnded = true), drained: () => undefined },
-    { isSifting: () => state.isSifting, sift: ({ words }, canChange) => (canChange ? fateOf(words[1]) : 'pass') },
+    {
+      isFiltering: () => state.isFiltering,
+      decide: ({ words }, canChange) => (canChange ? actionFor(words[1]) : 'pass'),
+    },
   );
   return { filter, state, passed: () => Buffer.concat(out).toString() };
 }
@@ -41,7 +44,7 @@ test('drops exactly the chosen frames, however the bytes are cut', () => {
 });
 
 test('keeps every frame whole while it is switched on and off, gets frames put in, and is taken out', () => {
-  const steps = fc.array(fc.record({ cut: fc.nat(), isSifting: fc.boolean(), inserts: fc.boolean() }));
+  const steps = fc.array(fc.record({ cut: fc.nat(), isFiltering: fc.boolean(), inserts: fc.boolean() }));
   fc.assert(
     fc.property(fc.array(frame), steps, fc.nat(), (frames, all, last) => {
       const { filter, state, passed } = open(() => 'pass');
@@ -52,7 +55,7 @@ test('keeps every frame whole while it is switched on and off, gets frames put i
       const used = last % (pieces.length + 1);
 
       for (const [i, piece] of pieces.slice(0, used).entries()) {
-        state.isSifting = all[i]?.isSifting ?? true;
+        state.isFiltering = all[i]?.isFiltering ?? true;
         if (all[i]?.inserts) filter.insert(Buffer.from('PONG\r\n'));
         filter.push(piece);
       }
@@ -70,8 +73,8 @@ test('keeps every frame whole while it is switched on and off, gets frames put i
 
 test('holds all that follows a slow frame, and the end', () => {
   vi.useFakeTimers();
-  const fates: Fate[] = ['pass', 500];
-  const { filter, state, passed } = open(() => fates.shift() ?? 'pass');
+  const actions: FrameAction[] = ['pass', 500];
+  const { filter, state, passed } = open(() => actions.shift() ?? 'pass');
 
   filter.push(Buffer.from(publish('a') + publish('b') + publish('c')));
   filter.end();

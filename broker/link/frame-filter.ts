@@ -5,16 +5,16 @@ import type { Sink, Stage } from './stage.ts';
 const HELD_LIMIT = 1024 ** 2;
 
 /**
- * What to do with a frame. A number holds it, and all later frames, for that many milliseconds; then `sift` is called
- * for it again.
+ * What to do with a frame. A number holds it, and all later frames, for that many milliseconds; then `decide` is
+ * called for it again.
  */
-export type Fate = 'pass' | 'drop' | number;
+export type FrameAction = 'pass' | 'drop' | number;
 
 export interface FrameHandler {
   /** Whether frames may be dropped or held now. If not, bytes are passed on before they are parsed. */
-  isSifting(): boolean;
+  isFiltering(): boolean;
   /** @param canChange `false` if the frame, or a part of it, has passed already */
-  sift(frame: Frame, canChange: boolean): Fate;
+  decide(frame: Frame, canChange: boolean): FrameAction;
 }
 
 /**
@@ -44,7 +44,7 @@ export class FrameFilter implements Stage {
 
   push(chunk: Buffer): void {
     const holds = this.#frames.length > 0 || this.#inserted.length > 0 || this.#passed < this.#reader.waiting;
-    if (holds || this.#handler.isSifting()) {
+    if (holds || this.#handler.isFiltering()) {
       this.#reader.read(chunk, this.#queue);
       if (this.#timer === null) this.#drain();
       return;
@@ -71,7 +71,7 @@ export class FrameFilter implements Stage {
     return [Buffer.concat([...frames, this.#reader.rest()]).subarray(this.#passed)];
   }
 
-  readonly #observe = (frame: Frame): void => void this.#handler.sift(frame, false);
+  readonly #observe = (frame: Frame): void => void this.#handler.decide(frame, false);
 
   readonly #queue = (frame: Frame): void => {
     this.#frames.push(frame);
@@ -83,12 +83,12 @@ export class FrameFilter implements Stage {
     let done = 0;
     this.#timer = null;
     for (const frame of this.#frames) {
-      const fate = this.#handler.sift(frame, this.#passed === 0);
-      if (typeof fate === 'number') {
-        this.#timer = setTimeout(() => this.#drain(), fate);
+      const action = this.#handler.decide(frame, this.#passed === 0);
+      if (typeof action === 'number') {
+        this.#timer = setTimeout(() => this.#drain(), action);
         break;
       }
-      if (fate === 'pass') parts.push(frame.bytes.subarray(frame.start + this.#passed, frame.end));
+      if (action === 'pass') parts.push(frame.bytes.subarray(frame.start + this.#passed, frame.end));
       this.#passed = 0;
       this.#framesBytes -= frame.end - frame.start;
       done++;

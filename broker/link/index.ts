@@ -2,7 +2,7 @@
 export type { Connection } from './connection.ts';
 export type { Frame } from './frame-reader.ts';
 export type { ConnectInfo } from './connect-info.ts';
-export { FrameFilter, type Fate } from './frame-filter.ts';
+export { FrameFilter, type FrameAction } from './frame-filter.ts';
 export { CHECKED_ORIGIN, type Admission } from './handshake/handshake.ts';
 export { Link, type ClientListeners } from './link.ts';
 export type { ObservedPublish } from './publish-log.ts';

@@ -15,7 +15,7 @@ export type Answer =
 const FINAL = new Set([10077, 10054, 10097, 10109, 10111]);
 
 /** Temporary refusals: JetStream is not available, no space, too many requests. The message was not stored. */
-const PASSING = new Set([10002, 10008, 10023, 10028, 10039, 10047, 10076, 10167]);
+const TRANSIENT_CODES = new Set([10002, 10008, 10023, 10028, 10039, 10047, 10076, 10167]);
 
 /**
  * Reads the reply to a publish. Status 503 without a body means no responders. 10158 ("duplicate message id is in
@@ -36,7 +36,7 @@ export function readAnswer(status: number, body: Uint8Array): Answer {
     const { err_code: code, description } = reply.error;
     const text = `${description ?? 'refused'} (${code ?? reply.error.code ?? 'no code'})`;
     if (code !== undefined && FINAL.has(code)) return { kind: 'not-stored', retry: false, code, text };
-    if (code !== undefined && PASSING.has(code)) return { kind: 'not-stored', retry: true, code, text };
+    if (code !== undefined && TRANSIENT_CODES.has(code)) return { kind: 'not-stored', retry: true, code, text };
     // With status 400 the stream rejects the message itself, as a counter stream does with a plain message.
     if (code !== undefined && reply.error.code === 400) return { kind: 'not-stored', retry: false, code, text };
     return { kind: 'unknown', text, ...(code !== undefined && { code }) };

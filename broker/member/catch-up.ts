@@ -23,7 +23,7 @@ export async function catchUp(run: ChangeRun): Promise<string> {
   const planned = new Map(run.plan.groups.map((group) => [group.id, group]));
   const open = (): ReplicaMove[] => run.operation.moves.filter(({ state }) => state !== 'done');
   let before: Survey | null = null;
-  let progress = { mark: '', at: performance.now() };
+  let progress = { fingerprint: '', at: performance.now() };
   await run.watch((now) => {
     const surveys = { now, before: before ?? now, at: Date.now() };
     before = now;
@@ -34,8 +34,8 @@ export async function catchUp(run: ChangeRun): Promise<string> {
     if (!isDeepStrictEqual(moves, run.operation.moves)) run.update({ moves });
     const promised = open().filter(({ id }) => planned.get(id)?.outcome === 'moves');
     requireNodes(run, promised);
-    const mark = markOf(open());
-    if (mark !== progress.mark) progress = { mark, at: performance.now() };
+    const fingerprint = progressFingerprint(open());
+    if (fingerprint !== progress.fingerprint) progress = { fingerprint, at: performance.now() };
     const idleMs = performance.now() - progress.at;
     const [stalled] = promised;
     if (stalled === undefined) return open().length === 0 || idleMs > UNSURE_MS;
@@ -71,7 +71,7 @@ function requireNodes(run: ChangeRun, moves: readonly ReplicaMove[]): void {
  * Returns a fingerprint that changes whenever a move makes progress. It ignores the message count of a replica that has
  * caught up, which keeps growing under load.
  */
-function markOf(moves: readonly ReplicaMove[]): string {
+function progressFingerprint(moves: readonly ReplicaMove[]): string {
   const copiedOf = ({ copied }: ReplicaMove) => (copied && copied.messages < copied.of * 0.99 ? copied.messages : '');
   return moves.map((move) => [move.id, move.state, move.status?.description, copiedOf(move)].join(' ')).join('\n');
 }

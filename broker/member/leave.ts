@@ -11,7 +11,7 @@ import { isUnanswered, type ChangeRun } from './change-run.ts';
 const EFFECT_MS = 3_000;
 const TRIES = 5;
 /** Error codes: the server is not a member (10044), and another change of the members is in progress (10202). */
-const PASSING = new Set([10044, 10202]);
+const TRANSIENT_CODES = new Set([10044, 10202]);
 
 /** Kills a node that is paused or cut off, and cancels the restart of one that has crashed. */
 export async function fence({ lab: { cluster }, options: { by } }: ChangeRun, node: NodeName): Promise<string> {
@@ -54,7 +54,7 @@ export async function takeOut(run: ChangeRun, node: NodeName): Promise<string> {
     await run.send(byId, (await run.led()).meta.leader).catch((error: unknown) => {
       if (
         isUnanswered(error) ||
-        (isJetlabError(error) && PASSING.has(Number(Reflect.get(error.details, 'serverCode'))))
+        (isJetlabError(error) && TRANSIENT_CODES.has(Number(Reflect.get(error.details, 'serverCode'))))
       )
         return;
       if (tries === 0) lab.keep(withLeaving(membersNow(run), null));

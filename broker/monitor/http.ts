@@ -12,7 +12,7 @@ export class MonitorError extends Error {
   readonly failure: MonitorFailure;
 
   constructor(node: string, path: string, failure: MonitorFailure) {
-    super(`${node} ${path}: ${wordsOf(failure)}`);
+    super(`${node} ${path}: ${describeFailure(failure)}`);
     this.name = 'MonitorError';
     this.node = node;
     this.failure = failure;
@@ -82,7 +82,7 @@ export class MonitorHttp implements MonitorSource {
   }
 }
 
-function wordsOf(failure: MonitorFailure): string {
+function describeFailure(failure: MonitorFailure): string {
   if (failure.at === 'silent') return `no answer within ${failure.afterMs} ms`;
   return failure.reason;
 }

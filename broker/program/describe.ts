@@ -1,7 +1,7 @@
 import type { BatchPart, Sent } from '#domain/program/ledger.ts';
 import type { Frame } from '../link/index.ts';
+import { idIn, hashOf } from './hash.ts';
 import { marksOf } from './marks.ts';
-import { idIn, printOf } from './print.ts';
 
 /** The fields of a message that are recorded. */
 export type Described = Pick<Sent, 'subject' | 'size' | 'id' | 'print' | 'gist' | 'marks' | 'isConditional' | 'batch'>;
@@ -21,7 +21,7 @@ export function describe(frame: Frame, subject: string, withMarks: boolean): Des
     subject,
     size: payloadEnd - payloadAt,
     id: headers === '' ? null : idIn(headers),
-    print: printOf(bytes, payloadAt, payloadEnd),
+    print: hashOf(bytes, payloadAt, payloadEnd),
     gist: null,
     marks: null,
     isConditional: headers.includes('\nNats-Expected-Last-S'),

@@ -1,4 +1,4 @@
-import { printOf } from './print.ts';
+import { hashOf } from './hash.ts';
 
 /** Only the beginning of a longer payload is searched for words. */
 const MAX_READ_BYTES = 16_384;
@@ -32,7 +32,7 @@ export function marksOf(
   }
   const rest = payload.subarray(MAX_READ_BYTES);
   return {
-    gist: text === whole ? print : printOf(Buffer.concat([Buffer.from(text, 'latin1'), rest])),
-    marks: [...words].map((word) => (word.length < LONG_WORD ? -1 : 1) * printOf(Buffer.from(word))),
+    gist: text === whole ? print : hashOf(Buffer.concat([Buffer.from(text, 'latin1'), rest])),
+    marks: [...words].map((word) => (word.length < LONG_WORD ? -1 : 1) * hashOf(Buffer.from(word))),
   };
 }

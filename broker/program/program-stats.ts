@@ -1,5 +1,5 @@
 import { isTroubled, TROUBLE_MS } from '#domain/program/judge.ts';
-import { isSettled, LEDGER_LENGTH, type Sent, type Taken } from '#domain/program/ledger.ts';
+import { isSettled, LEDGER_LENGTH, type Sent, type Delivery } from '#domain/program/ledger.ts';
 import type { Counts, Program } from '#domain/program/program.ts';
 import type { Described } from './describe.ts';
 import { Gaps } from './gaps.ts';
@@ -22,9 +22,9 @@ const MARKED = { burst: 2_000, perSecond: 500 };
 export class Pages {
   readonly since = Date.now();
   readonly waiting = new Map<string, Sent>();
-  readonly unacked = new Map<string, Taken>();
+  readonly unacked = new Map<string, Delivery>();
   readonly sent = new Ring<Sent>(LEDGER_LENGTH, ({ reply }) => this.waiting.delete(reply ?? ''));
-  readonly taken = new Ring<Taken>(LEDGER_LENGTH, ({ ackSubject }) => this.unacked.delete(ackSubject));
+  readonly taken = new Ring<Delivery>(LEDGER_LENGTH, ({ ackSubject }) => this.unacked.delete(ackSubject));
   #offset = Date.now() - performance.now();
   #last = 0;
   #marksLeft = MARKED.burst;
@@ -171,11 +171,11 @@ export class ProgramStats {
   delivered(
     connection: number,
     { subject, size, id, print, gist, marks }: Described,
-    message: Pick<Taken, 'stream' | 'consumer' | 'attempt' | 'sequence'>,
+    message: Pick<Delivery, 'stream' | 'consumer' | 'attempt' | 'sequence'>,
     ackSubject: string,
-  ): Taken {
+  ): Delivery {
     const at = this.#pages.now();
-    const taken: Taken = {
+    const taken: Delivery = {
       ...message,
       subject,
       size,
@@ -199,13 +199,13 @@ export class ProgramStats {
     return taken;
   }
 
-  arrived(taken: Taken): void {
+  arrived(taken: Delivery): void {
     taken.hasArrived = true;
     this.#total.taken++;
   }
 
   /** Records a program's reply. Returns the delivery that it is for, if that delivery was observed. */
-  replied(ackSubject: string, reply: Taken['reply']): Taken | undefined {
+  replied(ackSubject: string, reply: Delivery['reply']): Delivery | undefined {
     const taken = this.#pages.unacked.get(ackSubject);
     if (taken === undefined || reply === null) return undefined;
     this.#pages.unacked.delete(ackSubject);

@@ -1,5 +1,5 @@
-import type { Sent, Taken } from '#domain/program/ledger.ts';
-import { FrameFilter, type Connection, type Fate, type Frame } from '../link/index.ts';
+import type { Sent, Delivery } from '#domain/program/ledger.ts';
+import { FrameFilter, type Connection, type FrameAction, type Frame } from '../link/index.ts';
 import { describe } from './describe.ts';
 import type { ProgramStats } from './program-stats.ts';
 import { Subscriptions } from './subscriptions.ts';
@@ -21,17 +21,19 @@ export class Tap {
   readonly #late = new Set<() => void>();
   #down: FrameFilter | null = null;
   /** The delivery that is being held. */
-  #slow: { frame: Frame; taken: Taken; by: SetTrip } | null = null;
+  #slow: { frame: Frame; taken: Delivery; by: SetTrip } | null = null;
 
   constructor(stats: ProgramStats, connection: Connection, number: number) {
     this.#stats = stats;
     this.#connection = connection;
     this.#number = number;
     this.#subscriptions = new Subscriptions(stats);
-    const isSifting = () => stats.trips.some(({ left }) => left > 0);
+    const isFiltering = () => stats.trips.some(({ left }) => left > 0);
     connection.setTaps({
-      up: (out) => new FrameFilter(out, { isSifting, sift: (frame, canChange) => this.#fromProgram(frame, canChange) }),
-      down: (out) => (this.#down = new FrameFilter(out, { isSifting, sift: (...asked) => this.#fromServer(...asked) })),
+      up: (out) =>
+        new FrameFilter(out, { isFiltering, decide: (frame, canChange) => this.#fromProgram(frame, canChange) }),
+      down: (out) =>
+        (this.#down = new FrameFilter(out, { isFiltering, decide: (...asked) => this.#fromServer(...asked) })),
     });
   }
 
@@ -40,7 +42,7 @@ export class Tap {
     this.#connection.setTaps(null);
   }
 
-  #fromProgram(frame: Frame, canChange: boolean): Fate {
+  #fromProgram(frame: Frame, canChange: boolean): FrameAction {
     const { verb, words } = frame;
     const subject = words[1] ?? '';
     if (verb === 'SUB') this.#subscriptions.subscribed(subject, words.at(-1) ?? '');
@@ -56,14 +58,14 @@ export class Tap {
     return own === null || frame.reply?.endsWith('.4.$FI') ? 'pass' : this.#publish(frame, own, trips);
   }
 
-  #fromServer(frame: Frame, canChange: boolean): Fate {
+  #fromServer(frame: Frame, canChange: boolean): FrameAction {
     if (frame.verb === '-ERR') this.#stats.denied(this.#number, deniedIn(frame));
     if (frame.verb !== 'MSG' && frame.verb !== 'HMSG') return 'pass';
     const trips = canChange ? this.#stats.trips : [];
     return frame.reply === null ? this.#answer(frame, trips) : this.#delivery(frame, frame.reply, trips);
   }
 
-  #publish(frame: Frame, subject: string, trips: readonly SetTrip[]): Fate {
+  #publish(frame: Frame, subject: string, trips: readonly SetTrip[]): FrameAction {
     // The messages in the middle of a fast batch have reply subjects, but get no answers of their own.
     const reply = frame.reply?.endsWith('.1.$FI') ? null : frame.reply;
     const sent = this.#stats.published(this.#number, describe(frame, subject, this.#stats.mayMark()), reply);
@@ -86,7 +88,7 @@ export class Tap {
     return true;
   }
 
-  #answer(frame: Frame, trips: readonly SetTrip[]): Fate {
+  #answer(frame: Frame, trips: readonly SetTrip[]): FrameAction {
     const [, subject = '', sid = ''] = frame.words;
     const sent = this.#stats.waitingFor(subject);
     if (sent === undefined) return this.#other(frame);
@@ -109,7 +111,7 @@ export class Tap {
     return 'drop';
   }
 
-  #other(frame: Frame): Fate {
+  #other(frame: Frame): FrameAction {
     this.#subscriptions.received(frame);
     return 'pass';
   }
@@ -128,7 +130,7 @@ export class Tap {
     setTimeout(send, ms).unref();
   }
 
-  #delivery(frame: Frame, reply: string, trips: readonly SetTrip[]): Fate {
+  #delivery(frame: Frame, reply: string, trips: readonly SetTrip[]): FrameAction {
     if (this.#slow?.frame === frame) {
       this.#slow.by.hit(this.#slow.taken);
       this.#stats.arrived(this.#slow.taken);
@@ -149,7 +151,7 @@ export class Tap {
     return by === null ? 'pass' : 'drop';
   }
 
-  #ack(subject: string, frame: Frame, trips: readonly SetTrip[]): Fate {
+  #ack(subject: string, frame: Frame, trips: readonly SetTrip[]): FrameAction {
     const taken = this.#stats.replied(subject, replyIn(frame));
     if (taken?.reply === 'nak') taken.nakDelayMs = nakDelayIn(frame);
     const by = taken?.reply === 'ack' ? takeTrip(trips, ['program.lose-delivery-ack', 'program.cut'], taken) : null;
@@ -157,7 +159,7 @@ export class Tap {
     return by === null ? 'pass' : 'drop';
   }
 
-  #drop(by: SetTrip, message: Sent | Taken): void {
+  #drop(by: SetTrip, message: Sent | Delivery): void {
     by.hit(message);
     // The reset is deferred until the current chunk has been written, so that the data before this frame still passes.
     if (by.trip.kind === 'program.cut') queueMicrotask(() => this.#connection.reset());

@@ -1,4 +1,4 @@
-import type { Sent, Taken } from '#domain/program/ledger.ts';
+import type { Sent, Delivery } from '#domain/program/ledger.ts';
 import type { Trip, TripKind, TripState } from '#domain/program/trip.ts';
 import { subjectMatches } from '#domain/subject/subject.ts';
 
@@ -17,7 +17,7 @@ export class SetTrip<T extends Trip = Trip> {
   }
 
   /** Records that the trip has taken effect on a message. */
-  hit(message: Sent | Taken): void {
+  hit(message: Sent | Delivery): void {
     const { at, subject, size, id, stream, sequence } = message;
     const consumer = 'consumer' in message ? message.consumer : null;
     if (++this.state.count <= KEPT_HITS) this.state.hits.push({ at, subject, size, id, stream, sequence, consumer });
@@ -28,7 +28,7 @@ export class SetTrip<T extends Trip = Trip> {
 export function takeTrip<K extends TripKind>(
   trips: readonly SetTrip[],
   kinds: readonly K[],
-  message: Sent | Taken,
+  message: Sent | Delivery,
   isPossible: (trip: Extract<Trip, { kind: K }>) => boolean = () => true,
 ): SetTrip<Extract<Trip, { kind: K }>> | null {
   for (const setTrip of trips) {

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import type { Sent, Taken } from '#domain/program/ledger.ts';
+import type { Sent, Delivery } from '#domain/program/ledger.ts';
 import type { Refusal } from '#domain/program/trip.ts';
 import type { Frame } from '../link/index.ts';
 
@@ -45,7 +45,7 @@ export function answerIn({ bytes, headersAt, payloadAt, payloadEnd }: Frame): Re
 }
 
 /** Parses the reply subject of a delivery. The longer form has a domain and an account after `$JS.ACK`. */
-export function deliveryIn(reply: string): Pick<Taken, 'stream' | 'consumer' | 'attempt' | 'sequence'> | null {
+export function deliveryIn(reply: string): Pick<Delivery, 'stream' | 'consumer' | 'attempt' | 'sequence'> | null {
   if (!reply.startsWith('$JS.ACK.')) return null;
   const tokens = reply.split('.');
   const [stream, consumer, attempt, sequence] = tokens.slice(tokens.length === 9 ? 2 : 4);
@@ -54,7 +54,7 @@ export function deliveryIn(reply: string): Pick<Taken, 'stream' | 'consumer' | '
 }
 
 /** Parses a program's reply to a delivery; `null` if it only reports progress. */
-export function replyIn({ bytes, payloadAt, payloadEnd }: Frame): Taken['reply'] {
+export function replyIn({ bytes, payloadAt, payloadEnd }: Frame): Delivery['reply'] {
   const word = bytes.toString('latin1', payloadAt, Math.min(payloadEnd, payloadAt + 4));
   if (word === '' || word === '+ACK' || word === '+NXT' || word === '+OK') return 'ack';
   if (word === '-NAK') return 'nak';

@@ -84,7 +84,7 @@ export class TestCluster implements AsyncDisposable {
     );
     if (options.elections === 'quick') {
       const elections = (made.#elections = cluster.quickElections());
-      cluster.onState(() => void elections.stir());
+      cluster.onState(() => void elections.watchForLeaderless());
     }
     try {
       if (options.start !== false) await cluster.start();

@@ -31,7 +31,7 @@ export interface DesktopApp {
   /** Runs a function in the main process. It can use Electron and its second argument, nothing of the test. */
   evaluate<R, A = null>(run: (electron: Main, arg: A) => R | Promise<R>, arg?: A): Promise<R>;
   /** The app's output, including the errors that it showed. */
-  readonly said: string;
+  readonly output: string;
   /** The exit code of the app. */
   readonly ended: Promise<number | null>;
   /** Quits the app if it still runs, as a signal does, without a confirmation dialog. */
@@ -70,12 +70,12 @@ async function startElectron(executablePath: string, { workspace, env, args = []
   const ended = once(electron.process(), 'exit').then(([code]) => code as number | null);
   const opened = [...electron.windows()];
   electron.on('window', (page) => opened.push(page));
-  let said = '';
-  electron.process().stderr?.on('data', (part: Buffer) => (said += part.toString()));
+  let output = '';
+  electron.process().stderr?.on('data', (part: Buffer) => (output += part.toString()));
   return {
     ended,
-    get said() {
-      return said;
+    get output() {
+      return output;
     },
     window: async (index = 0) => {
       while (opened.length <= index) await electron.waitForEvent('window');
@@ -94,7 +94,7 @@ type Load = Extract<FromApp, { t: 'load' }>;
 
 class StandIn implements DesktopApp {
   readonly ended: Promise<number | null>;
-  said = '';
+  output = '';
   readonly #context: BrowserContext;
   readonly #process: ChildProcess;
   readonly #pages = new Map<number, Page>();
@@ -119,7 +119,7 @@ class StandIn implements DesktopApp {
       stdio: ['ignore', 'inherit', 'pipe', 'ipc'],
     });
     this.#process.stderr?.on('data', (part: Buffer) => {
-      this.said += part.toString();
+      this.output += part.toString();
       onOutput?.(part.toString());
     });
     this.ended = once(this.#process, 'exit').then(([code]) => code as number | null);

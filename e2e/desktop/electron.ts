@@ -55,7 +55,7 @@ function tell(message: FromApp): void {
 }
 
 /** Emits a cancellable event. Returns true if no listener prevented it. */
-function goesOn(emitter: EventEmitter, name: string): boolean {
+function emitCancellable(emitter: EventEmitter, name: string): boolean {
   const event = new Event(name, { cancelable: true });
   emitter.emit(name, event);
   return !event.defaultPrevented;
@@ -105,7 +105,7 @@ class StandInApp extends EventEmitter implements Pick<Electron.App, UsedOfApp> {
   /** Closes the windows first. A window can prevent that, and so can a listener of `will-quit`. */
   quit = (): void => {
     if (this.#isQuitting) return;
-    this.#isQuitting = goesOn(this, 'before-quit');
+    this.#isQuitting = emitCancellable(this, 'before-quit');
     if (!this.#isQuitting) return;
     for (const window of Array.from(windows)) window.close();
     if (windows.length > 0) this.#isQuitting = false;
@@ -118,7 +118,7 @@ class StandInApp extends EventEmitter implements Pick<Electron.App, UsedOfApp> {
       this.emit('window-all-closed');
       return;
     }
-    if (goesOn(this, 'will-quit')) {
+    if (emitCancellable(this, 'will-quit')) {
       this.emit('quit');
       this.exit();
     }
@@ -210,7 +210,7 @@ class StandInWindow extends EventEmitter implements Pick<Electron.BrowserWindow,
     return Promise.resolve();
   };
   close = (): void => {
-    if (goesOn(this, 'close')) this.destroy();
+    if (emitCancellable(this, 'close')) this.destroy();
   };
   destroy = (): void => {
     const at = windows.indexOf(this);

@@ -80,7 +80,7 @@ export async function everydayStart(options: { rounds: number; megabytes: number
 async function restartMs({ cluster, urls }: TestCluster, isQuick: boolean): Promise<number> {
   const startedAt = performance.now();
   const elections = cluster.quickElections(() => isQuick);
-  const stop = cluster.onState(() => void elections.stir());
+  const stop = cluster.onState(() => void elections.watchForLeaderless());
   await cluster.start();
   await untilWritable(urls);
   const tookMs = performance.now() - startedAt;

@@ -16,7 +16,7 @@ interface Staged {
   recipe: FaultRecipe;
   before: readonly FaultRecipe[];
   /** Whether the fault damages n3's data, so that n3 must afterwards get it from the other nodes again. */
-  spoils?: true;
+  damagesData?: true;
 }
 
 /** The disk faults, each with its preparation: the node must be down, and a roll-back also needs a copy of the disk. */
@@ -25,7 +25,7 @@ const ON_DISKS: readonly Staged[] = [
   ...(['flip', 'truncate', 'delete'] as const).map((how): Staged => ({
     recipe: { kind: 'storage.damage', aim: n3, stream: 'BENCH', how, seed: 1 },
     before: [{ kind: 'node.kill', aim: n3 }],
-    spoils: true,
+    damagesData: true,
   })),
   { recipe: { kind: 'storage.copy', aims: [node('n1'), node('n2'), n3] }, before: [] },
   {
@@ -81,7 +81,7 @@ export async function faultProof({ rounds }: { rounds: number }): Promise<object
   const publisher = jetstream(await bench.lab.connect());
   for (let i = 0; i < MESSAGES; i += 1) await publisher.publish('bench', 'x'.repeat(500));
   const figures: Record<string, object> = {};
-  for (const { recipe, before, spoils } of [
+  for (const { recipe, before, damagesData } of [
     ...RECIPES.map((recipe) => ({ recipe: recipe, before: [] })),
     ...ON_DISKS,
   ] as Staged[]) {
@@ -92,7 +92,7 @@ export async function faultProof({ rounds }: { rounds: number }): Promise<object
       for (const item of before) await bench.prove(item);
       const { id, proof: seen } = await bench.prove(recipe);
       if (seen.state === 'proved') proof.push(seen.tookMs ?? Number.NaN);
-      if (spoils) await bench.prove({ kind: 'storage.wipe', aim: n3 });
+      if (damagesData) await bench.prove({ kind: 'storage.wipe', aim: n3 });
       await bench.injector.clearAll();
       await startAll(bench);
       await bench.whole();

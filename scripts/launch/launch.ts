@@ -27,7 +27,7 @@ export async function launch({ root, args }: { root: string; args: string[] }): 
   try {
     if (args[0] === 'open') return await open(root, args.slice(1));
     if (isCheckout(root)) await ensureBuilt(root);
-    await become(root, 'cli.js', args);
+    await runEntry(root, 'cli.js', args);
     return null;
   } catch (error) {
     if (!(error instanceof UsageError) && !(error instanceof BuildFailed)) throw error;
@@ -54,7 +54,7 @@ async function open(root: string, args: string[]): Promise<number | null> {
   } else if (window !== null) {
     explainBrowser(window.reason);
   }
-  await become(root, 'web.js', webHostArguments(wanted));
+  await runEntry(root, 'web.js', webHostArguments(wanted));
   return null;
 }
 
@@ -104,7 +104,7 @@ function explainBrowser(reason: string): void {
 }
 
 /** Runs a built entry in this process, with `process.argv` set as if it had been started directly. */
-async function become(root: string, entry: string, args: string[]): Promise<void> {
+async function runEntry(root: string, entry: string, args: string[]): Promise<void> {
   const file = join(root, 'out', 'main', entry);
   process.argv = [process.execPath, file, ...args];
   await import(pathToFileURL(file).href);

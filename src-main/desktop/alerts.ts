@@ -10,7 +10,7 @@ type Open = (what: Pick<Alert, 'site' | 'about'>) => void;
  */
 export function showAlerts(options: { host: Host; open: Open }): void {
   if (!Notification.isSupported()) return;
-  const showInWindow = windowTeller(options.open);
+  const showInWindow = createDialogFallback(options.open);
   // Keeps references, because a garbage-collected notification does not receive its click.
   const shown = new Set<Notification>();
   const show = (alert: Alert): void => {
@@ -40,7 +40,7 @@ export function showAlerts(options: { host: Host; open: Open }): void {
  * macOS does without a permission. The newest alert waits until a window has the focus, because on macOS a dialog
  * without a window would block this process until the user answers it.
  */
-function windowTeller(open: Open): (alert: Alert) => void {
+function createDialogFallback(open: Open): (alert: Alert) => void {
   let waiting: Alert | null = null;
   let isShowing = false;
   const notify = async (): Promise<void> => {

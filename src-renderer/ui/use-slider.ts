@@ -41,9 +41,9 @@ export function useSlider({ value, scale, isDisabled, onCommit }: SliderInput): 
   const waiting = useRef<number | null>(null);
   const shown = draft ?? value;
 
-  const taker = useRef({ value, onCommit });
+  const latestProps = useRef({ value, onCommit });
   useLayoutEffect(() => {
-    taker.current = { value, onCommit };
+    latestProps.current = { value, onCommit };
   });
   useEffect(() => () => clearTimeout(timer.current), []);
 
@@ -52,7 +52,7 @@ export function useSlider({ value, scale, isDisabled, onCommit }: SliderInput): 
     waiting.current = null;
     if (chosen === null) return;
     // The caller has already shown the error. The slider returns to the real value.
-    if (chosen !== taker.current.value) await taker.current.onCommit(chosen).catch(() => {});
+    if (chosen !== latestProps.current.value) await latestProps.current.onCommit(chosen).catch(() => {});
     if (waiting.current === null) setDraft(null);
   };
   const draw = (next: number) => {

@@ -1,7 +1,7 @@
 import { compareNodes } from './node-name.ts';
 import type { NodeName } from './node.ts';
-import { marksAfter, progressOf, type Mark } from './raft-progress.ts';
-import { META_GROUP, opinionsOf, parseGroupId, type NodeView, type Opinion } from './raft-view.ts';
+import { marksAfter, progressOf, type ProgressSample } from './raft-progress.ts';
+import { META_GROUP, groupReportsOf, parseGroupId, type NodeView, type GroupReport } from './raft-view.ts';
 import type { RaftGroup, RaftMember } from './raft.ts';
 import { quorumOf } from './topology.ts';
 
@@ -11,7 +11,7 @@ import { quorumOf } from './topology.ts';
  */
 export interface RaftMemory {
   groups: readonly RaftGroup[];
-  marks: Readonly<Record<string, readonly Mark[]>>;
+  marks: Readonly<Record<string, readonly ProgressSample[]>>;
 }
 
 export const NO_RAFT_MEMORY: RaftMemory = { groups: [], marks: {} };
@@ -34,40 +34,40 @@ export function deriveRaftGroups(
   views: readonly NodeView[],
   memory: RaftMemory,
 ): { groups: RaftGroup[]; memory: RaftMemory } {
-  const byGroup = Map.groupBy(views.flatMap(opinionsOf), (opinion) => opinion.group.id);
+  const byGroup = Map.groupBy(views.flatMap(groupReportsOf), (report) => report.group.id);
   const before = new Map(memory.groups.map((group) => [group.id, group]));
   const ids = new Set([...byGroup.keys(), ...remembered(views, memory.groups, byGroup)]);
-  const marks: Record<string, readonly Mark[]> = {};
+  const marks: Record<string, readonly ProgressSample[]> = {};
   const groups: RaftGroup[] = [];
   for (const id of ids) {
-    const opinions = byGroup.get(id) ?? [];
-    const name = opinions[0]?.group ?? parseGroupId(id);
+    const groupReports = byGroup.get(id) ?? [];
+    const name = groupReports[0]?.group ?? parseGroupId(id);
     if (name === null) continue;
-    const claimant = leaderOf(opinions);
+    const claimant = leaderOf(groupReports);
     const lately = marksAfter(memory.marks[id] ?? [], claimant);
     marks[id] = lately;
     const known = before.get(id) ?? null;
     const leader = claimant && isOutvoted(claimant, views) ? null : claimant;
-    groups.push({ ...name, ...describe({ opinions, leader, views, known, marks: lately }) });
+    groups.push({ ...name, ...describe({ groupReports, leader, views, known, marks: lately }) });
   }
   groups.sort(inReadingOrder);
   return { groups, memory: { groups, marks } };
 }
 
-interface GroupReports {
-  opinions: Opinion[];
-  leader: Opinion | null;
+interface GroupEvidence {
+  groupReports: GroupReport[];
+  leader: GroupReport | null;
   views: readonly NodeView[];
   known: RaftGroup | null;
-  marks: readonly Mark[];
+  marks: readonly ProgressSample[];
 }
 
-function describe(reports: GroupReports): Omit<RaftGroup, 'id' | 'kind' | 'label' | 'stream' | 'consumer'> {
-  const { opinions, leader, known } = reports;
+function describe(reports: GroupEvidence): Omit<RaftGroup, 'id' | 'kind' | 'label' | 'stream' | 'consumer'> {
+  const { groupReports, leader, known } = reports;
   const nodes = membersOf(reports);
-  const replicas = leader?.wanted ?? known?.replicas ?? opinions[0]?.wanted ?? nodes.length;
-  const hasRaft = nodes.length > 1 || opinions.some((opinion) => opinion.raft !== null);
-  const terms = (leader ? [leader] : opinions).flatMap((opinion) => (opinion.raft ? [opinion.raft.term] : []));
+  const replicas = leader?.wanted ?? known?.replicas ?? groupReports[0]?.wanted ?? nodes.length;
+  const hasRaft = nodes.length > 1 || groupReports.some((report) => report.raft !== null);
+  const terms = (leader ? [leader] : groupReports).flatMap((report) => (report.raft ? [report.raft.term] : []));
   const reached = reachOf(reports, nodes);
   const needed = leader?.raft?.quorum_needed ?? quorumOf(nodes.length);
   return {
@@ -79,12 +79,12 @@ function describe(reports: GroupReports): Omit<RaftGroup, 'id' | 'kind' | 'label
   };
 }
 
-function memberOf(node: NodeName, reports: GroupReports, reached: ReadonlySet<NodeName>): RaftMember {
+function memberOf(node: NodeName, reports: GroupEvidence, reached: ReadonlySet<NodeName>): RaftMember {
   const { leader } = reports;
   if (leader?.node === node) return { node, role: 'leader', behind: 0, percent: 100 };
   const view = reports.views.find((view) => view.node === node);
   if (view === undefined || view.state === 'down') return { node, role: 'offline', behind: null, percent: null };
-  const own = reports.opinions.find((opinion) => opinion.node === node) ?? null;
+  const own = reports.groupReports.find((report) => report.node === node) ?? null;
   if (leader === null) {
     const isCutOff = reached.size > 1 && !reached.has(node);
     return { node, role: isCutOff ? 'offline' : own ? 'follower' : 'unknown', behind: null, percent: null };
@@ -97,18 +97,18 @@ function memberOf(node: NodeName, reports: GroupReports, reached: ReadonlySet<No
   return { node, role, behind, percent };
 }
 
-function leaderOf(opinions: readonly Opinion[]): Opinion | null {
-  const claims = opinions.filter((opinion) => opinion.leader === opinion.node);
+function leaderOf(groupReports: readonly GroupReport[]): GroupReport | null {
+  const claims = groupReports.filter((report) => report.leader === report.node);
   const [newest] = claims.sort(
     (a, b) => (b.raft?.term ?? 0) - (a.raft?.term ?? 0) || compare(b.leaderSince, a.leaderSince),
   );
   return newest ?? null;
 }
 
-function membersOf({ opinions, leader, known, views }: GroupReports): NodeName[] {
+function membersOf({ groupReports, leader, known, views }: GroupEvidence): NodeName[] {
   if (leader && !leader.hasUnnamed) return leader.members;
   const reported = new Set([
-    ...opinions.flatMap((opinion) => opinion.members),
+    ...groupReports.flatMap((report) => report.members),
     ...(known?.members ?? []).map((m) => m.node),
   ]);
   if (reported.size === 0) return views.map((view) => view.node);
@@ -119,11 +119,11 @@ function membersOf({ opinions, leader, known, views }: GroupReports): NodeName[]
  * Returns the running members that are connected to the leader. Without a leader, returns the largest set of connected
  * members.
  */
-function reachOf({ leader, views }: GroupReports, nodes: readonly NodeName[]): Set<NodeName> {
+function reachOf({ leader, views }: GroupEvidence, nodes: readonly NodeName[]): Set<NodeName> {
   return leader ? connectedTo(leader.node, nodes, views) : largestSide(nodes, views);
 }
 
-function isOutvoted(claimant: Opinion, views: readonly NodeView[]): boolean {
+function isOutvoted(claimant: GroupReport, views: readonly NodeView[]): boolean {
   const { node, members } = claimant;
   const needed = claimant.raft?.quorum_needed ?? quorumOf(members.length);
   const others = members.filter((member) => member !== node);
@@ -158,7 +158,7 @@ function connectedTo(node: NodeName, nodes: readonly NodeName[], views: readonly
 function remembered(
   views: readonly NodeView[],
   groups: readonly RaftGroup[],
-  byGroup: ReadonlyMap<string, Opinion[]>,
+  byGroup: ReadonlyMap<string, GroupReport[]>,
 ): string[] {
   const able = new Set(
     views.filter((view) => view.state === 'ready' && view.jsz?.disabled === false).map((v) => v.node),

@@ -1,8 +1,8 @@
 import type { NodeName } from './node.ts';
-import type { Opinion } from './raft-view.ts';
+import type { GroupReport } from './raft-view.ts';
 
 /** A sample of how far a group's leader had got at one time. Followers are compared with these samples. */
-export interface Mark {
+export interface ProgressSample {
   /** Milliseconds since the epoch, by the server's clock. */
   time: number;
   /**
@@ -31,10 +31,10 @@ const MAX_MARKS = 8;
  * Appends the leader's current progress to the earlier samples (`marks`, oldest first). Appends nothing if the newest
  * sample is less than `MARKS_APART_MS` old.
  */
-export function marksAfter(marks: readonly Mark[], leader: Opinion | null): readonly Mark[] {
+export function marksAfter(marks: readonly ProgressSample[], leader: GroupReport | null): readonly ProgressSample[] {
   const newest = marks.at(-1);
   if (leader === null || (newest !== undefined && leader.at < newest.time + MARKS_APART_MS)) return marks;
-  const mark = markOf(leader);
+  const mark = sampleOf(leader);
   return mark === null ? marks : [...marks, mark].slice(-MAX_MARKS);
 }
 
@@ -47,7 +47,12 @@ export function marksAfter(marks: readonly Mark[], leader: Opinion | null): read
  *
  * @param own the member's own answer; `null` if a ready member does not have the asset
  */
-export function progressOf(leader: Opinion, own: Opinion | null, node: NodeName, marks: readonly Mark[]): Progress {
+export function progressOf(
+  leader: GroupReport,
+  own: GroupReport | null,
+  node: NodeName,
+  marks: readonly ProgressSample[],
+): Progress {
   if (own === null) return { behind: leader.stored?.messages ?? null, percent: 0, inStep: false };
   const isCalledCurrent = leader.replicas.find((replica) => replica.name === node)?.current ?? false;
   const due = marks.findLast((mark) => mark.time <= own.at - TRAVEL_MS) ?? null;
@@ -64,9 +69,9 @@ export function progressOf(leader: Opinion, own: Opinion | null, node: NodeName,
 const IN_STEP: Progress = { behind: 0, percent: 100, inStep: true };
 
 function storedProgress(
-  leader: NonNullable<Opinion['stored']>,
-  own: NonNullable<Opinion['stored']>,
-  due: Mark | null,
+  leader: NonNullable<GroupReport['stored']>,
+  own: NonNullable<GroupReport['stored']>,
+  due: ProgressSample | null,
   isCalledCurrent: boolean,
 ): Progress {
   if (own.last < needed(due, leader.last, isCalledCurrent)) {
@@ -87,12 +92,12 @@ function storedProgress(
  * earlier sample of the leader's progress. The leader's `current` flag is used only if there is no such sample, because
  * a busy leader reports healthy followers as not current.
  */
-function needed(due: Mark | null, now: number, isCalledCurrent: boolean): number {
+function needed(due: ProgressSample | null, now: number, isCalledCurrent: boolean): number {
   if (due === null) return isCalledCurrent ? 0 : now;
   return Math.min(due.reached, now);
 }
 
-function markOf(leader: Opinion): Mark | null {
+function sampleOf(leader: GroupReport): ProgressSample | null {
   const time = leader.at;
   if (leader.stored) return { time, reached: leader.stored.last, messages: leader.stored.messages };
   if (leader.raft) return { time, reached: leader.raft.committed, messages: 0 };

@@ -74,7 +74,7 @@ interface StreamView {
 type GroupName = Pick<RaftGroup, 'id' | 'kind' | 'label' | 'stream' | 'consumer'>;
 
 /** What one node reports about one Raft group. Its `replicas` are reliable only if the node is the group's leader. */
-export interface Opinion {
+export interface GroupReport {
   group: GroupName;
   node: NodeName;
   /** Time of the report, in milliseconds since the epoch by the server's clock; 0 if unknown. */
@@ -137,22 +137,22 @@ export function raftNameOf(jsz: JszView, id: string): string | null {
 }
 
 /** Every group that the node reports. Empty for a node that is down, because its last report is no longer valid. */
-export function opinionsOf(view: NodeView): Opinion[] {
+export function groupReportsOf(view: NodeView): GroupReport[] {
   const { jsz } = view;
   if (view.state === 'down' || jsz === null || jsz.disabled) return [];
   const raft = raftByGroup(view);
-  const opinions: Opinion[] = [];
+  const groupReports: GroupReport[] = [];
   if (jsz.meta_cluster !== null) {
     const placement = { ...jsz.meta_cluster, leader_since: null, raft_group: META_RAFT };
-    opinions.push({ ...opinion(view, metaName(), placement, raft), wanted: jsz.meta_cluster.cluster_size });
+    groupReports.push({ ...groupReport(view, metaName(), placement, raft), wanted: jsz.meta_cluster.cluster_size });
   }
   for (const stream of jsz.account_details.flatMap((account) => account.stream_detail)) {
     const placement = stream.cluster && {
       ...stream.cluster,
       raft_group: stream.cluster.raft_group ?? stream.stream_raft_group,
     };
-    opinions.push({
-      ...opinion(view, streamName(stream.name), placement, raft),
+    groupReports.push({
+      ...groupReport(view, streamName(stream.name), placement, raft),
       wanted: stream.config?.num_replicas ?? null,
       stored: {
         messages: stream.state.messages,
@@ -169,25 +169,25 @@ export function opinionsOf(view: NodeView): Opinion[] {
       };
       // A durable consumer without a number of its own has as many replicas as its stream.
       const inherited = consumer.config?.durable_name ? stream.config?.num_replicas : null;
-      opinions.push({
-        ...opinion(view, consumerName(stream.name, consumer.name), cluster, raft),
+      groupReports.push({
+        ...groupReport(view, consumerName(stream.name, consumer.name), cluster, raft),
         wanted: consumer.config?.num_replicas || inherited || null,
       });
     }
   }
-  return opinions;
+  return groupReports;
 }
 
 /**
  * Builds one node's report about one group. A server without a cluster reports no placement, because it leads
  * everything itself.
  */
-function opinion(
+function groupReport(
   view: NodeView,
   group: GroupName,
   placement: PlacementView | null,
   raft: ReadonlyMap<string, RaftStateView>,
-): Opinion {
+): GroupReport {
   const { node } = view;
   const leader = placement === null ? node : placement.leader;
   const replicas = placement?.replicas ?? [];

@@ -32,7 +32,7 @@ test('a removal asks exactly when an acked message can be on no other running no
       const majorities = subsets.filter((set) => set.length > members.length / 2);
       const canLose = majorities.some((set) => !set.some((node) => node !== 'n1' && connected.includes(node)));
 
-      const [group] = planDeparture(surveyOf([members], connected), { node: 'n1', how: 'remove', takers: [] });
+      const [group] = planDeparture(surveyOf([members], connected), { node: 'n1', how: 'remove', recipients: [] });
 
       expect(['lost', 'at-risk'].includes(group?.outcome ?? '')).toBe(canLose);
     }),

@@ -4,7 +4,7 @@ import type { GroupOutcome, PlannedGroup } from './member-change.ts';
 import { groupName, type Survey, type SurveyedGroup } from './survey.ts';
 
 /** A node that can take replicas. `names` are the node names for which it has placement tags. */
-export interface Taker {
+export interface Recipient {
   node: NodeName;
   names: readonly NodeName[];
 }
@@ -18,7 +18,7 @@ export interface Departure {
    * copied from the node.
    */
   how: 'evacuate' | 'move' | 'remove';
-  takers: readonly Taker[];
+  recipients: readonly Recipient[];
 }
 
 /** What happens to each group that has a replica on the departing node. Streams come before their consumers. */
@@ -36,11 +36,13 @@ export function planDeparture(survey: Survey, departure: Departure): PlannedGrou
 }
 
 /** The groups that have too few members, and so get one on a node that joins. */
-export function planFilling(survey: Survey, taker: Taker): PlannedGroup[] {
-  const streams = inOrder(survey).filter((group) => group.kind === 'stream' && isShort(group) && fits(group, taker));
+export function planFilling(survey: Survey, recipient: Recipient): PlannedGroup[] {
+  const streams = inOrder(survey).filter(
+    (group) => group.kind === 'stream' && isShort(group) && fits(group, recipient),
+  );
   return inOrder(survey)
     .filter((group) => isShort(group) && streams.some(({ id }) => id === streamIdOf(group)))
-    .map((group) => planned(group, 'fills', null, [taker.node]));
+    .map((group) => planned(group, 'fills', null, [recipient.node]));
 }
 
 /**
@@ -95,10 +97,15 @@ export function streamIdOf({ account, stream }: Pick<SurveyedGroup, 'account' | 
   return groupName(account, stream, null).id;
 }
 
-function outcomeOf(group: SurveyedGroup, survey: Survey, { node, how }: Departure, hasTaker: boolean): GroupOutcome {
+function outcomeOf(
+  group: SurveyedGroup,
+  survey: Survey,
+  { node, how }: Departure,
+  hasRecipient: boolean,
+): GroupOutcome {
   const others = group.members.filter((member) => member !== node);
   if (how !== 'remove') {
-    if (hasTaker || others.length >= group.replicas) return 'moves';
+    if (hasRecipient || others.length >= group.replicas) return 'moves';
     return how === 'move' || others.length === 0 ? 'stays' : 'too-few';
   }
   // A member that is still catching up in a move does not count as a copy.
@@ -107,17 +114,17 @@ function outcomeOf(group: SurveyedGroup, survey: Survey, { node, how }: Departur
   // An acked message is on a majority, so it is safe if every majority includes one of the copies.
   const isSafe = copies.length > group.members.length - quorumOf(group.members.length);
   if (!isSafe || (group.replicas === 1 && group.leader === node)) return 'at-risk';
-  return hasTaker || others.length >= group.replicas ? 'moves' : 'too-few';
+  return hasRecipient || others.length >= group.replicas ? 'moves' : 'too-few';
 }
 
 function candidatesFor(group: SurveyedGroup, survey: Survey, departure: Departure): NodeName[] {
-  const { node, takers } = departure;
+  const { node, recipients } = departure;
   const chosen = group.desired?.members ?? [];
   // If a move is already in progress, the servers have chosen its target node.
   const arriving = chosen.includes(node) ? [] : chosen.filter((member) => !group.current.includes(member));
   const isFree = (name: NodeName): boolean => name !== node && !group.members.includes(name);
   if (group.kind === 'stream') {
-    const free = takers.filter((taker) => fits(group, taker)).map((taker) => taker.node);
+    const free = recipients.filter((recipient) => fits(group, recipient)).map((recipient) => recipient.node);
     return [...new Set([...arriving.filter((name) => name !== group.leader), ...free.filter(isFree)])];
   }
   // A consumer lives on members of its stream.
@@ -125,12 +132,12 @@ function candidatesFor(group: SurveyedGroup, survey: Survey, departure: Departur
   if (stream === undefined) return [];
   const added = candidatesFor(stream, survey, departure);
   if (added.length === 0 && departure.how === 'move') return [];
-  const staying = stream.members.filter((member) => takers.some((taker) => taker.node === member));
+  const staying = stream.members.filter((member) => recipients.some((recipient) => recipient.node === member));
   return [...new Set([...staying, ...added])].filter(isFree);
 }
 
 /** Whether the node has the tags that the stream's placement demands. The lab gives its nodes only tags `node:…`. */
-function fits({ tags }: SurveyedGroup, { names }: Taker): boolean {
+function fits({ tags }: SurveyedGroup, { names }: Recipient): boolean {
   return tags.every((tag) => !tag.startsWith('node:') || names.includes(tag.slice('node:'.length)));
 }
 

@@ -15,7 +15,7 @@ import {
   planDeparture,
   planFilling,
   streamIdOf,
-  type Taker,
+  type Recipient,
 } from './plan-groups.ts';
 import { steps } from './plan-steps.ts';
 import type { Survey } from './survey.ts';
@@ -109,8 +109,10 @@ class Planner {
 
   #evacuate(lab: LabMembers, node: NodeName): Draft {
     this.#requireConnected(node);
-    const { groups, steps: moves, notes = [] } = this.#moveOff(node, this.#takers(lab));
-    const wayOuts = groups.filter(({ outcome }) => outcome !== 'moves').map((group) => this.#describeNoTaker(group));
+    const { groups, steps: moves, notes = [] } = this.#moveOff(node, this.#recipients(lab));
+    const wayOuts = groups
+      .filter(({ outcome }) => outcome !== 'moves')
+      .map((group) => this.#describeNoRecipient(group));
     return {
       groups,
       steps: moves,
@@ -132,7 +134,7 @@ class Planner {
       const reason = `only ${running.length} of the remaining ${nodesAfter.length} nodes would run, which is no majority`;
       throw this.#impossible(reason, `Start, remove or replace ${this.#absent.join(' and ')} first.`);
     }
-    const groups = planDeparture(this.#input.survey, { node, how: 'remove', takers: this.#takers(lab) });
+    const groups = planDeparture(this.#input.survey, { node, how: 'remove', recipients: this.#recipients(lab) });
     const moving = groups.filter(({ id, kind }) => kind === 'stream' && this.#input.survey.groups.get(id)?.desired);
     const canSave = this.#connected.includes(node) && groups.some(losesData);
     return {
@@ -158,18 +160,18 @@ class Planner {
     const started = successorOf(lab, node)?.name;
     const newNode = started ?? this.#requireNewName(lab);
     const replaces = lab.members.find(({ name }) => name === node)?.replaces ?? [];
-    const others = this.#takers(lab).filter((taker) => taker.node !== newNode);
-    const takers = [...others, { node: newNode, names: [newNode, node, ...replaces] }];
+    const others = this.#recipients(lab).filter((recipient) => recipient.node !== newNode);
+    const recipients = [...others, { node: newNode, names: [newNode, node, ...replaces] }];
     const common = { newNode, nodesAfter: [...new Set([...this.#nodes, newNode])].filter((name) => name !== node) };
     const resumed = started === undefined ? [] : [`${started} was started for this before, and is used again.`];
     if (this.#connected.includes(node)) {
-      const { groups, steps: moves, notes = [] } = this.#moveOff(node, takers);
+      const { groups, steps: moves, notes = [] } = this.#moveOff(node, recipients);
       const stuck = groups.find(({ outcome }) => outcome !== 'moves');
       if (stuck) throw this.#impossible(`no node can take ${stuck.label}`, 'Change its placement first.');
       const all = [steps.start(newNode), ...moves, ...this.#takeOut(node)];
       return { ...common, groups, steps: all, notes: [...resumed, ...notes] };
     }
-    const groups = planDeparture(this.#input.survey, { node, how: 'remove', takers });
+    const groups = planDeparture(this.#input.survey, { node, how: 'remove', recipients });
     return {
       ...common,
       groups,
@@ -188,8 +190,8 @@ class Planner {
     if (own.desired) throw this.#impossible(`${stream} is being moved`, 'Wait until that move has ended.');
     if (own.leader === null) throw this.#impossible(`${stream} has no leader`, `${members} Start those that are down.`);
     if (to) this.#requireConnected(to);
-    const takers = this.#takers(lab).filter(({ node }) => node === (to ?? node) || own.members.includes(node));
-    const groups = planDeparture(survey, { node: from, how: 'move', takers }).filter(
+    const recipients = this.#recipients(lab).filter(({ node }) => node === (to ?? node) || own.members.includes(node));
+    const groups = planDeparture(survey, { node: from, how: 'move', recipients }).filter(
       (group) => group.account === null && group.stream === stream,
     );
     const [first] = groups;
@@ -220,13 +222,13 @@ class Planner {
   }
 
   /** The steps that copy every replica of a connected node to others. */
-  #moveOff(node: NodeName, takers: readonly Taker[]): Draft {
+  #moveOff(node: NodeName, recipients: readonly Recipient[]): Draft {
     const { survey, version, account } = this.#input;
     if (compareVersions(version, EVACUATE_SINCE) >= 0) {
-      const groups = planDeparture(survey, { node, how: 'evacuate', takers });
+      const groups = planDeparture(survey, { node, how: 'evacuate', recipients });
       return { groups, steps: [steps.evacuate(node), steps.catchUp()], notes: describeAbsentTargets(survey, groups) };
     }
-    const groups = planDeparture(survey, { node, how: 'move', takers });
+    const groups = planDeparture(survey, { node, how: 'move', recipients });
     const streams = groups.filter(({ kind, outcome }) => kind === 'stream' && outcome === 'moves');
     return {
       groups,
@@ -244,7 +246,7 @@ class Planner {
     return [...(this.#connected.includes(node) ? [steps.handOver(node)] : []), steps.remove(node), steps.retire(node)];
   }
 
-  #describeNoTaker(group: PlannedGroup): string {
+  #describeNoRecipient(group: PlannedGroup): string {
     const { label, tags = [] } = this.#input.survey.groups.get(streamIdOf(group)) ?? {};
     return tags.some((tag) => tag.startsWith('node:'))
       ? `The placement of ${label} demands ${tags.join(', ')}. Change it, or replace the node.`
@@ -256,7 +258,7 @@ class Planner {
     return [`If ${node} can come back, let it, and replace it then: that keeps the data.`];
   }
 
-  #takers({ members }: LabMembers): Taker[] {
+  #recipients({ members }: LabMembers): Recipient[] {
     return members
       .filter(({ name }) => this.#connected.includes(name))
       .map(({ name, replaces }) => ({ node: name, names: [name, ...replaces] }));

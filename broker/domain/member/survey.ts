@@ -71,7 +71,7 @@ export function groupName(account: string | null, stream: string, consumer: stri
 }
 
 /** One node's report about one group. */
-interface Opinion {
+interface GroupReport {
   node: NodeName;
   name: GroupName;
   placement: Placement | null;
@@ -92,8 +92,8 @@ export function surveyOf(reports: readonly NodeReport[], options: SurveyOptions)
   const connected = enabled.filter(isConnected).map(({ node }) => node);
   const lead = enabled.find(({ node, jsz }) => connected.includes(node) && jsz.meta_cluster?.leader === node);
   const peers = lead?.jsz.meta_cluster?.replicas ?? [];
-  const opinions = Map.groupBy(
-    enabled.flatMap((report) => opinionsOf(report, options.account)),
+  const groupReports = Map.groupBy(
+    enabled.flatMap((report) => groupReportsOf(report, options.account)),
     ({ name }) => name.id,
   );
   return {
@@ -104,17 +104,19 @@ export function surveyOf(reports: readonly NodeReport[], options: SurveyOptions)
       members: lead ? sorted([lead.node, ...namesOf(peers, options)]) : [],
       current: namesOf(peers.filter(isCurrent), options),
     },
-    groups: new Map([...opinions].flatMap(([id, all]) => groupOf(all, connected, options).map((group) => [id, group]))),
+    groups: new Map(
+      [...groupReports].flatMap(([id, all]) => groupOf(all, connected, options).map((group) => [id, group])),
+    ),
   };
 }
 
-function opinionsOf({ node, jsz }: NodeReport, ownAccount: string): Opinion[] {
+function groupReportsOf({ node, jsz }: NodeReport, ownAccount: string): GroupReport[] {
   return jsz.account_details.flatMap(({ id, name, stream_detail }) => {
     const account = (id ?? name) === ownAccount ? null : (id ?? name);
-    return stream_detail.flatMap(({ name: stream, cluster, config, state, consumer_detail }): Opinion[] => {
+    return stream_detail.flatMap(({ name: stream, cluster, config, state, consumer_detail }): GroupReport[] => {
       const replicas = config?.num_replicas || 1;
       const { tags = [] } = (config?.['placement'] ?? {}) as { tags?: string[] };
-      const consumers = consumer_detail.map((consumer): Opinion => {
+      const consumers = consumer_detail.map((consumer): GroupReport => {
         const isDurable = Boolean(consumer.config?.durable_name);
         const own = consumer.config?.num_replicas || (isDurable ? replicas : null);
         const named = groupName(account, stream, consumer.name);
@@ -126,7 +128,7 @@ function opinionsOf({ node, jsz }: NodeReport, ownAccount: string): Opinion[] {
   });
 }
 
-function groupOf(all: readonly Opinion[], connected: readonly NodeName[], options: SurveyOptions): SurveyedGroup[] {
+function groupOf(all: readonly GroupReport[], connected: readonly NodeName[], options: SurveyOptions): SurveyedGroup[] {
   const near = all.filter(({ node }) => connected.includes(node));
   const [lead] = near
     .filter(({ node, placement }) => placement === null || placement.leader === node)

@@ -1,6 +1,6 @@
 import { isKeyWrite, shapeOf } from './ledger.ts';
 import type { Message } from './messages.ts';
-import type { Outlet } from './verdict.ts';
+import type { PublishPattern } from './verdict.ts';
 
 /**
  * How often a program must switch to a subject for it to count. A subject that is used only at startup cannot be hit by
@@ -16,7 +16,7 @@ const MIN_SHARE = 1 / 8;
  * Finds the kinds of subject that a program publishes on alternately, such as an email and a text message for each
  * order. Different code handles each, but a fault on "the next publish" would always hit the first of them.
  */
-export function alternatingOf(messages: readonly Message[]): Outlet[] {
+export function alternatingOf(messages: readonly Message[]): PublishPattern[] {
   const acked = messages.filter(({ first }) => first.reply !== null && first.batch === null && !isKeyWrite(first));
   return [...Map.groupBy(acked, ({ first }) => first.program)].flatMap(([program, own]) => {
     const outlets = own.map(({ stream, first }) => ({ program, stream, subject: shapeOf(first.subject) }));

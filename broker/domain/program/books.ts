@@ -1,8 +1,8 @@
 import { isInPeriod, killAfter, type ConsumerReading, type Evidence } from './evidence.ts';
 import { isOver, type Deliveries } from './judge-deliveries.ts';
-import { wasFine, type Sent, type Taken } from './ledger.ts';
+import { wasFine, type Sent, type Delivery } from './ledger.ts';
+import { matchResults, type ResultMatch } from './match-results.ts';
 import type { Message } from './messages.ts';
-import { tiesOf, type Tie } from './ties.ts';
 import type { Work } from './verdict.ts';
 
 /*
@@ -19,15 +19,15 @@ const MIN_RESULT_WAIT_MS = 2_000;
  * If results are matched to inputs only by their order, this share of the inputs that no fault hit must have the same
  * number of results.
  */
-const REGULAR = 0.9;
+const MIN_REGULAR_SHARE = 0.9;
 
 export interface Entry {
   input: Deliveries;
   /** The deliveries that reached the program. There is at least one. */
-  arrived: Taken[];
-  last: Taken;
+  arrived: Delivery[];
+  last: Delivery;
   /** Oldest first. */
-  ties: Tie[];
+  matches: ResultMatch[];
   /** Whether the consumer will not deliver the input again. */
   isFinished: boolean;
   /** Whether a fault has touched the input or one of its results. */
@@ -59,7 +59,7 @@ export interface Book {
 /** The inputs and results of all programs, and the entry for each publish that is a result. */
 export interface Books {
   all: Book[];
-  results: Map<Sent, { book: Book; entry: Entry; tie: Tie }>;
+  results: Map<Sent, { book: Book; entry: Entry; match: ResultMatch }>;
 }
 
 export function booksOf(inputs: readonly Deliveries[], messages: readonly Message[], evidence: Evidence): Books {
@@ -71,22 +71,23 @@ export function booksOf(inputs: readonly Deliveries[], messages: readonly Messag
 
   const all = [...Map.groupBy(arrived, ([{ program }]) => program)].flatMap(([program, own]) => {
     const published = messages.filter(({ first }) => first.program === program);
-    const ties = Map.groupBy(tiesOf(own, published, evidence), ({ input }) => input);
+    const matches = Map.groupBy(matchResults(own, published, evidence), ({ input }) => input);
     return [...Map.groupBy(own, ([{ stream, consumer }]) => `${stream} ${consumer}`).values()].flatMap((group) =>
-      group[0] === undefined ? [] : bookOf(group[0][0], group, ties, { ...evidence, closedAt: lastUse }),
+      group[0] === undefined ? [] : bookOf(group[0][0], group, matches, { ...evidence, closedAt: lastUse }),
     );
   });
   const results: Books['results'] = new Map();
   for (const book of all)
-    for (const entry of book.entries) for (const tie of entry.ties) results.set(tie.attempt, { book, entry, tie });
+    for (const entry of book.entries)
+      for (const match of entry.matches) results.set(match.attempt, { book, entry, match });
   return { all, results };
 }
 
 /** @param e.closedAt for each connection that has ended, the time of its last message */
 function bookOf(
-  { program, stream, consumer }: Taken,
+  { program, stream, consumer }: Delivery,
   inputs: readonly Deliveries[],
-  tiesByInput: ReadonlyMap<Deliveries, Tie[]>,
+  tiesByInput: ReadonlyMap<Deliveries, ResultMatch[]>,
   e: Evidence & { closedAt: ReadonlyMap<number, number> },
 ): Book {
   const reading = e.consumers.find((item) => item.stream === stream && item.name === consumer);
@@ -99,26 +100,26 @@ function bookOf(
   const entries = inputs.map((input): Entry => {
     const arrived = input.filter(({ hasArrived }) => hasArrived);
     const last = input.at(-1) ?? input[0];
-    const ties = tiesByInput.get(input) ?? [];
+    const matches = tiesByInput.get(input) ?? [];
     const endedAt = Math.min(killAfter(last.at, e) ?? Infinity, e.closedAt.get(last.connection) ?? Infinity);
     const isCutOff = endedAt - (last.repliedAt ?? last.at) < resultWaitMs;
     const isTouched =
-      last.attempt > 1 || last.trip !== null || isCutOff || !ties.every(({ attempt }) => wasFine(attempt));
-    return { input, arrived, last, ties, isTouched, isFinished: isFinished(last, reading) };
+      last.attempt > 1 || last.trip !== null || isCutOff || !matches.every(({ attempt }) => wasFine(attempt));
+    return { input, arrived, last, matches, isTouched, isFinished: isFinished(last, reading) };
   });
   const outputs = [
     ...Map.groupBy(
-      entries.flatMap(({ ties }) => ties),
+      entries.flatMap(({ matches }) => matches),
       ({ message }) => message.stream,
     ),
-  ].flatMap(([name, ties]) => outputOf(name, ties, entries, e.now - resultWaitMs) ?? []);
+  ].flatMap(([name, matches]) => outputOf(name, matches, entries, e.now - resultWaitMs) ?? []);
   for (const entry of entries)
-    entry.ties = entry.ties.filter(({ message }) => outputs.some((output) => output.stream === message.stream));
+    entry.matches = entry.matches.filter(({ message }) => outputs.some((output) => output.stream === message.stream));
   const needsAcks = reading ? reading.ackPolicy !== 'none' : entries.some(({ last }) => last.reply !== null);
   return { program, stream, consumer, needsAcks, entries, outputs, resultWaitMs };
 }
 
-function isFinished(last: Taken, consumer: ConsumerReading | undefined): boolean {
+function isFinished(last: Delivery, consumer: ConsumerReading | undefined): boolean {
   const isAckLost = last.trip === 'program.lose-delivery-ack' || last.trip === 'program.cut';
   if ((last.reply === 'ack' || last.reply === 'term') && !isAckLost) return true;
   return consumer === undefined ? last.reply === null : isOver(consumer, last);
@@ -130,17 +131,22 @@ function isFinished(last: Taken, consumer: ConsumerReading | undefined): boolean
  *
  * @param dueBefore an input that was acked after this time may still get its result
  */
-function outputOf(stream: string, ties: readonly Tie[], entries: readonly Entry[], dueBefore: number): Output | null {
+function outputOf(
+  stream: string,
+  matches: readonly ResultMatch[],
+  entries: readonly Entry[],
+  dueBefore: number,
+): Output | null {
   const counts = entries
     .filter(({ isTouched, isFinished, last }) => !isTouched && isFinished && last.reply !== 'term')
-    .flatMap(({ ties: own, last }) => {
+    .flatMap(({ matches: own, last }) => {
       const { size } = new Set(own.flatMap(({ message }) => (message.stream === stream ? message : [])));
       return size === 0 && (last.repliedAt ?? last.at) > dueBefore ? [] : size;
     })
     .toSorted((a, b) => a - b);
   const [min = 0, usual = 0, max = 0] = [counts[0], counts[counts.length >> 1], counts.at(-1)];
-  if (ties.some(({ by }) => by === 'content')) return { stream, min, max, isDue: min > 0 };
-  const isRegular = usual > 0 && counts.filter((count) => count === usual).length >= REGULAR * counts.length;
+  if (matches.some(({ by }) => by === 'content')) return { stream, min, max, isDue: min > 0 };
+  const isRegular = usual > 0 && counts.filter((count) => count === usual).length >= MIN_REGULAR_SHARE * counts.length;
   return isRegular ? { stream, min: usual, max: usual, isDue: min > 0 } : null;
 }
 
@@ -148,14 +154,14 @@ function outputOf(stream: string, ties: readonly Tie[], entries: readonly Entry[
 export function workOf({ program, stream, consumer, needsAcks, entries, outputs }: Book, evidence: Evidence): Work {
   const judged = entries.filter(({ arrived }) => arrived.some(({ at }) => isInPeriod(at, evidence)));
   const times = judged
-    .flatMap(({ last, ties }) =>
-      last.repliedAt === null ? [] : Math.max(last.repliedAt, ties[0]?.attempt.at ?? 0) - last.at,
+    .flatMap(({ last, matches }) =>
+      last.repliedAt === null ? [] : Math.max(last.repliedAt, matches[0]?.attempt.at ?? 0) - last.at,
     )
     .toSorted((a, b) => a - b);
   // A redelivery can come after the period in which its ack was lost.
   const countAgain = (some: Entry[]) =>
     some.reduce((sum, { arrived }) => sum + arrived.slice(1).filter(({ at }) => at >= evidence.from).length, 0);
-  const isEarly = ({ delivery, attempt }: Tie) =>
+  const isEarly = ({ delivery, attempt }: ResultMatch) =>
     delivery.reply === 'ack' && (delivery.repliedAt ?? Infinity) < (attempt.answeredAt ?? Infinity);
   return {
     program,
@@ -168,10 +174,10 @@ export function workOf({ program, stream, consumer, needsAcks, entries, outputs 
       ['nak', 'term'].includes(arrived.findLast(({ reply }) => reply)?.reply ?? ''),
     ).length,
     again: countAgain(judged),
-    againUnseen: countAgain(judged.filter(({ ties }) => ties.length === 0)),
+    againUnseen: countAgain(judged.filter(({ matches }) => matches.length === 0)),
     resultsIn: outputs.map((output) => output.stream),
     isResultDue: outputs.some(({ isDue }) => isDue),
-    ackedEarly: judged.filter(({ ties }) => ties.some(isEarly)).length,
+    ackedEarly: judged.filter(({ matches }) => matches.some(isEarly)).length,
     workMs: times[times.length >> 1] ?? null,
   };
 }

@@ -2,11 +2,11 @@ import { subjectMatches } from '#domain/subject/subject.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
 import type { ConsumerReading, Evidence } from './evidence.ts';
-import { isKeyWrite, type Taken } from './ledger.ts';
+import { isKeyWrite, type Delivery } from './ledger.ts';
 import type { Tally } from './tally.ts';
 
 /** All deliveries of one message by one consumer, oldest first. */
-export type Deliveries = [Taken, ...Taken[]];
+export type Deliveries = [Delivery, ...Delivery[]];
 
 /** The messages that consumers have delivered to the programs, in the order of their first deliveries. */
 export function deliveriesOf({ ledger, programs }: Pick<Evidence, 'ledger' | 'programs'>): Deliveries[] {
@@ -59,12 +59,12 @@ function replacedConsumers(all: Deliveries[], { consumers, unread }: Evidence): 
  * Returns two look-up keys for a delivery: one identifies the message and its consumer, the other the message and its
  * program. A message counts as having arrived if either key is found.
  */
-function keysOf({ stream, consumer, program, sequence }: Taken): string[] {
+function keysOf({ stream, consumer, program, sequence }: Delivery): string[] {
   return [`${stream} ${sequence} by ${consumer}`, `${stream} ${sequence} to ${program}`];
 }
 
 /** Whether the consumer will not deliver this message again. */
-export function isOver({ ackPolicy, ackFloor, maxDeliver }: ConsumerReading, { sequence, attempt }: Taken): boolean {
+export function isOver({ ackPolicy, ackFloor, maxDeliver }: ConsumerReading, { sequence, attempt }: Delivery): boolean {
   return ackPolicy === 'none' || ackFloor >= sequence || (maxDeliver > 0 && attempt >= maxDeliver);
 }
 
@@ -92,7 +92,7 @@ function judgeAck(deliveries: Deliveries, e: Evidence & { consumer: ConsumerRead
  * Finds the messages that lie below the consumer's ack floor but may never have reached the program: a fault dropped
  * them on the link, or the link never saw them.
  */
-function missedOf(own: Deliveries[], consumer: ConsumerReading, { streams, from, to }: Evidence): Taken[] {
+function missedOf(own: Deliveries[], consumer: ConsumerReading, { streams, from, to }: Evidence): Delivery[] {
   const [oldest] = own[0] ?? [];
   if (oldest === undefined) return [];
   const observed = new Set(own.map(([{ sequence }]) => sequence));
@@ -103,7 +103,7 @@ function missedOf(own: Deliveries[], consumer: ConsumerReading, { streams, from,
       ({ subject }) =>
         consumer.filters.length === 0 || consumer.filters.some((filter) => subjectMatches(subject, filter)),
     )
-    .map((entry): Taken => ({ ...oldest, ...entry, attempt: 0, hasArrived: false }));
+    .map((entry): Delivery => ({ ...oldest, ...entry, attempt: 0, hasArrived: false }));
   const dropped = own.flatMap((deliveries) =>
     deliveries.some((delivery) => delivery.hasArrived) ? [] : deliveries.slice(-1),
   );

@@ -12,18 +12,18 @@ import type { Tally } from './tally.ts';
 export function judgeIds(messages: readonly Message[], { results }: Books, evidence: Evidence, tally: Tally): number {
   const again = redeliveriesOf(evidence.ledger.taken, evidence.programs);
   const inputOf = (attempt: Sent) => {
-    const tie = results.get(attempt)?.tie;
-    return tie?.by === 'content' ? tie.input[0].gist : null;
+    const match = results.get(attempt)?.match;
+    return match?.by === 'content' ? match.input[0].gist : null;
   };
   /**
    * Whether another delivery of the same input supersedes this attempt: it stored the same result, or tried again
    * later.
    */
   const isSuperseded = (attempt: Sent) => {
-    const { entry, tie } = results.get(attempt) ?? {};
-    return (entry?.ties ?? []).some(
+    const { entry, match } = results.get(attempt) ?? {};
+    return (entry?.matches ?? []).some(
       (other) =>
-        other.delivery !== tie?.delivery &&
+        other.delivery !== match?.delivery &&
         (other.message.copies.has(other.attempt) ||
           (other.attempt.at > attempt.at && other.attempt.id !== attempt.id)) &&
         shapeOf(other.attempt.subject) === shapeOf(attempt.subject) &&
@@ -53,7 +53,7 @@ export function judgeIds(messages: readonly Message[], { results }: Books, evide
       if (dropped === undefined) {
         // This id was acked for another message, so no other check notices that this result was never stored.
         const entry = input === null ? undefined : results.get(attempt)?.entry;
-        const isMissing = entry?.isFinished === true && entry.ties.every((tie) => !isSettled(tie.attempt));
+        const isMissing = entry?.isFinished === true && entry.matches.every((match) => !isSettled(match.attempt));
         if (isMissing && evidence.now - (tries.at(-1)?.at ?? 0) < evidence.patienceMs) tally.open++;
         else if (isMissing) addLost(entry, `on ${attempt.subject}`, false, tally);
         continue;

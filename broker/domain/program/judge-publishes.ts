@@ -3,14 +3,14 @@ import { formatLength } from '#domain/text/elapsed.ts';
 import type { Books } from './books.ts';
 import { isInPeriod, killAfter, type Evidence, type StoredEntry, type StreamReading } from './evidence.ts';
 import { addLost, isReplaced } from './judge-work.ts';
-import { isKeyWrite, isSettled, shapeOf, wasFine, type Sent, type Taken } from './ledger.ts';
+import { isKeyWrite, isSettled, shapeOf, wasFine, type Sent, type Delivery } from './ledger.ts';
 import { calledPublishersOf, storedIn, type Message } from './messages.ts';
 import type { Tally } from './tally.ts';
 
 /** The longest time that a message published without a reply subject takes to reach its stream. */
 const IN_TRANSIT_MS = 2_000;
 /** A program counts as having no back-off if it retries `retries` times, each within `withinMs` of a refusal. */
-const HASTY = { retries: 10, withinMs: 15 };
+const NO_BACKOFF = { retries: 10, withinMs: 15 };
 
 /**
  * Finds published messages that were lost, stored twice or stored out of order.
@@ -118,15 +118,17 @@ function judgeCopies({ first, attempts, stream, sequences, repeatedFor }: Messag
 }
 
 function judgeBackoff({ first, attempts }: Message, tally: Tally): void {
-  const hasty = attempts.filter(({ at }, i) => {
+  const immediateRetries = attempts.filter(({ at }, i) => {
     const before = attempts[i - 1];
     return (
-      before?.answer === 'refused' && at > (before.answeredAt ?? at) && at - (before.answeredAt ?? 0) < HASTY.withinMs
+      before?.answer === 'refused' &&
+      at > (before.answeredAt ?? at) &&
+      at - (before.answeredAt ?? 0) < NO_BACKOFF.withinMs
     );
   });
   // It is enough if half of the retries came immediately, because on a busy computer even a program without back-off
   // sometimes retries late.
-  if (hasty.length < HASTY.retries || hasty.length < attempts.length / 2) return;
+  if (immediateRetries.length < NO_BACKOFF.retries || immediateRetries.length < attempts.length / 2) return;
   const time = formatLength((attempts.at(-1)?.at ?? 0) - first.at);
   tally.add(
     'retry-at-once',
@@ -138,29 +140,29 @@ function judgeBackoff({ first, attempts }: Message, tally: Tally): void {
 /** Judges a message for which the program has no ack. */
 function judgeUnsettled(
   message: Message,
-  e: Evidence & { books: Books; taken: Taken[]; called: ReadonlySet<string>; isWhole: boolean },
+  e: Evidence & { books: Books; taken: Delivery[]; called: ReadonlySet<string>; isWhole: boolean },
   tally: Tally,
 ): void {
   const last = message.attempts.at(-1) ?? message.first;
   const isStored = message.sequences.length > 0;
   if (last.reply === null && isStored) return;
   const result = e.books.results.get(last);
-  const work = result?.tie.by === 'guess' ? undefined : result;
-  if (work ? isReplaced(work.tie, work.entry, work.book) && !isStored : isOverwritten(last, e)) return;
+  const work = result?.match.by === 'guess' ? undefined : result;
+  if (work ? isReplaced(work.match, work.entry, work.book) && !isStored : isOverwritten(last, e)) return;
   // The input will be redelivered, and `judgeWork` judges what the program does then.
   if (work && !work.entry.isFinished) return;
   const killedAt = killAfter(last.at, e);
   const wasKilled = killedAt !== null && killedAt - last.at < e.patienceMs;
   // A killed publisher cannot retry, which is normally no mistake. It is a mistake for a worker that has finished the
   // input, and for a service that has reported success to its caller.
-  const isOwed = wasKilled && result === undefined && e.called.has(last.program);
-  if (wasKilled && !isOwed && (isStored || result === undefined)) return;
+  const mustSurviveKill = wasKilled && result === undefined && e.called.has(last.program);
+  if (wasKilled && !mustSurviveKill && (isStored || result === undefined)) return;
   // A kill fails the call that is running. A retry may happen during that call by chance, so the first attempt decides.
-  const calledAt = isOwed ? message.first.at : last.at;
+  const calledAt = mustSurviveKill ? message.first.at : last.at;
   if (e.failedCalls?.some((call) => isInPeriod(calledAt, call)) && result === undefined) return;
-  if (isOwed && mayBeSentAgain(message, killedAt, e))
+  if (mustSurviveKill && mayBeSentAgain(message, killedAt, e))
     return tally.cannotTell('whether it was sent again: after the crash, another payload repeats an id of it');
-  if (isOwed && isStored) return;
+  if (mustSurviveKill && isStored) return;
   const waited = e.now - (last.reply === null ? last.at : Math.max(last.at, e.to));
   if (waited < (last.reply === null ? IN_TRANSIT_MS : e.patienceMs)) return void tally.open++;
   const isUnclear = message.isOneOfEquals && last.reply !== null && work === undefined && !isKeyWrite(last);
@@ -174,9 +176,9 @@ function judgeUnsettled(
   if (!neverArrived && !e.isWhole) {
     return tally.cannotTell(`whether ${message.stream} stored it: Jetlab could not read all messages of that time`);
   }
-  if (work && (wasKilled || work.entry.last !== work.tie.delivery))
-    return addLost(work.entry, `on ${last.subject}`, wasKilled && work.entry.last === work.tie.delivery, tally);
-  if (isOwed) {
+  if (work && (wasKilled || work.entry.last !== work.match.delivery))
+    return addLost(work.entry, `on ${last.subject}`, wasKilled && work.entry.last === work.match.delivery, tally);
+  if (mustSurviveKill) {
     const did = `It was killed before this message was stored, and no call failed then. It did not send it again within ${formatLength(e.now - killedAt)}. Jetlab cannot count what it had not begun to publish.`;
     return tally.add('not-sent-after-crash', last, did);
   }
@@ -201,7 +203,7 @@ function judgeUnsettled(
  * Whether the program will repeat this publish: it published while handling `delivery`, never acked that delivery, and
  * got the message again later.
  */
-function isDoneAgain(delivery: Taken, { at }: Sent, taken: readonly Taken[]): boolean {
+function isDoneAgain(delivery: Delivery, { at }: Sent, taken: readonly Delivery[]): boolean {
   if (
     delivery.at > at ||
     delivery.reply === 'ack' ||

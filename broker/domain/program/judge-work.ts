@@ -1,9 +1,9 @@
 import type { Book, Books, Entry, Output } from './books.ts';
 import { isInPeriod, killAfter, type Evidence } from './evidence.ts';
 import { isKeyWrite, isSettled, shapeOf, wasFine, type Sent } from './ledger.ts';
+import type { ResultMatch } from './match-results.ts';
 import type { Message } from './messages.ts';
 import type { Tally } from './tally.ts';
-import type { Tie } from './ties.ts';
 
 const UNTIED = 'which results are theirs: the program handles several at once, and its results repeat no id of theirs';
 
@@ -15,17 +15,17 @@ export function judgeWork({ all }: Books, evidence: Evidence, tally: Tally): Set
   const counted = new Set<Message>();
   for (const book of all) {
     const keys = Map.groupBy(
-      book.entries.flatMap(({ ties }) => ties),
+      book.entries.flatMap(({ matches }) => matches),
       ({ attempt }) => attempt.subject,
     );
-    const isShared = ({ attempt, input }: Tie) =>
-      keys.get(attempt.subject)?.some((tie) => tie.input !== input) === true;
+    const isShared = ({ attempt, input }: ResultMatch) =>
+      keys.get(attempt.subject)?.some((match) => match.input !== input) === true;
     for (const entry of book.entries) {
       for (const output of book.outputs) {
-        const ties = entry.ties.filter(({ message }) => message.stream === output.stream);
-        if (ties.length === 0 && output.isDue) judgeMissing(entry, output, { ...evidence, book }, tally);
+        const matches = entry.matches.filter(({ message }) => message.stream === output.stream);
+        if (matches.length === 0 && output.isDue) judgeMissing(entry, output, { ...evidence, book }, tally);
         if (!entry.isTouched) continue;
-        for (const alike of Map.groupBy(ties, ({ attempt }) => shapeOf(attempt.subject)).values()) {
+        for (const alike of Map.groupBy(matches, ({ attempt }) => shapeOf(attempt.subject)).values()) {
           const copies = surplusOf(alike, output, isShared);
           if (copies === null) continue;
           for (const { message } of copies) counted.add(message);
@@ -45,8 +45,8 @@ function judgeMissing(entry: Entry, { stream }: Output, e: Evidence & { book: Bo
   const killedAt = kill !== null && kill - last.repliedAt < e.book.resultWaitMs ? kill : null;
   if (!isInPeriod(killedAt ?? last.repliedAt, e)) return;
   if (!isTouched || e.now - last.repliedAt < Math.max(e.book.resultWaitMs, e.patienceMs)) return void tally.open++;
-  const isGuessed = ({ ties }: Entry) =>
-    ties.some(({ by, attempt }) => by === 'guess' && Math.abs(attempt.at - last.at) < e.book.resultWaitMs);
+  const isGuessed = ({ matches }: Entry) =>
+    matches.some(({ by, attempt }) => by === 'guess' && Math.abs(attempt.at - last.at) < e.book.resultWaitMs);
   if (e.book.entries.some(isGuessed)) return tally.cannotTell(UNTIED);
   addLost(entry, `in ${stream}`, killedAt !== null, tally);
 }
@@ -65,17 +65,21 @@ export function addLost({ last }: Entry, where: string, wasKilled: boolean, tall
 }
 
 /** Returns the stored results of one input on one kind of subject if there are too many, and otherwise `null`. */
-function surplusOf(ties: readonly Tie[], { max }: Output, isShared: (tie: Tie) => boolean): [Tie, ...Tie[]] | null {
+function surplusOf(
+  matches: readonly ResultMatch[],
+  { max }: Output,
+  isShared: (match: ResultMatch) => boolean,
+): [ResultMatch, ...ResultMatch[]] | null {
   // A second write of the input's own key replaces the first. So does the same value in a key that all inputs write.
-  const identity = (tie: Tie) =>
-    isKeyWrite(tie.attempt) ? `${tie.attempt.subject} ${isShared(tie) ? contentOf(tie.attempt) : ''}` : tie;
-  const stored = ties.filter(({ message, attempt }) => message.copies.has(attempt));
+  const identity = (match: ResultMatch) =>
+    isKeyWrite(match.attempt) ? `${match.attempt.subject} ${isShared(match) ? contentOf(match.attempt) : ''}` : match;
+  const stored = matches.filter(({ message, attempt }) => message.copies.has(attempt));
   const [first, ...more] = [...Map.groupBy(stored, identity).values()].flatMap((same) => same.slice(0, 1));
   if (first === undefined || more.length === 0) return null;
   const later = more.filter(({ delivery }) => delivery !== first.delivery);
-  if (later.length === 0 && ties.every(({ attempt }) => wasFine(attempt))) return null;
+  if (later.length === 0 && matches.every(({ attempt }) => wasFine(attempt))) return null;
   const settled = Map.groupBy(
-    ties.filter(({ attempt }) => isSettled(attempt)),
+    matches.filter(({ attempt }) => isSettled(attempt)),
     ({ delivery }) => delivery,
   );
   const expected = Math.max(
@@ -87,14 +91,14 @@ function surplusOf(ties: readonly Tie[], { max }: Output, isShared: (tie: Tie) =
   return isRepeated || more.length >= Math.max(1, expected) ? [first, ...more] : null;
 }
 
-function addRepeat(copies: [Tie, ...Tie[]], evidence: Evidence, tally: Tally): void {
+function addRepeat(copies: [ResultMatch, ...ResultMatch[]], evidence: Evidence, tally: Tally): void {
   const [{ delivery, attempt, message }] = copies;
   if (!isInPeriod(Math.max(attempt.at, wasFine(attempt) ? (delivery.repliedAt ?? 0) : 0), evidence)) return;
-  const isOneMessage = copies.every((tie) => tie.message === message);
+  const isOneMessage = copies.every((match) => match.message === message);
   if (!isOneMessage && copies.some(({ by }) => by === 'guess')) return tally.cannotTell(UNTIED);
-  const sequences = copies.map((tie) => tie.message.copies.get(tie.attempt) ?? 0);
+  const sequences = copies.map((match) => match.message.copies.get(match.attempt) ?? 0);
   const where = `${message.stream} has it as ${sequences.map((sequence) => `#${sequence}`).join(' and ')}.`;
-  const cameAgain = copies.some((tie) => tie.delivery !== delivery);
+  const cameAgain = copies.some((match) => match.delivery !== delivery);
   const cause = cameAgain ? 'It got this message again' : 'It had no ack for the result of this message';
   if (isKeyWrite(attempt))
     return tally.addOnce(
@@ -104,20 +108,26 @@ function addRepeat(copies: [Tie, ...Tie[]], evidence: Evidence, tally: Tally): v
     );
   const did = `${cause}, and published its result on ${attempt.subject} a second time. ${where}`;
   if (cameAgain) return tally.addOnce('work-repeated', delivery, did);
-  const ids = new Set(copies.map((tie) => tie.attempt.id));
+  const ids = new Set(copies.map((match) => match.attempt.id));
   const kind = ids.has(null) ? 'retry-without-id' : ids.size > 1 ? 'retry-with-new-id' : 'retry-too-late';
   tally.add(kind, { ...attempt, stream: message.stream, sequence: sequences[0] ?? null }, did);
 }
 
 /** Whether this result was not stored, but a later result of the same input was stored in its place. */
-export function isReplaced({ attempt, delivery, message }: Tie, { ties }: Entry, { outputs }: Book): boolean {
-  const stored = ties.filter((tie) => tie.message.stream === message.stream && tie.message.sequences.length > 0);
+export function isReplaced(
+  { attempt, delivery, message }: ResultMatch,
+  { matches }: Entry,
+  { outputs }: Book,
+): boolean {
+  const stored = matches.filter(
+    (match) => match.message.stream === message.stream && match.message.sequences.length > 0,
+  );
   const { min = 0, max = 0 } = outputs.find(({ stream }) => stream === message.stream) ?? {};
-  if (min > 0 && min === max && new Set(stored.map((tie) => tie.message)).size >= max) return true;
+  if (min > 0 && min === max && new Set(stored.map((match) => match.message)).size >= max) return true;
   return stored.some(
-    (tie) =>
-      shapeOf(tie.attempt.subject) === shapeOf(attempt.subject) &&
-      (tie.delivery !== delivery || contentOf(tie.attempt) === contentOf(attempt)),
+    (match) =>
+      shapeOf(match.attempt.subject) === shapeOf(attempt.subject) &&
+      (match.delivery !== delivery || contentOf(match.attempt) === contentOf(attempt)),
   );
 }
 

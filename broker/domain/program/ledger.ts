@@ -62,7 +62,7 @@ export interface BatchPart {
 }
 
 /** One delivery of a message by a consumer. */
-export interface Taken extends Observed {
+export interface Delivery extends Observed {
   stream: string;
   consumer: string;
   sequence: number;
@@ -81,7 +81,7 @@ export interface Taken extends Observed {
 export interface Ledger {
   /** Oldest first. */
   sent: Sent[];
-  taken: Taken[];
+  taken: Delivery[];
   /** The connections that are open now. */
   open: number[];
   /** The time from which the ledger has all traffic. */

@@ -1,6 +1,6 @@
 import { subjectMatches } from '#domain/subject/subject.ts';
 import type { Evidence, StoredEntry, StreamReading } from './evidence.ts';
-import { isKeyWrite, isSettled, shapeOf, TIMELY_MS, wasFine, type Sent, type Taken } from './ledger.ts';
+import { isKeyWrite, isSettled, shapeOf, TIMELY_MS, wasFine, type Sent, type Delivery } from './ledger.ts';
 
 /** A publish that differs from an earlier one only in its time stamps can be a retry of it for this long. */
 const STAMPED_RETRY_MS = 30_000;
@@ -21,7 +21,7 @@ export interface Message {
    */
   isOneOfEquals: boolean;
   /** The redelivery that made the program publish this message again, although the stream had already acked it. */
-  repeatedFor: Taken | null;
+  repeatedFor: Delivery | null;
 }
 
 /**
@@ -92,7 +92,7 @@ export function calledPublishersOf({ hasCallers, programs, ledger }: Evidence): 
 }
 
 /** The redeliveries that reached these programs. */
-export function redeliveriesOf(taken: readonly Taken[], programs: readonly string[]): Taken[] {
+export function redeliveriesOf(taken: readonly Delivery[], programs: readonly string[]): Delivery[] {
   return taken.filter(({ attempt, hasArrived, program }) => attempt > 1 && hasArrived && programs.includes(program));
 }
 
@@ -100,7 +100,7 @@ export function redeliveriesOf(taken: readonly Taken[], programs: readonly strin
  * Returns every message known to have been stored: the messages that the streams contain now, and the messages that
  * consumers delivered but that have since been deleted.
  */
-export function storedIn(streams: readonly StreamReading[], taken: readonly Taken[]) {
+export function storedIn(streams: readonly StreamReading[], taken: readonly Delivery[]) {
   const stored = new Map(
     streams.map(({ name, entries }) => [name, new Map(entries.map((entry) => [entry.sequence, entry]))]),
   );
@@ -129,7 +129,7 @@ function streamFinder(sent: readonly Sent[], streams: readonly StreamReading[]):
  * Returns the publishes that repeat a content on purpose: the earlier publish had succeeded, and no redelivery came in
  * between. A batch that starts again after a failure is no such repeat, unless the program also repeats without one.
  */
-function repeatsIn(sent: readonly Sent[], again: readonly Taken[], contentOf: (sent: Sent) => string): Sent[] {
+function repeatsIn(sent: readonly Sent[], again: readonly Delivery[], contentOf: (sent: Sent) => string): Sent[] {
   const before = new Map<string, Sent>();
   const repeats: [earlier: Sent, later: Sent][] = [];
   const next = new Map<Sent, Sent>();
@@ -160,7 +160,7 @@ function repeatsIn(sent: readonly Sent[], again: readonly Taken[], contentOf: (s
 }
 
 /** Finds the redelivery between two identical publishes that may have caused the second one. */
-export function between(again: readonly Taken[], earlier: Sent, later: Sent): Taken | null {
+export function between(again: readonly Delivery[], earlier: Sent, later: Sent): Delivery | null {
   const found = again.filter(({ at }) => at > earlier.at && at < later.at);
   // Prefers the oldest delivery that was still unacked, because a worker is processing that one. A worker that acks
   // first and works afterwards has no unacked delivery, so the last delivery is used.

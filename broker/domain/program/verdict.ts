@@ -88,8 +88,8 @@ export const Lease = z.object({ program: z.string(), subject: z.string(), writes
 export type Lease = z.infer<typeof Lease>;
 
 /** A kind of subject on which a program publishes to a stream. Tokens that look like ids are `*`. */
-export const Outlet = z.object({ program: z.string(), stream: z.string(), subject: z.string() });
-export type Outlet = z.infer<typeof Outlet>;
+export const PublishPattern = z.object({ program: z.string(), stream: z.string(), subject: z.string() });
+export type PublishPattern = z.infer<typeof PublishPattern>;
 
 /** A piece of work that is done: a message that a program has acked, or one that a stream has acked to it. */
 export const DoneInput = z.object({
@@ -147,6 +147,6 @@ export const ProgramVerdict = z.object({
   work: z.array(Work),
   leases: z.array(Lease),
   /** The kinds of subject that the programs keep publishing on in turn. */
-  alternating: z.array(Outlet),
+  alternating: z.array(PublishPattern),
 });
 export type ProgramVerdict = z.infer<typeof ProgramVerdict>;

@@ -141,10 +141,10 @@ function judgeConsumer(
     case 'idle': {
       const detail = consumers[index]?.detail;
       if (!detail) return { holds: false, evidence: 'its leader does not answer' };
-      const { num_pending: pending, num_ack_pending: inHand } = detail;
+      const { num_pending: pending, num_ack_pending: ackPending } = detail;
       return {
-        holds: pending + inHand === 0,
-        evidence: `${formatCount(pending)} to deliver, ${formatCount(inHand)} to ack`,
+        holds: pending + ackPending === 0,
+        evidence: `${formatCount(pending)} to deliver, ${formatCount(ackPending)} to ack`,
       };
     }
   }

@@ -55,7 +55,12 @@ export async function tearDown(
  * The error codes of temporary refusals. After a node restarts, the meta leader counts it as missing for some seconds,
  * or there is no meta leader yet.
  */
-const PASSING: readonly ErrorCode[] = ['no-suitable-peers', 'jetstream-unavailable', 'server-timeout', 'no-leader'];
+const TRANSIENT_CODES: readonly ErrorCode[] = [
+  'no-suitable-peers',
+  'jetstream-unavailable',
+  'server-timeout',
+  'no-leader',
+];
 const TIMEOUT_MS = 20_000;
 
 /**
@@ -63,7 +68,7 @@ const TIMEOUT_MS = 20_000;
  * repeat.
  */
 async function withRetry<T>(ask: () => Promise<T>): Promise<T> {
-  const isTransient = (error: unknown): boolean => isJetlabError(error) && PASSING.includes(error.code);
+  const isTransient = (error: unknown): boolean => isJetlabError(error) && TRANSIENT_CODES.includes(error.code);
   return retry(ask, isTransient, { timeoutMs: TIMEOUT_MS, everyMs: 300 });
 }
 

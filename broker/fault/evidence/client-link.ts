@@ -16,7 +16,7 @@ export function proveClientCut(context: FaultContext, node: NodeName, signal: Ab
     signal,
     timeoutMs: TIMEOUT_MS,
     check: async () => {
-      const met = await context.probeClient(node).knock(SILENCE_MS);
+      const met = await context.probeClient(node).tryConnect(SILENCE_MS);
       if (met.at === 'refused')
         return proved(`The connection of a new client to ${node} was reset after ${Math.round(met.afterMs)} ms.`);
       return unproved(`${node} ${met.at === 'answers' ? 'answered' : 'did not answer'} a new client.`);
@@ -37,7 +37,7 @@ export function proveClientSilent(
     signal: options.signal,
     timeoutMs: TIMEOUT_MS,
     check: async () => {
-      const met = await context.probeClient(node).knock(SILENCE_MS);
+      const met = await context.probeClient(node).tryConnect(SILENCE_MS);
       if (met.at === 'answers') return unproved(`${node} answered a new client.`);
       if (met.at === 'refused') return unproved(`The connection of a new client to ${node} was reset.`);
       const greeting = met.hasReceived ? 'the greeting of the server, but' : 'no greeting from the server and';

@@ -25,27 +25,27 @@ export function proveNoRoute(options: {
     signal: options.signal,
     timeoutMs: options.timeoutMs,
     check: async () => {
-      const words = new Map(
+      const reports = new Map(
         await Promise.all(ends.map(async (node) => [node, await routesOf(options.context, node)] as const)),
       );
-      const silent = ends.filter((node) => words.get(node) === 'silent');
+      const silent = ends.filter((node) => reports.get(node) === 'silent');
       if (silent.length > 0) return unproved(`${silent.join(' and ')} did not answer /routez.`);
       const seen = options.pairs.flatMap(({ from, to }) =>
         [
           { at: from, other: to },
           { at: to, other: from },
-        ].filter(({ at, other }) => has(words.get(at), other)),
+        ].filter(({ at, other }) => has(reports.get(at), other)),
       );
       if (seen.length > 0)
         return unproved(seen.map(({ at, other }) => `${at} still has a route to ${other}.`).join(' '));
-      return proved(words.size === 0 ? 'No node.' : describe(ends, options.pairs, words));
+      return proved(reports.size === 0 ? 'No node.' : describe(ends, options.pairs, reports));
     },
   });
 }
 
-type Word = ReadonlySet<string> | 'silent' | 'no process';
+type RouteReport = ReadonlySet<string> | 'silent' | 'no process';
 
-async function routesOf(context: FaultContext, node: NodeName): Promise<Word> {
+async function routesOf(context: FaultContext, node: NodeName): Promise<RouteReport> {
   const { at } = context.node(node).state;
   if (at === 'stopped' || at === 'crashed') return 'no process';
   try {
@@ -57,13 +57,17 @@ async function routesOf(context: FaultContext, node: NodeName): Promise<Word> {
   }
 }
 
-function has(word: Word | undefined, other: NodeName): boolean {
-  return word instanceof Set && word.has(other);
+function has(report: RouteReport | undefined, other: NodeName): boolean {
+  return report instanceof Set && report.has(other);
 }
 
-function describe(ends: readonly NodeName[], pairs: readonly Pair[], words: ReadonlyMap<string, Word>): string {
-  const asked = ends.filter((node) => words.get(node) !== 'no process');
-  const dead = ends.filter((node) => words.get(node) === 'no process');
+function describe(
+  ends: readonly NodeName[],
+  pairs: readonly Pair[],
+  reports: ReadonlyMap<string, RouteReport>,
+): string {
+  const asked = ends.filter((node) => reports.get(node) !== 'no process');
+  const dead = ends.filter((node) => reports.get(node) === 'no process');
   const across = pairs.map(({ from, to }) => `${from} and ${to}`).join(', ');
   const noRouteText = asked.length === 0 ? '' : `No route between ${across} in /routez of ${asked.join(', ')}.`;
   return [noRouteText, ...dead.map((node) => `${node} has no process.`)].filter((text) => text !== '').join(' ');

@@ -18,10 +18,10 @@ export function proveApart(options: {
     signal: options.signal,
     timeoutMs: options.timeoutMs,
     check: async () => {
-      const words = await wordsOf(options.context, options.links);
-      const silent = words.filter(({ says }) => says === 'silent').map(({ node }) => node);
+      const reports = await readReports(options.context, options.links);
+      const silent = reports.filter(({ says }) => says === 'silent').map(({ node }) => node);
       if (silent.length > 0) return unproved(`${silent.join(' and ')} did not answer.`);
-      const still = words.flatMap(({ node, says }) =>
+      const still = reports.flatMap(({ node, says }) =>
         typeof says === 'string'
           ? []
           : says.filter(isAmong).map(({ link }) => `${node} is still connected to ${link?.to ?? 'another site'}.`),
@@ -34,10 +34,12 @@ export function proveApart(options: {
 
 /** Checks that every server is connected to the other site again, through any proxy. */
 export async function sitesAreJoined(context: FaultContext, links: readonly SiteLinkAim[]): Promise<Proof> {
-  const words = await wordsOf(context, links);
-  const apart = words.filter(({ says }) => typeof says === 'string' || says.length === 0).map(({ node }) => node);
+  const reports = await readReports(context, links);
+  const apart = reports.filter(({ says }) => typeof says === 'string' || says.length === 0).map(({ node }) => node);
   if (apart.length > 0) return unproved(`${apart.join(' and ')} not connected with the other site.`);
-  const trips = words.flatMap(({ says }) => (typeof says === 'string' ? [] : says.flatMap(({ rttMs }) => rttMs ?? [])));
+  const trips = reports.flatMap(({ says }) =>
+    typeof says === 'string' ? [] : says.flatMap(({ rttMs }) => rttMs ?? []),
+  );
   const trip = trips.length === 0 ? '' : `, round trip ${Math.max(...trips).toFixed(1)} ms`;
   const [first] = links;
   return proved(`${first?.from} and ${first?.to} are connected${trip}.`);
@@ -54,18 +56,18 @@ function whereOf({ sites }: FaultContext, links: readonly SiteLinkAim[]): string
   return `${isWhole ? '' : 'over the closed links '}between ${from} and ${to}`;
 }
 
-interface Word {
+interface ConnectionReport {
   node: NodeName;
   says: 'silent' | 'no process' | Dialled[];
 }
 
 /** Reads what the servers that connect through these proxies report about their connections. */
-function wordsOf(context: FaultContext, links: readonly SiteLinkAim[]): Promise<Word[]> {
+function readReports(context: FaultContext, links: readonly SiteLinkAim[]): Promise<ConnectionReport[]> {
   const dialers = [...new Set(links.map(({ dialer }) => dialer))].toSorted();
-  return Promise.all(dialers.map(async (node) => ({ node, says: await wordOf(context, node) })));
+  return Promise.all(dialers.map(async (node) => ({ node, says: await readReport(context, node) })));
 }
 
-async function wordOf(context: FaultContext, node: NodeName): Promise<Word['says']> {
+async function readReport(context: FaultContext, node: NodeName): Promise<ConnectionReport['says']> {
   const { at } = context.node(node).state;
   if (at === 'stopped' || at === 'crashed') return 'no process';
   try {

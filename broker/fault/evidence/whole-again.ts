@@ -18,8 +18,8 @@ const SILENCE_MS = 700;
  */
 export async function linksPassAgain(context: FaultContext, { links }: FaultTarget): Promise<Proof> {
   const stats = await context.linkStats();
-  const isPassing = (id: string): boolean => stats.find((stat) => stat.id === id)?.mode.at === 'pass';
-  const blocked = links.find(({ id }) => !isPassing(id));
+  const passesTraffic = (id: string): boolean => stats.find((stat) => stat.id === id)?.mode.at === 'pass';
+  const blocked = links.find(({ id }) => !passesTraffic(id));
   if (blocked !== undefined) return unproved(`Another fault still affects ${blocked.id}.`);
   const verdicts = links.flatMap((link) => {
     if (link.kind === 'site') return [];

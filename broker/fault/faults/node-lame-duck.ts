@@ -39,7 +39,7 @@ export const nodeLameDuck = defineFault({
             }
             const link = (await context.linkStats()).find(({ id }) => id === `client-${node}`);
             if (link?.mode.at !== 'pass') return unproved(`Clients cannot reach ${node} at all.`);
-            const met = await context.probeClient(node).knock(SILENCE_MS);
+            const met = await context.probeClient(node).tryConnect(SILENCE_MS);
             if (met.at === 'answers') return unproved(`${node} still accepts new clients.`);
             const process = known === undefined ? 'its process' : `process ${known.pid}`;
             return met.at === 'refused'

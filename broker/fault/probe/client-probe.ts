@@ -27,7 +27,7 @@ export class ClientProbe {
   }
 
   /** Opens a connection, reports how the server reacts, and closes it. */
-  async knock(withinMs: number): Promise<Exclude<DialOutcome, { at: 'answers' }> | { at: 'answers' }> {
+  async tryConnect(withinMs: number): Promise<Exclude<DialOutcome, { at: 'answers' }> | { at: 'answers' }> {
     const outcome = await WireLine.dial(this.#port, this.#login, withinMs);
     if (outcome.at !== 'answers') return outcome;
     outcome.line.close();

@@ -5,12 +5,12 @@ import { expect, test } from '../../fixtures.ts';
 import type { App } from '../../pages/app.ts';
 
 /** Where a dialog is, and how the keyboard gets there: words for the palette, or a menu and one of its entries. */
-interface Way {
+interface DialogLocation {
   at: string;
   by: string | readonly [menu: string, entry: string];
 }
 
-const DIALOGS: Record<string, Way> = {
+const DIALOGS: Record<string, DialogLocation> = {
   'Lab states': { at: '/', by: 'lab states' },
   'Save the state of the lab': { at: '/', by: 'save the state of the lab' },
   'Run this cluster elsewhere': { at: '/', by: 'run this cluster elsewhere' },
@@ -60,7 +60,7 @@ async function connectTo(app: App) {
   return connect({ servers: address.exec(shown)?.[0] ?? '' });
 }
 
-async function openBy({ page, palette }: App, { at, by }: Way): Promise<Locator | null> {
+async function openBy({ page, palette }: App, { at, by }: DialogLocation): Promise<Locator | null> {
   await visit(page, at);
   if (typeof by === 'string') {
     await page.keyboard.press('ControlOrMeta+k');

@@ -60,7 +60,7 @@ test('the window shows without any event of Electron, and a second start and the
   const events = withholding('ready-to-show', 'did-finish-load', 'did-navigate');
   const desktop = await startApp({ env: { ...system.env, ...NO_SERVER, ...events } });
 
-  await expect.poll(() => desktop.said).toContain(SHOWN);
+  await expect.poll(() => desktop.output).toContain(SHOWN);
   expect(await visibleWindows(desktop)).toBe(1);
 
   const hide = () => desktop.evaluate(({ BrowserWindow }) => BrowserWindow.getAllWindows()[0]?.hide());
@@ -71,7 +71,7 @@ test('the window shows without any event of Electron, and a second start and the
   await hide();
   await desktop.evaluate(({ seen }) => void seen.trays[0]?.emit('click'));
   expect(await visibleWindows(desktop)).toBe(1);
-  expect(desktop.said).not.toContain('browser');
+  expect(desktop.output).not.toContain('browser');
 });
 
 const FAILURES: [Withheld[], string][] = [
@@ -98,10 +98,10 @@ for (const [withheld, reason] of FAILURES) {
     await expect(page.getByText(`The reason: ${reason}.`).first()).toBeVisible();
     await new App(page).open('Settings');
     await expect(page.getByRole('switch', { name: 'Start with the app' })).toBeChecked();
-    expect(desktop.said).toContain(`Opening Jetlab in the browser instead of a window: ${reason}`);
-    expect(desktop.said).not.toContain(SHOWN);
+    expect(desktop.output).toContain(`Opening Jetlab in the browser instead of a window: ${reason}`);
+    expect(desktop.output).not.toContain(SHOWN);
     expect(await readFile(join(lab.workspace, 'host.log'), 'utf8')).toContain(reason);
-    expect(`${system.addresses.join(' ')} ${desktop.said}`).not.toContain('token=');
+    expect(`${system.addresses.join(' ')} ${desktop.output}`).not.toContain('token=');
   });
 }
 
@@ -133,9 +133,9 @@ for (const late of ['ready', 'answer'] as const) {
 
     await desktop.evaluate(({ release }) => release());
 
-    await expect.poll(() => desktop.said).toContain(SHOWN);
+    await expect.poll(() => desktop.output).toContain(SHOWN);
     expect(await visibleWindows(desktop)).toBe(1);
-    expect(desktop.said.match(/Opening Jetlab in the browser/g)).toHaveLength(1);
+    expect(desktop.output.match(/Opening Jetlab in the browser/g)).toHaveLength(1);
     if (late === 'ready') return;
     await new App(await desktop.window()).ready();
     await answer(desktop, 'Cancel');
@@ -146,7 +146,7 @@ for (const late of ['ready', 'answer'] as const) {
 
 test('a page that crashes opens the browser once, and the window loads it again', async ({ startApp, system }) => {
   const desktop = await startApp({ env: { ...system.env, ...NO_SERVER } });
-  const timesShown = () => desktop.said.split(SHOWN).length - 1;
+  const timesShown = () => desktop.output.split(SHOWN).length - 1;
 
   for (const index of [0, 1]) {
     await expect.poll(timesShown).toBe(index + 1);
@@ -154,7 +154,7 @@ test('a page that crashes opens the browser once, and the window loads it again'
   }
 
   await expect.poll(timesShown).toBe(3);
-  expect(desktop.said.match(/instead of a window: .*/g)).toEqual([
+  expect(desktop.output.match(/instead of a window: .*/g)).toEqual([
     'instead of a window: the page of the window crashed (crashed).',
   ]);
   await expect.poll(() => system.addresses).toEqual([expect.stringContaining('&window=crashed')]);
@@ -178,7 +178,7 @@ test('a window behind others opens no browser, unless it stays empty in front', 
   const env = { ...system.env, ...NO_SERVER, ...withholding('frames'), JETLAB_WINDOW_TIMEOUT: '8' };
   const desktop = await startApp({ env });
 
-  await expect.poll(() => desktop.said).toContain('The window of Jetlab is minimized or behind others');
+  await expect.poll(() => desktop.output).toContain('The window of Jetlab is minimized or behind others');
   await (
     await desktop.window()
   ).evaluate("document.hidden = false; document.dispatchEvent(new Event('visibilitychange'))");

@@ -260,7 +260,7 @@ test('a start during the end opens the app again, and an unexpected error ends i
   await second.window();
   await second.evaluate(() => void Promise.reject(new Error('a part is missing')));
   expect(await second.ended).toBe(1);
-  expect(second.said).toMatch(/Jetlab stops because of an error\s+a part is missing[^]*host\.log/);
+  expect(second.output).toMatch(/Jetlab stops because of an error\s+a part is missing[^]*host\.log/);
   expect(await readFile(join(lab.workspace, 'host.log'), 'utf8')).toContain('Error: a part is missing');
 });
 
@@ -271,7 +271,7 @@ test('the app says that it cannot write its workspace', async ({ startApp, lab }
   const desktop = await startApp();
 
   expect(await desktop.ended).toBe(1);
-  expect(desktop.said).toMatch(/Jetlab cannot start\s+.*desktop.*a file is in the way/);
+  expect(desktop.output).toMatch(/Jetlab cannot start\s+.*desktop.*a file is in the way/);
 });
 
 test('the main process answers only its own pages, and denies what they do not need', async ({ startApp, lab }) => {

@@ -26,7 +26,7 @@ limits: { publishGap: ${context.publishGap} }
 }
 
 /** Opens the page of a report as a file. It must load nothing else and meet WCAG AA. */
-async function readsAlone(context: BrowserContext, path: string): Promise<void> {
+async function expectSelfContained(context: BrowserContext, path: string): Promise<void> {
   // Chromium saves downloads without an extension, and does not open such a file as a page.
   const file = `${path}.html`;
   await copyFile(path, file);
@@ -82,7 +82,7 @@ test('killing the leader under load loses no acked message, and the verdict is p
   const download = app.page.waitForEvent('download');
   await app.page.getByRole('dialog', { name: 'Report' }).getByRole('button', { name: 'Save the page' }).click();
   expect((await download).suggestedFilename()).toBe('run-1-short-kill.html');
-  await readsAlone(app.page.context(), await (await download).path());
+  await expectSelfContained(app.page.context(), await (await download).path());
 });
 
 test('killing the only replica exceeds the gap limit, and the verdict names the failure', async ({ app }) => {

@@ -3,13 +3,13 @@ import { expect, test } from '../../fixtures.ts';
 import type { Lab } from '../../lab.ts';
 import type { App } from '../../pages/app.ts';
 import { whatCovers } from '../../pages/covered.ts';
-import { HostLine } from '../../pages/host-line.ts';
+import { HostSocket } from '../../pages/host-socket.ts';
 import { meetsAA } from '../../pages/meets-aa.ts';
 
 /** Starts a load on the stream ORDERS of three replicas, and returns its leader. */
 async function underLoad(app: App, lab: Lab): Promise<string> {
   await app.ready();
-  const host = await HostLine.open(lab.url);
+  const host = await HostSocket.open(lab.url);
   await host.call('stream.create', { name: 'ORDERS', subjects: ['orders'], num_replicas: 3 });
   await host.call('load.start', { stream: 'ORDERS', subjects: ['orders'], rate: 50, size: 128 });
   host.close();
@@ -55,7 +55,7 @@ test('a dead node with the only copy of a stream is replaced by keyboard, after 
 }) => {
   const { page, cluster } = app;
   await app.ready();
-  const host = await HostLine.open(lab.url);
+  const host = await HostSocket.open(lab.url);
   await host.call('stream.create', { name: 'SINGLE', subjects: ['single'], num_replicas: 1 });
   host.close();
   await cluster.showRolesFor('SINGLE');
@@ -124,7 +124,7 @@ test('an evacuation without a spare is warned of; with one, replicas and leaders
 test('balances the leaders when one node has them all', async ({ app, lab }) => {
   const { page, cluster } = app;
   await app.ready();
-  const host = await HostLine.open(lab.url);
+  const host = await HostSocket.open(lab.url);
   const leaders = new Map<string, string | null>();
   host.watch('raft.groups', (groups) => groups.forEach(({ stream, leader }) => stream && leaders.set(stream, leader)));
   for (const name of ['A', 'B', 'C']) {

@@ -6,7 +6,7 @@ import type { LectureRun } from '#features/teaching/model/lecture/lecture.ts';
 import type { LessonRun } from '#features/teaching/model/lesson/lesson.ts';
 import { test as base, expect } from '../../fixtures.ts';
 import { SIZES, whatCovers, whatIsUnreadable } from '../../pages/covered.ts';
-import { HostLine } from '../../pages/host-line.ts';
+import { HostSocket } from '../../pages/host-socket.ts';
 
 /**
  * Nothing that a lesson or lecture points at is covered, at three sizes. Without `JETLAB_E2E_LONG=1`, only the steps before the
@@ -23,11 +23,11 @@ const NODES = '[role="group"][data-point^="node."]';
 /** The smallest readable text: 20 of 720 lines, about 5 cm on a projection that is 1.8 m high. */
 const BACK_ROW = 1 / 36;
 
-const test = base.extend<{ host: HostLine }>({
+const test = base.extend<{ host: HostSocket }>({
   host: async ({ lab, app }, provide, info) => {
     base.skip(info.project.name === 'desktop', 'it needs windows of a given size');
     await app.ready();
-    const host = await HostLine.open(lab.url);
+    const host = await HostSocket.open(lab.url);
     await provide(host);
     host.close();
   },

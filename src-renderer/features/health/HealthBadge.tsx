@@ -1,6 +1,6 @@
 import { useTopic } from '#renderer/host/index.ts';
 import { Icon } from '#renderer/ui/Icon.tsx';
-import { describeCount, SEVERITIES, wake } from './health-view.ts';
+import { describeCount, SEVERITIES, splitBySnooze } from './health-view.ts';
 import styles from './HealthBadge.module.css';
 import { useSnoozes } from './use-health.ts';
 
@@ -8,7 +8,9 @@ import { useSnoozes } from './use-health.ts';
 export function HealthBadge() {
   const report = useTopic('health.report', null);
   const snoozes = useSnoozes();
-  const findings = report ? wake(report, snoozes, report.at).awake.filter(({ severity }) => severity !== 'info') : [];
+  const findings = report
+    ? splitBySnooze(report, snoozes, report.at).active.filter(({ severity }) => severity !== 'info')
+    : [];
   const [worst] = findings;
   if (!worst) return null;
   const { icon, tone } = SEVERITIES[worst.severity];

@@ -10,7 +10,7 @@ import { ago, clock, lasting } from '#renderer/ui/times.ts';
 import { CheckList } from './CheckList.tsx';
 import { FindingGroupRow } from './FindingGroupRow.tsx';
 import { FindingRow } from './FindingRow.tsx';
-import { describeCount, groupByCheck, wake } from './health-view.ts';
+import { describeCount, groupByCheck, splitBySnooze } from './health-view.ts';
 import styles from './HealthTab.module.css';
 import { Signals } from './Signals.tsx';
 import { SnoozeList } from './SnoozeList.tsx';
@@ -63,8 +63,8 @@ function Report({ report }: { report: HealthReport }) {
   const target = useTopic('site.state', null);
   const snoozes = useSnoozes();
   const scope = useScopeText(report);
-  const { awake, asleep } = wake(report, snoozes, now);
-  const groups = groupByCheck(awake, report.checks);
+  const { active, snoozed } = splitBySnooze(report, snoozes, now);
+  const groups = groupByCheck(active, report.checks);
   const age = now - report.at;
   const known = report.checks.filter(({ result }) => result !== 'unknown').length;
   const isComplete = known === report.checks.length;
@@ -81,10 +81,10 @@ function Report({ report }: { report: HealthReport }) {
         <header className={styles.head}>
           {/* Use `aria-live` without a status role, so that this stays a heading. */}
           <h2 id="findings" aria-live="polite">
-            {awake.length === 0 && isComplete && !isOld && asleep.length === 0 && (
+            {active.length === 0 && isComplete && !isOld && snoozed.length === 0 && (
               <Icon name="check" className="text-ok" />
             )}
-            {awake.length > 0 ? describeCount(awake) : known === 0 ? 'Nothing was checked' : 'No findings'}
+            {active.length > 0 ? describeCount(active) : known === 0 ? 'Nothing was checked' : 'No findings'}
           </h2>
           <span className="text-3 fs-12">
             {scope}, {age < JUST_NOW_MS ? 'just now' : ago(report.at, now)}
@@ -109,7 +109,7 @@ function Report({ report }: { report: HealthReport }) {
           </ul>
         )}
       </section>
-      {asleep.length > 0 && <SnoozeList snoozes={asleep} />}
+      {snoozed.length > 0 && <SnoozeList snoozes={snoozed} />}
       <CheckList checks={report.checks} />
     </>
   );

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { HealthReport } from '#features/health/model/report.ts';
 import { sampleFinding } from '#features/health/model/testing/sample-finding.ts';
 import { nextMorning, formatUntil } from './format-snooze.ts';
-import { describeCount, findingsAbout, groupByCheck, splitCause, wake } from './health-view.ts';
+import { describeCount, findingsAbout, groupByCheck, splitCause, splitBySnooze } from './health-view.ts';
 
 const FULL = sampleFinding();
 const LATE = sampleFinding({ code: 'CONSUMER_008', severity: 'warning' });
@@ -50,9 +50,9 @@ test('finds the name of the thing in the sentence, but not a part of another nam
 test('a snoozed finding comes back when its time is over', () => {
   const snooze = { site: null, code: FULL.code, about: FULL.about, cause: FULL.cause, until: 100 };
 
-  expect(wake(report([FULL, LATE]), [snooze], 99)).toEqual({ awake: [LATE], asleep: [snooze] });
-  expect(wake(report([FULL, LATE]), [snooze], 100)).toEqual({ awake: [FULL, LATE], asleep: [] });
-  expect(wake(report([FULL]), [{ ...snooze, until: null }], 1e15).awake).toEqual([]);
+  expect(splitBySnooze(report([FULL, LATE]), [snooze], 99)).toEqual({ active: [LATE], snoozed: [snooze] });
+  expect(splitBySnooze(report([FULL, LATE]), [snooze], 100)).toEqual({ active: [FULL, LATE], snoozed: [] });
+  expect(splitBySnooze(report([FULL]), [{ ...snooze, until: null }], 1e15).active).toEqual([]);
 });
 
 test('tomorrow morning is at eight, also at the end of a month', () => {

@@ -14,14 +14,14 @@ export const SEVERITIES: Record<Severity, { tone: 'down' | 'late' | 'plain'; ico
 };
 
 /** Divides findings into those that the user wants to see and the snoozed ones. */
-export function wake(
+export function splitBySnooze(
   report: HealthReport,
   snoozes: readonly Snooze[],
   now: number,
-): { awake: HealthFinding[]; asleep: Snooze[] } {
+): { active: HealthFinding[]; snoozed: Snooze[] } {
   return {
-    awake: report.findings.filter((finding) => snoozeOf(finding, snoozes, now) === undefined),
-    asleep: snoozes.filter((snooze) => snooze.until === null || snooze.until > now),
+    active: report.findings.filter((finding) => snoozeOf(finding, snoozes, now) === undefined),
+    snoozed: snoozes.filter((snooze) => snooze.until === null || snooze.until > now),
   };
 }
 

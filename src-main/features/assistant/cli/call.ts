@@ -64,7 +64,7 @@ export class Call implements AsyncDisposable {
    */
   agree(request: Request): void {
     const { allowed } = this.session;
-    if (allowed.has(request.leave) || allowed.has(request.act)) return;
+    if (allowed.has(request.kind) || allowed.has(request.act)) return;
     if (consentTo(request, this.#server, this.#context) === 'always') allowed.add(request.act);
   }
 

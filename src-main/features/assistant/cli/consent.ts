@@ -9,11 +9,11 @@ import {
 } from '@modelcontextprotocol/server';
 import { commandError } from '#domain/command-errors.ts';
 import { visibleText } from '#domain/text/visible-text.ts';
-import type { Leave } from '../model/leave.ts';
+import type { ConsentKind } from '../model/consent-kind.ts';
 
 /** A request for the user's consent. */
 export interface Request {
-  leave: Leave;
+  kind: ConsentKind;
   /** The words after "The assistant wants to": "delete the stream ORDERS with 12 messages". */
   act: string;
   /** The consequences of the action, as sentences that are shown to the user with the question. */
@@ -60,6 +60,6 @@ export function consentTo(request: Request, server: McpServer, { mcpReq }: Serve
     throw new Question(request);
   throw commandError('not-allowed', {
     reason: `the user must agree before you ${request.act}, and this client cannot ask them`,
-    wayOut: `Nothing was changed. Tell the user: they can do it themselves, or add "--allow ${request.leave}" to the arguments of jetlab mcp.`,
+    wayOut: `Nothing was changed. Tell the user: they can do it themselves, or add "--allow ${request.kind}" to the arguments of jetlab mcp.`,
   });
 }

@@ -3,7 +3,7 @@ import { serveStdio } from '@modelcontextprotocol/server/stdio';
 import { InvalidArgumentError, Option, type Command } from 'commander';
 import { explainArguments } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
-import { Leave } from '../model/leave.ts';
+import { ConsentKind } from '../model/consent-kind.ts';
 import { makeServer } from './server.ts';
 import { Session } from './session.ts';
 
@@ -15,12 +15,12 @@ export function mcpCommand(command: Command, cli: () => Cli): void {
   explainArguments(command, 'where the assistant works (default: the present folder)')
     .option('--read-only', 'offer only the tools that change nothing')
     .addOption(
-      new Option('--allow <acts>', `do not ask before these, separated by commas: ${Leave.options.join(', ')}`)
-        .argParser(leaves)
+      new Option('--allow <acts>', `do not ask before these, separated by commas: ${ConsentKind.options.join(', ')}`)
+        .argParser(parseConsentKinds)
         .conflicts('readOnly'),
     )
     .addHelpText('after', HELP)
-    .action(async (folder: string | undefined, options: { readOnly?: boolean; allow?: Leave[] }) => {
+    .action(async (folder: string | undefined, options: { readOnly?: boolean; allow?: ConsentKind[] }) => {
       try {
         // Change the working directory first, because `cli()` looks for the project in it.
         if (folder !== undefined) process.chdir(folder);
@@ -36,8 +36,8 @@ export function mcpCommand(command: Command, cli: () => Cli): void {
     });
 }
 
-function leaves(text: string, before: Leave[] = []): Leave[] {
-  const read = Leave.array().safeParse(text.split(',').map((word) => word.trim().toLowerCase()));
-  if (!read.success) throw new InvalidArgumentError(`Write some of: ${Leave.options.join(', ')}.`);
+function parseConsentKinds(text: string, before: ConsentKind[] = []): ConsentKind[] {
+  const read = ConsentKind.array().safeParse(text.split(',').map((word) => word.trim().toLowerCase()));
+  if (!read.success) throw new InvalidArgumentError(`Write some of: ${ConsentKind.options.join(', ')}.`);
   return [...before, ...read.data];
 }

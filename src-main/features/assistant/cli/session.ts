@@ -3,7 +3,7 @@ import { withLab, withOwnedWork, type Lab } from '#cli/lab.ts';
 import { isJetlabError, type ErrorData } from '#domain/errors.ts';
 import type { Injection } from '#domain/lab/fault.ts';
 import type { InputOf } from '#features/contracts.ts';
-import type { Leave } from '../model/leave.ts';
+import type { ConsentKind } from '../model/consent-kind.ts';
 import { clearOwn } from './clear-fault.ts';
 import { runJetlab } from './run-jetlab.ts';
 import { unless } from './unless.ts';
@@ -15,7 +15,7 @@ export class Session implements AsyncDisposable {
   readonly cli: Cli;
   readonly isReadOnly: boolean;
   /**
-   * What the user has already allowed, so that no consent is needed: whole kinds of actions (`Leave`), and single
+   * What the user has already allowed, so that no consent is needed: whole kinds of actions (`ConsentKind`), and single
    * actions by their description.
    */
   readonly allowed: Set<string>;
@@ -43,7 +43,7 @@ export class Session implements AsyncDisposable {
   readonly #ended = Promise.withResolvers<void>();
   #starting: Promise<string[]> | null = null;
 
-  constructor(cli: Cli, options: { isReadOnly: boolean; allowed: readonly Leave[] }) {
+  constructor(cli: Cli, options: { isReadOnly: boolean; allowed: readonly ConsentKind[] }) {
     this.cli = { ...cli, actor: 'assistant' };
     this.isReadOnly = options.isReadOnly || cli.context !== null;
     this.allowed = new Set(options.allowed);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { streamFields } from '#features/stream/model/config/fields/all.ts';
 import { ANSWER_CHARS, fitted, pageOf } from './answer.ts';
-import { harmOfHeaders, refuseReserved } from './leave.ts';
+import { harmOfHeaders, refuseReserved } from './consent-kind.ts';
 import { plainValues, wireValues } from './plain-config.ts';
 import { mcpArguments, SET_UPS } from './set-up.ts';
 

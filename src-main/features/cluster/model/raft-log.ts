@@ -1,6 +1,6 @@
 import { isNodeName } from '#domain/lab/node-name.ts';
 import type { NodeName } from '#domain/lab/node.ts';
-import { opinionsOf, type NodeView, type RaftStateView } from '#domain/lab/raft-view.ts';
+import { groupReportsOf, type NodeView, type RaftStateView } from '#domain/lab/raft-view.ts';
 import type { RaftGroup, RaftLog, RaftPeer, RaftPeerLog } from '#domain/lab/raft.ts';
 import { goDurationMs } from '#domain/text/go-duration.ts';
 
@@ -51,7 +51,7 @@ function whyNothing(view: NodeView | undefined): 'down' | 'silent' | 'absent' {
 }
 
 function stateOf(view: NodeView, group: string): RaftStateView | null {
-  return opinionsOf(view).find((opinion) => opinion.group.id === group)?.raft ?? null;
+  return groupReportsOf(view).find((report) => report.group.id === group)?.raft ?? null;
 }
 
 function logOf(state: RaftStateView, at: number | null, nameOf: (id: string) => NodeName | null): RaftPeerLog {

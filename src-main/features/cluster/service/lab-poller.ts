@@ -10,7 +10,7 @@ import { setTimeoutInTurn, type TurnTimer } from '#platform/rpc/turns.ts';
 import type { LabListener } from './lab-listener.ts';
 import type { LabRun } from './lab-run.ts';
 import type { LabStatus } from './lab-status.ts';
-import type { RouteWord } from './link-snapshots.ts';
+import type { RouteReport } from './link-snapshots.ts';
 import type { NodeAssets } from './node-poller.ts';
 import { RaftTracker } from './raft-tracker.ts';
 import { messageCountOf, vitalsOf, type MessageCount } from './vitals.ts';
@@ -327,7 +327,7 @@ function isGone(state: NodeState): boolean {
   return state.at === 'stopped' || state.at === 'crashed';
 }
 
-function describeRoute(routez: Routez): RouteWord {
+function describeRoute(routez: Routez): RouteReport {
   const word = new Map<NodeName, number | null>();
   for (const { remote_name, rtt } of routez.routes) {
     if (remote_name === null) continue;

@@ -8,7 +8,7 @@ import type { NodeState } from '#domain/lab/node.ts';
 import { portBlock } from '#domain/lab/port-block.ts';
 import { Varz } from '#domain/monitor/varz.ts';
 import { freshSteps, withFailure, withStep } from './boot-steps.ts';
-import { describeLinks, type RouteWord } from './link-snapshots.ts';
+import { describeLinks, type RouteReport } from './link-snapshots.ts';
 import { emptyHistory, HISTORY_LENGTH, withSample } from './node-history.ts';
 import { phaseOf } from './phase.ts';
 import { measureFolder } from './storage.ts';
@@ -52,7 +52,7 @@ describe('links', () => {
     bytesDown: down,
     refused: 0,
   });
-  const look = (words: Record<string, RouteWord>, more: Partial<Parameters<typeof describeLinks>[0]> = {}) =>
+  const look = (words: Record<string, RouteReport>, more: Partial<Parameters<typeof describeLinks>[0]> = {}) =>
     describeLinks({
       sites: onlySite(nodes),
       block,
@@ -65,11 +65,11 @@ describe('links', () => {
     });
 
   test('shows a route as connected only if both servers report it', () => {
-    const n1: RouteWord = new Map([
+    const n1: RouteReport = new Map([
       ['n2', 0.25],
       ['n3', 1.5],
     ]);
-    const n2: RouteWord = new Map([['n1', 0.3]]);
+    const n2: RouteReport = new Map([['n1', 0.3]]);
 
     const links = look({ n1, n2, n3: null });
 

@@ -10,7 +10,7 @@ import type { ServerVersion } from '#domain/lab/server-version.ts';
 import { Cell, type Urgency } from '#platform/rpc/cell.ts';
 import { Notices } from '#platform/workspace/notices.ts';
 import { freshSteps } from './boot-steps.ts';
-import { describeJoins, describeLinks, type ReachedWord, type RouteWord } from './link-snapshots.ts';
+import { describeJoins, describeLinks, type SiteConnectionReport, type RouteReport } from './link-snapshots.ts';
 import { emptyHistory, withSample } from './node-history.ts';
 import { phaseOf, type Intent } from './phase.ts';
 import type { Vitals } from './vitals.ts';
@@ -42,9 +42,9 @@ export class LabStatus {
   meta: LabSnapshot['meta'] = { leader: null, term: null, since: null };
   readonly states = new Map<NodeName, NodeState>();
   readonly vitals = new Map<NodeName, Vitals | null>();
-  readonly routes = new Map<NodeName, RouteWord>();
+  readonly routes = new Map<NodeName, RouteReport>();
   /** For each node, the other sites that it reports a connection to. */
-  readonly reached = new Map<NodeName, ReachedWord>();
+  readonly reached = new Map<NodeName, SiteConnectionReport>();
 
   readonly #storeDir: (node: NodeName) => string;
   readonly #versionOf: (node: NodeName) => ServerVersion;

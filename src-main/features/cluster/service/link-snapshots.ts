@@ -8,7 +8,7 @@ import { linkId, routeLinksOf, siteLinksBetween, type PortBlock } from '#domain/
  * The routes that one node reports: maps each peer to the round-trip time in milliseconds. `null` while the node does
  * not respond.
  */
-export type RouteWord = ReadonlyMap<NodeName, number | null> | null;
+export type RouteReport = ReadonlyMap<NodeName, number | null> | null;
 
 /**
  * Describes the current links. Mode and bytes come from the proxy. Whether a route exists comes from the two servers,
@@ -17,7 +17,7 @@ export type RouteWord = ReadonlyMap<NodeName, number | null> | null;
 export function describeLinks(options: {
   sites: readonly LabSite[];
   block: PortBlock;
-  words: Readonly<Record<NodeName, RouteWord>>;
+  words: Readonly<Record<NodeName, RouteReport>>;
   stats: readonly LinkStats[];
   /** The link statistics of the previous poll and their age, to compute rates. */
   statsBefore: { stats: readonly LinkStats[]; secondsAgo: number } | null;
@@ -49,7 +49,7 @@ export function describeLinks(options: {
 }
 
 /** The connections to other sites that a node reports; `null` while it does not answer. `port` is that of the proxy. */
-export type ReachedWord = ReadonlyMap<string, { rttMs: number | null; port: number }> | null;
+export type SiteConnectionReport = ReadonlyMap<string, { rttMs: number | null; port: number }> | null;
 
 /**
  * The current connections between sites: one entry for each site except the first region. An entry is `connected` when
@@ -58,7 +58,7 @@ export type ReachedWord = ReadonlyMap<string, { rttMs: number | null; port: numb
 export function describeJoins(options: {
   sites: readonly LabSite[];
   block: PortBlock;
-  reached: ReadonlyMap<NodeName, ReachedWord>;
+  reached: ReadonlyMap<NodeName, SiteConnectionReport>;
   stats: readonly LinkStats[];
   statsBefore: { stats: readonly LinkStats[]; secondsAgo: number } | null;
   before: readonly JoinSnapshot[];
@@ -119,7 +119,7 @@ function formatMode(mode: LinkStats['mode']): LinkSnapshot['mode'] {
   return mode.at === 'shape' && (mode.up.held || mode.down.held) ? 'hold' : mode.at;
 }
 
-function routeBetween(a: RouteWord, toB: NodeName, b: RouteWord, toA: NodeName): LinkSnapshot['route'] {
+function routeBetween(a: RouteReport, toB: NodeName, b: RouteReport, toA: NodeName): LinkSnapshot['route'] {
   if (a === null && b === null) return 'unknown';
   const yes = (a?.has(toB) === true ? 1 : 0) + (b?.has(toA) === true ? 1 : 0);
   if (yes === 2) return 'connected';

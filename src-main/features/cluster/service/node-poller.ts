@@ -8,7 +8,7 @@ import {
   type Varz,
 } from '#broker/monitor/index.ts';
 import type { NodeName } from '#domain/lab/node.ts';
-import type { ReachedWord } from './link-snapshots.ts';
+import type { SiteConnectionReport } from './link-snapshots.ts';
 
 /**
  * The responses of one node's monitor port about its routes, its assets (streams and consumers) and its Raft groups,
@@ -20,7 +20,7 @@ export interface NodeAssets {
   /** Raft groups of the system account and the lab's account, in one object. */
   raftz: Raftz;
   /** The node's connections to other sites, by the name of the site or server; empty in a lab of one cluster. */
-  neighbours: NonNullable<ReachedWord>;
+  neighbours: NonNullable<SiteConnectionReport>;
   /** Time of the request, in milliseconds since the epoch. The answer does not include later events. */
   askedAt: number;
 }

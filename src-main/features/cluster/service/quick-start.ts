@@ -47,7 +47,7 @@ interface QuickStart {
 function quickStart(run: LabRun, areElectionsKept: () => boolean): QuickStart {
   const elections = run.cluster.quickElections(() => !areElectionsKept());
   let isReady = false;
-  const stop = run.cluster.onState(() => void (isReady ? elections.close() : elections.stir()));
+  const stop = run.cluster.onState(() => void (isReady ? elections.close() : elections.watchForLeaderless()));
   const end = (): void => {
     stop();
     void elections.close();
@@ -59,7 +59,7 @@ function quickStart(run: LabRun, areElectionsKept: () => boolean): QuickStart {
     },
     ready() {
       isReady = true;
-      void elections.stir().then(end);
+      void elections.watchForLeaderless().then(end);
     },
   };
 }
@@ -67,7 +67,7 @@ function quickStart(run: LabRun, areElectionsKept: () => boolean): QuickStart {
 /** Like `quickStart`, but keeps triggering early elections until the lab stops. */
 export function keepElectionsQuick(run: LabRun): void {
   const elections = run.cluster.quickElections();
-  run.cluster.onState(() => void elections.stir());
+  run.cluster.onState(() => void elections.watchForLeaderless());
   run.over.signal.addEventListener('abort', () => void elections.close());
 }
 

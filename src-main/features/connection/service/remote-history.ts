@@ -35,7 +35,7 @@ export class RemoteHistory implements Disposable {
     const { target } = options;
     this.#options = options;
     if (keeps) {
-      target.watch.calmlyWatchedBy(() => target.isHeld);
+      target.watch.pollSlowlyWhile(() => target.isHeld);
       target.watch.onAssets(() => target.watch.completeAt !== null && void this.#service);
     }
     this.served = serve(historyPart, {

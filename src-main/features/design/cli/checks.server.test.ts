@@ -68,8 +68,8 @@ test('checks designs against the rules of a team, reports them for services, and
     expect(physicalLocation.region.startColumn).toBeGreaterThan(0);
   }
 
-  const mended = await lab.run('design', 'lint', file, '--fix');
-  expect(mended.out).not.toContain('house-');
+  const corrected = await lab.run('design', 'lint', file, '--fix');
+  expect(corrected.out).not.toContain('house-');
   expect(readFileSync(file, 'utf8')).toContain(
     '# The shop\nversion: 1\nname: shop\nsubjects:\n  - { subject: orders.v1.customer.made, durability: loss-critical } # from the till\n',
   );

@@ -68,9 +68,9 @@ function lintFile(cli: Cli, file: string, { rules: given, limits, fix }: LintOpt
   const isRefused = path !== null && cli.actor === 'assistant' && !assistantGuard(cli).allows(path);
   const rules = path === null || isRefused ? null : readRulesFile(path);
   if (fix === true) {
-    const mended = mend(parsed.design, rules);
-    if (mended !== parsed.design) {
-      writeDesignFile(file, parsed, mended);
+    const corrected = applyFixes(parsed.design, rules);
+    if (corrected !== parsed.design) {
+      writeDesignFile(file, parsed, corrected);
       return lintFile(cli, file, given === undefined ? { limits } : { limits, rules: given });
     }
   }
@@ -83,7 +83,7 @@ function lintFile(cli: Cli, file: string, { rules: given, limits, fix }: LintOpt
   };
 }
 
-function mend(design: Design, rules: HouseRules | null): Design {
+function applyFixes(design: Design, rules: HouseRules | null): Design {
   const named = rules === null ? design : changed(design, applyHouseRules(design, rules));
   return changed(named, safeFixes(named, lintDesign(named, rules)));
 }

@@ -17,14 +17,14 @@ import {
   trialOf,
   USUAL_WORK_MS,
   USUAL_WORKERS,
-  type PartitionWish,
+  type PartitionChoices,
 } from '../model/partition/propose.ts';
 import { TRIAL_LIMITS, type PartitionTrial, type TrialInput } from '../model/partition/trial.ts';
 import { readDesignFile, writeDesignFile } from './design-file.ts';
 import { holderLines, planLines, trialLines } from './format.ts';
 import { putText } from './put-text.ts';
 
-interface PartitionOptions extends PartitionWish {
+interface PartitionOptions extends PartitionChoices {
   write?: boolean;
   code?: WorkerLanguage;
   out?: string;

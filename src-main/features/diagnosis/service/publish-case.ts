@@ -50,7 +50,9 @@ export async function publishCase(options: Sources, { subject, size, headers }: 
     account.messageLimit(account.pick('the limits of a server'), size ?? 0),
   ]);
   const name =
-    mapped === null ? await takerOf(here, subject) : (mapped.find(({ stream }) => stream !== null)?.stream ?? null);
+    mapped === null
+      ? await capturingStream(here, subject)
+      : (mapped.find(({ stream }) => stream !== null)?.stream ?? null);
   const to = mapped?.find(({ stream }) => stream !== null)?.subject ?? subject;
   const others = name === null ? await allStreams(options) : [];
   const now = Date.now();
@@ -122,7 +124,7 @@ async function atEdge(
   { subject, until, headers }: { subject: string; until: number; headers: Record<string, string> },
 ): Promise<PublishCase['edges']> {
   const there = { target: options.target, streams: () => [], account };
-  const name = await optional(takerOf(there, subject), null);
+  const name = await optional(capturingStream(there, subject), null);
   return name === null ? [] : [{ edge, stream: await takenBy(there, { name, subject, until }, headers) }];
 }
 
@@ -130,7 +132,7 @@ async function atEdge(
  * Returns the name of the stream that captures the subject. Without a meta leader, it is looked up in the last known
  * list of streams.
  */
-async function takerOf({ account, streams }: StreamSources, subject: string): Promise<string | null> {
+async function capturingStream({ account, streams }: StreamSources, subject: string): Promise<string | null> {
   const context = { request: 'the names of streams', timeoutMs: ANSWER_MS };
   const ask = async (): Promise<string | null> => {
     const answer = await account.api.streamNames(context, { subject });
@@ -152,7 +154,7 @@ async function targetsOf(options: StreamSources, subject: string, mappings: Para
     mapSubject(mappings, subject).map(async ({ subject: to, share }) => ({
       subject: to,
       share,
-      stream: to === null ? null : await takerOf(options, to),
+      stream: to === null ? null : await capturingStream(options, to),
     })),
   );
 }

@@ -13,7 +13,7 @@ import {
 } from '#domain/experiment/experiment.ts';
 import { NAMED_SHAPES, sitesOf } from '#domain/lab/lab-shape.ts';
 import type { Actor, NodeName } from '#domain/lab/node.ts';
-import { withStandIns } from '#domain/member/stand-ins.ts';
+import { mapNodeNames } from '#domain/member/map-node-names.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
 import type { ServerVersions } from '#features/cluster/service/server-versions.ts';
 import type { InputOf } from '#features/contracts.ts';
@@ -119,7 +119,7 @@ export class ExperimentService {
     if (isDestructive(file)) requireConfirmed(confirm, file.name);
     return this.#launch(
       text,
-      withStandIns(file, this.#options.lab.status.snapshot.value),
+      mapNodeNames(file, this.#options.lab.status.snapshot.value),
       seed ?? file.seed,
       by,
       leader,

@@ -1,7 +1,7 @@
 import { toFigures, type Figure } from '#domain/check-result.ts';
 import { formatCount, formatCountOf, formatFew } from '#domain/text/count.ts';
 import { describeGivenUp, givenUp } from '#features/consumer/model/given-up.ts';
-import { severityOfRepeats, severityOfUnread } from '#features/diagnosis/model/consumer/remainders.ts';
+import { severityOfRepeats, severityOfUnread } from '#features/diagnosis/model/consumer/repeats-and-losses.ts';
 import type { Finding } from '#features/diagnosis/model/finding.ts';
 import { advice, command, timeOf } from '#features/diagnosis/model/format.ts';
 import { keptWithoutAck } from '#features/diagnosis/model/retention/explain-retention.ts';

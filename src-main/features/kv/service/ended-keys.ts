@@ -17,7 +17,7 @@ export class EndedKeys {
   readonly #bucketInfo: BucketInfo;
   readonly #notify: { before(revision: number): void; ended(message: ReadMessage): void };
   /** Values with their own TTL, by subject. */
-  readonly #mortal = new Map<string, { message: ReadMessage; endsAt: number }>();
+  readonly #expiring = new Map<string, { message: ReadMessage; endsAt: number }>();
   readonly #timer: NodeJS.Timeout;
   #first = 0;
   #isLooking = false;
@@ -40,8 +40,8 @@ export class EndedKeys {
   saw(message: ReadMessage): void {
     const isPut = operationOf(message.headers) === 'put';
     const ttl = isPut ? ttlMillis(message.headers?.get('Nats-TTL') ?? '') : null;
-    if (ttl === null) this.#mortal.delete(message.subject);
-    else this.#mortal.set(message.subject, { message, endsAt: message.time + ttl });
+    if (ttl === null) this.#expiring.delete(message.subject);
+    else this.#expiring.set(message.subject, { message, endsAt: message.time + ttl });
   }
 
   close(): void {
@@ -55,11 +55,11 @@ export class EndedKeys {
       const { state } = await readStream(this.#account(), this.#bucketInfo.stream);
       if (state.first_seq > this.#first) this.#notify.before(state.first_seq);
       this.#first = state.first_seq;
-      const due = [...this.#mortal].filter(([, { endsAt }]) => endsAt < Date.now());
+      const due = [...this.#expiring].filter(([, { endsAt }]) => endsAt < Date.now());
       for (const [subject, { message }] of due) {
         const last = await readFromLeader(this.#account(), this.#bucketInfo.stream, { last_by_subj: subject });
         if (last?.seq === message.seq) continue;
-        this.#mortal.delete(subject);
+        this.#expiring.delete(subject);
         if (last === null) this.#notify.ended(message);
       }
     } catch {

@@ -11,7 +11,7 @@ import { findMeta, getObject, resolveObject } from './find-object.ts';
 import { findOrphans } from './leftovers.ts';
 import { chunkSubject, metaSubject } from './names.ts';
 import { countChunks, readVerified } from './read-chunks.ts';
-import { removeForsaken } from './remove-chunks.ts';
+import { removeOrphaned } from './remove-chunks.ts';
 import { ObjectUpload, type UploadFigures, type UploadPlan } from './upload.ts';
 
 const lab = forAllTests(() => startTestCluster({ elections: 'quick' }));
@@ -104,7 +104,7 @@ test('deletes the chunks of an unfinished upload, but never those of a complete 
   await until('its chunks are stored', async () => (await countChunks(account, 'left', half.nuid)) === 2);
 
   for (const { nuid, subject } of [whole, half.storedChunks])
-    await removeForsaken(account, { bucket: 'left', nuid, subject });
+    await removeOrphaned(account, { bucket: 'left', nuid, subject });
 
   expect(await read('left', 'whole')).toEqual(bytes);
   expect(await countChunks(account, 'left', half.nuid)).toBe(0);

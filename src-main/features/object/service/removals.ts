@@ -4,7 +4,7 @@ import { Cell } from '#platform/rpc/cell.ts';
 import type { TargetStore } from '#platform/workspace/lab-store.ts';
 import { objectError } from '../model/errors.ts';
 import type { ObjectEntry, RemovedObject } from '../model/object.ts';
-import { removeForsaken } from './remove-chunks.ts';
+import { removeOrphaned } from './remove-chunks.ts';
 import { writeDeleted, writeEntry } from './write-name.ts';
 
 /** How long you can undo a deletion. After this time Jetlab deletes the bytes. */
@@ -57,7 +57,7 @@ export class Removals {
   /** Deletes the chunks now. */
   purge(id: string): Promise<void> {
     return this.#settle(id, async ({ bucket, entry: { nuid, chunks, subject } }) => {
-      if (chunks > 0) await removeForsaken(this.#account(), { bucket, nuid, subject });
+      if (chunks > 0) await removeOrphaned(this.#account(), { bucket, nuid, subject });
     });
   }
 
@@ -65,7 +65,7 @@ export class Removals {
   async sweep(): Promise<void> {
     const kept = new Set([...this.#entries.values()].map((entry) => entry.entry.nuid));
     for (const chunks of this.#store.read('object-removals') ?? [])
-      if (!kept.has(chunks.nuid)) await removeForsaken(this.#account(), chunks);
+      if (!kept.has(chunks.nuid)) await removeOrphaned(this.#account(), chunks);
     this.#remember();
   }
 

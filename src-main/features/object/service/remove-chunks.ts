@@ -21,7 +21,7 @@ export async function purgeChunks(
 }
 
 /** Identifies chunks that may no longer belong to an object, with the meta subject at which that can be checked. */
-export interface ForsakenChunks {
+export interface OrphanedChunks {
   bucket: string;
   nuid: string;
   /** The meta subject of the object. Missing in records of older Jetlab versions. */
@@ -35,9 +35,9 @@ export interface ForsakenChunks {
  *
  * @throws any other error; the caller must then keep its record of the chunks
  */
-export async function removeForsaken(
+export async function removeOrphaned(
   account: AccountSession,
-  { bucket, nuid, subject }: ForsakenChunks,
+  { bucket, nuid, subject }: OrphanedChunks,
   signal: AbortSignal | null = null,
 ): Promise<void> {
   // Without the meta subject, it cannot be checked whether an object uses the chunks. Leave them to the search for

@@ -1,6 +1,6 @@
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import type { TargetStore } from '#platform/workspace/lab-store.ts';
-import { removeForsaken, type ForsakenChunks } from './remove-chunks.ts';
+import { removeOrphaned, type OrphanedChunks } from './remove-chunks.ts';
 import type { ObjectUpload } from './upload.ts';
 
 const AGAIN_MS = 15_000;
@@ -14,7 +14,7 @@ const AGAIN_MS = 15_000;
 export class UnnamedChunks {
   readonly #account: () => AccountSession;
   readonly #store: TargetStore;
-  readonly #all = new Map<string, { chunks: ForsakenChunks; isLeft: boolean }>();
+  readonly #all = new Map<string, { chunks: OrphanedChunks; isLeft: boolean }>();
   #timer: NodeJS.Timeout | null = null;
 
   constructor(options: { account: () => AccountSession; store: TargetStore }) {
@@ -61,7 +61,7 @@ export class UnnamedChunks {
       if (!this.#all.has(chunks.nuid)) this.#all.set(chunks.nuid, { chunks, isLeft: true });
     for (const [nuid, { chunks, isLeft }] of this.#all) {
       if (!isLeft) continue;
-      await removeForsaken(this.#account(), chunks);
+      await removeOrphaned(this.#account(), chunks);
       this.end(nuid);
     }
   }

@@ -10,7 +10,7 @@ import type { ObjectEntry } from '../model/object.ts';
 import { findMeta } from './find-object.ts';
 import { chunkSubject, digestText, streamOf } from './names.ts';
 import { countChunks } from './read-chunks.ts';
-import { purgeChunks, removeForsaken, type ForsakenChunks } from './remove-chunks.ts';
+import { purgeChunks, removeOrphaned, type OrphanedChunks } from './remove-chunks.ts';
 import { ACK_MS, translateWrite } from './write-errors.ts';
 import { writeEntry } from './write-name.ts';
 
@@ -90,7 +90,7 @@ export class ObjectUpload {
   }
 
   /** The bucket and nuid of the upload's chunks, and the meta subject of its object. */
-  get storedChunks(): Required<ForsakenChunks> {
+  get storedChunks(): Required<OrphanedChunks> {
     const { bucket, subject } = this.#plan;
     return { bucket, nuid: this.nuid, subject };
   }
@@ -131,7 +131,7 @@ export class ObjectUpload {
     const cut = this.#cut;
     this.#window = [];
     if (cut === 0) return { left: 0 };
-    return removeForsaken(this.#account, this.storedChunks, AbortSignal.timeout(ABORT_TIMEOUT_MS)).then(
+    return removeOrphaned(this.#account, this.storedChunks, AbortSignal.timeout(ABORT_TIMEOUT_MS)).then(
       () => ({ left: 0 }),
       () => ({ left: cut }),
     );

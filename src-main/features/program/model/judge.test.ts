@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { Evidence, StoredEntry } from '#domain/program/evidence.ts';
 import { judge } from '#domain/program/judge.ts';
-import type { Sent, Taken } from '#domain/program/ledger.ts';
+import type { Sent, Delivery } from '#domain/program/ledger.ts';
 import { describeGap } from './format-gap.ts';
 
 /*
@@ -38,7 +38,7 @@ function entry(sequence: number, print: number, more: Partial<StoredEntry> = {})
 function evidence(
   publishes: Sent[],
   entries: StoredEntry[],
-  more: Partial<Evidence> & { taken?: Taken[]; last?: number } = {},
+  more: Partial<Evidence> & { taken?: Delivery[]; last?: number } = {},
 ): Evidence {
   const lastSequence = more.last ?? entries.length;
   return {
@@ -150,7 +150,7 @@ test('does not call a message lost whose order id comes again after the crash, i
 });
 
 test('does not call a result lost that had a used id, and was stored when its input came again', () => {
-  const input = (at: number, sequence: number, attempt: number): Taken => ({
+  const input = (at: number, sequence: number, attempt: number): Delivery => ({
     ...heard,
     at,
     subject: 'carts.new',

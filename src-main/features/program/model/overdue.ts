@@ -1,5 +1,5 @@
 import type { Question } from '#domain/program/evidence.ts';
-import type { Ledger, Taken } from '#domain/program/ledger.ts';
+import type { Ledger, Delivery } from '#domain/program/ledger.ts';
 
 /**
  * How long a sent ack may take to reach the server. After that Jetlab considers it lost, and may nak the message. If
@@ -15,7 +15,7 @@ export function overdue(
   { taken, open }: Ledger,
   { programs, killedAt }: Pick<Question, 'programs' | 'killedAt'>,
   now: number,
-): Taken[] {
+): Delivery[] {
   const latest = new Map(taken.map((taken) => [`${taken.stream} ${taken.consumer} ${taken.sequence}`, taken]));
   return [...latest.values()].filter(({ program, at, connection, trip, reply, repliedAt }) => {
     if (!programs.includes(program)) return false;

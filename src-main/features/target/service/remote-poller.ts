@@ -133,7 +133,7 @@ export class RemotePoller implements TargetPoller {
   }
 
   /** Polls at the slow interval while `isWanted` returns true. */
-  calmlyWatchedBy(isWanted: () => boolean): void {
+  pollSlowlyWhile(isWanted: () => boolean): void {
     this.#isWantedCalmly = isWanted;
   }
 

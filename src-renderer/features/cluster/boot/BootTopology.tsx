@@ -29,13 +29,13 @@ export function BootTopology({ lab, now }: { lab: LabSnapshot; now: number }) {
       <ul aria-label="Nodes and links">
         {cards.map((box) => {
           const node = lab.nodes.find((n) => n.name === box.node);
-          const view = node && unlit(viewNode(node.state, null, now));
+          const view = node && viewDuringBoot(viewNode(node.state, null, now));
           return (
             node &&
             view && (
               <li
                 key={node.name}
-                className={cx(styles.card, view.presence === 'gone' && styles.unlit)}
+                className={cx(styles.card, view.presence === 'gone' && styles.notStarted)}
                 style={{ left: box.x, top: box.y, ...card }}
               >
                 <div className={styles.head}>
@@ -86,7 +86,7 @@ export function BootTopology({ lab, now }: { lab: LabSnapshot; now: number }) {
  * Returns the view of a node while the lab starts: a node without a process is then shown as "Not started" instead of
  * down.
  */
-function unlit(view: NodeView): NodeView {
+function viewDuringBoot(view: NodeView): NodeView {
   return view.presence === 'gone' && view.word !== 'Crashed'
     ? { ...view, word: 'Not started', icon: 'pending', tone: 'plain' }
     : view;

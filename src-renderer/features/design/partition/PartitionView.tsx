@@ -3,15 +3,19 @@ import type { ErrorData } from '#domain/errors.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
 import type { Design } from '#features/design/model/document.ts';
 import { keysOf } from '#features/design/model/partition/keyed-subjects.ts';
-import { proposePartitions, type PartitionPlan, type PartitionWish } from '#features/design/model/partition/propose.ts';
+import {
+  proposePartitions,
+  type PartitionPlan,
+  type PartitionChoices,
+} from '#features/design/model/partition/propose.ts';
 import { EmptyState } from '#renderer/ui/EmptyState.tsx';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
 import { useFocusStays } from '#renderer/ui/use-focus-stays.ts';
 import view from '../view/view.module.css';
+import { ChoicesForm } from './ChoicesForm.tsx';
 import styles from './Partition.module.css';
 import { PlanPanel } from './PlanPanel.tsx';
 import { TrialPanel } from './TrialPanel.tsx';
-import { WishForm } from './WishForm.tsx';
 import { WorkerPanel } from './WorkerPanel.tsx';
 
 /**
@@ -22,8 +26,8 @@ export function PartitionView({ design }: { design: Design }) {
   const form = useRef<HTMLDivElement>(null);
   useFocusStays(form);
   const keys = useMemo(() => keysOf(design), [design]);
-  const [wish, setWish] = useState<PartitionWish>({});
-  const { plan, error } = useMemo(() => propose(design, wish), [design, wish]);
+  const [choices, setChoices] = useState<PartitionChoices>({});
+  const { plan, error } = useMemo(() => propose(design, choices), [design, choices]);
   return (
     <div ref={form} className={view.area} role="region" aria-label="Order with many workers">
       <header className={view.head}>
@@ -41,7 +45,7 @@ export function PartitionView({ design }: { design: Design }) {
         </EmptyState>
       ) : (
         <div className={styles.parts}>
-          <WishForm keys={keys} wish={wish} plan={plan} onChange={setWish} />
+          <ChoicesForm keys={keys} choices={choices} plan={plan} onChange={setChoices} />
           {error && <ErrorNote error={error} />}
           {plan && <PlanPanel design={design} plan={plan} />}
           <TrialPanel design={design} plan={plan} />
@@ -52,9 +56,9 @@ export function PartitionView({ design }: { design: Design }) {
   );
 }
 
-function propose(design: Design, wish: PartitionWish): { plan: PartitionPlan | null; error: ErrorData | null } {
+function propose(design: Design, choices: PartitionChoices): { plan: PartitionPlan | null; error: ErrorData | null } {
   try {
-    return { plan: proposePartitions(design, wish), error: null };
+    return { plan: proposePartitions(design, choices), error: null };
   } catch (error) {
     return { plan: null, error: toErrorData(error, 'partitions') };
   }

@@ -9,7 +9,7 @@ import {
   type ConsumerConfig,
 } from '#features/consumer/model/config/index.ts';
 import { describeLosses, reasonOfLoss } from '#features/consumer/model/retained.ts';
-import { refuseReserved } from '../../model/leave.ts';
+import { refuseReserved } from '../../model/consent-kind.ts';
 import { wireValues } from '../../model/plain-config.ts';
 import type { Call } from '../call.ts';
 import { lossesByLimits, UNLIMITED } from '../losses.ts';

@@ -16,7 +16,7 @@ import {
   type Traffic,
 } from '#features/stream/model/config/index.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
-import { refuseReserved } from '../../model/leave.ts';
+import { refuseReserved } from '../../model/consent-kind.ts';
 import { wireValues } from '../../model/plain-config.ts';
 import type { Call } from '../call.ts';
 import { lossesByLimits, UNLIMITED } from '../losses.ts';

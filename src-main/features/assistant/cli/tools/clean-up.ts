@@ -25,7 +25,7 @@ export const cleanUp = tool({
     const { session } = call;
     const isStopped = stopsLab && session.hasStartedLab;
     const effect = isStopped && (await session.isLabRunning()) ? await lossOfMemory(call, 'all') : null;
-    if (effect !== null) call.agree({ leave: 'delete', act: 'stop the lab', effect });
+    if (effect !== null) call.agree({ kind: 'delete', act: 'stop the lab', effect });
     const cleared = await session.clearFaults();
     const kept = keep.map((name) => name.replace(/^kv\//, 'KV_'));
     // Refuse the call if a name in the list of assets to keep matches nothing. Otherwise a misspelt name would delete

@@ -83,7 +83,7 @@ export const configure = tool({
   async run(wanted, call) {
     const { name, isNew, isOwn, harm, review, apply } = await planOf('configure', wanted, call);
     if (harm.length > 0 && (!isOwn || (await addedByOthers(call, name.split('/')[0] ?? name))))
-      call.agree({ leave: 'delete', act: `${isNew ? 'create' : 'change'} ${name}`, effect: harm.join(' ') });
+      call.agree({ kind: 'delete', act: `${isNew ? 'create' : 'change'} ${name}`, effect: harm.join(' ') });
     const created = await apply();
     if (isNew) call.session.made.set(name, created);
     return { [isNew ? 'created' : 'changed']: shownName(name), ...review('applied') };

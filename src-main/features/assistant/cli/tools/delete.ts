@@ -39,7 +39,7 @@ export const remove = tool({
     const isOwn = isMade && added === null;
     if (key !== undefined) {
       const what = store === 'kv' ? 'key' : 'object';
-      if (!isOwn) call.agree({ leave: 'delete', act: `delete the ${what} ${key} of the bucket ${bucket}` });
+      if (!isOwn) call.agree({ kind: 'delete', act: `delete the ${what} ${key} of the bucket ${bucket}` });
       await using _ = await trackWrites(call, 1);
       const id = await (what === 'key' ? removeKey : removeObject)(lab, bucket, key);
       await call.note(what, `${key} deleted`, `The ${what} ${key} of ${bucket} was deleted by the assistant.`);
@@ -56,7 +56,7 @@ export const remove = tool({
           ? `You can undo it for ${formatCountOf(back.days, 'day')}.`
           : `You cannot undo it. ${back.reason}`;
       const effect = added === null ? undoing : `Others have added ${added}. ${undoing}`;
-      call.agree({ leave: 'delete', act: purge ? `delete ${held} of ${name}` : `delete ${name} with ${held}`, effect });
+      call.agree({ kind: 'delete', act: purge ? `delete ${held} of ${name}` : `delete ${name} with ${held}`, effect });
     }
     const confirmed = { name: stream, confirm: stream };
     const { messages, snapshot } = await (purge
@@ -77,7 +77,7 @@ async function removeConsumer({ host }: Lab, stream: string, name: string, call:
     (losses === null || call.session.owns(stream, of.created));
   if (!isOwn) {
     const effect = `You cannot undo it.${losses === null ? '' : ` ${stream} then deletes ${describeLosses(losses)}.`}`;
-    call.agree({ leave: 'delete', act: `delete the consumer ${name} of ${stream}`, effect });
+    call.agree({ kind: 'delete', act: `delete the consumer ${name} of ${stream}`, effect });
   }
   await host.call('consumer.remove', { stream, name, confirm: name });
   return { deleted: `${stream}/${name}`, undo: null, ackedUpTo: consumer.figures.ack_floor.stream_seq };
@@ -150,7 +150,7 @@ async function restore(lab: Lab, id: string, stream: string | undefined, call: C
   const isOwn = stream !== undefined && now !== null && call.session.owns(stream, now.created);
   if (now !== null && (!isOwn || (await addedByOthers(call, now.config.name)))) {
     const effect = `It has ${formatCountOf(now.state.messages, 'message')} now. Those that came after the snapshot are deleted.`;
-    call.agree({ leave: 'delete', act: `replace the stream ${stream} with its snapshot`, effect });
+    call.agree({ kind: 'delete', act: `replace the stream ${stream} with its snapshot`, effect });
   }
   const restored = await lab.host.call('snapshot.undo', { id, as: null, replace: now !== null });
   if (isOwn) {

@@ -54,12 +54,12 @@ export const runExperiment = tool({
     const memory = await lossByRestarts(text, call);
     if (own !== undefined) {
       const effect = `It publishes at its own rates. Its faults can be any, also those that damage the disks of the lab.\n\n${shortened(own, 4_000)}`;
-      call.agree({ leave: 'flood', act, effect: [memory, effect].join(' ').trim() });
+      call.agree({ kind: 'flood', act, effect: [memory, effect].join(' ').trim() });
     }
     // The user is asked only once per call, so the one question must name everything that can be lost.
     const damages = /\bstorage\.(?:wipe|damage|roll-back)\b/.test(text);
-    if (memory !== null) call.agree({ leave: 'delete', act, effect: damages ? `${deletes} ${memory}` : memory });
-    const { runId } = await call.confirmed({ leave: 'delete', act, effect: deletes }, (confirm) =>
+    if (memory !== null) call.agree({ kind: 'delete', act, effect: damages ? `${deletes} ${memory}` : memory });
+    const { runId } = await call.confirmed({ kind: 'delete', act, effect: deletes }, (confirm) =>
       callOther<{ runId: string }>(lab, 'experiment.start', { text, confirm }),
     );
     const hasEnded = ({ run }: { run?: Run }) => {

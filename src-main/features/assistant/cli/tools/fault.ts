@@ -177,7 +177,8 @@ async function agreeTo(recipe: FaultRecipe, { kind, target, measure, for: forMs 
       (['flood', `Jetlab publishes ${LOAD.rate} test messages a second to ${measure}. They stay there.`] as const),
   ].filter((item) => item !== false);
   const act = `set the fault ${[kind, ...target].join(' ')} for ${formatLength(forMs)}`;
-  for (const [leave] of harms) call.agree({ leave, act, effect: harms.map(([, effect]) => effect).join(' ') });
+  for (const [consentKind] of harms)
+    call.agree({ kind: consentKind, act, effect: harms.map(([, effect]) => effect).join(' ') });
 }
 
 /** Returns a warning if the fault stops servers whose memory streams would lose their messages; otherwise `null`. */

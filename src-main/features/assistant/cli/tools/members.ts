@@ -40,7 +40,7 @@ export const changeMembers = tool({
     const title = formatChange(change);
     if (plan.confirm !== null) {
       const effect = outcomes(plan.groups.filter(losesData)).join(' ');
-      call.agree({ leave: 'delete', act: `${title.charAt(0).toLowerCase()}${title.slice(1)} for good`, effect });
+      call.agree({ kind: 'delete', act: `${title.charAt(0).toLowerCase()}${title.slice(1)} for good`, effect });
     }
     call.progress(title);
     const { result, load } = await lab.host.call('member.change', { change, confirm: plan.confirm ?? undefined });

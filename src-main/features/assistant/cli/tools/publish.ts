@@ -11,7 +11,7 @@ import { EMPTY_DRAFT } from '#features/message/model/empty-draft.ts';
 import { firstMessageOf, PublishDraft } from '#features/message/model/publish-draft.ts';
 import { PublishPlan } from '#features/message/model/publish.ts';
 import { DATA_NOTICE } from '../../model/answer.ts';
-import { FLOOD, harmOfHeaders, refuseReserved } from '../../model/leave.ts';
+import { FLOOD, harmOfHeaders, refuseReserved } from '../../model/consent-kind.ts';
 import type { Call } from '../call.ts';
 import { lossesByLimits } from '../losses.ts';
 import { trackWrites } from '../own-writes.ts';
@@ -50,8 +50,8 @@ export const publish = tool({
     const entries = [{ subject }, ...traces.map(([, to]) => ({ subject: to }))];
     const harm = [...harmOfHeaders(draft.headers), ...(await lossesByLimits(call, { entries, count, bytes }))];
     const effect = harm.join(' ');
-    if (effect !== '') call.agree({ leave: 'delete', act, effect });
-    if (count > FLOOD.messages || bytes > FLOOD.bytes) call.agree({ leave: 'flood', act, effect });
+    if (effect !== '') call.agree({ kind: 'delete', act, effect });
+    if (count > FLOOD.messages || bytes > FLOOD.bytes) call.agree({ kind: 'flood', act, effect });
     await using _ = await trackWrites(call, count, { unackedOn: how === 'core' ? filterOf(subject) : null });
     const note = (end: string) =>
       call.note('publish', `${what} on ${subject}`, `The assistant sent ${what} on ${subject}. ${end}`.trim());
@@ -161,7 +161,7 @@ export const putKey = tool({
           : `The bucket keeps ${history} revisions of a key, so revision ${dropped.revision} is lost.`,
       );
     const act = `${old ? 'replace the value of' : 'write'} ${key} in the bucket ${bucket}`;
-    if (harm.length > 0) call.agree({ leave: 'delete', act, effect: harm.join(' ') });
+    if (harm.length > 0) call.agree({ kind: 'delete', act, effect: harm.join(' ') });
     await using _ = await trackWrites(call, 1);
     const expected = revision ?? (old && last?.revision) ?? 0;
     const expect = expected === 0 ? ({ at: 'absent' } as const) : ({ at: 'revision', revision: expected } as const);

@@ -41,7 +41,7 @@ export const runRequests = tool({
     const allowed = paths.map((path) => assistantGuard(cli).require(resolve(path)));
     const what = paths.length === 0 ? 'all requests of the project' : `the requests in ${paths.join(', ')}`;
     const effect = 'They are sent as their files say. A request can change or delete data, as any message can.';
-    call.agree({ leave: 'run', act: `send ${what}`, effect });
+    call.agree({ kind: 'run', act: `send ${what}`, effect });
     await using _ = await trackWrites(call, Infinity, { hasProgram: true });
     await call.note('run', 'request run', `The assistant sends ${what}.`);
     const errors: string[] = [];

@@ -7,7 +7,7 @@ import type { Mistake, ProgramVerdict } from '#domain/program/verdict.ts';
 import { shellWord } from '#domain/text/shell-word.ts';
 import { TrySettings } from '#features/program/model/try-settings.ts';
 import { DATA_NOTICE } from '../../model/answer.ts';
-import { refuseReserved } from '../../model/leave.ts';
+import { refuseReserved } from '../../model/consent-kind.ts';
 import { lossesByLimits, lossOfMemory, UNLIMITED } from '../losses.ts';
 import { trackWrites } from '../own-writes.ts';
 import { runJetlab } from '../run-jetlab.ts';
@@ -77,13 +77,13 @@ export const tryProgram = tool({
     call.agree(
       lines.length === 0
         ? {
-            leave: 'flood',
+            kind: 'flood',
             act: `take your running program ${client} through failures`,
             effect: faults,
             mayRepeat: true,
           }
         : {
-            leave: 'run',
+            kind: 'run',
             act:
               lines.length === 1
                 ? `run this command in ${folder}:\n\n${lines[0]}\n\nIt runs with your rights`
@@ -92,7 +92,7 @@ export const tryProgram = tool({
             mayRepeat: true,
           },
     );
-    if (displaced.length > 0) call.agree({ leave: 'delete', act: `send test messages on ${feed}`, effect: faults });
+    if (displaced.length > 0) call.agree({ kind: 'delete', act: `send test messages on ${feed}`, effect: faults });
     await using _ = await trackWrites(call, Infinity, { hasProgram: true });
     await call.note(
       'run',

@@ -97,7 +97,7 @@ function assignments(
   if (inner !== undefined && part !== undefined && part in PARTS) {
     return assignments(part as Owner, inner, path, value, dialect, unset);
   }
-  const [target, how] = sayingOf(owner, name, dialect);
+  const [target, how] = dialectFieldOf(owner, name, dialect);
   const unit = Object.hasOwn(UNITS[owner], name) ? UNITS[owner][name] : undefined;
   let written: string[] | null = null;
   if (how !== null) written = listOf(how(value as never));
@@ -108,7 +108,7 @@ function assignments(
 }
 
 /** Returns the dialect's name for a field, and its custom writer if it has one. */
-export function sayingOf(
+export function dialectFieldOf(
   owner: Owner,
   field: string,
   { names, spell }: Dialect,
@@ -135,7 +135,7 @@ function write(
   const part = partIn(name);
   const items = (Array.isArray(value) ? value : [value]).map((item: object) => {
     const members = Object.entries(item).flatMap(([key, one]) =>
-      isUnsaid(one) ? [] : assignments(part, key, `${path}.${key}`, one, dialect, unset),
+      canBeOmitted(one) ? [] : assignments(part, key, `${path}.${key}`, one, dialect, unset),
     );
     return dialect.object(dialect.types?.[name] ?? pascal(part), members);
   });
@@ -181,7 +181,7 @@ function scalar(
 }
 
 /** Whether a field of a nested object can be left out, because the server treats zero values like missing ones. */
-function isUnsaid(value: unknown): boolean {
+function canBeOmitted(value: unknown): boolean {
   return value === undefined || value === null || value === '' || value === false || value === 0;
 }
 

@@ -3,7 +3,7 @@ import { natsError } from '#domain/nats-errors.ts';
 import { parseDuration } from '#domain/text/duration.ts';
 import { DeliverPolicy } from '#features/consumer/model/config/schema.ts';
 import { camel } from '../spelling.ts';
-import { sayingOf } from './dialect.ts';
+import { dialectFieldOf } from './dialect.ts';
 import { partIn, UNITS, type Owner } from './field-units.ts';
 import { DEFAULTS, dialect } from './nack.ts';
 
@@ -66,8 +66,10 @@ function fieldsOf(owner: Owner): Map<string | null, string> {
   return new Map(
     Object.keys(UNITS[owner]).flatMap((field) =>
       field === 'external'
-        ? Object.keys(UNITS.external).map((item) => [sayingOf(field, item, dialect)[0], `${field}.${item}`] as const)
-        : [[sayingOf(owner, field, dialect)[0], field] as const],
+        ? Object.keys(UNITS.external).map(
+            (item) => [dialectFieldOf(field, item, dialect)[0], `${field}.${item}`] as const,
+          )
+        : [[dialectFieldOf(owner, field, dialect)[0], field] as const],
     ),
   );
 }

@@ -9,8 +9,8 @@ import {
 import { changeBetween, type Change } from '../edit/change.ts';
 import { keepReaders } from '../edit/service-uses.ts';
 import { sourceOf } from '../lint/fixes.ts';
+import { coveringWildcards } from '../match/covering-wildcards.ts';
 import { PatternIndex } from '../match/pattern-index.ts';
-import { standForOthers } from '../match/stand-for-others.ts';
 import { placeholdersByName } from '../placeholder.ts';
 import { toPattern } from '../tokens.ts';
 import { isInBranch } from '../tree/token-tree.ts';
@@ -96,7 +96,7 @@ const APPROACHES: readonly Pick<Proposal, 'id' | 'title' | 'about'>[] = [
  * @param changes `new` keeps the design's streams as they are, and proposes streams only for the other subjects
  */
 export function adviseDesign(whole: Design, branch = '', changes: 'all' | 'new' = 'all'): Advice {
-  const others = standForOthers(whole.subjects);
+  const others = coveringWildcards(whole.subjects);
   const design = { ...whole, subjects: whole.subjects.filter((subject) => !others.has(subject)) };
   const needs = needsOf(design, branch);
   const before =

@@ -1,6 +1,6 @@
 import { consumerName, type Design } from '../document.ts';
 import { accountName } from '../isolation/accounts.ts';
-import { standForOthers } from '../match/stand-for-others.ts';
+import { coveringWildcards } from '../match/covering-wildcards.ts';
 import { readersOf } from '../system/consumer-readers.ts';
 import { applyChange, changeBetween, type Change, type EditStep } from './change.ts';
 import { addSubjects } from './items.ts';
@@ -31,7 +31,7 @@ export function mergeDesign(design: Design, other: Design): Change {
     return insert.length === 0 ? [] : [{ list, at: design[list].length, remove: 0, insert } as EditStep];
   });
   const placeholders = [...design.placeholders, ...missing('placeholders')];
-  const others = standForOthers([...design.subjects, ...other.subjects]);
+  const others = coveringWildcards([...design.subjects, ...other.subjects]);
   const subjects = addSubjects(
     { ...design, placeholders },
     other.subjects.filter((subject) => !others.has(subject)),

@@ -17,7 +17,7 @@ export interface Breach {
    */
   says: string;
   /** The subject corrected to follow the rule. `null` if no correction can be derived. */
-  mended: readonly RenamedToken[] | null;
+  corrected: readonly RenamedToken[] | null;
 }
 
 const RESERVED = /^(?:\$|_INBOX(?:\.|$)|_R_(?:\.|$))/;
@@ -52,7 +52,7 @@ export class HouseCheck {
     const shown = token.text;
     const breaches: Breach[] = [];
     const written = (next: string): string => (token.is === 'placeholder' ? `{${next}}` : next);
-    const mended = (next: string | null): Breach['mended'] =>
+    const corrected = (next: string | null): Breach['corrected'] =>
       next === null ? null : tokens.map((text, from) => ({ text: from === at ? written(next) : text, from }));
     for (const part of name.matchAll(/\p{Lu}?\p{Ll}+|\p{Lu}+(?!\p{Ll})|\p{Lo}+|\p{N}+/gu)) {
       const other = this.#words.get(part[0].toLowerCase());
@@ -62,14 +62,14 @@ export class HouseCheck {
         other === null
           ? null
           : name.slice(0, part.index) + likeFirst(other, part[0]) + name.slice(part.index + part[0].length);
-      breaches.push({ rule: 'house-words', says: problem, mended: mended(next) });
+      breaches.push({ rule: 'house-words', says: problem, corrected: corrected(next) });
     }
     const wanted: LetterCase | undefined = token.is === 'placeholder' ? this.#rules.placeholders : this.#rules.case;
     if (breaches.length === 0 && wanted !== undefined && !hasCase(name, wanted)) {
       breaches.push({
         rule: 'house-case',
         says: `${shown}, which is not ${wanted}`,
-        mended: mended(toCase(name, wanted)),
+        corrected: corrected(toCase(name, wanted)),
       });
     }
     return breaches;
@@ -92,7 +92,7 @@ function breachOf(tokens: readonly string[], form: readonly FormToken[], found: 
   const [first] = found;
   const whole = form.map(({ name }) => name).join('.');
   if (first === undefined || first.is === 'extra')
-    return { rule: 'house-form', says: `more tokens than ${whole}`, mended: null };
+    return { rule: 'house-form', says: `more tokens than ${whole}`, corrected: null };
   const { name, rule } = first.form as FormToken;
   const id = name === 'version' ? 'house-version' : 'house-form';
   const text = tokens[first.at] ?? '';
@@ -103,7 +103,7 @@ function breachOf(tokens: readonly string[], form: readonly FormToken[], found: 
     return {
       rule: id,
       says: `no ${name} as token ${first.at + 1}`,
-      mended: value === undefined ? null : next.toSpliced(first.at, 0, { text: value, from: null }),
+      corrected: value === undefined ? null : next.toSpliced(first.at, 0, { text: value, from: null }),
     };
   }
   const near = rule.values?.find((value) => plain(value) === plain(text));
@@ -112,7 +112,8 @@ function breachOf(tokens: readonly string[], form: readonly FormToken[], found: 
   return {
     rule: id,
     says: `${text} as token ${first.at + 1}, which is ${wanted}`,
-    mended: near === undefined ? null : tokens.map((token, from) => ({ text: from === first.at ? near : token, from })),
+    corrected:
+      near === undefined ? null : tokens.map((token, from) => ({ text: from === first.at ? near : token, from })),
   };
 }
 
@@ -137,7 +138,7 @@ function movedToken(tokens: readonly string[], form: readonly FormToken[]): Brea
       )
         continue;
       const rule = part.name === 'version' ? 'house-version' : 'house-form';
-      return { rule, says: `its ${part.name} as token ${from + 1}, not ${to + 1}`, mended: next };
+      return { rule, says: `its ${part.name} as token ${from + 1}, not ${to + 1}`, corrected: next };
     }
   }
   return null;
@@ -156,13 +157,13 @@ function likeFirst(word: string, before: string): string {
 }
 
 /** The subject corrected to follow all rules, as far as corrections can be derived. `null` if it does not change. */
-export function mendedName(check: HouseCheck, subject: string): RenamedToken[] | null {
+export function correctedName(check: HouseCheck, subject: string): RenamedToken[] | null {
   const start = subject.split('.');
   let tokens = start.map((text, from): RenamedToken => ({ text, from }));
   const seen = new Set<string>();
   for (let now = subject; !seen.has(now); now = tokens.map((token) => token.text).join('.')) {
     seen.add(now);
-    const next = check.breachesOf(now).find((breach) => breach.mended !== null)?.mended;
+    const next = check.breachesOf(now).find((breach) => breach.corrected !== null)?.corrected;
     if (next == null) break;
     tokens = next.map(({ text, from }) => ({ text, from: from === null ? null : (tokens[from]?.from ?? null) }));
   }

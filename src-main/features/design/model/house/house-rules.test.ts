@@ -7,7 +7,7 @@ import { renameSubjects } from '../edit/rename-subjects.ts';
 import { applyHouseRules } from '../lint/house-lint.ts';
 import { lintDesign } from '../lint/lint-session.ts';
 import { toPattern } from '../tokens.ts';
-import { HouseCheck, mendedName } from './check-names.ts';
+import { HouseCheck, correctedName } from './check-names.ts';
 import { parseHouseRules, type HouseRules } from './house-rules.ts';
 
 const RULES = `
@@ -47,16 +47,16 @@ test.each([
 ])('%s has %j', (subject, wanted) => {
   const breaches = new HouseCheck(rulesOf(RULES)).breachesOf(subject);
 
-  const reported = breaches.map(({ says, mended }) =>
-    mended === null ? says : `${says} → ${mended.map((token) => token.text).join('.')}`,
+  const reported = breaches.map(({ says, corrected }) =>
+    corrected === null ? says : `${says} → ${corrected.map((token) => token.text).join('.')}`,
   );
   expect(reported).toEqual(wanted);
 });
 
-test('a name with several faults is mended in one step', () => {
-  const mended = mendedName(new HouseCheck(rulesOf(RULES)), 'Order.ClientItem.{order_id}.Paid');
+test('a name with several faults is corrected in one step', () => {
+  const corrected = correctedName(new HouseCheck(rulesOf(RULES)), 'Order.ClientItem.{order_id}.Paid');
 
-  expect(mended?.map((token) => token.text).join('.')).toBe('orders.v1.customer-item.{orderId}.paid');
+  expect(corrected?.map((token) => token.text).join('.')).toBe('orders.v1.customer-item.{orderId}.paid');
 });
 
 describe('the text of the rules', () => {

@@ -3,13 +3,13 @@ import { fileText, savedText, type Decoder } from '#domain/text/file-text.ts';
 import { emptyDesign, type Design } from '../document.ts';
 import { applyChange } from '../edit/change.ts';
 import { mergeDesign } from '../edit/merge.ts';
-import { standForOthers } from '../match/stand-for-others.ts';
+import { coveringWildcards } from '../match/covering-wildcards.ts';
 import { archivedConsumers } from './backup-archive.ts';
 import type { ChosenColumns, ReadColumn } from './column-uses.ts';
 import { catalogPage, importCatalog, type CatalogPage } from './event-catalog.ts';
 import { MAX_BYTES, MAX_FILES, type GivenFile } from './given-file.ts';
 import type { ImportedDesign, ReadLine } from './imported-design.ts';
-import { lentVariables, withoutIncluded, type IncludedText } from './includes.ts';
+import { crossFileVariableRemarks, withoutIncluded, type IncludedText } from './includes.ts';
 import { importDesign, isDesignText, type ImportResult } from './index.ts';
 import { binaryKind, tooLarge } from './other-kinds.ts';
 import { assumed, type Remark } from './remark.ts';
@@ -122,7 +122,7 @@ async function importFolder(
     return { imported: null, fault: `None of the ${files.length} files has anything for a design.` };
   // One file can list the subjects, and another the permissions for them. Drop the wildcards that only cover listed
   // subjects.
-  const others = standForOthers(design.subjects);
+  const others = coveringWildcards(design.subjects);
   const names = new Set([...others].map((other) => other.subject));
   const imported: ImportedDesign = {
     kind: `Folder: ${[...kinds].join(', ')}`,
@@ -218,6 +218,6 @@ async function readGroup(
     }
     return readLine;
   });
-  const remarks = [...imported.remarks, ...lentVariables(pieces ?? []).map((text) => assumed(text))];
+  const remarks = [...imported.remarks, ...crossFileVariableRemarks(pieces ?? []).map((text) => assumed(text))];
   return { imported: { ...imported, lines, remarks }, fault: null };
 }

@@ -69,7 +69,7 @@ function resolved(from: string, name: string): string {
  * Returns a remark for each included file that uses a variable from another file. The server would not resolve it,
  * because it parses each included file separately.
  */
-export function lentVariables(parts: readonly IncludedText[]): string[] {
+export function crossFileVariableRemarks(parts: readonly IncludedText[]): string[] {
   const own = Map.groupBy(parts, ({ path }) => path);
   const setIn = (text: string, name: string): boolean => new RegExp(`^\\s*["']?${name}["']?\\s*[:=]`, 'm').test(text);
   return [...own].slice(1).flatMap(([path, texts]) => {

@@ -2,7 +2,7 @@ import { formatCount } from '#domain/text/count.ts';
 import type { Design, PlannedSubject } from '../document.ts';
 import type { Change } from '../edit/change.ts';
 import { renameSubjects, type RenamedToken } from '../edit/rename-subjects.ts';
-import { HouseCheck, mendedName, type Breach } from '../house/check-names.ts';
+import { HouseCheck, correctedName, type Breach } from '../house/check-names.ts';
 import type { HouseRules } from '../house/house-rules.ts';
 import type { Fix, RuleResult } from './violation.ts';
 
@@ -51,8 +51,8 @@ export function applyHouseRules(design: Design, rules: HouseRules): Change {
 function mendAll(design: Design, check: HouseCheck): Change {
   const renames = new Map(
     design.subjects.flatMap(({ subject }) => {
-      const mended = mendedName(check, subject);
-      return mended === null ? [] : [[subject, mended] as const];
+      const corrected = correctedName(check, subject);
+      return corrected === null ? [] : [[subject, corrected] as const];
     }),
   );
   return renameSubjects(design, renames, 'Apply the house rules');
@@ -66,13 +66,13 @@ function toRuleResult(
   const [first = '', ...others] = subjects;
   const who = others.length === 0 ? `${first} has` : `${formatCount(subjects.length)} subjects, such as ${first}, have`;
   const fixes: Fix[] = [];
-  if (breach.mended !== null) {
-    const title = titleOf(first.split('.'), breach.mended);
+  if (breach.corrected !== null) {
+    const title = titleOf(first.split('.'), breach.corrected);
     const change = (design: Design): Change => {
       const renames = new Map(
         design.subjects.flatMap(({ subject }) => {
           const same = check.breachesOf(subject).find((candidate) => keyOf(candidate) === keyOf(breach));
-          return same?.mended == null ? [] : [[subject, same.mended] as const];
+          return same?.corrected == null ? [] : [[subject, same.corrected] as const];
         }),
       );
       return renameSubjects(design, renames, title);

@@ -307,8 +307,8 @@ describe('each rule', () => {
         .find((violation) => violation.text === says)
         ?.fixes.find((candidate) => candidate.title === fix);
       if (offered === undefined) throw new Error(`no fix ${fix}`);
-      const mended = applyChange(design, offered.change(design)).design;
-      expect(lint(mended).filter((violation) => violation.rule === rule && violation.text === says)).toEqual([]);
+      const corrected = applyChange(design, offered.change(design)).design;
+      expect(lint(corrected).filter((violation) => violation.rule === rule && violation.text === says)).toEqual([]);
     },
   );
 });

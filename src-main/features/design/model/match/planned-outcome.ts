@@ -8,16 +8,16 @@ import { consumerFilters, streamSubjects, type Design, type PlannedStream } from
 
 /** What would happen to a message without headers if the plan were applied and its streams were empty. */
 export function plannedOutcome(design: Design, subject: string): PublishOutcome {
-  const takerOf = (candidate: string) =>
+  const capturingStream = (candidate: string) =>
     design.streams.find((stream) => streamSubjects(stream).some((pattern) => subjectMatches(candidate, pattern)));
   const mapped = mapSubject(design.mappings, subject).map(({ subject: to, share }) => ({
     subject: to,
     share,
-    stream: to === null ? null : (takerOf(to)?.name ?? null),
+    stream: to === null ? null : (capturingStream(to)?.name ?? null),
   }));
   const to = mapped.find(({ stream }) => stream !== null)?.subject ?? subject;
-  const taker = takerOf(to);
-  const config = taker && StreamConfig.safeParse(taker).data;
+  const capturing = capturingStream(to);
+  const config = capturing && StreamConfig.safeParse(capturing).data;
   const outcome = predictPublish({
     kind: 'publish',
     subject,

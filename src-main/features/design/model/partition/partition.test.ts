@@ -8,7 +8,7 @@ import { printDesign } from '../text/print.ts';
 import { keysOf } from './keyed-subjects.ts';
 import { OrderLedger } from './order-ledger.ts';
 import { priorityOf } from './priority.ts';
-import { acceptPartitions, hasPartitions, proposePartitions, type PartitionWish } from './propose.ts';
+import { acceptPartitions, hasPartitions, proposePartitions, type PartitionChoices } from './propose.ts';
 
 const shop: Design = {
   ...emptyDesign('shop'),
@@ -27,8 +27,8 @@ const withSubjects = (...subjects: Design['subjects']): Design => ({
   ...shop,
   subjects: [...shop.subjects, ...subjects],
 });
-const accepted = (design: Design, wish: PartitionWish) =>
-  applyChange(design, acceptPartitions(design, proposePartitions(design, wish))).design;
+const accepted = (design: Design, choices: PartitionChoices) =>
+  applyChange(design, acceptPartitions(design, proposePartitions(design, choices))).design;
 
 describe('the proposal', () => {
   test('takes the key with most values, copies from the stream, and has room for twice the rate', () => {
@@ -66,24 +66,24 @@ describe('the proposal', () => {
     ]);
   });
 
-  test.each<[PartitionWish, string]>([
+  test.each<[PartitionChoices, string]>([
     [{ way: 'mapping' }, 'no longer reach ORDERS, or the consumers billing'],
     [{ key: '{region}' }, '{region} has 2 values, so only 2 of 15 partitions'],
     [{ partitions: 3 }, 'will fall behind: 300 msg/s arrive, and they can do 136'],
     [{ partitions: 30, workers: 32 }, '2 of them can only stand by'],
-  ])('warns for %j', (wish, words) => {
-    expect(proposePartitions(shop, wish).warnings.join(' ')).toContain(words);
+  ])('warns for %j', (choices, words) => {
+    expect(proposePartitions(shop, choices).warnings.join(' ')).toContain(words);
   });
 
-  test.each<[Design, PartitionWish, string]>([
+  test.each<[Design, PartitionChoices, string]>([
     [shop, { key: 'sku' }, 'These can be the key: orderId, region'],
     [emptyDesign('none'), {}, 'has a placeholder'],
     [{ ...shop, streams: [{ ...shop.streams[0]!, retention: 'workqueue' }] }, { way: 'source' }, 'cannot be copied'],
     [withSubjects({ subject: 'orders.{orderId}.{region}.paid' }), {}, 'overlap'],
     [{ ...shop, mappings: [{ subject: 'orders.>', to: [{ subject: 'o.>' }] }] }, { way: 'mapping' }, 'already maps'],
     [{ ...emptyDesign('any'), subjects: [{ subject: '{a}.{b}' }] }, {}, 'requests of JetStream'],
-  ])('refuses what cannot work (%#)', (design, wish, words) => {
-    expect(() => proposePartitions(design, wish)).toThrow(words);
+  ])('refuses what cannot work (%#)', (design, choices, words) => {
+    expect(() => proposePartitions(design, choices)).toThrow(words);
   });
 
   test.each([

@@ -36,7 +36,7 @@ export const USUAL_WORKERS = 3;
 export const USUAL_WORK_MS = 20;
 
 /** The user's choices. Jetlab fills in the missing ones. */
-export interface PartitionWish {
+export interface PartitionChoices {
   /** A placeholder, with or without braces. */
   key?: string | undefined;
   workers?: number | undefined;
@@ -85,9 +85,9 @@ const ACK_WAIT_MS = 10_000;
  *
  * @throws JetlabError `partitions-refused`
  */
-export function proposePartitions(design: Design, wish: PartitionWish): PartitionPlan {
-  const { workers = USUAL_WORKERS, workMs = USUAL_WORK_MS } = wish;
-  const key = keyFor(design, wish.key);
+export function proposePartitions(design: Design, choices: PartitionChoices): PartitionPlan {
+  const { workers = USUAL_WORKERS, workMs = USUAL_WORK_MS } = choices;
+  const key = keyFor(design, choices.key);
   const subjects = keyedSubjects(design, key);
   const { name, prefix } = namesFor(subjects, key);
   const others = design.streams.filter((stream) => stream.name !== name);
@@ -101,7 +101,7 @@ export function proposePartitions(design: Design, wish: PartitionWish): Partitio
   };
   const isCopied = subjects.every(({ subject }) => canCopy(toPattern(subject)));
   const isMapped = design.mappings.some((mapping) => isOf(mapping, prefix));
-  const method = wish.way ?? (isCopied && !isMapped ? 'source' : 'mapping');
+  const method = choices.way ?? (isCopied && !isMapped ? 'source' : 'mapping');
   if (method === 'source' && !isCopied) {
     throw refused(`No stream with the retention “limits” stores all subjects with {${key}}, so they cannot be copied.`);
   }
@@ -118,7 +118,7 @@ export function proposePartitions(design: Design, wish: PartitionWish): Partitio
   // Keep the current number of partitions: a different number would move keys between partitions, and the workers' code
   // must match the existing consumers.
   const present = design.consumers.filter((consumer) => isConsumerOf(consumer, name, prefix)).length;
-  const partitions = wish.partitions ?? (present || proposed);
+  const partitions = choices.partitions ?? (present || proposed);
   const rules = patterns.map((pattern) => ({
     from: pattern.pattern,
     to: partitionedSubject(pattern, prefix, partitions),

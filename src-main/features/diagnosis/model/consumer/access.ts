@@ -73,7 +73,7 @@ const RECENT_MS = 600_000;
  * Finds a client that may not subscribe to its inbox, and so cannot receive pulled messages. It is reported beside the
  * main cause and not as that cause, because the log does not show whether the inbox was for this consumer.
  */
-export const deaf: Rule<ConsumerCase> = {
+export const inboxDenied: Rule<ConsumerCase> = {
   code: 'consumer.no-inbox',
   isAside: true,
   isFor: (context) => context.denied !== null && !isPush(context) && owed(context) > 0,

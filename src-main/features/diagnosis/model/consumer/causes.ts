@@ -14,7 +14,7 @@ import * as holding from './holding-back.ts';
 import * as listening from './listening.ts';
 import * as position from './position.ts';
 import * as pulling from './pulling.ts';
-import * as remainders from './remainders.ts';
+import * as repeatsAndLosses from './repeats-and-losses.ts';
 import * as servers from './servers.ts';
 
 /**
@@ -25,7 +25,7 @@ const RULES: readonly Rule<ConsumerCase>[] = [
   servers.noQuorum,
   access.paused,
   access.denied,
-  access.deaf,
+  access.inboxDenied,
   listening.wrongKind,
   listening.otherGroup,
   listening.cut,
@@ -41,20 +41,20 @@ const RULES: readonly Rule<ConsumerCase>[] = [
   holding.stalled,
   pulling.noPuller,
   acks.waitsForAcks,
-  servers.copyStands,
+  servers.mirrorOrSourceBehind,
   servers.leaderBehind,
   position.notSignalled,
   position.futureStart,
   position.futureTime,
   acks.gaveUp,
   acks.lateAcks,
-  remainders.repeated,
-  remainders.acksAll,
-  remainders.sharedSubject,
-  remainders.fannedOut,
-  remainders.deletedUnacked,
-  remainders.recreated,
-  remainders.missed,
+  repeatsAndLosses.repeated,
+  repeatsAndLosses.acksAll,
+  repeatsAndLosses.sharedSubject,
+  repeatsAndLosses.fannedOut,
+  repeatsAndLosses.deletedUnacked,
+  repeatsAndLosses.recreated,
+  repeatsAndLosses.missed,
   storedTwice,
   wiped,
   // Both rules can match the same case. `passedOver` must be checked before `lost`, because only its finding offers a
@@ -82,13 +82,13 @@ const MINOR = new Set(
     acks.lateAcks,
     position.lost,
     holding.headersOnly,
-    remainders.repeated,
-    remainders.acksAll,
-    remainders.sharedSubject,
-    remainders.fannedOut,
-    remainders.deletedUnacked,
-    remainders.recreated,
-    remainders.missed,
+    repeatsAndLosses.repeated,
+    repeatsAndLosses.acksAll,
+    repeatsAndLosses.sharedSubject,
+    repeatsAndLosses.fannedOut,
+    repeatsAndLosses.deletedUnacked,
+    repeatsAndLosses.recreated,
+    repeatsAndLosses.missed,
     storedTwice,
     wiped,
   ].map(({ code }) => code),
@@ -103,12 +103,12 @@ export function diagnoseConsumer(context: ConsumerCase): Verdict {
   const isRepeatExplained = judged.findings.some(({ code }) => EXPLAIN_REPEATS.has(code));
   const isLossExplained = judged.findings.some(({ code }) => code === position.lost.code);
   const isTroubled = judged.findings.some(
-    ({ code, severity }) => severity !== 'info' || code === remainders.missed.code,
+    ({ code, severity }) => severity !== 'info' || code === repeatsAndLosses.missed.code,
   );
   const findings = judged.findings.filter(
     ({ code }) =>
-      !(isRepeatExplained && code === remainders.repeated.code) &&
-      !(isLossExplained && code === remainders.missed.code) &&
+      !(isRepeatExplained && code === repeatsAndLosses.repeated.code) &&
+      !(isLossExplained && code === repeatsAndLosses.missed.code) &&
       !(isTroubled && code === position.nothingLeft.code),
   );
   const isPaused = findings[0]?.code === access.paused.code;

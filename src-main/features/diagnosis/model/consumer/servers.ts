@@ -80,7 +80,7 @@ export const replicaBehind: Rule<ConsumerCase> = {
 };
 
 /** Finds a mirror or a source that lacks messages of its origin, or has no contact with it. */
-export const copyStands: Rule<ConsumerCase> = {
+export const mirrorOrSourceBehind: Rule<ConsumerCase> = {
   code: 'stream.copy-stands-still',
   isAside: true,
   isFor: ({ of }) => copiesOf(of).length > 0,

@@ -45,7 +45,7 @@ const IN_THE_STREAM: readonly Rule<TakenCase>[] = [
   place.subscribed,
   place.several,
   stored.transformed,
-  stored.deaf,
+  stored.inboxDenied,
 ];
 
 /** Explains why a message on a subject is not stored, or what a stream does with it. */

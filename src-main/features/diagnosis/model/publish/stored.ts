@@ -175,7 +175,7 @@ export const unsure: Rule<TakenCase> = {
 };
 
 /** Finds a publisher that cannot receive the ack of a stored message, because it may not subscribe to its inbox. */
-export const deaf: Rule<TakenCase> = {
+export const inboxDenied: Rule<TakenCase> = {
   code: 'publish.no-inbox',
   isAside: true,
   isFor: (takenCase) => takenCase.denied !== null,

@@ -34,7 +34,7 @@ roles:
 export type Users = Readonly<Record<(Step & { does: 'forbidden' })['user'], NatsConnection>>;
 
 /** What the clients of a situation have recorded, for a comparison with the diagnosis. */
-export interface Books {
+export interface ClientRecords {
   /** The stream sequence of each delivery that a client received. */
   deliveries: number[];
   lastSeqAtCreation: number;
@@ -47,7 +47,7 @@ export interface Books {
 export async function playRandom(
   connection: NatsConnection,
   users: Users,
-  { name, of, books }: { name: string; of: RandomConsumer; books?: Books },
+  { name, of, records }: { name: string; of: RandomConsumer; records?: ClientRecords },
 ): Promise<() => Promise<void>> {
   const manager = await jetstreamManager(connection, { ...TIMEOUT, checkAPI: false });
   const own = <T>(config: T): T => JSON.parse(JSON.stringify(config).replaceAll('X.', `${name}.`)) as T;
@@ -64,7 +64,7 @@ export async function playRandom(
     ...(of.copies === 'part' && { sources: [{ name: origin, filter_subject: `${name}.a` }] }),
     ...(of.copies === 'renamed' && { sources: [{ name: origin, subject_transforms: [renaming(name)] }] }),
   });
-  const at = { ...playContextOf(connection, manager, { name, of }), books };
+  const at = { ...playContextOf(connection, manager, { name, of }), records };
   const waiting: (() => void)[] = [];
   for (let i = 0; i < of.before; i += 1) await publish(at, 'abc'[i % 3] ?? 'a');
   await copied(at);
@@ -75,7 +75,7 @@ export async function playRandom(
     ...(of.pauseMs !== undefined && { pause_until: moment(of.pauseMs) }),
     ...(of.startAfterMs !== undefined && { opt_start_time: moment(of.startAfterMs) }),
   });
-  if (books) books.lastSeqAtCreation = (await manager.streams.info(name)).state.last_seq;
+  if (records) records.lastSeqAtCreation = (await manager.streams.info(name)).state.last_seq;
   for (const step of of.steps) {
     if (step.does === 'wait-in-line') waiting.push(await waitInLine(at, of));
     else if (step.does === 'forbidden') await deliver({ ...at, connection: users[step.user] }, of, LEAVES);
@@ -106,7 +106,7 @@ interface PlayContext {
   by: string;
   /** Sequences whose TTL ends soon. */
   short: number[];
-  books?: Books | undefined;
+  records?: ClientRecords | undefined;
 }
 
 function playContextOf(
@@ -239,7 +239,7 @@ const LISTEN_MS = 150;
 
 /** Runs a client that receives some messages, handles each one, and disconnects. */
 async function deliver(
-  { connection, name, books }: PlayContext,
+  { connection, name, records }: PlayContext,
   consumer: RandomConsumer,
   step: Step & { does: 'pull' },
 ): Promise<void> {
@@ -250,7 +250,7 @@ async function deliver(
     callback: (error, message) => {
       const delivery = error === null ? readDelivery(message.reply ?? '') : null;
       if (!delivery) return;
-      books?.deliveries.push(delivery.sequence);
+      records?.deliveries.push(delivery.sequence);
       if (got.length < step.count) got.push(message);
     },
   });

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Actor } from '#domain/lab/node.ts';
-import { withStandIns } from '#domain/member/stand-ins.ts';
+import { mapNodeNames } from '#domain/member/map-node-names.ts';
 import type { PlaygroundState } from '#features/consumer/model/playground.ts';
 import type { Host } from '#features/contracts.ts';
 import type { LiveSourceState } from '#features/message/model/live.ts';
@@ -150,7 +150,7 @@ export class LessonService {
       const record = this.#learners.records(profile.id).get(id) ?? null;
       this.#open = new OpenLesson({
         sources,
-        file: withStandIns(file, lab),
+        file: mapNodeNames(file, lab),
         nodes,
         profile,
         record:

@@ -28,9 +28,9 @@ export function consumersOf({ consumers }: WatchedProgram): WatchedProgram['cons
  * once for each of its consumers, streams or kinds of subject. If there is none, returns the reason.
  */
 export function aimsOf(situation: Situation, context: TrialContext, leases: readonly Lease[]): SituationAim[] | string {
-  const { view, candidate } = context;
+  const { view, underTest } = context;
   const nodes = view.lab.sites?.[0]?.nodes ?? view.lab.nodes.map((node) => node.name);
-  const aims = candidate.atWork.flatMap((program): SituationAim[] => {
+  const aims = underTest.atWork.flatMap((program): SituationAim[] => {
     const { name, total, other, streams } = program;
     const work = context.work.filter((item) => item.program === name);
     const targets = targetsOf(

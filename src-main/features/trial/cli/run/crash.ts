@@ -1,10 +1,10 @@
 import type { FaultRecipe } from '#domain/lab/fault.ts';
 import { SITUATIONS, type SituationAim } from '#domain/program/situations.ts';
 import { MAX_HITS } from '#domain/program/trip.ts';
-import { GOES_ON_MS } from './candidate.ts';
 import { Faults } from './faults.ts';
 import { startJob } from './get-going.ts';
 import type { TrialContext } from './plan.ts';
+import { RESUME_TIMEOUT_MS } from './program-under-test.ts';
 import { settle } from './verdicts.ts';
 
 /**
@@ -13,7 +13,7 @@ import { settle } from './verdicts.ts';
 const CALL_ENDS_MS = 1_000;
 
 /** What `crash` needs from the running situation. */
-interface Stage {
+interface RunningSituation {
   /** Whether the feed is paused, so that the programs get only the messages that the crash gives them. */
   isOneAtATime: boolean;
   /** Waits until the programs have finished the messages of the feed. */
@@ -34,26 +34,30 @@ export function killableOf(aims: readonly SituationAim[], { drive, check }: Tria
  *
  *     input ──► ✕ ──► result stored ──► ✕ ──► ack ──► ✕ (only for work that --check alone sees)
  */
-export async function crash(aims: readonly SituationAim[], context: TrialContext, stage: Stage): Promise<void> {
-  const { view, candidate, check } = context;
+export async function crash(
+  aims: readonly SituationAim[],
+  context: TrialContext,
+  situation: RunningSituation,
+): Promise<void> {
+  const { view, underTest, check } = context;
   const from = Date.now();
   const recover = async () => {
-    if (stage.isOneAtATime) return stage.quiet();
-    if (!candidate.isJob) await settle({ from, to: Date.now() }, context);
-    return candidate.whyNotGoingOn();
+    if (situation.isOneAtATime) return situation.quiet();
+    if (!underTest.isJob) await settle({ from, to: Date.now() }, context);
+    return underTest.whyNotGoingOn();
   };
   const trips = killableOf(aims, context).flatMap((aim) => tripsOf(aim, context));
   for (const [i, trip] of trips.entries()) {
     if (i > 0) await recover();
-    if (!(await killAt(trip, context, stage))) return;
+    if (!(await killAt(trip, context, situation))) return;
   }
-  if (check === null || candidate.isJob || aims.every(({ subject }) => subject !== undefined)) return;
+  if (check === null || underTest.isJob || aims.every(({ subject }) => subject !== undefined)) return;
   // The lost ack caused a redelivery, which would hide that the program acks before it works. So kill it once more,
   // right after an ack.
   await recover();
-  const acked = candidate.sum('acked');
-  await giveWork(context, stage);
-  if (await view.until(() => candidate.sum('acked') > acked, GOES_ON_MS)) await candidate.restart();
+  const acked = underTest.sum('acked');
+  await giveWork(context, situation);
+  if (await view.until(() => underTest.sum('acked') > acked, RESUME_TIMEOUT_MS)) await underTest.restart();
 }
 
 function isPublisher({ subject, consumer }: SituationAim): boolean {
@@ -61,32 +65,32 @@ function isPublisher({ subject, consumer }: SituationAim): boolean {
 }
 
 /** One trip for each kill: before the result is stored, and after that while the work is not yet marked as done. */
-function tripsOf(aim: SituationAim, { candidate }: TrialContext): FaultRecipe[] {
+function tripsOf(aim: SituationAim, { underTest }: TrialContext): FaultRecipe[] {
   const { program, subject, consumer } = aim;
   const first = SITUATIONS.crash.faults(aim);
   if (subject === undefined) return first;
   if (consumer !== undefined) return [...first, { kind: 'program.lose-delivery-ack', program, consumer, count: 1 }];
-  const waits = candidate.programs.some(({ name, streams }) => name === program && streams.length > 0);
+  const waits = underTest.programs.some(({ name, streams }) => name === program && streams.length > 0);
   return waits ? [...first, { kind: 'program.lose-ack', program, subject, count: 1 }] : first;
 }
 
 /** Returns `false` if the program ended by itself before the kill. */
-async function killAt(trip: FaultRecipe, context: TrialContext, stage: Stage): Promise<boolean> {
-  const { view, candidate, drive, work } = context;
+async function killAt(trip: FaultRecipe, context: TrialContext, situation: RunningSituation): Promise<boolean> {
+  const { view, underTest, drive, work } = context;
   await using faults = new Faults(view);
   await using retries = new Faults(view);
   await faults.inject([trip]);
   // Retries are lost too, so that a quick one does not store the result before the kill.
   if (trip.kind === 'program.lose-publish') await retries.inject([{ ...trip, count: MAX_HITS }]);
-  const isHit = () => faults.areProved || candidate.ended !== undefined;
+  const isHit = () => faults.areProved || underTest.ended !== undefined;
   // If only some inputs lead to a result, the worker gets one input after the other until one does.
-  const isChoosy =
-    stage.isOneAtATime && work.some(({ resultsIn, isResultDue }) => resultsIn.length > 0 && !isResultDue);
-  const deadline = Date.now() + GOES_ON_MS;
+  const skipsSomeInputs =
+    situation.isOneAtATime && work.some(({ resultsIn, isResultDue }) => resultsIn.length > 0 && !isResultDue);
+  const deadline = Date.now() + RESUME_TIMEOUT_MS;
   do {
-    const acked = candidate.sum('acked');
-    await giveWork(context, stage);
-    await view.until(() => isHit() || (isChoosy && candidate.sum('acked') > acked), deadline - Date.now());
+    const acked = underTest.sum('acked');
+    await giveWork(context, situation);
+    await view.until(() => isHit() || (skipsSomeInputs && underTest.sum('acked') > acked), deadline - Date.now());
   } while (!isHit() && Date.now() < deadline);
   // Let the `--drive` call that caused this work finish first. If the kill failed that call, losing the work would not
   // count as a mistake.
@@ -94,15 +98,15 @@ async function killAt(trip: FaultRecipe, context: TrialContext, stage: Stage): P
     const { finished } = drive;
     await view.until(() => drive.finished > finished, CALL_ENDS_MS);
   }
-  const hasEnded = candidate.ended !== undefined && !candidate.isJob;
-  if (!hasEnded) candidate.kill();
+  const hasEnded = underTest.ended !== undefined && !underTest.isJob;
+  if (!hasEnded) underTest.kill();
   await retries.clear();
-  await stage.heal(faults);
-  if (!hasEnded) await candidate.restart();
+  await situation.heal(faults);
+  if (!hasEnded) await underTest.restart();
   return !hasEnded;
 }
 
-async function giveWork(context: TrialContext, { isOneAtATime }: Stage): Promise<void> {
-  if (context.candidate.isJob) await startJob(context);
+async function giveWork(context: TrialContext, { isOneAtATime }: RunningSituation): Promise<void> {
+  if (context.underTest.isJob) await startJob(context);
   else if (isOneAtATime) await context.feed?.sendRound();
 }

@@ -1,7 +1,7 @@
 import type { FaultRecipe, Injection } from '#domain/lab/fault.ts';
 import { isTrip } from '#domain/program/trip.ts';
-import { GOES_ON_MS } from './candidate.ts';
 import type { LabView } from './lab-view.ts';
+import { RESUME_TIMEOUT_MS } from './program-under-test.ts';
 
 /** The time limit of each fault of a trial. */
 export const BOUND_MS = 180_000;
@@ -27,7 +27,7 @@ export class Faults implements AsyncDisposable {
     const view = this.#view;
     for (const recipe of recipes)
       this.#ids.push((await view.host.call('fault.inject', { recipe, boundMs: BOUND_MS })).id);
-    await view.until(() => this.#injections().length === this.#ids.length, GOES_ON_MS);
+    await view.until(() => this.#injections().length === this.#ids.length, RESUME_TIMEOUT_MS);
   }
 
   /** Clears the faults and waits until the lab is whole. Returns their proofs, and a sentence for each that has none. */

@@ -1,9 +1,9 @@
 import type { WatchedProgram } from '#domain/program/program.ts';
 import { subjectMatches } from '#domain/subject/subject.ts';
 import { EMPTY_DRAFT } from '#features/message/model/empty-draft.ts';
-import type { Candidate } from './candidate.ts';
 import { sourceOf, type FeedSource } from './feed-source.ts';
 import type { LabView } from './lab-view.ts';
+import type { ProgramUnderTest } from './program-under-test.ts';
 
 export type Consumers = WatchedProgram['consumers'];
 
@@ -18,9 +18,9 @@ const SLOW_MS = 1_000;
  * The next message is sent after this time, or twice the program's processing time, even if the last one is unfinished:
  * it may be lost.
  */
-const ANYWAY_MS = 2_000;
-/** Like `ANYWAY_MS`, until the program has finished its first message. */
-const FIRST_ANYWAY_MS = 5_000;
+const INPUT_TIMEOUT_MS = 2_000;
+/** Like `INPUT_TIMEOUT_MS`, until the program has finished its first message. */
+const FIRST_INPUT_TIMEOUT_MS = 5_000;
 
 export interface FeedPlan {
   /** A wildcard is replaced by the tokens a, b and c in turn. */
@@ -50,7 +50,7 @@ export class Feed implements Disposable {
   /** The periods of the requests that got an error or no answer from a service that answers others. */
   readonly failed: { from: number; to: number }[] = [];
   readonly #view: LabView;
-  readonly #candidate: Candidate;
+  readonly #underTest: ProgramUnderTest;
   readonly #plan: FeedPlan;
   readonly #sources = new Map<string, Promise<FeedSource>>();
   readonly #streams: Set<string>;
@@ -58,9 +58,9 @@ export class Feed implements Disposable {
   #sent = 0;
   #taken = 0;
 
-  constructor(view: LabView, candidate: Candidate, plan: FeedPlan) {
+  constructor(view: LabView, underTest: ProgramUnderTest, plan: FeedPlan) {
     this.#view = view;
-    this.#candidate = candidate;
+    this.#underTest = underTest;
     this.#plan = plan;
     this.subjects = plan.subjects;
     this.#streams = new Set(plan.follows?.().map(({ stream }) => stream));
@@ -73,8 +73,8 @@ export class Feed implements Disposable {
       if (done > counted && sentAt > 0 && workMs === null) [workMs, credit] = [waited, AHEAD];
       credit = Math.min((workMs ?? SLOW_MS) < SLOW_MS ? AHEAD : 1, credit + Math.max(0, done - counted));
       counted = done;
-      const anywayMs = workMs === null ? FIRST_ANYWAY_MS : Math.max(ANYWAY_MS, 2 * workMs);
-      if (this.isPaused || candidate.isJob || (credit === 0 && waited < anywayMs)) return;
+      const inputTimeoutMs = workMs === null ? FIRST_INPUT_TIMEOUT_MS : Math.max(INPUT_TIMEOUT_MS, 2 * workMs);
+      if (this.isPaused || underTest.isJob || (credit === 0 && waited < inputTimeoutMs)) return;
       [credit, sentAt] = [Math.max(0, credit - 1), performance.now()];
       void this.send();
     }, EVERY_MS);
@@ -122,7 +122,7 @@ export class Feed implements Disposable {
 
   /** How many messages the programs have finished. For a watcher, each received message counts. */
   #done(): number {
-    const sum = this.#candidate.sum.bind(this.#candidate);
+    const sum = this.#underTest.sum.bind(this.#underTest);
     if (this.#plan.how === 'request') return sum('replied') || sum('received');
     return this.#plan.needsAcks ? sum('acked') + sum('rejected') : sum('taken');
   }
@@ -139,7 +139,7 @@ export class Feed implements Disposable {
       .filter(({ stream }) => !this.#streams.has(stream) && view.streams.some(({ name }) => name === stream));
     for (const { stream } of moved) this.#streams.add(stream);
     if (moved.length > 0) void subjectsOf(view, moved).then((now) => now.length > 0 && (this.subjects = now));
-    const own = this.#candidate.programs.flatMap(({ subjects }) => subjects);
+    const own = this.#underTest.programs.flatMap(({ subjects }) => subjects);
     const first = this.subjects.filter((pattern) => !own.some((subject) => subjectMatches(subject, pattern)));
     if (first.length > 0) this.subjects = first;
   }
@@ -151,7 +151,7 @@ export async function subjectsOf(view: LabView, consumers: Consumers): Promise<s
     consumers.map(async ({ stream, name }) => {
       const { config } = (await view.host.call('consumer.get', { stream, name }).catch(() => null)) ?? {};
       if (config === undefined) return [];
-      const ofStream = view.streams.find((candidate) => candidate.name === stream)?.subjects[0];
+      const ofStream = view.streams.find((underTest) => underTest.name === stream)?.subjects[0];
       return config.filter_subject || (config.filter_subjects?.[0] ?? ofStream ?? []);
     }),
   );

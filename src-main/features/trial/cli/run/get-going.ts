@@ -1,10 +1,10 @@
 import { subjectMatches } from '#domain/subject/subject.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
 import { consumersOf } from './aims.ts';
-import { GOES_ON_MS, notTried } from './candidate.ts';
 import { Feed, subjectsOf, type Consumers, type FeedPlan } from './feed.ts';
 import { listenersOf } from './listeners.ts';
 import type { TrialContext, TrialPlan } from './plan.ts';
+import { RESUME_TIMEOUT_MS, notTried } from './program-under-test.ts';
 
 /** A worker that receives nothing for this long has no publisher. */
 const IDLE_MS = 1_200;
@@ -20,50 +20,53 @@ const JOB_INPUTS = 5;
  * @throws JetlabError `program-not-tried` if they end with an error before they have done anything
  */
 export async function getGoing(context: TrialContext, plan: TrialPlan): Promise<string | null> {
-  const { view, candidate, drive, patienceMs } = context;
-  const gets = () => candidate.sum('taken') + candidate.sum('received') > 0;
-  const isActive = () => gets() || candidate.sum('published') > 0;
-  const listens = () => candidate.programs.some((item) => item.consumers.length + item.subscriptions.length > 0);
-  const consumes = () => candidate.programs.flatMap(consumersOf).length > 0;
+  const { view, underTest, drive, patienceMs } = context;
+  const gets = () => underTest.sum('taken') + underTest.sum('received') > 0;
+  const isActive = () => gets() || underTest.sum('published') > 0;
+  const listens = () => underTest.programs.some((item) => item.consumers.length + item.subscriptions.length > 0);
+  const consumes = () => underTest.programs.flatMap(consumersOf).length > 0;
 
   const earlier = plan.client === null ? null : await listenersOf(plan.client, view);
-  if (earlier) candidate.earlier = earlier;
+  if (earlier) underTest.earlier = earlier;
   // A running worker reveals its consumer only with its next pull request, so publishing on a given subject starts at
   // once.
   if (earlier?.mayPull && plan.feed === null && !drive)
-    await candidate.until(() => isActive() || consumes(), Math.max(NEXT_PULL_MS, patienceMs));
+    await underTest.until(() => isActive() || consumes(), Math.max(NEXT_PULL_MS, patienceMs));
   else if (plan.feed === null || plan.command !== null)
-    await candidate.until(() => isActive() || (!drive && listens()), patienceMs);
+    await underTest.until(() => isActive() || (!drive && listens()), patienceMs);
   // One run of the `--drive` command can be a whole test suite.
-  if (drive) await candidate.until(() => isActive() || drive.finished > 0, GOES_ON_MS);
+  if (drive) await underTest.until(() => isActive() || drive.finished > 0, RESUME_TIMEOUT_MS);
   const fed = await feedPlanOf(context, plan);
   if (fed !== null) {
-    const feed = (context.feed = new Feed(view, candidate, { ...fed, needsAcks: await needsAcks(context) }));
-    if (candidate.ended?.exitCode === 0) {
-      candidate.isJob = true;
+    const feed = (context.feed = new Feed(view, underTest, { ...fed, needsAcks: await needsAcks(context) }));
+    if (underTest.ended?.exitCode === 0) {
+      underTest.isJob = true;
       await startJob(context);
     }
-    await candidate.until(() => gets() || feed.refusal !== null, candidate.sum('published') > 0 ? IDLE_MS : GOES_ON_MS);
-    if (!isActive() && !candidate.ended)
+    await underTest.until(
+      () => gets() || feed.refusal !== null,
+      underTest.sum('published') > 0 ? IDLE_MS : RESUME_TIMEOUT_MS,
+    );
+    if (!isActive() && !underTest.ended)
       return (
         feed.refusal ??
         `It has not taken the messages on ${feed.subjects.join(', ')}. Give --feed a subject that it reads.`
       );
   }
   if (isActive()) return null;
-  if (candidate.ended && candidate.ended.exitCode !== 0)
-    throw notTried(candidate.ended.endWords, '--show-output shows what it prints.');
+  if (underTest.ended && underTest.ended.exitCode !== 0)
+    throw notTried(underTest.ended.endWords, '--show-output shows what it prints.');
   if (drive?.successes === 0 && drive.failure !== null) return `The command of --drive fails. ${drive.failure}`;
-  const idle = candidate.ended
+  const idle = underTest.ended
     ? 'It ended without publishing or taking a message.'
     : `It has published nothing and taken no message for ${formatLength(earlier?.mayPull ? Date.now() - context.startedAt : patienceMs)}.`;
   return `${idle} Give --drive a command that makes it work, such as an HTTP call, or --feed a subject that it reads. --patience waits longer.`;
 }
 
 /** Starts one run of a job, with messages waiting for it if it takes any. */
-export async function startJob({ candidate, feed }: TrialContext): Promise<void> {
+export async function startJob({ underTest, feed }: TrialContext): Promise<void> {
   for (let sent = 0; sent < JOB_INPUTS; sent++) await feed?.sendRound();
-  candidate.runAgain();
+  underTest.runAgain();
 }
 
 function isStored(subject: string, { streams }: TrialContext['view']): boolean {
@@ -72,46 +75,46 @@ function isStored(subject: string, { streams }: TrialContext['view']): boolean {
 
 /** Decides what Jetlab publishes for the programs. `null` if they get work without that. */
 async function feedPlanOf(context: TrialContext, plan: TrialPlan): Promise<Omit<FeedPlan, 'needsAcks'> | null> {
-  const { view, candidate, drive } = context;
+  const { view, underTest, drive } = context;
   const { payload } = plan;
-  const all = () => candidate.programs.flatMap(({ consumers }) => consumers);
-  const subscriptions = () => [...new Set(candidate.programs.flatMap((program) => program.subscriptions))];
-  const letRun = () => candidate.until(() => false, IDLE_MS);
+  const all = () => underTest.programs.flatMap(({ consumers }) => consumers);
+  const subscriptions = () => [...new Set(underTest.programs.flatMap((program) => program.subscriptions))];
+  const letRun = () => underTest.until(() => false, IDLE_MS);
   if (plan.feed === null && drive) return null;
   // Waits a moment first, because a program may begin by filling its own stream.
   if (plan.feed === null || all().length === 0) await letRun();
   if (plan.feed !== null) {
     // A project's `try.feed` setting is meant for its workers, not for its publishers.
     const onlyPublishes =
-      plan.command !== null && all().length + subscriptions().length === 0 && candidate.sum('published') > 0;
+      plan.command !== null && all().length + subscriptions().length === 0 && underTest.sum('published') > 0;
     const isRequest = !isStored(plan.feed.replaceAll(/[*>]/g, 'a'), view) && all().length === 0;
     return onlyPublishes
       ? null
       : { subjects: [plan.feed], payload, how: isRequest ? 'request' : 'jetstream', follows: null };
   }
-  const workers = () => candidate.programs.flatMap(consumersOf);
+  const workers = () => underTest.programs.flatMap(consumersOf);
   const watchers = () => (plan.mayFeedKeys ? all().filter(({ stream }) => stream.startsWith('KV_')) : []);
   const follows = workers().length > 0 ? workers : watchers;
   if (follows().length + subscriptions().length === 0) return null;
 
   const [before, published, received] = [
     await lastSequencesOf(follows(), view),
-    candidate.sum('published'),
-    candidate.sum('received'),
+    underTest.sum('published'),
+    underTest.sum('received'),
   ];
   await letRun();
   // Stored messages would run out during the trial, so only a stream that grows has a publisher.
   const after = await lastSequencesOf(follows(), view);
   const idle = follows().filter(({ stream }) => before.get(stream) === after.get(stream));
-  const isBusy = candidate.sum('published') > published || candidate.sum('received') > received;
+  const isBusy = underTest.sum('published') > published || underTest.sum('received') > received;
   if (follows !== workers && isBusy) return null;
   if (follows().length === 0) return { subjects: subscriptions(), payload, how: 'request', follows: null };
   const subjects = await subjectsOf(view, idle);
   return subjects.length === 0 ? null : { subjects, payload, how: 'jetstream', follows };
 }
 
-async function needsAcks({ view, candidate }: TrialContext): Promise<boolean> {
-  const consumers = candidate.programs.flatMap(consumersOf);
+async function needsAcks({ view, underTest }: TrialContext): Promise<boolean> {
+  const consumers = underTest.programs.flatMap(consumersOf);
   const infos = await Promise.all(
     consumers.map((consumer) => view.host.call('consumer.get', consumer).catch(() => null)),
   );

@@ -1,10 +1,10 @@
 import type { SituationId } from '#domain/program/situations.ts';
-import type { Harm, Outlet, Work } from '#domain/program/verdict.ts';
-import type { Candidate } from './candidate.ts';
+import type { Harm, PublishPattern, Work } from '#domain/program/verdict.ts';
 import type { Drive } from './drive.ts';
 import type { Feed } from './feed.ts';
 import type { ProgramCommand } from './instance.ts';
 import type { LabView } from './lab-view.ts';
+import type { ProgramUnderTest } from './program-under-test.ts';
 import type { UserCheck } from './user-check.ts';
 
 /** What the user has asked for. */
@@ -29,7 +29,7 @@ export interface TrialPlan {
 /** The parts of a running trial. */
 export interface TrialContext {
   view: LabView;
-  candidate: Candidate;
+  underTest: ProgramUnderTest;
   feed: Feed | null;
   drive: Drive | null;
   check: UserCheck | null;
@@ -38,5 +38,5 @@ export interface TrialContext {
   /** What the workers did in the first situation, which has no fault. */
   work: Work[];
   /** The kinds of subject that the programs published on alternately in that situation. */
-  alternating: Outlet[];
+  alternating: PublishPattern[];
 }

@@ -7,11 +7,11 @@ import type { Lease, Mistake, ProgramVerdict } from '#domain/program/verdict.ts'
 import { isUnseen } from '../../model/checks.ts';
 import type { Played } from '../../model/played.ts';
 import { aimsOf } from './aims.ts';
-import { GOES_ON_MS } from './candidate.ts';
 import { crash, killableOf } from './crash.ts';
 import { BOUND_MS, Faults } from './faults.ts';
 import { startJob } from './get-going.ts';
 import type { TrialContext } from './plan.ts';
+import { RESUME_TIMEOUT_MS } from './program-under-test.ts';
 import { leasesOf, nextWrite, stallHolder } from './stall-holder.ts';
 import { missingStream, whyNoWork } from './steady.ts';
 import { settle, verdictOf, type Period } from './verdicts.ts';
@@ -54,9 +54,9 @@ export class Play {
 
   get played(): Played {
     const [seen, verdict] = [this.#seen, this.#verdict];
-    const { feed, candidate } = this.#context;
+    const { feed, underTest } = this.#context;
     // In these cases the programs were waiting for Jetlab. Their longest pause is then not their fault.
-    const wasUnfed = this.#isOneAtATime || (this.#id === 'steady' && feed !== null) || candidate.isJob;
+    const wasUnfed = this.#isOneAtATime || (this.#id === 'steady' && feed !== null) || underTest.isJob;
     return {
       ...seen,
       id: this.#id,
@@ -91,13 +91,13 @@ export class Play {
    */
   async watch(): Promise<string | null> {
     const context = this.#context;
-    const { candidate, startedAt: from } = context;
-    const isAtWork = await candidate.learn(SITUATIONS.steady.lasts);
+    const { underTest, startedAt: from } = context;
+    const isAtWork = await underTest.learn(SITUATIONS.steady.lasts);
     const period = { from, to: Date.now() };
     const noWork = whyNoWork(await verdictOf(period, context), context);
     if (noWork === null) this.#verdict = await settle((this.period = period), context);
     // A slow worker, or one that collects a batch, answers its first message only now.
-    if (this.#verdict) await candidate.learnLateWork();
+    if (this.#verdict) await underTest.learnLateWork();
     const blocked = noWork ?? (this.#verdict && whyNoWork(this.#verdict, context));
     context.work = this.#verdict?.work ?? [];
     context.alternating = this.#verdict?.alternating ?? [];
@@ -105,12 +105,12 @@ export class Play {
     const missing = blocked === null && this.#verdict ? missingStream(this.#verdict) : null;
     if (missing !== null) this.leaveOpen(missing);
     if (blocked !== null) this.leaveOpen(blocked);
-    else if (!isAtWork && !candidate.ended)
+    else if (!isAtWork && !underTest.ended)
       this.leaveOpen('It has done nothing since its start. Give --drive a command that makes it work.');
     else {
-      const stuck = await candidate.whyNotGoingOn();
-      candidate.isJob ||= candidate.ended?.exitCode === 0;
-      this.#wentOn(candidate.isJob && candidate.ended?.exitCode === 0 ? null : stuck);
+      const stuck = await underTest.whyNotGoingOn();
+      underTest.isJob ||= underTest.ended?.exitCode === 0;
+      this.#wentOn(underTest.isJob && underTest.ended?.exitCode === 0 ? null : stuck);
       await this.#check();
     }
     this.#tookMs = Date.now() - from;
@@ -120,11 +120,11 @@ export class Play {
 
   async run(): Promise<void> {
     const startedAt = Date.now();
-    const { feed, candidate } = this.#context;
+    const { feed, underTest } = this.#context;
     try {
       await this.#play();
       // A job can reach its end during any situation. It is then run again from its start, with the fault.
-      if (this.#seen.wentOn === false && (await candidate.endsByItself())) {
+      if (this.#seen.wentOn === false && (await underTest.endsByItself())) {
         this.#seen = nothingSeen();
         await this.#play();
       }
@@ -142,31 +142,31 @@ export class Play {
 
   async #play(): Promise<void> {
     const context = this.#context;
-    const { candidate, feed } = context;
+    const { underTest, feed } = context;
     const { process, needs } = this.#situation;
     const leases = needs === 'lease' ? await leasesOf(context) : [];
     const aims = aimsOf(this.#situation, context, leases);
     if (typeof aims === 'string') return this.skip(aims);
-    if (process && !candidate.isOwnProcess) return this.#withoutProcess();
+    if (process && !underTest.isOwnProcess) return this.#withoutProcess();
     if (process === 'killed' && killableOf(aims, context).length === 0)
       return this.#cannotPlay('Only --drive or --check shows what a killed publisher must send again.');
-    if (candidate.isJob && process === 'one-of-two-killed') return this.skip('The program is a job that ends.');
+    if (underTest.isJob && process === 'one-of-two-killed') return this.skip('The program is a job that ends.');
 
-    const isOneAtATime = this.#situation.isOneAtATime === true && !candidate.isJob && (await this.#quiet());
+    const isOneAtATime = this.#situation.isOneAtATime === true && !underTest.isJob && (await this.#quiet());
     const period: Period = { from: this.period?.from ?? Date.now(), to: Infinity };
     this.#isOneAtATime = isOneAtATime;
     if (process === 'one-of-two-stalled') await this.#stall(leases, period);
     else if (process === 'killed')
       await crash(aims, context, { isOneAtATime, quiet: () => this.#quiet(), heal: (faults) => this.#heal(faults) });
-    else if (process === undefined) await this.#strikeInTurn(aims, isOneAtATime);
-    else if (await this.#addInstance()) await this.#strike(aims, false);
+    else if (process === undefined) await this.#injectInTurn(aims, isOneAtATime);
+    else if (await this.#addInstance()) await this.#inject(aims, false);
     if (this.#seen.skipped !== null) return;
 
     const decide = async () => (this.#verdict = await settle((this.period = { ...period, to: Date.now() }), context));
     const hitResult = async () => {
       for (let count = 1; count < MAX_REDELIVERIES && this.#hitNoResult(); count++) {
-        await this.#strike(aims, isOneAtATime);
-        if (candidate.isJob) await candidate.whyNotGoingOn();
+        await this.#inject(aims, isOneAtATime);
+        if (underTest.isJob) await underTest.whyNotGoingOn();
         await decide();
       }
     };
@@ -175,12 +175,12 @@ export class Play {
       await hitResult();
       feed.isPaused = false;
     }
-    const stuck = await candidate.whyNotGoingOn();
+    const stuck = await underTest.whyNotGoingOn();
     if (!isOneAtATime) await decide();
     if (!isOneAtATime && stuck === null) await hitResult();
-    if (process === 'one-of-two-stalled' && this.#seen.proofs.length > 0) candidate.kill('newest');
+    if (process === 'one-of-two-stalled' && this.#seen.proofs.length > 0) underTest.kill('newest');
     // Checks once more, because a timeout can make the program exit long after the fault.
-    this.#wentOn(stuck ?? (await candidate.whyNotGoingOn()));
+    this.#wentOn(stuck ?? (await underTest.whyNotGoingOn()));
   }
 
   /** Whether the redelivered message led to no result, in a worker that has results for only some of its inputs. */
@@ -196,61 +196,61 @@ export class Play {
    * Refuses the publishes of one target after the other, because a worker has nothing to publish while its producer's
    * publishes are refused.
    */
-  async #strikeInTurn(aims: readonly SituationAim[], isOneAtATime: boolean): Promise<void> {
+  async #injectInTurn(aims: readonly SituationAim[], isOneAtATime: boolean): Promise<void> {
     const { needs, lasts } = this.#situation;
-    if (needs !== 'waits' || lasts === 'over') return this.#strike(aims, isOneAtATime);
+    if (needs !== 'waits' || lasts === 'over') return this.#inject(aims, isOneAtATime);
     for (const [i, aim] of aims.entries()) {
-      if (i > 0 && (await this.#context.candidate.whyNotGoingOn()) !== null) return;
-      await this.#strike([aim], isOneAtATime);
+      if (i > 0 && (await this.#context.underTest.whyNotGoingOn()) !== null) return;
+      await this.#inject([aim], isOneAtATime);
     }
   }
 
   /** Injects the faults of the situation, waits for their duration, and clears them. */
-  async #strike(aims: readonly SituationAim[], isOneAtATime: boolean): Promise<void> {
-    const { view, candidate, feed } = this.#context;
+  async #inject(aims: readonly SituationAim[], isOneAtATime: boolean): Promise<void> {
+    const { view, underTest, feed } = this.#context;
     const { lasts, process } = this.#situation;
     const all = aims.map((aim) => this.#situation.faults(aim));
     const areTrips = all.flat().length > 0 && all.flat().every(isTrip);
-    const hasEnded = () => candidate.ended !== undefined;
+    const hasEnded = () => underTest.ended !== undefined;
     await using pace = new Faults(view);
     await using faults = new Faults(view);
-    const refused = candidate.sum('refused');
-    if (candidate.isJob && !areTrips) await this.#startSlowJob(aims, pace);
+    const refused = underTest.sum('refused');
+    if (underTest.isJob && !areTrips) await this.#startSlowJob(aims, pace);
     // Faults that hit single messages (trips) are set for every aim, but a fault of the lab only for the first.
     await faults.inject(areTrips ? all.flat() : (all[0] ?? []));
-    if (candidate.isJob && areTrips) await startJob(this.#context);
+    if (underTest.isJob && areTrips) await startJob(this.#context);
     if (isOneAtATime) await feed?.sendRound();
 
     // A trip that lasts for a set time is proved only at its end, so the first refused publish counts instead.
-    const hasStruck = () => (areTrips && lasts !== 'over' ? candidate.sum('refused') > refused : faults.areProved);
-    await view.until(() => hasStruck() || (areTrips && hasEnded()), areTrips ? GOES_ON_MS : BOUND_MS);
-    if (candidate.isJob && !areTrips && candidate.ended?.exitCode === 0)
+    const hasTakenEffect = () => (areTrips && lasts !== 'over' ? underTest.sum('refused') > refused : faults.areProved);
+    await view.until(() => hasTakenEffect() || (areTrips && hasEnded()), areTrips ? RESUME_TIMEOUT_MS : BOUND_MS);
+    if (underTest.isJob && !areTrips && underTest.ended?.exitCode === 0)
       this.leaveOpen('The job had ended before the fault began. Give it more work.');
     await pace.clear();
     if (typeof lasts === 'number') await view.until(hasEnded, lasts);
-    if (lasts === 'meanwhile') await candidate.whyNotGoingOn(this.#canGoOn() ? MEANWHILE_MS : NO_SUCCESSOR_MS);
+    if (lasts === 'meanwhile') await underTest.whyNotGoingOn(this.#canGoOn() ? MEANWHILE_MS : NO_SUCCESSOR_MS);
     if (lasts === 'over' && !areTrips) await view.until(() => faults.areOver, BOUND_MS);
     if (process === 'one-of-two-killed') {
-      candidate.kill();
+      underTest.kill();
       this.#seen.proofs.push('Jetlab killed the older of two instances.');
     }
     await this.#heal(faults);
   }
 
   async #startSlowJob(aims: readonly SituationAim[], pace: Faults): Promise<void> {
-    const { view, candidate } = this.#context;
+    const { view, underTest } = this.#context;
     const slow = ({ program, subject }: SituationAim): FaultRecipe => ({
       kind: subject === undefined ? 'program.slow-delivery' : 'program.delay-ack',
       program,
       count: 1_000,
       delayMs: JOB_PACE_MS,
     });
-    const done = () => candidate.sum('published') + candidate.sum('taken');
+    const done = () => underTest.sum('published') + underTest.sum('taken');
     await view.refresh();
     const before = done();
     await pace.inject(aims.map(slow));
     await startJob(this.#context);
-    await view.until(() => done() > before || candidate.ended !== undefined, GOES_ON_MS);
+    await view.until(() => done() > before || underTest.ended !== undefined, RESUME_TIMEOUT_MS);
   }
 
   async #stall(leases: readonly Lease[], period: Period): Promise<void> {
@@ -263,7 +263,7 @@ export class Play {
     const proof = await stallHolder(leases, this.#context);
     if (proof !== null) return void this.#seen.proofs.push(proof);
     this.leaveOpen('The other instance did not take the lease. For the trial, give the lease a TTL below 40 s.');
-    this.#context.candidate.kill('newest');
+    this.#context.underTest.kill('newest');
   }
 
   /** Without a kill, only an ack that follows the stored result shows that a crash loses nothing. */
@@ -288,7 +288,7 @@ export class Play {
       questions.push(
         'Its consumer did not deliver the message again. It needs ack_policy explicit, and a max_deliver above 1.',
       );
-    if (this.#context.candidate.isJob && published === 0 && (needs === 'publishes' || needs === 'waits'))
+    if (this.#context.underTest.isJob && published === 0 && (needs === 'publishes' || needs === 'waits'))
       questions.push('The job sent only messages that an earlier run had stored. Give each run other rows or ids.');
     return questions;
   }
@@ -300,7 +300,7 @@ export class Play {
   }
 
   async #check(): Promise<void> {
-    const { check, candidate, feed } = this.#context;
+    const { check, underTest, feed } = this.#context;
     if (check === null) return;
     await this.#quiet();
     const result = (this.#seen.check = await check.run(this.#id, this.#context));
@@ -308,7 +308,7 @@ export class Play {
     if (result.result !== 'found') return;
     this.#seen.mistakes.push({
       kind: 'check-failed',
-      program: candidate.names.join(', '),
+      program: underTest.names.join(', '),
       count: 1,
       message: null,
       did: result.text,
@@ -326,14 +326,14 @@ export class Play {
    */
   async #quiet(): Promise<boolean> {
     const context = this.#context;
-    const { view, candidate, feed } = context;
+    const { view, underTest, feed } = context;
     if (feed === null) return false;
-    const totals = () => candidate.programs.map(({ total }) => total);
+    const totals = () => underTest.programs.map(({ total }) => total);
     feed.isPaused = true;
     for (let tries = 0; tries < 5; tries++) {
       await view.refresh();
       const before = totals();
-      await settle({ from: Math.max(context.startedAt, Date.now() - GOES_ON_MS / 3), to: Date.now() }, context);
+      await settle({ from: Math.max(context.startedAt, Date.now() - RESUME_TIMEOUT_MS / 3), to: Date.now() }, context);
       await view.refresh();
       if (isDeepStrictEqual(totals(), before)) return true;
     }
@@ -342,21 +342,21 @@ export class Play {
   }
 
   async #addInstance(): Promise<boolean> {
-    const { candidate, view } = this.#context;
+    const { underTest, view } = this.#context;
     const isUp =
-      (await candidate.add()) && !(await view.until(() => candidate.ended !== undefined, SECOND_INSTANCE_MS));
+      (await underTest.add()) && !(await view.until(() => underTest.ended !== undefined, SECOND_INSTANCE_MS));
     if (isUp) return true;
     this.#cannotPlay(
-      `A second instance does not run beside the first. ${candidate.ended?.endWords ?? 'It does not connect.'}`,
+      `A second instance does not run beside the first. ${underTest.ended?.endWords ?? 'It does not connect.'}`,
     );
-    candidate.kill('newest');
+    underTest.kill('newest');
     return false;
   }
 
   /** Whether the programs can keep working without one node: they use no stream, or one with enough replicas. */
   #canGoOn(): boolean {
-    const { view, candidate } = this.#context;
-    const used = candidate.atWork.flatMap(({ streams, consumers }) => [
+    const { view, underTest } = this.#context;
+    const used = underTest.atWork.flatMap(({ streams, consumers }) => [
       ...streams,
       ...consumers.map(({ stream }) => stream),
     ]);

@@ -4,13 +4,13 @@ import { SITUATIONS } from '#domain/program/situations.ts';
 import { provedBy } from '../../model/proved.ts';
 import { outcomeOf, resultOf, type TrialReport } from '../../model/report.ts';
 import type { Progress } from '../progress.ts';
-import { Candidate, notTried } from './candidate.ts';
 import { Drive } from './drive.ts';
 import { payloadOf } from './feed-source.ts';
 import { getGoing } from './get-going.ts';
 import { LabView } from './lab-view.ts';
 import type { TrialContext, TrialPlan } from './plan.ts';
 import { Play } from './play.ts';
+import { ProgramUnderTest, notTried } from './program-under-test.ts';
 import { replicaNotes } from './steady.ts';
 import { UserCheck } from './user-check.ts';
 import { audit } from './verdicts.ts';
@@ -30,11 +30,11 @@ export async function runTrial(
 ): Promise<TrialReport | null> {
   if (plan.payload !== null) payloadOf(plan.payload);
   using view = await LabView.open(lab, options.signal);
-  const candidate = new Candidate(view, plan.command, plan.client);
+  const underTest = new ProgramUnderTest(view, plan.command, plan.client);
   const check = plan.check && new UserCheck(plan.check);
   const context: TrialContext = {
     view,
-    candidate,
+    underTest,
     feed: null,
     drive: null,
     check,
@@ -56,7 +56,7 @@ export async function runTrial(
   } finally {
     context.feed?.[Symbol.dispose]();
     context.drive?.[Symbol.dispose]();
-    await candidate.stop();
+    await underTest.stop();
   }
 }
 
@@ -68,14 +68,14 @@ async function requireWhole(view: LabView): Promise<void> {
 }
 
 async function playAll(context: TrialContext, plan: TrialPlan, progress: Progress): Promise<TrialReport> {
-  const { view, candidate, startedAt } = context;
+  const { view, underTest, startedAt } = context;
   progress.doing('Waiting for the program');
-  await candidate.begin();
+  await underTest.begin();
   const idle = await getGoing(context, plan);
   const rules = () => ({
     allowed: plan.allowed,
-    programs: candidate.programs.map(({ name, language, version }) => ({ name, language, version })),
-    isJob: candidate.isJob,
+    programs: underTest.programs.map(({ name, language, version }) => ({ name, language, version })),
+    isJob: underTest.isJob,
   });
   const plays = plan.situations.map((id) => [id, new Play(id, context)] as const);
   let givenUp = idle === null ? null : 'The trial ended in steady.';
@@ -87,8 +87,8 @@ async function playAll(context: TrialContext, plan: TrialPlan, progress: Progres
     else if (givenUp !== null) play.skip(givenUp);
     else if (
       hasStopped &&
-      !candidate.isJob &&
-      !((await candidate.restart()) && (await candidate.whyNotGoingOn()) === null)
+      !underTest.isJob &&
+      !((await underTest.restart()) && (await underTest.whyNotGoingOn()) === null)
     )
       play.leaveOpen((givenUp = 'The program had stopped working.'));
     else await play.run();
@@ -124,12 +124,12 @@ async function playAll(context: TrialContext, plan: TrialPlan, progress: Progres
 }
 
 function notesOf(context: TrialContext): string[] {
-  const { candidate, feed } = context;
+  const { underTest, feed } = context;
   return [
     ...(feed?.subjects ?? [])
       .flatMap((subject) => feed?.origins.get(subject) ?? [])
       .map((origin) => `Their payload is made from ${origin}.`),
-    ...(candidate.isJob ? ['The program ends when its work is done, so Jetlab ran it once for each situation.'] : []),
+    ...(underTest.isJob ? ['The program ends when its work is done, so Jetlab ran it once for each situation.'] : []),
     ...replicaNotes(context),
   ];
 }

@@ -1,7 +1,7 @@
 import type { Lease } from '#domain/program/verdict.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
-import { GOES_ON_MS } from './candidate.ts';
 import type { TrialContext } from './plan.ts';
+import { RESUME_TIMEOUT_MS } from './program-under-test.ts';
 import { verdictOf } from './verdicts.ts';
 
 /** A key that is written this often counts as a lease. */
@@ -11,9 +11,9 @@ const RESUMES_MS = 3_000;
 
 /** The keys that the programs have kept renewing during the trial. */
 export async function leasesOf(context: TrialContext): Promise<Lease[]> {
-  const { candidate, startedAt } = context;
-  const writesKeys = candidate.programs.some(({ subjects }) => subjects.some((subject) => subject.startsWith('$KV.')));
-  if (candidate.isJob || !writesKeys) return [];
+  const { underTest, startedAt } = context;
+  const writesKeys = underTest.programs.some(({ subjects }) => subjects.some((subject) => subject.startsWith('$KV.')));
+  if (underTest.isJob || !writesKeys) return [];
   const { leases } = await verdictOf({ from: startedAt, to: Date.now() }, context);
   return leases.filter(({ writes }) => writes >= MIN_WRITES);
 }
@@ -21,7 +21,7 @@ export async function leasesOf(context: TrialContext): Promise<Lease[]> {
 /** Waits until one of these leases is written. Returns it, or `null` if none is in time. */
 export async function nextWrite(leases: readonly Lease[], context: TrialContext): Promise<Lease | null> {
   const from = Date.now();
-  while (Date.now() - from < GOES_ON_MS && context.candidate.ended === undefined) {
+  while (Date.now() - from < RESUME_TIMEOUT_MS && context.underTest.ended === undefined) {
     await context.view.pause(300);
     const verdict = await verdictOf({ from, to: Date.now() }, context);
     const written = verdict.leases.find(({ subject }) => leases.some((lease) => lease.subject === subject));
@@ -35,20 +35,20 @@ export async function nextWrite(leases: readonly Lease[], context: TrialContext)
  * `null` if the other instance did not take the lease.
  */
 export async function stallHolder(leases: readonly Lease[], context: TrialContext): Promise<string | null> {
-  const { view, candidate, startedAt } = context;
+  const { view, underTest, startedAt } = context;
   const stalledAt = Date.now();
   let taken: Lease | null;
-  candidate.setStalled(true);
+  underTest.setStalled(true);
   try {
     // Refresh first, so that a write that was still in flight is not attributed to the other instance.
     await view.refresh();
     taken = await nextWrite(leases, context);
   } finally {
-    candidate.setStalled(false);
+    underTest.setStalled(false);
   }
   if (taken === null) return null;
   const proof = `One instance was stalled for ${formatLength(Date.now() - stalledAt)}, and the other wrote ${taken.subject}.`;
   const renewsMs = (stalledAt - startedAt) / Math.max(...leases.map(({ writes }) => writes));
-  await view.pause(Math.min(GOES_ON_MS, Math.max(RESUMES_MS, 2 * renewsMs)));
+  await view.pause(Math.min(RESUME_TIMEOUT_MS, Math.max(RESUMES_MS, 2 * renewsMs)));
   return proof;
 }

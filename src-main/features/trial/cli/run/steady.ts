@@ -10,7 +10,7 @@ const GIVE_PAYLOAD = 'Give --payload a message that it accepts, or --drive a com
  * faults is pointless then. `null` if they did work.
  */
 export function whyNoWork(verdict: ProgramVerdict, context: TrialContext): string | null {
-  const { candidate, feed, drive } = context;
+  const { underTest, feed, drive } = context;
   const missing = missingStream(verdict);
   if (missing !== null && verdict.published === 0) return missing;
   const rejecting = verdict.work.find(({ acked, rejected }) => acked === 0 && rejected > 0);
@@ -18,15 +18,15 @@ export function whyNoWork(verdict: ProgramVerdict, context: TrialContext): strin
     const what = `${rejecting.program} acked no message, and rejected ${formatCountOf(rejecting.rejected, 'message')}.`;
     return `${what} ${feed ? GIVE_PAYLOAD : 'Its work has not run. --show-output shows what it prints.'}`;
   }
-  const { ended } = candidate;
-  if (feed && ended && ended.exitCode !== 0 && candidate.sum('acked') + candidate.sum('replied') === 0)
+  const { ended } = underTest;
+  if (feed && ended && ended.exitCode !== 0 && underTest.sum('acked') + underTest.sum('replied') === 0)
     return `It finished none of Jetlab's messages. ${ended.endWords} ${GIVE_PAYLOAD}`;
-  if (feed?.refusal && candidate.sum('received') > 0) return `${feed.refusal} ${GIVE_PAYLOAD}`;
+  if (feed?.refusal && underTest.sum('received') > 0) return `${feed.refusal} ${GIVE_PAYLOAD}`;
   if (drive?.successes === 0 && drive.failure !== null && verdict.stored + verdict.taken === 0)
     return `The command of --drive fails. ${drive.failure}`;
-  if (verdict.published + verdict.taken + candidate.sum('replied') > 0 || verdict.unread.length > 0 || ended?.exitCode)
+  if (verdict.published + verdict.taken + underTest.sum('replied') > 0 || verdict.unread.length > 0 || ended?.exitCode)
     return null;
-  const subjects = candidate.programs.flatMap((program) => program.subjects).slice(0, 3);
+  const subjects = underTest.programs.flatMap((program) => program.subjects).slice(0, 3);
   const core = 'Core NATS keeps no messages, so there is nothing to hold the program against.';
   return `${subjects.length > 0 ? `No stream takes ${subjects.join(', ')}.` : 'It uses no stream, and answers no requests.'} ${core}`;
 }
@@ -42,8 +42,8 @@ export function missingStream({ unanswered: [subject], unread }: ProgramVerdict)
 }
 
 /** Returns notes on the programs' streams that have only one replica, although the lab has nodes for more. */
-export function replicaNotes({ view, candidate }: TrialContext): string[] {
-  const used = candidate.programs.flatMap(({ streams, consumers }) => [
+export function replicaNotes({ view, underTest }: TrialContext): string[] {
+  const used = underTest.programs.flatMap(({ streams, consumers }) => [
     ...streams,
     ...consumers.map(({ stream }) => stream),
   ]);

@@ -1,10 +1,10 @@
 import { found, notChecked, ruledOut, type CheckResult } from '#domain/check-result.ts';
 import type { DoneInput } from '#domain/program/verdict.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
-import type { Candidate } from './candidate.ts';
 import type { Feed } from './feed.ts';
 import { Instance, type ProgramCommand } from './instance.ts';
 import type { LabView } from './lab-view.ts';
+import type { ProgramUnderTest } from './program-under-test.ts';
 
 const TIMEOUT_MS = 60_000;
 /** A check that fails is run again after these pauses, because a worker may ack a moment before its work is stored. */
@@ -13,7 +13,7 @@ const QUESTION = 'Whether your check passes';
 
 interface CheckContext {
   view: LabView;
-  candidate: Candidate;
+  underTest: ProgramUnderTest;
   feed: Feed | null;
   startedAt: number;
 }
@@ -29,9 +29,9 @@ export class UserCheck {
   }
 
   async run(situation: string, context: CheckContext): Promise<CheckResult> {
-    const { view, candidate, startedAt } = context;
+    const { view, underTest, startedAt } = context;
     const period = { from: this.#checkedUntil ?? startedAt, to: (this.#checkedUntil = Date.now()) };
-    const inputs = await view.host.call('program.inputs', { programs: candidate.names, since: startedAt, ...period });
+    const inputs = await view.host.call('program.inputs', { programs: underTest.names, since: startedAt, ...period });
     const lines = (await withPayloads(inputs, context)).map((input) => `${JSON.stringify(input)}\n`).join('');
     let run = await this.#runOnce(situation, lines, context);
     for (const ms of RETRY_AFTER_MS) {

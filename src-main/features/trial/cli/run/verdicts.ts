@@ -22,14 +22,14 @@ export function verdictOf(period: Period, context: TrialContext): Promise<Progra
 
 /** Requests the verdict repeatedly, until the outcome of every message in the period is decided. */
 export async function settle(period: Period, context: TrialContext): Promise<ProgramVerdict> {
-  const { candidate, patienceMs } = context;
+  const { underTest, patienceMs } = context;
   for (let reruns = 0; ;) {
     const verdict = await verdictOf(period, context);
     if (isDecided([verdict], Date.now() - period.to, SETTLES_MS + patienceMs)) return verdict;
-    await hurry(period, context);
-    if (!candidate.isJob || candidate.sum('taken') === 0 || reruns++ >= MAX_RERUNS) continue;
-    candidate.runAgain();
-    await candidate.whyNotGoingOn();
+    await triggerRedeliveries(period, context);
+    if (!underTest.isJob || underTest.sum('taken') === 0 || reruns++ >= MAX_RERUNS) continue;
+    underTest.runAgain();
+    await underTest.whyNotGoingOn();
   }
 }
 
@@ -49,7 +49,7 @@ export async function audit(periods: readonly Period[], context: TrialContext): 
     const verdicts = await view.host.call('program.audit', { periods: [first, ...rest] });
     const known = verdicts.filter((verdict) => verdict !== null);
     if (isDecided(known, Date.now() - begunAt, AUDIT_SETTLES_MS + patienceMs)) return verdicts;
-    await hurry(first, context);
+    await triggerRedeliveries(first, context);
   }
 }
 
@@ -59,27 +59,27 @@ function isDecided(verdicts: readonly ProgramVerdict[], waitedMs: number, maxMs:
 }
 
 /** Triggers the redeliveries that the verdict waits for, so that it need not wait for ack_wait. */
-async function hurry({ from }: Period, { view, candidate, startedAt }: TrialContext): Promise<void> {
+async function triggerRedeliveries({ from }: Period, { view, underTest, startedAt }: TrialContext): Promise<void> {
   // An ack can be lost in this period for a delivery of an earlier one.
   const since = Math.max(startedAt, from - AUDIT_SETTLES_MS);
   await view.host.call('program.redeliver', {
-    programs: candidate.names,
+    programs: underTest.names,
     from: since,
-    killedAt: candidate.kills.at(-1),
+    killedAt: underTest.kills.at(-1),
   });
   await view.pause(JUDGE_EVERY_MS);
 }
 
-function questionOf(period: Period, { candidate, feed, drive, patienceMs, startedAt }: TrialContext): Question {
-  const hasEndedJob = candidate.isJob && candidate.ended !== undefined;
+function questionOf(period: Period, { underTest, feed, drive, patienceMs, startedAt }: TrialContext): Question {
+  const hasEndedJob = underTest.isJob && underTest.ended !== undefined;
   return {
     ...period,
-    programs: candidate.names,
+    programs: underTest.names,
     // A job that has ended sends nothing again.
-    patienceMs: hasEndedJob && candidate.sum('taken') === 0 ? 0 : patienceMs,
+    patienceMs: hasEndedJob && underTest.sum('taken') === 0 ? 0 : patienceMs,
     since: Math.max(startedAt, period.from - LEARNS_MS),
-    kills: candidate.kills,
-    starts: candidate.starts,
+    kills: underTest.kills,
+    starts: underTest.starts,
     hasCallers: drive !== null,
     failedCalls: [...(drive?.failed ?? []), ...(feed?.failed ?? [])].slice(-10_000),
   };

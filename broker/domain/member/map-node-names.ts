@@ -5,19 +5,19 @@ import type { LabSnapshot } from '#domain/lab/lab.ts';
  * n2 and so on. A name that the lab lacks becomes one of the nodes that joined later. A name beyond the size of the
  * lab becomes the node that will join next, if the file adds nodes.
  */
-export function withStandIns<T>(file: T, lab: Pick<LabSnapshot, 'nodes' | 'changed'>): T {
+export function mapNodeNames<T>(file: T, lab: Pick<LabSnapshot, 'nodes' | 'changed'>): T {
   if (lab.changed === undefined) return file;
   const nodes = lab.nodes.toSorted((a, b) => a.ports.client - b.ports.client).map(({ name }) => name);
   const nextNumber = /"do":"node\.(?:add|replace)"/.test(JSON.stringify(file)) ? lab.changed.lastNumber + 1 : null;
   const usual = nodes.map((_, i) => `n${i + 1}`);
   const later = nodes.filter((node) => !usual.includes(node));
   const names = new Map(usual.filter((name) => !nodes.includes(name)).map((name, i) => [name, later[i] ?? name]));
-  const standIn = (name: string): string => {
+  const nameInLab = (name: string): string => {
     const beyond = Number(name.slice(1)) - nodes.length - 1;
     return beyond >= 0 && nextNumber !== null ? `n${nextNumber + beyond}` : (names.get(name) ?? name);
   };
   const rename = (value: unknown): unknown => {
-    if (typeof value === 'string') return value.replaceAll(/(?<![\w.$-])n[1-9](?![\w-]|\.\w)/g, standIn);
+    if (typeof value === 'string') return value.replaceAll(/(?<![\w.$-])n[1-9](?![\w-]|\.\w)/g, nameInLab);
     if (Array.isArray(value)) return value.map(rename);
     if (typeof value !== 'object' || value === null) return value;
     return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, rename(inner)]));

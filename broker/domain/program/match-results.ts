@@ -1,6 +1,6 @@
 import { killAfter, type Evidence } from './evidence.ts';
 import type { Deliveries } from './judge-deliveries.ts';
-import { isKeyWrite, isSettled, shapeOf, TIMELY_MS, wasFine, type Sent, type Taken } from './ledger.ts';
+import { isKeyWrite, isSettled, shapeOf, TIMELY_MS, wasFine, type Sent, type Delivery } from './ledger.ts';
 import type { Message } from './messages.ts';
 
 /**
@@ -12,15 +12,15 @@ const MAX_COMPARISONS = 500_000;
  * With more inputs in progress than this, short words are not used for matching, because they are likely to be equal by
  * chance.
  */
-const MAX_TOLD_APART = 32;
+const MAX_INPUTS_FOR_SHORT_WORDS = 32;
 /** How long after its ack an input without a result can still get one. */
 const RESULT_AFTER_ACK_MS = 30_000;
 
 /** Says that a publish is a result of an input. */
-export interface Tie {
+export interface ResultMatch {
   input: Deliveries;
   /** The delivery of the input that the program was handling. */
-  delivery: Taken;
+  delivery: Delivery;
   attempt: Sent;
   message: Message;
   /**
@@ -31,10 +31,14 @@ export interface Tie {
   by: 'content' | 'order' | 'guess';
 }
 
-type Publish = Pick<Tie, 'attempt' | 'message'>;
+type Publish = Pick<ResultMatch, 'attempt' | 'message'>;
 
 /** Matches the publishes of one program to the inputs that caused them, for each stream that it publishes to. */
-export function tiesOf(inputs: readonly Deliveries[], messages: readonly Message[], evidence: Evidence): Tie[] {
+export function matchResults(
+  inputs: readonly Deliveries[],
+  messages: readonly Message[],
+  evidence: Evidence,
+): ResultMatch[] {
   const consumers = [...Map.groupBy(inputs, ([{ stream, consumer }]) => `${stream} ${consumer}`).values()];
   const finders = new Map(consumers.map((own) => [own, inputFinder(own)]));
   return [...Map.groupBy(messages, ({ stream }) => stream)].flatMap(([stream, all]) => {
@@ -47,9 +51,9 @@ export function tiesOf(inputs: readonly Deliveries[], messages: readonly Message
       return { own, results: publishes.filter(({ attempt }) => !shapes.has(shapeOf(attempt.subject))) };
     });
     const byContent = sources
-      .map(({ own, results }) => ({ results, ties: results.flatMap((result) => finders.get(own)?.(result) ?? []) }))
-      .filter(({ ties, results }) => ties.length > 0 && ties.length >= results.length / 10)
-      .map(({ ties }) => ties);
+      .map(({ own, results }) => ({ results, matches: results.flatMap((result) => finders.get(own)?.(result) ?? []) }))
+      .filter(({ matches, results }) => matches.length > 0 && matches.length >= results.length / 10)
+      .map(({ matches }) => matches);
     if (byContent.length > 0) return closestOf(byContent);
     const possible = sources.filter(({ results }) => results.length > 0);
     const common = possible.map(({ results }) => new Set(results));
@@ -63,7 +67,7 @@ export function tiesOf(inputs: readonly Deliveries[], messages: readonly Message
 }
 
 /** Returns a function that finds the input of a publish by a long word, such as an id, that only this input has. */
-function inputFinder(inputs: readonly Deliveries[]): (publish: Publish) => Tie | null {
+function inputFinder(inputs: readonly Deliveries[]): (publish: Publish) => ResultMatch | null {
   const owners = new Map<number, Deliveries[] | 'common'>();
   for (const input of inputs) {
     for (const mark of input[0].marks ?? []) {
@@ -95,21 +99,21 @@ function inputFinder(inputs: readonly Deliveries[]): (publish: Publish) => Tie |
  * match. Chooses the stream that usually delivers last before the publish, and then the consumer whose acks are closest
  * in time.
  */
-function closestOf(byConsumer: Tie[][]): Tie[] {
-  const median = (ties: Tie[], timeOf: (delivery: Taken) => number) =>
-    ties.map(({ delivery, attempt }) => Math.abs(attempt.at - timeOf(delivery))).toSorted((a, b) => a - b)[
-      ties.length >> 1
+function closestOf(byConsumer: ResultMatch[][]): ResultMatch[] {
+  const median = (matches: ResultMatch[], timeOf: (delivery: Delivery) => number) =>
+    matches.map(({ delivery, attempt }) => Math.abs(attempt.at - timeOf(delivery))).toSorted((a, b) => a - b)[
+      matches.length >> 1
     ] ?? 0;
   const byStream = Map.groupBy(byConsumer.flat(), ({ delivery }) => delivery.stream);
   const farthestFirst = byConsumer
-    .map((ties) => ({
-      ties,
-      fromDelivery: median(byStream.get(ties[0]?.delivery.stream ?? '') ?? [], ({ at }) => at),
-      fromAck: median(ties, ({ at, repliedAt }) => repliedAt ?? at),
+    .map((matches) => ({
+      matches,
+      fromDelivery: median(byStream.get(matches[0]?.delivery.stream ?? '') ?? [], ({ at }) => at),
+      fromAck: median(matches, ({ at, repliedAt }) => repliedAt ?? at),
     }))
     .toSorted((a, b) => b.fromDelivery - a.fromDelivery || b.fromAck - a.fromAck)
-    .flatMap(({ ties }) => ties);
-  return [...new Map(farthestFirst.map((tie) => [tie.attempt, tie])).values()].toSorted(
+    .flatMap(({ matches }) => matches);
+  return [...new Map(farthestFirst.map((match) => [match.attempt, match])).values()].toSorted(
     (a, b) => a.attempt.at - b.attempt.at,
   );
 }
@@ -118,43 +122,43 @@ function closestOf(byConsumer: Tie[][]): Tie[] {
  * Matches each publish to an input that the program had in progress: one that is not yet answered, or acked but still
  * without a result.
  */
-function tieByOrder(inputs: readonly Deliveries[], publishes: readonly Publish[], evidence: Evidence): Tie[] {
+function tieByOrder(inputs: readonly Deliveries[], publishes: readonly Publish[], evidence: Evidence): ResultMatch[] {
   const coming = inputs
     .flatMap((input) =>
       input.filter(({ hasArrived }) => hasArrived).map((delivery) => ({ input, delivery, results: 0 })),
     )
     .toSorted((a, b) => b.delivery.at - a.delivery.at);
   const perInput = Math.max(1, Math.round(new Set(publishes.map(({ message }) => message)).size / inputs.length));
-  const ties: Tie[] = [];
-  const latest = new Map<Message, Tie>();
+  const matches: ResultMatch[] = [];
+  const latest = new Map<Message, ResultMatch>();
   const served = new Set<Deliveries>();
   let comparisons = 0;
-  let inHand: typeof coming = [];
+  let inProgress: typeof coming = [];
   let last: (typeof coming)[number] | undefined;
   for (const [i, publish] of publishes.entries()) {
     const { attempt, message } = publish;
     const { at } = attempt;
     const arrived = coming.splice(coming.findLastIndex(({ delivery }) => delivery.at >= at) + 1).reverse();
     last = arrived.at(-1) ?? last;
-    inHand = [...inHand, ...arrived].filter(({ input, delivery }) => {
+    inProgress = [...inProgress, ...arrived].filter(({ input, delivery }) => {
       const isOver = (killAfter(delivery.at, evidence) ?? Infinity) < at;
       if (isOver || input.some((later) => later.hasArrived && later.at > delivery.at && later.at < at)) return false;
       const sinceReply = at - (delivery.repliedAt ?? Infinity);
       return sinceReply < 0 || (delivery.reply === 'ack' && !served.has(input) && sinceReply < RESULT_AFTER_ACK_MS);
     });
-    if ((comparisons += inHand.length) > MAX_COMPARISONS) return [];
-    const previous = ties.at(-1);
-    if (previous && isRewrite(previous, attempt, publishes[i + 1]?.attempt, inHand)) {
+    if ((comparisons += inProgress.length) > MAX_COMPARISONS) return [];
+    const previous = matches.at(-1);
+    if (previous && isRewrite(previous, attempt, publishes[i + 1]?.attempt, inProgress)) {
       const rewrite = { ...previous, ...publish };
       latest.set(message, rewrite);
-      ties.push(rewrite);
+      matches.push(rewrite);
       continue;
     }
     const before = latest.get(message);
-    const named = (inHand.length > MAX_TOLD_APART ? [] : inHand).filter(({ delivery }) =>
-      sharesOwnMark(attempt, delivery, inHand),
+    const named = (inProgress.length > MAX_INPUTS_FOR_SHORT_WORDS ? [] : inProgress).filter(({ delivery }) =>
+      sharesOwnMark(attempt, delivery, inProgress),
     );
-    const candidates = named.length === 1 ? named : inHand;
+    const candidates = named.length === 1 ? named : inProgress;
     const next =
       candidates.find(({ input }) => input === before?.input) ??
       candidates.toSorted(
@@ -164,19 +168,19 @@ function tieByOrder(inputs: readonly Deliveries[], publishes: readonly Publish[]
       )[0] ??
       last;
     const isCertain = candidates.length <= 1;
-    let tie: Tie;
-    if (before && next?.input !== before.input && !wasFine(before.attempt)) tie = { ...before, attempt };
+    let match: ResultMatch;
+    if (before && next?.input !== before.input && !wasFine(before.attempt)) match = { ...before, attempt };
     else if (next === undefined) continue;
     else {
-      tie = { ...publish, input: next.input, delivery: next.delivery, by: isCertain ? 'order' : 'guess' };
+      match = { ...publish, input: next.input, delivery: next.delivery, by: isCertain ? 'order' : 'guess' };
       // The retry of a failed write is a message of its own, so the input still waits for its result.
       if (before?.delivery !== next.delivery && !isFailedWrite(attempt)) next.results++;
     }
-    served.add(tie.input);
-    latest.set(message, tie);
-    ties.push(tie);
+    served.add(match.input);
+    latest.set(message, match);
+    matches.push(match);
   }
-  return ties;
+  return matches;
 }
 
 function isFailedWrite(sent: Sent): boolean {
@@ -189,22 +193,22 @@ function isFailedWrite(sent: Sent): boolean {
  * else.
  */
 function isRewrite(
-  { attempt: failed, delivery }: Tie,
+  { attempt: failed, delivery }: ResultMatch,
   write: Sent,
   next: Sent | undefined,
-  inHand: readonly { delivery: Taken }[],
+  inProgress: readonly { delivery: Delivery }[],
 ): boolean {
   if (!isFailedWrite(failed) || failed.subject !== write.subject) return false;
   const repliedAt = delivery.repliedAt ?? Infinity;
   const hasWaited = failed.answer === 'refused' || write.at - failed.at >= TIMELY_MS;
-  const isStillOpen = repliedAt > write.at && inHand.some((held) => held.delivery === delivery);
-  const isFirstDone = inHand.every((held) => (held.delivery.repliedAt ?? Infinity) >= repliedAt);
+  const isStillOpen = repliedAt > write.at && inProgress.some((held) => held.delivery === delivery);
+  const isFirstDone = inProgress.every((held) => (held.delivery.repliedAt ?? Infinity) >= repliedAt);
   return hasWaited && isStillOpen && isFirstDone && (!isSettled(write) || next === undefined || next.at > repliedAt);
 }
 
 /** Whether a publish shares a word with this delivery that no other input in progress has. */
-function sharesOwnMark({ marks }: Sent, delivery: Taken, inHand: readonly { delivery: Taken }[]): boolean {
+function sharesOwnMark({ marks }: Sent, delivery: Delivery, inProgress: readonly { delivery: Delivery }[]): boolean {
   const isOwn = (mark: number) =>
-    inHand.every((other) => other.delivery === delivery || !other.delivery.marks?.includes(mark));
+    inProgress.every((other) => other.delivery === delivery || !other.delivery.marks?.includes(mark));
   return marks?.some((mark) => delivery.marks?.includes(mark) === true && isOwn(mark)) ?? false;
 }

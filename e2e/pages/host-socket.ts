@@ -3,7 +3,7 @@ import type { CommandName, InputOf, PlainTopic, ValueOf } from '#features/contra
 import { HostFrame, type ClientFrame } from '#platform/protocol/wire.ts';
 
 /** A direct socket to the web host, so that a test can send commands without using the page. */
-export class HostLine {
+export class HostSocket {
   readonly #socket: WebSocket;
   readonly #takers = new Map<number, (frame: HostFrame) => void>();
 
@@ -16,14 +16,14 @@ export class HostLine {
   }
 
   /** @param url the address that the host printed */
-  static async open(url: string): Promise<HostLine> {
+  static async open(url: string): Promise<HostSocket> {
     const { host, hash } = new URL(url);
     const socket = new WebSocket(`ws://${host}/control`);
     await once(socket, 'open');
-    const line = new HostLine(socket);
-    line.#send({ t: 'hello', token: new URLSearchParams(hash.slice(1)).get('token') ?? '' });
+    const hostSocket = new HostSocket(socket);
+    hostSocket.#send({ t: 'hello', token: new URLSearchParams(hash.slice(1)).get('token') ?? '' });
     await once(socket, 'message');
-    return line;
+    return hostSocket;
   }
 
   call<K extends CommandName>(name: K, input: InputOf<K>): Promise<void> {

@@ -3,7 +3,7 @@ const MESSAGE_ID = /\r\nNats-Msg-Id:[ \t]*([^\r\n]*)/;
 const LONGEST_ID = 200;
 
 /** A 53-bit hash that identifies a payload without storing it. It does not protect against forgery. */
-export function printOf(bytes: Uint8Array, start = 0, end = bytes.length): number {
+export function hashOf(bytes: Uint8Array, start = 0, end = bytes.length): number {
   let [low, high] = [0x811c9dc5, 0x9e3779b9 ^ (end - start)];
   for (let at = start; at < end; at++) {
     const byte = bytes[at] ?? 0;
@@ -20,5 +20,5 @@ export function idIn(headers: string): string | null {
   if (id === null) return null;
   // Copies the id, because a substring would keep all headers in memory.
   const bytes = Buffer.from(id);
-  return id.length <= LONGEST_ID ? bytes.toString() : `${id.slice(0, LONGEST_ID)}…${printOf(bytes).toString(36)}`;
+  return id.length <= LONGEST_ID ? bytes.toString() : `${id.slice(0, LONGEST_ID)}…${hashOf(bytes).toString(36)}`;
 }

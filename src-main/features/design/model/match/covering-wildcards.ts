@@ -7,7 +7,7 @@ import { PatternIndex } from './pattern-index.ts';
  * Finds the wildcard subjects in a design that merely cover other planned subjects, such as `orders.>` imported from a
  * permission beside `orders.paid`. They have no fields besides their name, and nothing is published on them.
  */
-export function standForOthers(subjects: readonly PlannedSubject[]): Set<PlannedSubject> {
+export function coveringWildcards(subjects: readonly PlannedSubject[]): Set<PlannedSubject> {
   const bare = subjects.filter(
     (subject) => /(?:^|\.)[*>](?:\.|$)/.test(subject.subject) && Object.keys(subject).length === 1,
   );

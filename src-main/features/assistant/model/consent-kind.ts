@@ -5,8 +5,8 @@ import { commandError } from '#domain/command-errors.ts';
  * The kinds of action that an assistant may take only with the user's consent. `jetlab mcp --allow` gives that consent
  * in advance.
  */
-export const Leave = z.enum(['delete', 'flood', 'run']);
-export type Leave = z.infer<typeof Leave>;
+export const ConsentKind = z.enum(['delete', 'flood', 'run']);
+export type ConsentKind = z.infer<typeof ConsentKind>;
 
 /** A call that publishes more than this needs the user's consent to `flood`. */
 export const FLOOD = { messages: 1_000, bytes: 10_000_000 };

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import type { LabSnapshot } from '#domain/lab/lab.ts';
-import { withStandIns } from './stand-ins.ts';
+import { mapNodeNames } from './map-node-names.ts';
 
 /** n1 and n3 were replaced: n7 has the first address, and n5 the third. */
 const lab = {
@@ -11,7 +11,7 @@ const lab = {
 test('the names that the lab lacks become those of later nodes, in steps and in texts', () => {
   const file = { text: 'Kill n1, n2 and n3.', steps: [{ do: 'node.kill', node: 'n3' }], subject: 'exp.n1.a', rate: 5 };
 
-  expect(withStandIns(file, lab)).toEqual({
+  expect(mapNodeNames(file, lab)).toEqual({
     text: 'Kill n7, n2 and n5.',
     steps: [{ do: 'node.kill', node: 'n5' }],
     subject: 'exp.n1.a',
@@ -20,6 +20,6 @@ test('the names that the lab lacks become those of later nodes, in steps and in 
 });
 
 test('n4 is the node that joins next only in a file that adds one', () => {
-  expect(withStandIns([{ do: 'node.add' }, 'n4', 'n5'], lab)).toEqual([{ do: 'node.add' }, 'n8', 'n9']);
-  expect(withStandIns(['n4', 'n5'], lab)).toEqual(['n4', 'n5']);
+  expect(mapNodeNames([{ do: 'node.add' }, 'n4', 'n5'], lab)).toEqual([{ do: 'node.add' }, 'n8', 'n9']);
+  expect(mapNodeNames(['n4', 'n5'], lab)).toEqual(['n4', 'n5']);
 });

@@ -8,7 +8,7 @@ import {
   USUAL_WORK_MS,
   USUAL_WORKERS,
   type PartitionPlan,
-  type PartitionWish,
+  type PartitionChoices,
 } from '#features/design/model/partition/propose.ts';
 import { Field } from '#renderer/ui/Field.tsx';
 import { count } from '#renderer/ui/figures.ts';
@@ -17,16 +17,16 @@ import { Segmented } from '#renderer/ui/Segmented.tsx';
 import { Select } from '#renderer/ui/Select.tsx';
 import styles from './Partition.module.css';
 
-interface WishFormProps {
+interface ChoicesFormProps {
   keys: readonly string[];
-  wish: PartitionWish;
+  choices: PartitionChoices;
   plan: PartitionPlan | null;
-  onChange: (wish: PartitionWish) => void;
+  onChange: (choices: PartitionChoices) => void;
 }
 
 /** The form for the user's wishes for the partitioning. An empty field shows the value that Jetlab chose. */
-export function WishForm({ keys, wish, plan, onChange }: WishFormProps) {
-  const change = (part: PartitionWish) => onChange({ ...wish, ...part });
+export function ChoicesForm({ keys, choices, plan, onChange }: ChoicesFormProps) {
+  const change = (part: PartitionChoices) => onChange({ ...choices, ...part });
   return (
     <div className={styles.form}>
       <Field label="Keep the order of each">
@@ -36,7 +36,7 @@ export function WishForm({ keys, wish, plan, onChange }: WishFormProps) {
             mono
             className={styles.key}
             options={keys.map((id) => ({ id, label: `{${id}}` }))}
-            value={plan?.key ?? wish.key ?? keys[0] ?? null}
+            value={plan?.key ?? choices.key ?? keys[0] ?? null}
             onChange={(key) => change({ key, way: undefined })}
           />
         )}
@@ -69,7 +69,7 @@ export function WishForm({ keys, wish, plan, onChange }: WishFormProps) {
               label: METHOD_LABELS[id].title,
               isDisabled: plan !== null && !plan.ways.includes(id),
             }))}
-            value={plan?.way ?? wish.way ?? null}
+            value={plan?.way ?? choices.way ?? null}
             onChange={(method) => change({ way: method })}
           />
         )}

@@ -16,7 +16,7 @@ const CONNECTS_MS = 120_000;
  * How long a program may take to resume its work. Clients send a pull request every 30 s, and only then notice that the
  * previous one was lost.
  */
-export const GOES_ON_MS = 45_000;
+export const RESUME_TIMEOUT_MS = 45_000;
 
 /** An activity that a program performs at longer intervals than this, beside its other work, is not tested. */
 const SELDOM_MS = 10_000;
@@ -26,14 +26,14 @@ const SELDOM_MS = 10_000;
  * publishing: responses, or else publishes. For consuming: acks, or else deliveries. For a program that does
  * neither: its replies, or else the requests.
  */
-const SIGNS = [
+const ACTIVITY_COUNTERS = [
   ['answered', 'published'],
   ['acked', 'taken'],
   ['replied', 'received'],
 ] as const;
-type Sign = { program: string; count: (typeof SIGNS)[number][number] };
+type Activity = { program: string; count: (typeof ACTIVITY_COUNTERS)[number][number] };
 
-const MISSING: Record<Sign['count'], string> = {
+const MISSING: Record<Activity['count'], string> = {
   answered: 'had no publish acked',
   published: 'published nothing',
   acked: 'acked no message',
@@ -49,11 +49,14 @@ function countsOf({ total, other }: WatchedProgram): Record<Count, number> {
 }
 
 /** The counters that show the programs' work: all that are above zero, or those that have grown `since`. */
-function signsOf(programs: readonly WatchedProgram[], since?: ReadonlyMap<string, Record<Count, number>>): Sign[] {
+function activitiesOf(
+  programs: readonly WatchedProgram[],
+  since?: ReadonlyMap<string, Record<Count, number>>,
+): Activity[] {
   return programs.flatMap((program) => {
     const now = countsOf(program);
     const usesStreams = now.answered + now.taken > 0;
-    return SIGNS.slice(0, usesStreams ? 2 : 3).flatMap((counts) => {
+    return ACTIVITY_COUNTERS.slice(0, usesStreams ? 2 : 3).flatMap((counts) => {
       const count = counts.find((count) => now[count] > 0);
       return count !== undefined && now[count] > (since?.get(program.name)?.[count] ?? 0)
         ? [{ program: program.name, count }]
@@ -66,7 +69,7 @@ function signsOf(programs: readonly WatchedProgram[], since?: ReadonlyMap<string
  * Starts, watches and kills the programs that `jetlab try` tests: all that connect after the user's command has
  * started, or the running one that was named.
  */
-export class Candidate {
+export class ProgramUnderTest {
   /** Whether the command ends by itself when its work is done. It is then run once for each situation. */
   isJob = false;
   /** When Jetlab killed an instance, and when it started the command again. */
@@ -81,7 +84,7 @@ export class Candidate {
   readonly #names = new Set<string>();
   readonly #instances: Instance[] = [];
   readonly #since = Date.now();
-  #signs: Sign[] = [];
+  #signs: Activity[] = [];
   /** How many kinds of activity the programs had shown when `learn` ended, including one-time activity at startup. */
   #kinds = 0;
   /** The longest time that a run of the job took. */
@@ -117,7 +120,7 @@ export class Candidate {
    */
   get atWork(): WatchedProgram[] {
     return this.programs.map((item) => {
-      const [publishes, takes] = SIGNS.map((counts) =>
+      const [publishes, takes] = ACTIVITY_COUNTERS.map((counts) =>
         this.#signs.some(({ program, count }) => program === item.name && counts.some((is) => is === count)),
       );
       return { ...item, subjects: publishes ? item.subjects : [], consumers: takes ? item.consumers : [] };
@@ -172,10 +175,10 @@ export class Candidate {
    */
   async learn(leastMs: number): Promise<boolean> {
     const start = new Map(this.programs.map((program) => [program.name, countsOf(program)]));
-    const signs = (since?: typeof start) => signsOf(this.programs, since);
+    const signs = (since?: typeof start) => activitiesOf(this.programs, since);
     await this.until(() => false, leastMs);
     await this.until(() => signs(start).length === signs().length, SELDOM_MS);
-    await this.until(() => signs(start).length > 0, GOES_ON_MS - SELDOM_MS);
+    await this.until(() => signs(start).length > 0, RESUME_TIMEOUT_MS - SELDOM_MS);
     if (this.ended?.exitCode === 0) {
       this.isJob = true;
       // The subjects of a program are listed a second after its publishes.
@@ -193,7 +196,7 @@ export class Candidate {
   async learnLateWork(): Promise<void> {
     if (this.isJob || this.ended) return;
     await this.#view.refresh();
-    if (signsOf(this.programs).length <= this.#kinds) return;
+    if (activitiesOf(this.programs).length <= this.#kinds) return;
     const known = this.#signs;
     await this.learn(0);
     this.#signs = [...known, ...this.#signs];
@@ -203,9 +206,9 @@ export class Candidate {
    * Waits until each program has resumed the activity that `learn` observed. A job must end with 0. Returns `null` if they
    * all have, and otherwise the mistake that explains why not.
    */
-  async whyNotGoingOn(withinMs = GOES_ON_MS): Promise<Mistake | null> {
+  async whyNotGoingOn(withinMs = RESUME_TIMEOUT_MS): Promise<Mistake | null> {
     if (this.isJob) return this.#whyNotFinished(withinMs);
-    const countOf = ({ program, count }: Sign) =>
+    const countOf = ({ program, count }: Activity) =>
       this.programs.flatMap((item) => (item.name === program ? countsOf(item)[count] : []))[0] ?? 0;
     await this.#view.refresh();
     const before = this.#signs.map(countOf);

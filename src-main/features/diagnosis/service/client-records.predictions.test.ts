@@ -4,7 +4,7 @@ import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { TestCore } from '#core/testing/test-core.ts';
 import { judgeCase, type DiagnosisCase } from '../model/case-file.ts';
 import type { Verdict } from '../model/finding.ts';
-import { playRandom, type Books } from './testing/play-random.ts';
+import { playRandom, type ClientRecords } from './testing/play-random.ts';
 import { randomConsumer, type RandomConsumer } from './testing/random-consumer.ts';
 
 /*
@@ -52,7 +52,7 @@ interface Truth {
   lost: number;
 }
 
-async function truthOf(name: string, { deliveries, lastSeqAtCreation }: Books): Promise<Truth> {
+async function truthOf(name: string, { deliveries, lastSeqAtCreation }: ClientRecords): Promise<Truth> {
   const manager = await jetstreamManager(lab.connection, { timeout: 20_000, checkAPI: false });
   const { state } = await manager.streams.info(name, { deleted_details: true });
   const delivered = new Set(deliveries);
@@ -92,7 +92,7 @@ function withLess(facts: DiagnosisCase): DiagnosisCase[] {
 }
 
 test(
-  'the balance agrees with the books of the clients, also with fewer facts',
+  'the balance agrees with the records of the clients, also with fewer facts',
   { timeout: 300_000 + SITUATIONS * 1_000 },
   async () => {
     const wrong: string[] = [];
@@ -102,14 +102,14 @@ test(
     const work = async (): Promise<void> => {
       for (const seed of seeds) {
         const [name, of] = [`B${seed}`, bookedConsumer(seed)];
-        const books: Books = { deliveries: [], lastSeqAtCreation: 0 };
+        const records: ClientRecords = { deliveries: [], lastSeqAtCreation: 0 };
         // The server refuses some random configurations.
-        if ((await playRandom(lab.connection, users, { name, of, books }).catch(() => null)) === null) continue;
+        if ((await playRandom(lab.connection, users, { name, of, records }).catch(() => null)) === null) continue;
         const facts = await lab.core.call('doctor.case', { stream: name, consumer: 'c', watchMs: 300 });
         // On a busy machine, a client can leave before its message arrives. Skip the case then, because the client's
         // record lacks a delivery.
-        if (facts.kind !== 'consumer' || facts.second.delivered.consumer_seq !== books.deliveries.length) continue;
-        const truth = await truthOf(name, books);
+        if (facts.kind !== 'consumer' || facts.second.delivered.consumer_seq !== records.deliveries.length) continue;
+        const truth = await truthOf(name, records);
         const verdict = judgeCase(facts);
         const problems = [verdict, ...withLess(facts).map(judgeCase)].flatMap((one) => contradictions(one, truth));
         const newClaims = withLess(facts).flatMap((less) =>
@@ -118,7 +118,7 @@ test(
           ),
         );
         for (const problem of new Set([...problems, ...newClaims.map(({ code }) => `fewer facts rule out ${code}`)]))
-          wrong.push(`seed ${seed}: ${problem}\n${JSON.stringify({ truth, books, balance: verdict.balance, of })}`);
+          wrong.push(`seed ${seed}: ${problem}\n${JSON.stringify({ truth, records, balance: verdict.balance, of })}`);
         const isFound = (code: string) =>
           Number(verdict.checks.some((check) => check.code === code && check.result === 'found'));
         const isUnfiltered = !of.consumer.filter_subject && !of.consumer.filter_subjects?.length;
