@@ -5,7 +5,7 @@ import type { ElementId } from '#features/design/model/system/system.ts';
 import { outcomesFrom } from './commands.ts';
 import { elementOf, type Scene } from './scene.ts';
 
-/** How many pixels beside a box a line still ends at it. */
+/** A line that is released within this many pixels of a box connects to that box. */
 const SLACK = 12;
 
 /** What happens if the user releases a line at some point. `target` is `null` on the empty canvas. */

@@ -133,8 +133,8 @@ export function importAsyncApi(document: unknown, lineOf: (id: string) => number
   design.placeholders = [...placeholders.values()];
   const schemas = fields(fields(root['components'])['schemas']);
   design.schemas = Object.entries(schemas).map(([name, schema]) => ({ name, schema }));
-  // A content type of JSON is not reported as ignored, because the payloads of a design are always JSON.
   const isNumbered = fields(root['info'])['version'] !== '1.0.0';
+  // A content type of JSON is not reported as ignored, because the payloads of a design are always JSON.
   const isJson = !/"(?:defaultContentType|contentType)":"(?!application\/json")/.test(JSON.stringify(document));
   const unused = unusedFields(
     [document],

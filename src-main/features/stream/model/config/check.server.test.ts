@@ -304,8 +304,8 @@ describe('one server', () => {
 });
 
 /**
- * The server's refusal, or `null`. The request's subject cannot contain a name that is not a token, so it gets another
- * one.
+ * Creates the stream, and returns the server's refusal or `null`. If the name is not a valid subject token, the subject
+ * of the request has a placeholder instead.
  */
 async function create(
   connection: NatsConnection,

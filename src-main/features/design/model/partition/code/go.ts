@@ -28,7 +28,8 @@ func handle(msg *nats.Msg) error {
 	return nil
 }
 
-// 0 for the partitions of this worker. It gets the others while no worker with a lower number pulls.
+// The priority of this worker's pulls: 0 for its own partitions, 1 to 9 for the others.
+// The server delivers to the lowest priority that pulls, so a partition moves on when its worker stops.
 func priority(partition, worker, workers int) int {
 	distance := (worker + workers - partition%workers) % workers
 	if distance == 0 {

@@ -25,7 +25,8 @@ async def handle(message):
     print(message.subject, message.data.decode(), flush=True)
 
 
-# 0 for the partitions of this worker. It gets the others while no worker with a lower number pulls.
+# The priority of this worker's pulls: 0 for its own partitions, 1 to 9 for the others.
+# The server delivers to the lowest priority that pulls, so a partition moves on when its worker stops.
 def priority(partition):
     distance = (worker - partition) % workers
     if distance == 0:
