@@ -56,6 +56,7 @@ const SILENCE_MS = 5_000;
 const POLL_MS = 500;
 const RETRY_MS = 500;
 const REQUEST_MS = 4_000;
+const CONNECTION_LOST = 'the connection was lost';
 const POLICIES = { 'last-per-subject': 'last_per_subject', all: 'all', last: 'last', new: 'new' } as const;
 
 /**
@@ -95,7 +96,9 @@ export class OrderedReader {
           stream: this.#options.stream,
         });
         if (signal.aborted) return;
-        const isFinal = isJetlabError(error, 'stream-not-found') || isJetlabError(error, 'invalid-config');
+        // A lab that restarts with empty storage restores its streams after its servers are back.
+        const isMissing = isJetlabError(error, 'stream-not-found') && reason !== CONNECTION_LOST;
+        const isFinal = isMissing || isJetlabError(error, 'invalid-config');
         if (error.message !== finalProblem) this.#options.onProblem(error, isFinal);
         finalProblem = isFinal ? error.message : '';
         reason = error.message;
@@ -249,7 +252,7 @@ class ConsumerLife {
 
   async over(signal: AbortSignal, subscription: Subscription): Promise<string> {
     const timer = setInterval(() => {
-      if (subscription.isClosed()) this.end('the connection was lost');
+      if (subscription.isClosed()) this.end(CONNECTION_LOST);
       if (performance.now() - this.receivedAt > SILENCE_MS) this.end('no heartbeat came');
     }, POLL_MS);
     const stop = () => this.end('closed');
