@@ -138,7 +138,7 @@ test('Enter does what the main button says, and a menu closes by Esc after its o
   await expect(page.getByRole('dialog', { name: 'New design' }).getByRole('textbox')).toBeFocused();
   await page.keyboard.type('shop');
   await page.keyboard.press('Enter');
-  await expect(page).toHaveURL(/\/designer\/shop$/);
+  await expect(page).toHaveURL(/\/designer\/shop\/system$/);
   await expect(page.getByRole('heading', { level: 1 })).toBeFocused();
 
   await app.command('new key-value bucket');

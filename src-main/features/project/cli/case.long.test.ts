@@ -16,7 +16,7 @@ test('somebody who opens a case sees the same failure, and nothing that was mask
     join(shop, 'requests/bugs/limit.yaml'),
     'jetlab: request\nsubject: ping\nhow: core\nexpect: { keys: [{ bucket: settings, key: limit, value: 9 }], eventually: 1ms }\n',
   );
-  const failure = 'settings has the key limit as expected: expected 9, got 5';
+  const failure = 'The key limit of settings is not as expected: expected 9, got 5';
   expect((await jetlab('request', 'run', 'requests/bugs')).out).toContain(failure);
 
   const refused = await jetlab('case', 'save', join(home, 'exact.jetlab'));
