@@ -1,8 +1,8 @@
+import { MAX_MARKS } from '#domain/program/ledger.ts';
 import { hashOf } from './hash.ts';
 
 /** Only the beginning of a longer payload is searched for words. */
 const MAX_READ_BYTES = 16_384;
-const MAX_MARKS = 64;
 /** A word of this length is unlikely to be in two messages by chance. */
 const LONG_WORD = 6;
 /** A word without a digit counts as an id from this length on. */

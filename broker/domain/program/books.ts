@@ -56,10 +56,18 @@ export interface Book {
   resultWaitMs: number;
 }
 
-/** The inputs and results of all programs, and the entry for each publish that is a result. */
+/** A publish as the result of one input. */
+export interface Result {
+  book: Book;
+  entry: Entry;
+  match: ResultMatch;
+}
+
+/** The inputs and results of all programs. */
 export interface Books {
   all: Book[];
-  results: Map<Sent, { book: Book; entry: Entry; match: ResultMatch }>;
+  /** For each publish that is a result, one item for each of its inputs, oldest first. */
+  results: Map<Sent, Result[]>;
 }
 
 export function booksOf(inputs: readonly Deliveries[], messages: readonly Message[], evidence: Evidence): Books {
@@ -76,11 +84,18 @@ export function booksOf(inputs: readonly Deliveries[], messages: readonly Messag
       group[0] === undefined ? [] : bookOf(group[0][0], group, matches, { ...evidence, closedAt: lastUse }),
     );
   });
-  const results: Books['results'] = new Map();
-  for (const book of all)
-    for (const entry of book.entries)
-      for (const match of entry.matches) results.set(match.attempt, { book, entry, match });
-  return { all, results };
+  const results = all.flatMap((book) =>
+    book.entries.flatMap((entry) => entry.matches.map((match) => ({ book, entry, match }))),
+  );
+  return { all, results: Map.groupBy(results, ({ match }) => match.attempt) };
+}
+
+/** The publishes that are the common result of several inputs. */
+export function combinedOf(entries: readonly Entry[]): Sent[] {
+  const matches = entries.flatMap((entry) => entry.matches);
+  return [...Map.groupBy(matches, ({ attempt }) => attempt)].flatMap(([attempt, own]) =>
+    own.length > 1 ? attempt : [],
+  );
 }
 
 /** @param e.closedAt for each connection that has ended, the time of its last message */
@@ -177,6 +192,7 @@ export function workOf({ program, stream, consumer, needsAcks, entries, outputs 
     againUnseen: countAgain(judged.filter(({ matches }) => matches.length === 0)),
     resultsIn: outputs.map((output) => output.stream),
     isResultDue: outputs.some(({ isDue }) => isDue),
+    combinesInputs: combinedOf(entries).length > 0,
     ackedEarly: judged.filter(({ matches }) => matches.some(isEarly)).length,
     workMs: times[times.length >> 1] ?? null,
   };

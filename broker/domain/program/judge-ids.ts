@@ -12,7 +12,7 @@ import type { Tally } from './tally.ts';
 export function judgeIds(messages: readonly Message[], { results }: Books, evidence: Evidence, tally: Tally): number {
   const again = redeliveriesOf(evidence.ledger.taken, evidence.programs);
   const inputOf = (attempt: Sent) => {
-    const match = results.get(attempt)?.match;
+    const match = results.get(attempt)?.at(-1)?.match;
     return match?.by === 'content' ? match.input[0].gist : null;
   };
   /**
@@ -20,7 +20,7 @@ export function judgeIds(messages: readonly Message[], { results }: Books, evide
    * later.
    */
   const isSuperseded = (attempt: Sent) => {
-    const { entry, match } = results.get(attempt) ?? {};
+    const { entry, match } = results.get(attempt)?.at(-1) ?? {};
     return (entry?.matches ?? []).some(
       (other) =>
         other.delivery !== match?.delivery &&
@@ -52,7 +52,7 @@ export function judgeIds(messages: readonly Message[], { results }: Books, evide
       if (tries.some(({ answer }) => answer === 'stored') || isSuperseded(attempt)) continue;
       if (dropped === undefined) {
         // This id was acked for another message, so no other check notices that this result was never stored.
-        const entry = input === null ? undefined : results.get(attempt)?.entry;
+        const entry = input === null ? undefined : results.get(attempt)?.at(-1)?.entry;
         const isMissing = entry?.isFinished === true && entry.matches.every((match) => !isSettled(match.attempt));
         if (isMissing && evidence.now - (tries.at(-1)?.at ?? 0) < evidence.patienceMs) tally.open++;
         else if (isMissing) addLost(entry, `on ${attempt.subject}`, false, tally);

@@ -1,9 +1,9 @@
 import { formatCountOf } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
-import type { Books } from './books.ts';
+import type { Books, Result } from './books.ts';
 import { isInPeriod, killAfter, type Evidence, type StoredEntry, type StreamReading } from './evidence.ts';
 import { addLost, isReplaced } from './judge-work.ts';
-import { isKeyWrite, isSettled, shapeOf, wasFine, type Sent, type Delivery } from './ledger.ts';
+import { isKeyWrite, isSettled, shapeOf, TIMELY_MS, wasFine, type Sent, type Delivery } from './ledger.ts';
 import { calledPublishersOf, storedIn, type Message } from './messages.ts';
 import type { Tally } from './tally.ts';
 
@@ -32,8 +32,10 @@ export function judgePublishes(
     if (gone.has(message)) continue;
     if (message.sequences.length > 1 && !evidence.counted.has(message)) judgeCopies(message, tally);
     judgeBackoff(message, tally);
-    if (!message.attempts.some(isSettled))
-      judgeUnsettled(message, { ...evidence, taken, called, isWhole: whole.has(message.stream) }, tally);
+    if (message.attempts.some(isSettled)) continue;
+    const known = { ...evidence, taken, called, isWhole: whole.has(message.stream) };
+    for (const result of evidence.books.results.get(message.attempts.at(-1) ?? message.first) ?? [undefined])
+      judgeUnsettled(message, result, known, tally);
   }
   judgeOrder(messages, tally);
 }
@@ -137,20 +139,26 @@ function judgeBackoff({ first, attempts }: Message, tally: Tally): void {
   );
 }
 
-/** Judges a message for which the program has no ack. */
+/**
+ * Judges a message for which the program has no ack.
+ *
+ * @param result ties the message to an input, if it has one
+ */
 function judgeUnsettled(
   message: Message,
-  e: Evidence & { books: Books; taken: Delivery[]; called: ReadonlySet<string>; isWhole: boolean },
+  result: Result | undefined,
+  e: Evidence & { taken: Delivery[]; called: ReadonlySet<string>; isWhole: boolean },
   tally: Tally,
 ): void {
   const last = message.attempts.at(-1) ?? message.first;
   const isStored = message.sequences.length > 0;
   if (last.reply === null && isStored) return;
-  const result = e.books.results.get(last);
   const work = result?.match.by === 'guess' ? undefined : result;
   if (work ? isReplaced(work.match, work.entry, work.book) && !isStored : isOverwritten(last, e)) return;
   // The input will be redelivered, and `judgeWork` judges what the program does then.
   if (work && !work.entry.isFinished) return;
+  // A worker that has waited in vain for the ack of a key, and has then finished the input, retries no more.
+  if (isStored && isKeyWrite(last) && (work?.entry.last.repliedAt ?? 0) > last.at + TIMELY_MS) return;
   const killedAt = killAfter(last.at, e);
   const wasKilled = killedAt !== null && killedAt - last.at < e.patienceMs;
   // A killed publisher cannot retry, which is normally no mistake. It is a mistake for a worker that has finished the

@@ -1,11 +1,12 @@
-import type { Book, Books, Entry, Output } from './books.ts';
+import { combinedOf, type Book, type Books, type Entry, type Output } from './books.ts';
 import { isInPeriod, killAfter, type Evidence } from './evidence.ts';
-import { isKeyWrite, isSettled, shapeOf, wasFine, type Sent } from './ledger.ts';
+import { isKeyWrite, isSettled, MAX_MARKS, shapeOf, wasFine, type Sent } from './ledger.ts';
 import type { ResultMatch } from './match-results.ts';
 import type { Message } from './messages.ts';
 import type { Tally } from './tally.ts';
 
 const UNTIED = 'which results are theirs: the program handles several at once, and its results repeat no id of theirs';
+const TOO_MANY_IDS = 'which results are theirs: one result has more ids of inputs than Jetlab reads';
 
 /**
  * Compares each input with its results. Finds work that was done twice, and inputs that were acked without their
@@ -20,7 +21,12 @@ export function judgeWork({ all }: Books, evidence: Evidence, tally: Tally): Set
     );
     const isShared = ({ attempt, input }: ResultMatch) =>
       keys.get(attempt.subject)?.some((match) => match.input !== input) === true;
+    const partlyRead = combinedOf(book.entries).filter(({ marks }) => (marks?.length ?? 0) >= MAX_MARKS);
     for (const entry of book.entries) {
+      if (entry.isTouched && mayBeIn(partlyRead, entry)) {
+        if (isInPeriod(entry.last.at, evidence)) tally.cannotTell(TOO_MANY_IDS);
+        continue;
+      }
       for (const output of book.outputs) {
         const matches = entry.matches.filter(({ message }) => message.stream === output.stream);
         if (matches.length === 0 && output.isDue) judgeMissing(entry, output, { ...evidence, book }, tally);
@@ -28,13 +34,26 @@ export function judgeWork({ all }: Books, evidence: Evidence, tally: Tally): Set
         for (const alike of Map.groupBy(matches, ({ attempt }) => shapeOf(attempt.subject)).values()) {
           const copies = surplusOf(alike, output, isShared);
           if (copies === null) continue;
+          // A common result that is stored twice counts once, and each input that is handled twice counts.
+          const isCounted = copies.every(
+            ({ message, delivery }) => counted.has(message) && delivery === copies[0].delivery,
+          );
           for (const { message } of copies) counted.add(message);
-          addRepeat(copies, evidence, tally);
+          if (!isCounted) addRepeat(copies, evidence, tally);
         }
       }
     }
   }
   return counted;
+}
+
+/** Whether one of these results was published while the program had this input, and is not known to be its result. */
+function mayBeIn(results: readonly Sent[], { arrived, matches }: Entry): boolean {
+  return arrived.some(
+    (delivery) =>
+      !matches.some((match) => match.delivery === delivery) &&
+      results.some(({ at }) => at > delivery.at && at < (delivery.repliedAt ?? Infinity)),
+  );
 }
 
 /** Judges an input for which the program has published nothing, although it does for every other. */

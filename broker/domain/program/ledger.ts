@@ -91,6 +91,9 @@ export interface Ledger {
 /** How many publishes, and how many deliveries, the ledger keeps for all programs together. */
 export const LEDGER_LENGTH = 100_000;
 
+/** Jetlab stops looking for words in a message when it has this many `marks`. */
+export const MAX_MARKS = 64;
+
 /** An ack that takes longer than this may have arrived after the program had stopped waiting for it. */
 export const TIMELY_MS = 500;
 

@@ -51,7 +51,10 @@ export function matchResults(
       return { own, results: publishes.filter(({ attempt }) => !shapes.has(shapeOf(attempt.subject))) };
     });
     const byContent = sources
-      .map(({ own, results }) => ({ results, matches: results.flatMap((result) => finders.get(own)?.(result) ?? []) }))
+      .map(({ own, results }) => ({
+        results,
+        matches: tiesOf(results.map((result) => finders.get(own)?.(result) ?? [])),
+      }))
       .filter(({ matches, results }) => matches.length > 0 && matches.length >= results.length / 10)
       .map(({ matches }) => matches);
     if (byContent.length > 0) return closestOf(byContent);
@@ -66,8 +69,11 @@ export function matchResults(
   });
 }
 
-/** Returns a function that finds the input of a publish by a long word, such as an id, that only this input has. */
-function inputFinder(inputs: readonly Deliveries[]): (publish: Publish) => ResultMatch | null {
+/**
+ * Returns a function that finds the inputs of which a publish repeats a long word, such as an id, that no other input
+ * has. The likeliest input comes first.
+ */
+function inputFinder(inputs: readonly Deliveries[]): (publish: Publish) => ResultMatch[] {
   const owners = new Map<number, Deliveries[] | 'common'>();
   for (const input of inputs) {
     for (const mark of input[0].marks ?? []) {
@@ -84,18 +90,41 @@ function inputFinder(inputs: readonly Deliveries[]): (publish: Publish) => Resul
       const own = owners.get(mark) ?? [];
       return own === 'common' ? [] : own;
     });
-    const [best] = [...Map.groupBy(owned, (input) => input)]
+    const named = [...Map.groupBy(owned, (input) => input)]
       .flatMap(([input, { length: score }]) => {
         const delivery = input.findLast((taken) => taken.hasArrived && taken.at < at);
         return delivery === undefined ? [] : [{ input, delivery, score }];
       })
       .toSorted((a, b) => b.score - a.score || b.delivery.at - a.delivery.at);
-    return best === undefined ? null : { ...publish, input: best.input, delivery: best.delivery, by: 'content' };
+    return [...Map.groupBy(named, ({ input }) => input[0].gist).values()]
+      .flatMap((equal) => equal.slice(0, 1))
+      .map(({ input, delivery }) => ({ ...publish, input, delivery, by: 'content' }));
   };
 }
 
 /**
- * Keeps one input for each publish. The same id passes through all stages of a pipeline, so several consumers can
+ * Decides what a publish means that names several inputs. Usually it is their common result, such as the sum of a batch.
+ * But if the program also names inputs that have their result already, as in a list of the ids that it has seen, each
+ * publish belongs to its likeliest input alone.
+ *
+ * @param named for each publish, oldest first, the inputs that it names
+ */
+function tiesOf(named: readonly ResultMatch[][]): ResultMatch[] {
+  const served = new Map<Delivery, ResultMatch[]>();
+  for (const matches of named) {
+    for (const match of matches) {
+      const earlier = served.get(match.delivery) ?? [];
+      const isServed = ({ attempt, message }: ResultMatch) =>
+        message !== match.message && wasFine(attempt) && shapeOf(attempt.subject) === shapeOf(match.attempt.subject);
+      if (matches.length > 1 && earlier.some(isServed)) return named.flatMap((all) => all.slice(0, 1));
+      if (earlier.push(match) === 1) served.set(match.delivery, earlier);
+    }
+  }
+  return named.flat();
+}
+
+/**
+ * Keeps one consumer for each publish. The same id passes through all stages of a pipeline, so several consumers can
  * match. Chooses the stream that usually delivers last before the publish, and then the consumer whose acks are closest
  * in time.
  */
@@ -112,10 +141,8 @@ function closestOf(byConsumer: ResultMatch[][]): ResultMatch[] {
       fromAck: median(matches, ({ at, repliedAt }) => repliedAt ?? at),
     }))
     .toSorted((a, b) => b.fromDelivery - a.fromDelivery || b.fromAck - a.fromAck)
-    .flatMap(({ matches }) => matches);
-  return [...new Map(farthestFirst.map((match) => [match.attempt, match])).values()].toSorted(
-    (a, b) => a.attempt.at - b.attempt.at,
-  );
+    .flatMap(({ matches }) => [...Map.groupBy(matches, ({ attempt }) => attempt)]);
+  return [...new Map(farthestFirst).values()].flat().toSorted((a, b) => a.attempt.at - b.attempt.at);
 }
 
 /**

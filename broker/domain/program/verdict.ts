@@ -76,6 +76,8 @@ export const Work = z.object({
   resultsIn: z.array(z.string()),
   /** Whether each input leads to a result, so that a missing result is noticed. */
   isResultDue: z.boolean(),
+  /** Whether one result can stand for several inputs, as the sum of a batch does. */
+  combinesInputs: z.boolean(),
   /** Inputs that were acked before their results were stored. */
   ackedEarly: z.number(),
   /** The median time from a delivery to its ack or its result, whichever is later. */

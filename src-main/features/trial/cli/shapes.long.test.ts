@@ -152,6 +152,8 @@ test.each([
   { words: ['forgetful'], only: 'redelivery,crash', accused: ['crash: work-repeated'] },
   { words: ['filter'], only: 'redelivery,crash', accused: [] },
   { words: ['batcher'], only: 'publish-lost', accused: ['publish-lost: not-sent-again'] },
+  { words: ['summary', 'careful'], only: 'publish-lost,redelivery', accused: [] },
+  { words: ['summary', 'careless'], only: 'redelivery', accused: ['redelivery: work-repeated'] },
   { words: ['service'], only: 'node-killed', accused: [] },
   { words: ['watcher'], only: 'delivery-lost', accused: [] },
   { words: ['counter'], only: 'redelivery', accused: ['redelivery: update-repeated'] },

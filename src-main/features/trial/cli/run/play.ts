@@ -152,7 +152,9 @@ export class Play {
       return this.#cannotPlay('Only --drive or --check shows what a killed publisher must send again.');
     if (underTest.isJob && process === 'one-of-two-killed') return this.skip('The program is a job that ends.');
 
-    const isOneAtATime = this.#situation.isOneAtATime === true && !underTest.isJob && (await this.#quiet());
+    // A worker that combines its inputs shows a repeat only if the message comes again among others.
+    const isAlone = this.#situation.isOneAtATime === true && !context.work.some((work) => work.combinesInputs);
+    const isOneAtATime = isAlone && !underTest.isJob && (await this.#quiet());
     const period: Period = { from: this.period?.from ?? Date.now(), to: Infinity };
     this.#isOneAtATime = isOneAtATime;
     if (process === 'one-of-two-stalled') await this.#stall(leases, period);

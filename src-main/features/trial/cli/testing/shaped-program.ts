@@ -117,6 +117,23 @@ const SHAPES: Record<string, () => Promise<unknown>> = {
       }
     });
   },
+  /**
+   * Publishes one result for three messages, with an id that follows from them. With the argument `careful`, it leaves
+   * out the messages that it has done.
+   */
+  async summary() {
+    const [batch, done]: [JsMsg[], Set<number>] = [[], new Set()];
+    await work(async (message) => {
+      if (argument === 'careful' && done.has(message.seq)) return message.ack();
+      if (batch.push(message) < 3) return;
+      const id = `${argument}-${batch.map(({ seq }) => seq).join('-')}`;
+      await store(JSON.stringify(batch.map((held) => held.json<{ id: string }>().id)), id);
+      for (const held of batch.splice(0)) {
+        done.add(held.seq);
+        held.ack();
+      }
+    }, `summary-${argument}`);
+  },
   /** A worker with a push consumer. */
   async pushed() {
     const { streams, consumers } = await jetstreamManager(nc);
