@@ -141,8 +141,8 @@ function isFinished(last: Delivery, consumer: ConsumerReading | undefined): bool
 }
 
 /**
- * Learns how many results an input usually gets in a stream. `null` if the publishes are not results: they match inputs
- * only by their order, and their number per input varies.
+ * Learns how many results an input usually gets in a stream. Returns `null` if the publishes are probably no results:
+ * only their order links them to inputs, and their number varies from input to input.
  *
  * @param dueBefore an input that was acked after this time may still get its result
  */

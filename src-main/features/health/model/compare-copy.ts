@@ -29,7 +29,7 @@ export function compareCopy(stream: string, copy: CopyFacts, silentMs: number): 
     return {
       cause: `${stream} copies ${name}, and there is no such stream.`,
       evidence,
-      effect: 'It keeps what it has, and gets nothing new.',
+      effect: 'It keeps what it has, and gets nothing from there.',
       ways: [
         ['Compare the name with those of the streams', 'streams'],
         'If the origin is in another domain or account, name its API in external',

@@ -164,7 +164,7 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
         severity: (holding.length > 0 ? holding.every(isActive) : consumers.some(isActive)) ? 'info' : 'warning',
         cause:
           holding.length === 0
-            ? `${who} keeps ${kept} that no consumer counts as waiting or delivered.`
+            ? `${who} keeps ${formatCountOf(held + given, 'message')} that no consumer counts as waiting or delivered.`
             : `${who} keeps ${kept} until ${formatFew(holding.map(({ name }) => name))} acked them.`,
         evidence: toFigures(
           Object.fromEntries(

@@ -92,7 +92,10 @@ export function streamBalance(flow: StreamFlow, now: number): Figure[] {
       ? ''
       : `, the last ${config.mirror == null ? '' : 'stored by the origin '}${formatUptime(now - lastAt)} ago`;
   const removers = removersOf(flow, now);
-  const by = removers.length === 0 ? 'purged or deleted; no limit explains it' : `by ${removers.join(', ')} or a purge`;
+  const by =
+    removers.length === 0
+      ? 'purged, deleted, or by an earlier limit'
+      : `by ${removers.join(', ')}, an earlier limit or a purge`;
   const where = between === 0 || between === gone ? '' : ` (${formatCount(between)} between stored ones)`;
   const lately = (count: number): string => `${count === 0 ? 'none' : formatCount(count)} in ${formatLength(apartMs)}`;
   return [

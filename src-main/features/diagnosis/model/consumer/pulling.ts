@@ -47,7 +47,9 @@ export const noPuller: Rule<ConsumerCase> = {
       severity: isRecent || mayWork ? 'info' : 'critical',
       cause: isRecent
         ? `No client asked for messages in these ${formatLength(context.apartMs)}. The last delivery was ${formatUptime(context.now - last)} ago.`
-        : 'No client asks for messages.',
+        : context.pulls === null
+          ? 'No request for messages waits at the consumer.'
+          : 'No client asks for messages.',
       since: since === 0 ? null : since,
       evidence: [{ label: 'Watched for', value: `${Math.round(context.apartMs)} ms` }, ...figures(context)],
       effect: `${waiting(owed(context))}.${isRecent ? ' One that asks now and then does so by itself; one that has ended does not.' : ''}${mayWork ? ' One that holds messages may still work, if it reports progress.' : ''}${unobservedNote}`,

@@ -71,7 +71,9 @@ export const repeated: Rule<ConsumerCase> = {
         : null;
     }
     const orWider = counted.takesAll ? '' : ', unless its filter was wider before';
-    const wait = `ack_wait, ${duration(config.ack_wait)}`;
+    // A backoff replaces ack_wait with its first value.
+    const setting = config.backoff?.length ? 'the first value of backoff' : 'ack_wait';
+    const wait = `${setting}, ${duration(config.ack_wait)}`;
     return {
       severity: severityOfRepeats(counted, deliveries),
       cause: `At least ${formatCount(counted.repeats)} of ${formatCountOf(deliveries, 'delivery', 'deliveries')} repeated a message${orWider}.`,
@@ -79,7 +81,7 @@ export const repeated: Rule<ConsumerCase> = {
       effect: `The server delivers again when a client refuses a message, or has not acked it within ${wait}. That time also runs while the message waits in the client.`,
       ways: [
         advice(
-          'If a client needs longer for all messages that it takes at once, raise ack_wait, or let it report progress',
+          `If a client needs longer for all messages that it takes at once, raise ${setting}, or let it report progress`,
         ),
       ],
     };
