@@ -2,6 +2,7 @@ import { mkdir, writeFile } from 'node:fs/promises';
 import { cpus, totalmem } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs, stripVTControlCharacters } from 'node:util';
+import { explainFetchFailure, fetchServerProgram } from '../fetch.ts';
 import { ensureBuilt } from '../launch/built-app.ts';
 import { appKilled } from './app-killed.ts';
 import { audit } from './audit.ts';
@@ -112,6 +113,10 @@ if (unknown.length > 0) {
   process.exit(2);
 }
 
+await fetchServerProgram().catch((error: unknown) => {
+  console.error(explainFetchFailure(error));
+  process.exit(1);
+});
 // Labs and test clusters run from the build.
 await ensureBuilt(join(import.meta.dirname, '../..'));
 
