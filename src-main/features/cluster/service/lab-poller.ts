@@ -5,6 +5,7 @@ import { Emitter } from '#domain/emitter.ts';
 import type { Advisory } from '#domain/lab/advisory.ts';
 import type { Actor, NodeName, NodeState } from '#domain/lab/node.ts';
 import type { RaftGroup, RaftLog } from '#domain/lab/raft.ts';
+import { GivenUpCounts } from '#features/target/service/given-up-counts.ts';
 import type { NodeAnswer } from '#features/target/service/node-answers.ts';
 import { setTimeoutInTurn, type TurnTimer } from '#platform/rpc/turns.ts';
 import type { LabListener } from './lab-listener.ts';
@@ -69,11 +70,7 @@ export class LabPoller {
     });
   }
 
-  /**
-   * How many messages reached `max_deliver` since the lab started, by the id of the consumer's Raft group. The servers
-   * do not keep this count.
-   */
-  readonly givenUp = new Map<string, number>();
+  readonly givenUp = new GivenUpCounts();
 
   /** The logs of a Raft group from the last answers of its peers; `null` while the group is unknown. */
   raftLogOf(group: string): RaftLog | null {
@@ -236,9 +233,7 @@ export class LabPoller {
     } else {
       this.#listener.onAdvisory(advisory);
     }
-    const { kind, group } = advisory;
-    if (group !== null && kind === 'max-deliveries') this.givenUp.set(group, (this.givenUp.get(group) ?? 0) + 1);
-    if (group !== null && kind === 'consumer-deleted') this.givenUp.delete(group);
+    this.givenUp.handleAdvisory(advisory);
     // During a start every group holds an election, so do not poll after each. One poll at the end of the start covers
     // them all.
     if (this.#status.intent !== 'starting') this.#run?.pollNow();

@@ -3,7 +3,8 @@ import { consumerGroupId } from '#domain/lab/raft-view.ts';
 import type { RaftGroup } from '#domain/lab/raft.ts';
 import type { ConsumerDetail, StreamDetail } from '#domain/monitor/jsz.ts';
 import { consumerFigures } from '#features/monitor/model/consumer-figures.ts';
-import { holdings, type NodeAnswer } from '#features/target/service/node-answers.ts';
+import { holdings } from '#features/target/service/node-answers.ts';
+import type { TargetPoller } from '#features/target/service/target.ts';
 import { filtersOf, isPush, withConsumerDefaults } from '../model/config/defaults.ts';
 import { consumerTrouble } from '../model/consumer-trouble.ts';
 import type { ConsumerSummary } from '../model/consumer.ts';
@@ -20,7 +21,7 @@ type Held = { node: NodeName; detail: ConsumerDetail; stream: StreamDetail['stat
  */
 export function consumerSummaries(
   groups: readonly RaftGroup[],
-  { answers, givenUp: heard }: { answers: readonly NodeAnswer[]; givenUp: ReadonlyMap<string, number> },
+  { answers, givenUp: reported }: Pick<TargetPoller, 'answers' | 'givenUp'>,
 ): ConsumerSummary[] {
   const byId = new Map(groups.map((group) => [group.id, group]));
   const held = new Map<string, Held[]>();
@@ -35,7 +36,7 @@ export function consumerSummaries(
   }
   const silent = groups.filter(({ kind, id, leader }) => kind === 'consumer' && leader === null && !held.has(id));
   return [...held]
-    .map(([id, all]) => summaryOf(byId.get(id), all, heard.get(id) ?? 0))
+    .map(([id, all]) => summaryOf(byId.get(id), all, reported.of(id)))
     .concat(silent.map(untoldSummary))
     .toSorted(
       (a, b) =>

@@ -105,7 +105,7 @@ async function caseOf(options: Sources, key: Key, watchMs: number): Promise<Cons
       ...around,
       ...later,
       background: { ...around.background, remarks: [...stream.remarks, ...remarksIn(second.info)] },
-      givenUp: options.target.watch.givenUp.get(consumerGroupId(key.stream, key.consumer)) ?? 0,
+      givenUp: options.target.watch.givenUp.of(consumerGroupId(key.stream, key.consumer)),
       lost: options.losses.of(key.stream, key.consumer),
       pulls,
       held,

@@ -62,7 +62,7 @@ export async function retentionCase(
 
 async function readerOf(target: Sources['target'], consumer: ConsumerDetail, seq: number): Promise<Reader> {
   const { stream, name, config, figures } = consumer;
-  const gone = givenUp(config, figures, target.watch.givenUp.get(consumerGroupId(stream, name)));
+  const gone = givenUp(config, figures, target.watch.givenUp.of(consumerGroupId(stream, name)));
   const isOpen = figures.delivered.stream_seq >= seq && (figures.num_ack_pending > 0 || gone.most !== 0);
   const record = isOpen ? await readRecord(target, consumer) : null;
   return {

@@ -1,5 +1,6 @@
 import { toFigures, type Figure } from '#domain/check-result.ts';
 import { formatCount, formatCountOf, formatFew } from '#domain/text/count.ts';
+import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
 import { describeGivenUp, givenUp } from '#features/consumer/model/given-up.ts';
 import { severityOfRepeats, severityOfUnread } from '#features/diagnosis/model/consumer/repeats-and-losses.ts';
 import type { Finding } from '#features/diagnosis/model/finding.ts';
@@ -90,6 +91,54 @@ function unread(code: string, severity: Finding['severity']): Rule<StreamCase> {
   return ofReaders(code, 'No client of such a consumer gets them.', describe, severity);
 }
 
+/** Whether messages waited for the consumer at both samples, and it neither delivered one nor got an ack in between. */
+function standsStill({ earlier, figures }: StreamReader): boolean {
+  return (
+    earlier !== null &&
+    Math.min(earlier.num_pending, figures.num_pending) > 0 &&
+    earlier.delivered.consumer_seq === figures.delivered.consumer_seq &&
+    earlier.num_ack_pending === figures.num_ack_pending
+  );
+}
+
+/** A lower bound of the time for which messages have waited while the consumer delivered none. */
+function stillForMs({ figures, tally, created }: StreamReader, { stream: { config, state }, now }: StreamCase): number {
+  // A mirror has the times of its origin.
+  if (config.mirror != null) return 0;
+  const awaitsFirst = tally.takesAll && figures.delivered.stream_seq < state.first_seq;
+  const storedAt = timeOf(awaitsFirst ? state.first_ts : state.last_ts);
+  const activeAt = figures.delivered.consumer_seq === 0 ? created : timeOf(figures.delivered.last_active);
+  return now - Math.max(storedAt ?? now, activeAt ?? now);
+}
+
+/**
+ * A rule that reports the consumers that stand still with this severity. A short standstill can be the pause of a
+ * client that works in batches, so it is no warning.
+ */
+function standstill(code: string, severity: Finding['severity']): Rule<StreamCase> {
+  const describe = (reader: StreamReader, context: StreamCase): string | null => {
+    if (!standsStill(reader)) return null;
+    const { name, figures } = reader;
+    const stillMs = stillForMs(reader, context);
+    const isLong = stillMs > ACTIVE_MS && !figures.paused && figures.num_ack_pending === 0;
+    if (isLong !== (severity === 'warning')) return null;
+    const time = isLong ? `for ${formatUptime(stillMs)} or longer` : `in ${formatLength(context.flow.apartMs)}`;
+    return `${name}${figures.paused ? ' is paused, and' : ''} has delivered none of its ${formatCountOf(figures.num_pending, 'waiting message')} ${time}.`;
+  };
+  return {
+    ...ofReaders(code, 'The diagnosis of the consumer looks for the cause.', describe, severity),
+    // `stream.held` reports these consumers for the other kinds of retention.
+    isFor: ({ stream }) => (stream.config.retention ?? 'limits') === 'limits',
+  };
+}
+
+function describeGrowth({ name, earlier, figures }: StreamReader, { flow }: StreamCase): string | null {
+  const deliveries = figures.delivered.consumer_seq - (earlier?.delivered.consumer_seq ?? Infinity);
+  if (earlier === null || deliveries <= 0 || earlier.num_pending === 0 || figures.num_pending <= earlier.num_pending) return null;
+  const growth = `from ${formatCount(earlier.num_pending)} to ${formatCount(figures.num_pending)}`;
+  return `The backlog of ${name} grew ${growth} in ${formatLength(flow.apartMs)}, with ${formatCountOf(deliveries, 'delivery', 'deliveries')}.`;
+}
+
 /** Causes in the consumers of a stream. */
 export const READER_RULES: readonly Rule<StreamCase>[] = [
   {
@@ -107,7 +156,10 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
   },
   unread('stream.unread', 'warning'),
   unread('stream.unread-earlier', 'info'),
-  ofReaders('stream.given-up', 'The stream keeps them, but that consumer does not deliver them again.', (reader) =>
+  standstill('stream.consumer-stalled', 'warning'),
+  standstill('stream.consumer-idle', 'info'),
+  ofReaders('stream.backlog-grows', 'If this is more than a burst, its messages come later and later.', describeGrowth, 'info'),
+  ofReaders('stream.given-up', 'The stream keeps them. That consumer delivers them again only after a reset.', (reader) =>
     givenUpBy(reader).least > 0
       ? `${reader.name} gave up ${describeGivenUp(givenUpBy(reader))} after max_deliver, ${reader.config.max_deliver}.`
       : null,

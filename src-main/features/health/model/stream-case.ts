@@ -13,6 +13,8 @@ import type { StreamDetail } from '#features/stream/model/stream.ts';
 export interface StreamReader extends Pick<ConsumerDetail, 'name' | 'config' | 'figures'> {
   filters: readonly string[];
   created: number | null;
+  /** Its counters at the first sample of the stream; `null` if it did not answer then. */
+  earlier: ConsumerDetail['figures'] | null;
   tally: Tally;
 }
 

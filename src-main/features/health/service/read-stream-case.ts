@@ -30,9 +30,7 @@ import type { StreamCase } from '../model/stream-case.ts';
 const MAX_SUBJECTS = 100_000;
 const INFO_TIMEOUT_MS = 3_000;
 
-/**
- * Takes two samples of a stream, and reads its `Background` in between. Its consumers are read with the second sample.
- */
+/** Takes two samples of a stream and its consumers, and reads its `Background` in between. */
 export async function readStreamCase(
   sources: Pick<Sources, 'target' | 'past'>,
   name: string,
@@ -46,7 +44,8 @@ export async function readStreamCase(
   };
   const first = await sample();
   const { config, state } = first.detail;
-  const sampling = delay(watchMs).then(sample);
+  const firstReading = readConsumers(run.account, name);
+  const sampling = Promise.all([firstReading, delay(watchMs)]).then(sample);
   const reading = sampling.then(() => readConsumers(run.account, name));
   const [second, listed, background, origins, leaderStartedAt, keyCounts, unusedChunks, schedules] = await Promise.all([
     sampling,
@@ -61,6 +60,7 @@ export async function readStreamCase(
     listSchedules(run.account, config),
   ]);
   const details = (listed ?? []).flatMap(({ detail }) => detail ?? []);
+  const earlier = ((await firstReading) ?? []).flatMap(({ detail }) => detail ?? []);
   const kind = config.storage ?? 'file';
   const [quotas, server, copies, orphans] = await Promise.all([
     optional(accountFacts(run.account).then(quotasOf), null),
@@ -79,6 +79,7 @@ export async function readStreamCase(
       figures,
       filters: filtersOf(own),
       created: timeOf(created),
+      earlier: earlier.find((one) => one.name === consumer && one.created === created)?.figures ?? null,
       tally: tallyOf({ config: own, figures, stream: counted, firstNewSeq: null, everMatching: null }),
     })),
     silentConsumers: listed?.filter(({ detail }) => detail === null).map((silent) => silent.name) ?? null,

@@ -254,3 +254,49 @@ test('after a dead node and its wipe, streams say what it took with it', async (
 
   expect(warnings(await whyStream('images'))).toContain('stream.wiped');
 });
+
+test('a message that is given up again after a reset counts once', async () => {
+  const consumer = await make('RESET', { retention: 'workqueue' }, { max_deliver: 1, ack_wait: nanos(50) }, 3);
+  const advisories = lab.connection.subscribe('$JS.EVENT.ADVISORY.CONSUMER.MAX_DELIVERIES.RESET.w');
+  const worker = await consumer.consume({ callback: () => undefined });
+  await until('three are given up', () => advisories.getReceived() === 3);
+  await lab.connection.request('$JS.API.CONSUMER.RESET.RESET.w', JSON.stringify({ seq: 1 }));
+  await until('they are given up again', () => advisories.getReceived() === 6);
+
+  const verdict = await whyConsumer('RESET');
+
+  worker.stop();
+  expect(row(verdict, 'Done')).toContain('at least 3 messages given up');
+});
+
+test.for([
+  ['COUNTED', { max_msgs: 4 }],
+  ['SIZED', { max_bytes: 180 }],
+] as const)('the consumer of the full stream %s says that publishers are refused', async ([name, limit]) => {
+  const consumer = await make(name, { discard: 'new', ...limit }, {}, 3);
+  expect(warnings(await whyConsumer(name))).not.toContain('stream.full');
+  await lab.js.publish(`${name}.a`, 'x');
+  await expect(lab.js.publish(`${name}.a`, 'x')).rejects.toThrow('maximum');
+  for await (const message of await consumer.fetch({ max_messages: 4 })) await message.ackAck();
+
+  expect(warnings(await whyConsumer(name))).toEqual(['stream.full']);
+});
+
+test('a stream names the consumer that delivers nothing, and the one whose backlog grows', async () => {
+  const consumer = await make('BACKLOG', {}, {}, 5);
+  expect((await whyStream('BACKLOG')).findings[0]?.cause).toMatch(/^w has delivered none of its 5 waiting messages in /);
+  let isOver = false;
+  const work = async () => {
+    while (!isOver) {
+      await Promise.all([1, 2, 3].map(() => lab.js.publish('BACKLOG.a')));
+      await (await consumer.next())?.ackAck();
+    }
+  };
+  const working = work();
+
+  const verdict = await whyStream('BACKLOG');
+
+  isOver = true;
+  await working;
+  expect(verdict.findings.map(({ code }) => code)).toEqual(['stream.backlog-grows']);
+});

@@ -10,6 +10,7 @@ import { toErrorData } from '#domain/to-error-data.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import type { Cell } from '#platform/rpc/cell.ts';
 import { allConsumers } from './consumer-pages.ts';
+import { GivenUpCounts } from './given-up-counts.ts';
 import { findStreams, type Denied } from './find-streams.ts';
 import { groupOf, silentGroup } from './group-of.ts';
 import type { NodeAnswer } from './node-answers.ts';
@@ -60,7 +61,7 @@ interface WatchOptions {
  * at most two requests per second on average.
  */
 export class RemotePoller implements TargetPoller {
-  readonly givenUp = new Map<string, number>();
+  readonly givenUp = new GivenUpCounts();
   readonly #options: WatchOptions;
   readonly #listeners = new Emitter();
   readonly #reasons: (() => boolean)[] = [];
@@ -187,8 +188,8 @@ export class RemotePoller implements TargetPoller {
   }
 
   /** Handles an advisory about a stream or a consumer. */
-  handleAdvisory({ kind, group }: Advisory): void {
-    if (group !== null && kind === 'max-deliveries') this.givenUp.set(group, (this.givenUp.get(group) ?? 0) + 1);
+  handleAdvisory(advisory: Advisory): void {
+    this.givenUp.handleAdvisory(advisory);
     this.pollNow();
   }
 

@@ -9,6 +9,7 @@ import type { AccountSession } from '#platform/nats/account-session.ts';
 import type { Server } from '#platform/nats/dial.ts';
 import type { Pace } from '#platform/nats/pinned-connection.ts';
 import type { Cell } from '#platform/rpc/cell.ts';
+import type { GivenUpCounts } from './given-up-counts.ts';
 import type { NodeAnswer } from './node-answers.ts';
 
 /**
@@ -67,11 +68,8 @@ export interface TargetPoller {
   readonly apartMs?: number;
   /** `true` while nothing is polled because nobody needs the lists. A change then never appears in them. */
   readonly isIdle?: boolean;
-  /**
-   * How many messages of each consumer have reached `max_deliver` since Jetlab subscribed to advisories, by the id of
-   * the consumer's Raft group.
-   */
-  readonly givenUp: ReadonlyMap<string, number>;
+  /** The messages that have reached `max_deliver` since Jetlab subscribed to advisories. */
+  readonly givenUp: Pick<GivenUpCounts, 'of'>;
   /** Registers a listener that is called after each response of the servers. */
   onAssets(notify: () => void): () => void;
   /** Polls at the fast interval also while `isWatched` returns true. */

@@ -1,8 +1,8 @@
 import type { Figure } from '#domain/check-result.ts';
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
-import { describeGivenUp, givenUp } from '#features/consumer/model/given-up.ts';
-import { lastDelivery, tally, type ConsumerCase } from '../consumer/case.ts';
+import { describeGivenUp } from '#features/consumer/model/given-up.ts';
+import { givenUpOf, lastDelivery, tally, type ConsumerCase } from '../consumer/case.ts';
 import { timeOf } from '../format.ts';
 import { streamBalance } from './stream-balance.ts';
 import type { Tally } from './tally.ts';
@@ -39,10 +39,10 @@ function repeated({ repeats, isExact }: Tally, deliveries: number): string {
 }
 
 function acked(context: ConsumerCase): Figure {
-  const { config, second, now, givenUp: advisories } = context;
+  const { config, second, now } = context;
   if (config.ack_policy === 'none') return { label: 'Done', value: 'unknown: the consumer takes no acks' };
   const { ack_floor: floor, num_ack_pending: open } = second;
-  const gone = givenUp(config, second, advisories);
+  const gone = givenUpOf(context);
   // The ack floor also passes a message that was terminated, given up or deleted.
   const settled = tally(context).gone > 0 ? 'acked, given up or deleted' : 'acked or given up';
   const parts = [

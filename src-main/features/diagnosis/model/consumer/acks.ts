@@ -3,7 +3,7 @@ import { formatCountOf } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
 import { ackWaitMs } from '#features/consumer/model/at-work.ts';
 import { describeNext } from '#features/consumer/model/describe-next.ts';
-import { describeGivenUp, givenUp } from '#features/consumer/model/given-up.ts';
+import { describeGivenUp } from '#features/consumer/model/given-up.ts';
 import { nameOfClient } from '../clients.ts';
 import type { Remedy } from '../finding.ts';
 import { advice, ago, command, duration, messages, moment, waiting, type Evidence, timeOf } from '../format.ts';
@@ -11,6 +11,7 @@ import { givenUpRemedies } from '../given-up-remedies.ts';
 import { labLimit } from '../lab-limit.ts';
 import type { Cause, Rule } from '../rule.ts';
 import {
+  givenUpOf,
   isAbandoned,
   isAsked,
   isFull,
@@ -124,17 +125,13 @@ export const lateAcks: Rule<ConsumerCase> = {
     const goesOn =
       second.num_redelivered > 0 || all - stored > first.delivered.consumer_seq - first.delivered.stream_seq;
     if (standsStill(context) || isRefused || all < FEW || again < all * MANY || !goesOn) return null;
-    const workMs = acks ? (second.num_ack_pending * context.apartMs) / acks : null;
     return {
       severity: 'warning',
       cause: `At least ${again} of ${all} deliveries were repetitions: no ack came within ack_wait, ${duration(config.ack_wait)}, or a client refused.`,
       since: null,
       evidence: [
         { label: 'ack_wait', value: duration(config.ack_wait) },
-        {
-          label: 'Time until an ack',
-          value: workMs === null ? 'unknown: no ack was heard' : `about ${formatLength(workMs)}, by ${acks} acks heard`,
-        },
+        ...(acks == null ? [] : [{ label: 'Acks', value: `${acks} in ${formatLength(context.apartMs)}` }]),
         ...figures(context),
       ],
       effect: 'Clients get the same messages again.',
@@ -267,14 +264,12 @@ export const waitsForAcks: Rule<ConsumerCase> = {
   },
 };
 
-const given = (context: ConsumerCase) => givenUp(context.config, context.second, context.givenUp);
-
 export const gaveUp: Rule<ConsumerCase> = {
   code: 'consumer.gave-up',
   isAside: true,
   isFor: ({ config }) => config.ack_policy !== 'none' && (config.max_deliver ?? -1) > 0,
   judge(context) {
-    const gone = given(context);
+    const gone = givenUpOf(context);
     if (gone.least === 0 && context.givenUp > 0) return gaveUpEarlier(context);
     if (gone.least === 0) {
       const because = gone.unknown?.replace(/^\w/, (first) => first.toLowerCase()).replace(/\.$/, '');
@@ -290,7 +285,7 @@ export const gaveUp: Rule<ConsumerCase> = {
         ...figures(context),
       ],
       effect:
-        'The stream keeps them until a limit or somebody deletes them, but no client of this consumer gets them again.',
+        'The stream keeps them until a limit or somebody deletes them. The consumer delivers them again only after a reset.',
       ways: givenUpRemedies({ ...context, retention: context.of.retention, canReset: isResettable(context) }),
     };
   },

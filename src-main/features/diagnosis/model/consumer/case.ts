@@ -5,6 +5,7 @@ import { ackWaitMs } from '#features/consumer/model/at-work.ts';
 import { filtersOf } from '#features/consumer/model/config/defaults.ts';
 import { ConsumerConfig } from '#features/consumer/model/config/schema.ts';
 import { ConsumerFigures } from '#features/consumer/model/consumer.ts';
+import { givenUp, type GivenUp } from '#features/consumer/model/given-up.ts';
 import { HeldMessage, nextDelivery, type NextDelivery } from '#features/consumer/model/next-delivery.ts';
 import { KeptLoss } from '#features/consumer/model/retained.ts';
 import { CopyFacts } from '#features/stream/model/copy-facts.ts';
@@ -230,6 +231,12 @@ export function isCopyBehind({ replicas }: Pick<ConsumerCase['of'], 'replicas'>,
 /** Returns a lower bound for the number of redeliveries among the messages above the ack floor. */
 export function repeats({ second: { delivered, ack_floor: floor } }: ConsumerCase): number {
   return delivered.consumer_seq - floor.consumer_seq - (delivered.stream_seq - floor.stream_seq);
+}
+
+/** The messages that reached `max_deliver`. Advisories do not count after a reset, which delivers their messages again. */
+export function givenUpOf({ config, second, givenUp: advisories, background }: ConsumerCase): GivenUp {
+  const wasReset = background?.changes?.some(({ kind }) => kind === 'reset') === true;
+  return givenUp(config, second, wasReset ? 0 : advisories);
 }
 
 export const filters = ({ config }: ConsumerCase): string[] => filtersOf(config);

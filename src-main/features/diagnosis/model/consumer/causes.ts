@@ -16,6 +16,7 @@ import * as position from './position.ts';
 import * as pulling from './pulling.ts';
 import * as repeatsAndLosses from './repeats-and-losses.ts';
 import * as servers from './servers.ts';
+import { streamFull } from './stream-full.ts';
 
 /**
  * The rules, in the order in which a server decides whether to deliver. The order matters, because a later rule may see
@@ -57,6 +58,7 @@ const RULES: readonly Rule<ConsumerCase>[] = [
   repeatsAndLosses.missed,
   storedTwice,
   wiped,
+  streamFull,
   // Both rules can match the same case. `passedOver` must be checked before `lost`, because only its finding offers a
   // remedy.
   position.passedOver,
@@ -91,6 +93,7 @@ const MINOR = new Set(
     repeatsAndLosses.missed,
     storedTwice,
     wiped,
+    streamFull,
   ].map(({ code }) => code),
 );
 /** Findings that say more about repeated deliveries than their number. */
