@@ -21,6 +21,15 @@ test('collects lines for 100 ms and sends them as one batch', async () => {
   expect(sent).toEqual([[1, 2]]);
 });
 
+test('sends the earlier lines at once', () => {
+  const sent: number[][] = [];
+  const follower = new LogFollower(['n1'], async (batch) => void sent.push(batch.map((l) => l.seq)));
+
+  follower.begin(lines(1, 2));
+
+  expect(sent).toEqual([[1, 2]]);
+});
+
 test('sends one batch at a time, and drops and counts the lines that do not fit', async () => {
   const sent: { first: number | undefined; count: number; dropped: number }[] = [];
   const delivery = Promise.withResolvers<void>();

@@ -22,19 +22,29 @@ export class LogFollower {
     this.#send = send;
   }
 
+  /** Sends the lines that were written before the reader came, without waiting for more. */
+  begin(held: readonly LogLine[]): void {
+    this.#enqueue(held);
+    if (held.length > 0) void this.#flush();
+  }
+
   add(lines: readonly LogLine[]): void {
-    this.#waiting.push(...lines);
-    const excess = this.#waiting.length - MAX_WAITING;
-    if (excess > 0) {
-      this.#waiting.splice(0, excess);
-      this.#dropped += excess;
-    }
+    this.#enqueue(lines);
     this.#schedule();
   }
 
   close(): void {
     if (this.#timer) clearTimeout(this.#timer);
     this.#waiting = [];
+  }
+
+  #enqueue(lines: readonly LogLine[]): void {
+    this.#waiting.push(...lines);
+    const excess = this.#waiting.length - MAX_WAITING;
+    if (excess > 0) {
+      this.#waiting.splice(0, excess);
+      this.#dropped += excess;
+    }
   }
 
   #schedule(): void {

@@ -91,6 +91,6 @@ export class RequestHandler {
   #follow(id: number, nodes: string[]): void {
     const follower = new LogFollower(nodes, (lines, dropped) => this.#owned.sendLines(id, lines, dropped));
     this.#followers.set(id, follower);
-    follower.add(this.#owned.servers.heldLines(follower.nodes));
+    follower.begin(this.#owned.servers.heldLines(follower.nodes));
   }
 }
