@@ -1,8 +1,9 @@
-import { execFile, fork, type ChildProcess } from 'node:child_process';
+import { execFile, type ChildProcess } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { promisify } from 'node:util';
 import type { AccountExtras } from '#domain/access/lab-access.ts';
+import { forkNode } from '../forked/forked-process.ts';
 import { ClusterError } from './cluster-error.ts';
 import type { FromSetUp, ProjectSettings, ToSetUp } from './project-protocol.ts';
 
@@ -37,10 +38,10 @@ export class ProjectProcess {
   ): Promise<OpenedProject> {
     if (!existsSync(entry)) throw new ClusterError('option-invalid', 'startCluster: this build has no projects.');
     // The flags of a test runner, such as a loader or a debugger port, must not reach the child.
-    const child = fork(entry, [resolve(folder), String(nodes ?? '')], {
+    const child = forkNode(entry, [resolve(folder), String(nodes ?? '')], {
       execPath: await nodeForSetUp(nodePath),
-      execArgv: [],
-      env: { ...process.env, NODE_OPTIONS: '', ELECTRON_RUN_AS_NODE: '1' },
+      detached: false,
+      env: { NODE_OPTIONS: '' },
       stdio: ['ignore', 'ignore', 'pipe', 'ipc'],
     });
     const project = new ProjectProcess(child);

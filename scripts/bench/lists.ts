@@ -54,18 +54,13 @@ export async function makeStreams(
 ): Promise<void> {
   const perStream = Math.ceil(options.consumers / options.streams);
   const jobs: (() => Promise<void>)[] = [];
-  const ask = async (subject: string, body: object): Promise<void> => {
-    const answer = await connection.request(subject, JSON.stringify(body), { timeout: 60_000 });
-    const { error } = answer.json<{ error?: { description: string } }>();
-    if (error) throw new Error(`${subject}: ${error.description}`);
-  };
+  const manager = await jetstreamManager(connection, { timeout: 60_000 });
   for (let s = 0; s < options.streams; s += 1) {
     const name = `S${s}`;
     jobs.push(async () => {
-      await ask(`$JS.API.STREAM.CREATE.${name}`, { name, subjects: [`s${s}.>`], storage: 'memory', num_replicas: 1 });
+      await manager.streams.add({ name, subjects: [`s${s}.>`], storage: 'memory', num_replicas: 1 });
       for (let c = 0; c < perStream && s * perStream + c < options.consumers; c += 1) {
-        const config = { durable_name: `c${c}`, ack_policy: 'explicit' };
-        await ask(`$JS.API.CONSUMER.CREATE.${name}.c${c}`, { stream_name: name, config });
+        await manager.consumers.add(name, { durable_name: `c${c}`, ack_policy: 'explicit' });
       }
     });
   }

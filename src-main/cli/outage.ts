@@ -1,5 +1,5 @@
 import { isJetlabError, JetlabError } from '#domain/errors.ts';
-import { isPassing } from '#platform/nats/retry-during-election.ts';
+import { isTransient } from '#platform/nats/retry-during-election.ts';
 import type { Cli } from './cli.ts';
 
 /** Lets a command that runs until Ctrl C wait through an election or a restart, and tells the user that it waits. */
@@ -25,7 +25,7 @@ export class Outage {
   note(error: unknown, isExpected = false): void {
     if (!(error instanceof JetlabError)) throw error;
     const { code, message } = error;
-    if (!isExpected && !isPassing(error) && !isJetlabError(error, 'lab-not-running')) throw error;
+    if (!isExpected && !isTransient(error) && !isJetlabError(error, 'lab-not-running')) throw error;
     if (!this.#reported.has(code)) this.#cli.out.remark(`${message} Trying again until you press Ctrl C.`);
     this.#reported.add(code);
   }

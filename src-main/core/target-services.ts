@@ -91,9 +91,9 @@ export function targetServices(options: TargetServiceOptions, ends: AsyncDisposa
   const { target, store, files, entries, journal, listener = journalJobs(journal) } = options;
   const losses = new LossLog(store);
   const consumers = new ConsumerService({ target, losses, listener });
-  const apps = options.extensions.map((extension) => extension(options));
-  const names = apps.find((app) => app.names !== undefined)?.names ?? namesAsTheyAre;
-  const schemas = schemasOf(apps.flatMap((app) => app.schemas ?? []).toReversed());
+  const extensions = options.extensions.map((extension) => extension(options));
+  const names = extensions.find((one) => one.names !== undefined)?.names ?? namesAsTheyAre;
+  const schemas = schemasOf(extensions.flatMap((one) => one.schemas ?? []).toReversed());
   const snapshots = ends.use(new SnapshotService({ target, dir: files.snapshots, listener, journal, renames: names }));
   const streams = new StreamService({
     target,
@@ -105,7 +105,7 @@ export function targetServices(options: TargetServiceOptions, ends: AsyncDisposa
     consumersOf: (stream) => consumers.of(stream),
   });
   const live = new LiveService(target, schemas);
-  const doctor = serveDiagnosis({
+  const diagnosis = serveDiagnosis({
     target,
     streams: () => streams.list,
     extras: options.extras,
@@ -119,7 +119,7 @@ export function targetServices(options: TargetServiceOptions, ends: AsyncDisposa
     store,
     extras: options.extras,
     streams: () => streams.list,
-    predict: async (context) => (await doctor['doctor.publish'].handler(context, { actor: 'app' })).outcome,
+    predict: async (context) => (await diagnosis['doctor.publish'].handler(context, { actor: 'app' })).outcome,
   });
   const playground = new PlaygroundService(target);
   const messages = ends.use(new MessageService({ target, schemas, searchEntry: entries.searchWorker, listener }));
@@ -136,7 +136,7 @@ export function targetServices(options: TargetServiceOptions, ends: AsyncDisposa
     target,
     log: options.log,
     past: options.past,
-    consumerDoctor: async (context) => doctor['doctor.consumer'].handler(context, { actor: 'app' }),
+    diagnoseConsumer: async (context) => diagnosis['doctor.consumer'].handler(context, { actor: 'app' }),
   });
   const below = {
     ...serve(
@@ -144,7 +144,7 @@ export function targetServices(options: TargetServiceOptions, ends: AsyncDisposa
       { 'site.account': () => accountFacts(target.run.account) },
     ),
     ...streams.served,
-    ...doctor,
+    ...diagnosis,
     ...health.served,
     ...consumers.served,
     ...snapshots.served,
@@ -164,6 +164,6 @@ export function targetServices(options: TargetServiceOptions, ends: AsyncDisposa
   // through `host`.
   const served: typeof below & Partial<Served<Contract>> = { ...below };
   const host = createPartOfHost(served, { actor: 'app' });
-  Object.assign(served, ...apps.map((app) => app.serve({ snapshots, losses, schemas, host })));
+  Object.assign(served, ...extensions.map((one) => one.serve({ snapshots, losses, schemas, host })));
   return { served, streams, names, live, playground, publish };
 }

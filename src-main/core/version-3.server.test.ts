@@ -9,7 +9,7 @@ import { tempFolder } from './testing/temp-folder.ts';
 import { TestCore } from './testing/test-core.ts';
 
 /*
- * The tests that need no optional feature. The rest is in version-3-apps.server.test.ts, which is deleted when a
+ * The tests that need no optional feature. The rest is in version-3-optional.server.test.ts, which is deleted when a
  * feature is taken out.
  */
 

@@ -7,7 +7,7 @@ import { cluster } from './cluster/contract/index.ts';
 import { connection } from './connection/contract/index.ts';
 import { consumer } from './consumer/contract/index.ts';
 import { design } from './design/contract/index.ts';
-import { doctor } from './diagnosis/contract.ts';
+import { diagnosis } from './diagnosis/contract.ts';
 import { election } from './election/contract.ts';
 import { experiment } from './experiment/contract.ts';
 import { fault } from './fault/contract/index.ts';
@@ -44,7 +44,7 @@ export const contract = {
   ...timeline,
   ...settings,
   ...connection,
-  ...doctor,
+  ...diagnosis,
   ...health,
   ...metrics,
   ...history,

@@ -15,7 +15,7 @@ const OnPublish = z.object({
 });
 
 /** Diagnoses why messages are stuck. Changes nothing and consumes no messages. */
-export const doctor = {
+export const diagnosis = {
   'doctor.consumer': command({ effect: 'read', input: OnConsumer, output: Verdict }),
   'doctor.publish': command({ effect: 'read', input: OnPublish, output: Verdict }),
   /** What keeps a message in its stream, and what will delete it. */

@@ -11,15 +11,15 @@ export async function retryDuringElection<T>(signal: AbortSignal | null, ask: ()
     signal?.throwIfAborted();
     return ask();
   };
-  const isTransient = (error: unknown): boolean => error instanceof JetlabError && isPassing(error);
-  return retry(attempt, isTransient, { timeoutMs: TIMEOUT_MS, everyMs: RETRY_MS });
+  const shouldRetry = (error: unknown): boolean => error instanceof JetlabError && isTransient(error);
+  return retry(attempt, shouldRetry, { timeoutMs: TIMEOUT_MS, everyMs: RETRY_MS });
 }
 
 /**
  * Whether an error is transient: caused by an election, a lost connection or a dead node. Such errors stop when there
  * is a leader again.
  */
-export function isPassing(error: JetlabError): boolean {
+export function isTransient(error: JetlabError): boolean {
   return (['no-leader', 'server-timeout', 'server-disconnected', 'jetstream-unavailable', 'no-server'] as const).some(
     (code) => isJetlabError(error, code),
   );

@@ -44,7 +44,7 @@ function groupsOf(node: string, tools: ActionTools): MenuGroup[] {
     icon,
     onSelect: () => useClusterView.getState().openNode(node, tab),
   }));
-  const doctor = menuEntry(diagnose, { kind: 'node', node }, tools);
+  const diagnoseEntry = menuEntry(diagnose, { kind: 'node', node }, tools);
   const actionEntries = [startNode, restartNode].map((action) =>
     menuEntry({ ...action, kind: 'plain' }, { node }, tools),
   );
@@ -57,7 +57,7 @@ function groupsOf(node: string, tools: ActionTools): MenuGroup[] {
     { ...menuEntry(removeNode, { node }, tools), danger: true },
   ];
   return [
-    { entries: [...viewEntries, doctor] },
+    { entries: [...viewEntries, diagnoseEntry] },
     { entries: [...actionEntries, version] },
     { entries: faults },
     { heading: 'Members', entries: members },

@@ -68,7 +68,7 @@ export function isUndecided(error: unknown): boolean {
 }
 
 /** Whether the same write may succeed a moment later. */
-export function isPassing(error: unknown): boolean {
+export function isTransient(error: unknown): boolean {
   return (
     isUndecided(error) ||
     (['no-leader', 'no-server', 'jetstream-unavailable'] as const).some((code) => isJetlabError(error, code)) ||

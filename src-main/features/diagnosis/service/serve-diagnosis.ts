@@ -1,5 +1,5 @@
 import { serve, type Served } from '#platform/rpc/serve.ts';
-import { doctor as doctorPart } from '../contract.ts';
+import { diagnosis } from '../contract.ts';
 import { judgeCase, type DiagnosisCase } from '../model/case-file.ts';
 import { explainRetention } from '../model/retention/explain-retention.ts';
 import { consumerCase } from './consumer-case.ts';
@@ -11,10 +11,10 @@ import type { Sources } from './sources.ts';
 /**
  * Diagnoses why messages are stuck: reads the counters, twice where a lack of change matters, and applies the rules.
  */
-export function serveDiagnosis(options: Sources): Served<typeof doctorPart> {
+export function serveDiagnosis(options: Sources): Served<typeof diagnosis> {
   const judge = (facts: DiagnosisCase) =>
     options.isOwn ? judgeCase(facts) : fitToLogin(options.target, judgeCase(facts));
-  return serve(doctorPart, {
+  return serve(diagnosis, {
     'doctor.consumer': async (context) => judge(await consumerCase(options, context)),
     'doctor.publish': async (context) => judge(await publishCase(options, context)),
     'doctor.message': async (context) => explainRetention(await retentionCase(options, context)),

@@ -3,7 +3,7 @@ import { consumerGroupId, streamGroupId } from '#domain/lab/raft-view.ts';
 import { isSlip } from '#domain/subject/near-miss.ts';
 import { listConsumers } from '#features/stream/service/consumer-requests.ts';
 import { streamNames } from '#features/stream/service/stream-names.ts';
-import { isPassing } from '#platform/nats/retry-during-election.ts';
+import { isTransient } from '#platform/nats/retry-during-election.ts';
 import type { SilentCase } from '../model/silence.ts';
 import { recentChanges } from './recent-changes.ts';
 import { membersOf, optional } from './servers.ts';
@@ -29,7 +29,7 @@ export async function silentCase(
     : isJetlabError(error, 'consumer-not-found')
       ? 'no-consumer'
       : 'silent';
-  if (what === 'silent' && !isPassing(error) && !isJetlabError(error, 'stream-offline')) throw error;
+  if (what === 'silent' && !isTransient(error) && !isJetlabError(error, 'stream-offline')) throw error;
   const names =
     what === 'silent'
       ? []

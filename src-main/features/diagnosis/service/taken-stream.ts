@@ -7,7 +7,7 @@ import { consumerDetail } from '#features/stream/service/consumer-info.ts';
 import { findConsumers } from '#features/stream/service/consumer-requests.ts';
 import { streamDetail } from '#features/stream/service/stream-info.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
-import { isPassing, retryDuringElection } from '#platform/nats/retry-during-election.ts';
+import { isTransient, retryDuringElection } from '#platform/nats/retry-during-election.ts';
 import { timeOf } from '../model/format.ts';
 import type { Taken } from '../model/publish/case.ts';
 import { subjectIn } from '../model/publish/predict.ts';
@@ -39,7 +39,7 @@ export async function takenBy(
   const timeoutMs = Math.max(MIN_ANSWER_MS, until - performance.now());
   const context = { request: `the state of ${name}`, stream: name, timeoutMs };
   const info = await account.api.streamInfo(name, context).catch((error: unknown) => {
-    if (error instanceof JetlabError && isPassing(error)) return null;
+    if (error instanceof JetlabError && isTransient(error)) return null;
     if (isJetlabError(error, 'server-refused') && error.details.serverCode === STREAM_OFFLINE) return null;
     throw error;
   });

@@ -134,7 +134,8 @@ function standstill(code: string, severity: Finding['severity']): Rule<StreamCas
 
 function describeGrowth({ name, earlier, figures }: StreamReader, { flow }: StreamCase): string | null {
   const deliveries = figures.delivered.consumer_seq - (earlier?.delivered.consumer_seq ?? Infinity);
-  if (earlier === null || deliveries <= 0 || earlier.num_pending === 0 || figures.num_pending <= earlier.num_pending) return null;
+  if (earlier === null || deliveries <= 0 || earlier.num_pending === 0 || figures.num_pending <= earlier.num_pending)
+    return null;
   const growth = `from ${formatCount(earlier.num_pending)} to ${formatCount(figures.num_pending)}`;
   return `The backlog of ${name} grew ${growth} in ${formatLength(flow.apartMs)}, with ${formatCountOf(deliveries, 'delivery', 'deliveries')}.`;
 }
@@ -158,11 +159,19 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
   unread('stream.unread-earlier', 'info'),
   standstill('stream.consumer-stalled', 'warning'),
   standstill('stream.consumer-idle', 'info'),
-  ofReaders('stream.backlog-grows', 'If this is more than a burst, its messages come later and later.', describeGrowth, 'info'),
-  ofReaders('stream.given-up', 'The stream keeps them. That consumer delivers them again only after a reset.', (reader) =>
-    givenUpBy(reader).least > 0
-      ? `${reader.name} gave up ${describeGivenUp(givenUpBy(reader))} after max_deliver, ${reader.config.max_deliver}.`
-      : null,
+  ofReaders(
+    'stream.backlog-grows',
+    'If this is more than a burst, its messages come later and later.',
+    describeGrowth,
+    'info',
+  ),
+  ofReaders(
+    'stream.given-up',
+    'The stream keeps them. That consumer delivers them again only after a reset.',
+    (reader) =>
+      givenUpBy(reader).least > 0
+        ? `${reader.name} gave up ${describeGivenUp(givenUpBy(reader))} after max_deliver, ${reader.config.max_deliver}.`
+        : null,
   ),
   ofReaders('stream.repeats', 'Its clients got the same messages again.', ({ name, tally, figures, config }) =>
     givenUp(config, figures).least === 0 && severityOfRepeats(tally, figures.delivered.consumer_seq) === 'warning'

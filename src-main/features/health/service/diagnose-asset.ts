@@ -39,7 +39,7 @@ export interface Examiner {
   /** The time between the two samples of a stream or a consumer. */
   watchMs?: number | undefined;
   /** Diagnoses a consumer, as `doctor.consumer` does. */
-  consumerDoctor(context: { stream: string; consumer: string; watchMs?: number | undefined }): Promise<Verdict>;
+  diagnoseConsumer(context: { stream: string; consumer: string; watchMs?: number | undefined }): Promise<Verdict>;
   /** The health checks' current findings about an asset. */
   checksAbout(asset: Asset): Promise<Finding[]>;
 }
@@ -55,7 +55,7 @@ export async function diagnoseAsset(examiner: Examiner, asset: Asset): Promise<V
       return verdict(asset, { findings: [], checks: [] }, await examiner.checksAbout(asset));
     case 'consumer': {
       const [diagnosis, found] = await Promise.all([
-        examiner.consumerDoctor({ ...asset, watchMs: examiner.watchMs }),
+        examiner.diagnoseConsumer({ ...asset, watchMs: examiner.watchMs }),
         examiner.checksAbout(asset),
       ]);
       const others = found.filter(({ code }) => !diagnosis.findings.some((own) => own.code === SAME_AS[code]));

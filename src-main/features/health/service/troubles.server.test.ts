@@ -284,7 +284,9 @@ test.for([
 
 test('a stream names the consumer that delivers nothing, and the one whose backlog grows', async () => {
   const consumer = await make('BACKLOG', {}, {}, 5);
-  expect((await whyStream('BACKLOG')).findings[0]?.cause).toMatch(/^w has delivered none of its 5 waiting messages in /);
+  expect((await whyStream('BACKLOG')).findings[0]?.cause).toMatch(
+    /^w has delivered none of its 5 waiting messages in /,
+  );
   let isOver = false;
   const work = async () => {
     while (!isOver) {

@@ -10,7 +10,7 @@ import { translateClientError } from '#domain/client-errors.ts';
 import { isJetlabError, JetlabError } from '#domain/errors.ts';
 import type { NodeName } from '#domain/lab/node.ts';
 import { natsError } from '#domain/nats-errors.ts';
-import { isPassing } from '#platform/nats/retry-during-election.ts';
+import { isTransient } from '#platform/nats/retry-during-election.ts';
 import { readFromLeader } from './leader-get.ts';
 import type { DirectQuery, Servers, StoredMessage } from './stored-message.ts';
 
@@ -86,7 +86,7 @@ export async function readDirectly(
   // A batch read skips deleted messages. `next_by_subj` makes this single read skip them too.
   const next = options.batch === undefined ? query : { next_by_subj: '>', ...query };
   const found = await readFromLeader(servers, stream, next).catch((error: unknown) => {
-    if (!isEmpty || !(error instanceof JetlabError) || !isPassing(error)) throw error;
+    if (!isEmpty || !(error instanceof JetlabError) || !isTransient(error)) throw error;
     return undefined;
   });
   if (found) take(asAnswer(found));

@@ -1,7 +1,7 @@
 import { isJetlabError, JetlabError } from '#domain/errors.ts';
 import { readDirect, readFromLeader } from '#features/bucket/service/read-message.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
-import { isPassing } from '#platform/nats/retry-during-election.ts';
+import { isTransient } from '#platform/nats/retry-during-election.ts';
 import { objectError } from '../model/errors.ts';
 import type { ObjectEntry } from '../model/object.ts';
 import { readMeta, type MetaMessage } from './meta.ts';
@@ -120,7 +120,7 @@ async function lastOf(
   const stream = streamOf(bucket);
   const query = { last_by_subj: subject };
   return readFromLeader(account, stream, query).catch(async (error: unknown) => {
-    if (from === 'leader' || !(error instanceof JetlabError) || !isPassing(error)) throw error;
+    if (from === 'leader' || !(error instanceof JetlabError) || !isTransient(error)) throw error;
     return readDirect(account, stream, query).then(
       ({ message }) => message,
       () => {

@@ -4,7 +4,7 @@ import { jetstream } from '@nats-io/jetstream';
 import { nuid as nuids } from '@nats-io/nats-core';
 import { JetlabError } from '#domain/errors.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
-import { isPassing, TIMEOUT_MS, retryDuringElection, RETRY_MS } from '#platform/nats/retry-during-election.ts';
+import { isTransient, TIMEOUT_MS, retryDuringElection, RETRY_MS } from '#platform/nats/retry-during-election.ts';
 import { objectError } from '../model/errors.ts';
 import type { ObjectEntry } from '../model/object.ts';
 import { findMeta } from './find-object.ts';
@@ -194,7 +194,7 @@ export class ObjectUpload {
       this.#end.signal.throwIfAborted();
       const failure = this.#failure;
       this.#failure = null;
-      if (failure && !isPassing(failure)) throw failure;
+      if (failure && !isTransient(failure)) throw failure;
       this.#trim();
       if (this.#window.length === 0) break;
       try {
@@ -207,7 +207,7 @@ export class ObjectUpload {
         break;
       } catch (thrown) {
         const error = this.#translate(thrown);
-        if (!isPassing(error) || performance.now() > until) throw error;
+        if (!isTransient(error) || performance.now() > until) throw error;
         await delay(RETRY_MS);
       }
     }

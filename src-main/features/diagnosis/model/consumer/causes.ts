@@ -143,8 +143,8 @@ export function diagnoseConsumer(context: ConsumerCase): Verdict {
 function forecast(context: ConsumerCase): NextDelivery {
   const next = nextOf(context);
   const hasRivals = next.gets === 'messages' && (context.second.num_waiting > 0 || !standsStill(context));
-  const isPassing = !standsStill(context) && isWaiting(context, 'held', 'window');
-  return hasRivals || isPassing ? { gets: 'unknown', because: 'other clients are taking its messages' } : next;
+  const isTransient = !standsStill(context) && isWaiting(context, 'held', 'window');
+  return hasRivals || isTransient ? { gets: 'unknown', because: 'other clients are taking its messages' } : next;
 }
 
 function standstill(context: ConsumerCase): Finding {

@@ -13,7 +13,7 @@ import {
 import { createInbox, type ConnectionOptions, type NatsConnection } from '@nats-io/transport-node';
 import { until } from '#broker/testing/index.ts';
 import type { Served } from '#platform/rpc/serve.ts';
-import type { doctor } from '../../contract.ts';
+import type { diagnosis } from '../../contract.ts';
 import type { Finding, Verdict } from '../../model/finding.ts';
 
 /** The servers of a test, and the diagnosis service for them. */
@@ -25,7 +25,7 @@ export interface Servers {
   ask(question: Question): Promise<Verdict>;
 }
 
-export type Question = Parameters<Served<typeof doctor>['doctor.case']['handler']>[0];
+export type Question = Parameters<Served<typeof diagnosis>['doctor.case']['handler']>[0];
 
 /** How to set up a situation: ten messages in a stream of its own, with a consumer `c`. */
 export interface Situation {

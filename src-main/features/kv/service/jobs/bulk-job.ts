@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as delay } from 'node:timers/promises';
 import { isJetlabError } from '#domain/errors.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
-import { isPassing, isUndecided } from '#features/bucket/service/acked-write.ts';
+import { isTransient, isUndecided } from '#features/bucket/service/acked-write.ts';
 import { Turns } from '#platform/rpc/turns.ts';
 import { kvError } from '../../model/errors.ts';
 import type { KvJob } from '../../model/kv-bulk.ts';
@@ -197,7 +197,7 @@ export class BulkJob {
         this.#waitingFor = null;
         return;
       } catch (error) {
-        if (!isPassing(error)) {
+        if (!isTransient(error)) {
           this.#answeredAt = performance.now();
           return this.#fail(at, item.key, error);
         }

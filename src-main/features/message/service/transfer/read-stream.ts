@@ -1,7 +1,7 @@
 import { JetlabError } from '#domain/errors.ts';
 import { subjectMatches } from '#domain/subject/subject.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
-import { isPassing, retryDuringElection } from '#platform/nats/retry-during-election.ts';
+import { isTransient, retryDuringElection } from '#platform/nats/retry-during-election.ts';
 import { readBatch, type Batch } from '../direct-get.ts';
 import { readFromLeader } from '../leader-get.ts';
 import type { DirectQuery, StoredMessage } from '../stored-message.ts';
@@ -40,7 +40,7 @@ export async function* readRange(
     const batch = readBatch(account, stream, from, { count: BATCH, maxBytes: BATCH_BYTES, silenceMs: SILENCE_MS }).then(
       (found) => (found.isSure ? found : null),
       (error: unknown) => {
-        if (error instanceof JetlabError && isPassing(error)) return null;
+        if (error instanceof JetlabError && isTransient(error)) return null;
         throw error;
       },
     );
