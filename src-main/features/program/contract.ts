@@ -18,8 +18,8 @@ export const program = {
   /** What happened to the programs' messages while `program.list` had a subscriber. Reads the streams. */
   'program.verdict': command({ effect: 'read', input: Question, output: ProgramVerdict }),
   /**
-   * Judges several periods with one reading of the streams, each with the traffic of all of them. The verdict is `null`
-   * for a period that is too long ago: the ledger or the reading does not reach back to it.
+   * Gives a verdict for each of several periods, from one reading of the streams and the traffic of all periods. The
+   * verdict is `null` for a period that is older than the ledger or the messages that were read.
    */
   'program.audit': command({
     effect: 'read',

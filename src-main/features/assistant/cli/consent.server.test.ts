@@ -242,7 +242,7 @@ test('a fault is listed with the time that the assistant gave it', async () => {
     options: { ms: 20 },
     for: '50s',
   });
-  // The end of the session ends the call.
+  // The call rejects when the session ends, which is expected.
   fault.catch(() => undefined);
 
   const listed = await until(

@@ -32,7 +32,7 @@ test(
     await lab.json('down');
     const { url, lab: news } = await assistant.call<{ url: string; lab: string }>('status');
     expect(news).toContain('started');
-    // The stream is still known as the assistant's, but its message is the user's.
+    // The assistant created the stream, but the user published its message, so `clean_up` must tell the two apart.
     expect(await assistant.call('clean_up')).toMatchObject({
       deleted: [],
       notDeleted: [{ name: 'LARGE', left: expect.stringContaining('Others have added') }],

@@ -9,7 +9,10 @@ const shape = { ...NAMED_SHAPES.regions, edges: ['shop'] };
 const sites = sitesOf(shape);
 const block = portBlock(4222, nodesOf(shape), sites);
 
-/** The joins of a lab in which each server reports the named connection, or none for `null`. */
+/**
+ * Describes the connections between sites, for a lab in which each server reports the named connection, or none for
+ * `null`.
+ */
 function look(dialled: Record<string, string | null>, modes: Record<string, LinkMode> = {}): JoinSnapshot[] {
   const word = (link: string | null) =>
     link === null ? [] : [['far', { rttMs: 2, port: block.links[link] ?? 0 }] as const];

@@ -127,7 +127,7 @@ export function serveLab({
         const { sites, program } = lab.status;
         const { account, access, additions } = lab.run.cluster;
         const shape = { sites, account, access, version: program?.version ?? 'latest' };
-        // `{node}` stays one digit, also for a node such as n12.
+        // Number the nodes by position, so that `{node}` in the user's lines is one digit even for a node such as n12.
         const linesOf = (node: NodeName) => additionsFor(additions, `n${lab.status.allNodes.indexOf(node) + 1}`);
         return { files: productionFiles({ ...shape, additions: linesOf }, target) };
       },

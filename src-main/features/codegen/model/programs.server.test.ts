@@ -19,7 +19,7 @@ const root = fileURLToPath(new URL('../../../../', import.meta.url));
 const compiler = join(root, 'node_modules/typescript/bin/tsc');
 const compilerOptions = '--noEmit --strict --target es2024 --module nodenext --skipLibCheck --types node'.split(' ');
 /** An election takes 4 to 9 s, and longer on a busy machine. */
-const SHORT_PULLS_COMMENT = { withinMs: 90_000 };
+const ELECTION_WAIT = { withinMs: 90_000 };
 
 const lab = forAllTests(() => startTestCluster());
 const connection = forAllTests(() => lab.connect());
@@ -69,7 +69,7 @@ describe.each(LANGUAGES)('while the leader is killed, in $language', ({ language
     const file = await saved(`sample.${extension}`, sample(language));
 
     await lab.kill(leader);
-    const { stdout } = await run(command, [file], { timeout: SHORT_PULLS_COMMENT.withinMs });
+    const { stdout } = await run(command, [file], { timeout: ELECTION_WAIT.withinMs });
 
     expect(stdout).toContain(`stored in ORDERS as ${before.state.last_seq + 1}`);
     await lab.cluster.startNode(leader, null);
@@ -88,7 +88,7 @@ describe.each(LANGUAGES)('while the leader is killed, in $language', ({ language
     let said = '';
     for (const output of [worker.stdout, worker.stderr]) output.on('data', (text) => (said += String(text)));
     const consumer = () => manager.consumers.info('ORDERS', name).catch(() => null);
-    const waitOptions = { ...SHORT_PULLS_COMMENT, lastSeen: () => said };
+    const waitOptions = { ...ELECTION_WAIT, lastSeen: () => said };
     const pulled = await until(
       'the worker pulls',
       async () => ((await consumer())?.num_waiting ? consumer() : null),

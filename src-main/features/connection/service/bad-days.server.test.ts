@@ -84,7 +84,7 @@ test('broken contexts are listed with their problem, and do not hide the others'
   await using lab = await openWith({
     broken: '{ "url": "127.0.0.1", ',
     gone: { url, creds: '/no such folder/ngs.creds' },
-    // PowerShell writes this with `>`.
+    // PowerShell's `>` writes files as UTF-16 with a byte order mark.
     windows: Buffer.from(`\uFEFF${JSON.stringify({ url, description: 'Übung' })}`, 'utf16le'),
   });
 

@@ -185,7 +185,7 @@ describe('what cannot be used is refused with a reason and a way out', () => {
 
     await expect(readLogin({ creds: other })).rejects.toThrow(`${other} has no JWT of a user.`);
     await expect(readLogin({ nkey: other })).rejects.toThrow(`${other} has no seed of a user (SU…).`);
-    // Not the last letter, because some of its bits are unused.
+    // Change a letter in the middle: some bits of the last letter are unused, so changing it may leave the seed valid.
     const typo = `${SEED.slice(0, 20)}${SEED[20] === 'A' ? 'B' : 'A'}${SEED.slice(21)}`;
     await expect(readLogin({ user_seed: typo })).rejects.toThrow(
       'The field for the seed has no seed without a typing error.',

@@ -15,7 +15,7 @@ test('the system account tells five servers, their routes, leaf nodes and Raft g
     `server_name: "Shelf.1"\nleafnodes { remotes: [{ url: "nats://app:app@127.0.0.1:${leafPort}" }] }`,
   );
   const connection = await servers[0].connect({ user: 'app', pass: 'app' });
-  // There is no meta leader yet.
+  // Skip the client's API check, because there is no meta leader yet.
   const manager = await jetstreamManager(connection, { checkAPI: false });
   const orders = { name: 'ORDERS', subjects: ['orders.*'], num_replicas: 3 };
   await until('a stream with three replicas', () => manager.streams.add(orders).catch(() => null));

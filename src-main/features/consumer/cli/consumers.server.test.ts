@@ -114,7 +114,7 @@ test('lists dead letters, says who else would get them, and publishes each once 
   expect((await manager.streams.getMessage('JOBS', { seq: 4 }))?.string()).toBe('first');
   expect(await lab.json('dead-letters')).toMatchObject([{ streamSeq: 3, message: { at: 'there' } }]);
 
-  // The notice is not about the third message of another stream with the same name.
+  // Create the stream again: the old advisory must not be matched to the new stream's third message.
   await manager.streams.delete('JOBS');
   await manager.streams.add({ name: 'JOBS', subjects: ['jobs.*'] });
   for (const text of ['a', 'b', 'c']) await js.publish('jobs.c', text);

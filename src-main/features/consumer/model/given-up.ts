@@ -50,7 +50,8 @@ export function givenUp(
   if (config.ack_policy === 'none' || deliveries === 0) return none;
   if (config.max_deliver === 1) {
     const isGap = inFlight === 0 && deliveries > (floor?.consumer_seq ?? 0);
-    // A reset sets the deliveries back to 0, so more advisories than that are partly from before a reset.
+    // A reset sets the delivery count back to 0. If there are more advisories than finished deliveries, some are from
+    // before a reset, so ignore them.
     const reported = observed > deliveries - inFlight ? 0 : observed;
     const unknown = 'With max_deliver 1, no server counts the messages that a consumer gave up.';
     return { least: Math.max(reported, isGap ? 1 : 0), most: null, unknown };

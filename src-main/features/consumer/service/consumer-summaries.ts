@@ -11,7 +11,7 @@ import type { ConsumerSummary } from '../model/consumer.ts';
 import { givenUp } from '../model/given-up.ts';
 import { nextByFigures } from '../model/next-delivery.ts';
 
-/** @property stream the state of the stream, from the same response */
+/** One node's report of a consumer. `stream` is the state of the stream, from the same response. */
 type Held = { node: NodeName; detail: ConsumerDetail; stream: StreamDetail['state']; isOfLeader: boolean };
 
 /**

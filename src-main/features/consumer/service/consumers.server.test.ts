@@ -38,7 +38,10 @@ test('lists the consumers of all streams with lag and trouble, worst first', asy
 });
 
 describe('messages that a stream deletes because a consumer changes', () => {
-  /** Only the new filter matches 2, 3, 5 and 7. The worker has passed 2 and 3; whether it has passed 5 is unknown. */
+  /**
+   * Creates a work queue in which only the new filter matches messages 2, 3, 5 and 7. The consumer has skipped 2 and 3;
+   * whether it has skipped 5 is unknown.
+   */
   async function queue(name: string, allow_direct: boolean) {
     const [a, b] = [`${name}.a`, `${name}.b`];
     await lab.call('stream.create', {
@@ -76,10 +79,10 @@ describe('messages that a stream deletes because a consumer changes', () => {
     expect(losses).toEqual({ least: 2, most: 3, subjects: [`${stream}.b`], isAtOnce: false });
     expect(await pull(stream, 3)).toEqual([5, 6, 7]);
     const { findings } = await lab.call('doctor.consumer', { stream, consumer: 'worker' });
-    // Their order depends on whether the messages are still there.
+    // Sort the findings, because their order depends on whether the server has deleted the messages yet.
     expect(findings.map(({ cause }) => cause).toSorted()).toEqual([
       `A change of its filter makes ${stream} delete 2 to 3 messages on ${stream}.b within minutes.`,
-      // The time at which the server deletes them is not predictable.
+      // Accept both texts, because the time at which the server deletes the skipped messages is not predictable.
       expect.stringMatching(/has gone past them|No stored message is left/) as string,
     ]);
   });
@@ -245,7 +248,7 @@ describe('with a node down', () => {
     const list = lab.topic('stream.list', null);
     await until('SOLO is listed', () => list.value.find((item) => item.name === 'SOLO' && item.messages === 1) ?? null);
     const groups = lab.topic('raft.groups', null);
-    // Another meta leader would need seconds for its election, so this one steps down first.
+    // Make the meta leader step down first. An election after its death would take seconds.
     const meta = await until('the meta leader is known', () => groups.value?.find((group) => group.id === 'meta'));
     if (meta.leader === dead) await lab.call('raft.stepDown', { group: 'meta' });
     await lab.call('node.kill', { node: dead });
@@ -300,7 +303,7 @@ describe('with a node down', () => {
   test('scales a stream to three replicas and shows the progress until it is complete', async () => {
     await lab.call('node.start', { node: dead });
     await lab.waitForLab('all ready', (snapshot) => snapshot.nodes.every((node) => node.state.at === 'ready'));
-    // Its only replica may be on the node that was down.
+    // Wait for CALM, because its only replica may be on the node that was down.
     const now = await until('CALM answers', () => lab.call('stream.get', { name: 'CALM' }));
     const move = lab.topic('stream.move', { name: 'CALM' });
 

@@ -33,7 +33,10 @@ const CLI = fileURLToPath(new URL('../../../../out/main/cli.js', import.meta.url
 const CHANGES = /^jetlab consumer (edit|reset|resume|unpin)/;
 /** The shortest pull expiry that the client library allows. */
 const ASK_MS = 1_000;
-/** Longer than the pauses between the messages, which the consumer repeats. */
+/**
+ * How long to wait for a consumer with `replay_policy: original`: longer than the pauses between the published
+ * messages.
+ */
 const PACED_MS = 3_000;
 /** The test waits for a predicted time if it is at most this far away. */
 const SOON_MS = 3_000;
@@ -55,7 +58,7 @@ const lab = forAllTests(async () => {
     'no-inbox': await as('no-inbox'),
     'no-ack': await as('no-ack'),
   };
-  // For the command line.
+  // Write the run file, so that the `jetlab` command can find this lab.
   const { runFile, lastAddress } = workspaceFiles(core.workspace);
   const pages = await openPageServer({ rendererDir: null, port: 0, lastAddress });
   const control = startControlServer(pages, {
@@ -247,7 +250,8 @@ async function compare(name: string, consumer: RandomConsumer, said: NextDeliver
   // expire after a second. Also, the server signals no new messages after an update that removed the filter.
   const isLater =
     (consumer.stream.max_age ?? 0) > 0 ||
-    // Copied messages have a long header, so the next two can push one out.
+    // A mirror or source adds a long header to each message, so the next two messages can exceed `max_bytes` and remove
+    // one.
     (consumer.copies !== 'nothing' && (consumer.stream.max_bytes ?? 0) > 0) ||
     consumer.consumer.filter_subject === 'X.none' ||
     consumer.consumer.replay_policy === 'original' ||
@@ -282,9 +286,9 @@ function isRight(
 ): boolean {
   if (next.gets === 'unknown') return true;
   const max = consumer.consumer.max_batch ?? Infinity;
-  // With a short ack_wait, the same ones come again within the second.
+  // Count distinct sequences, because with a short ack_wait the same messages are redelivered within the second.
   const count = new Set(got.map(({ seq }) => seq)).size;
-  // At the pace of the publisher, none may be due yet: `least` is 0 then.
+  // With `replay_policy: original`, no message may be due yet, so an empty result is allowed (`least` is 0 then).
   const isFirst = next.first === null || got[0] === undefined || got[0].seq === next.first;
   return count >= Math.min(next.least, max) && count <= (next.most ?? Infinity) && isFirst;
 }

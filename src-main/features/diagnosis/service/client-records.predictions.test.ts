@@ -27,7 +27,7 @@ function bookedConsumer(seed: number): RandomConsumer {
   const { ack_policy, ack_wait, max_deliver, deliver_policy, opt_start_seq, filter_subject, filter_subjects } =
     consumer;
   const kept = { ack_policy, ack_wait, max_deliver, deliver_policy, opt_start_seq, filter_subject, filter_subjects };
-  // Random steps seldom end with a repetition or a loss, so the last steps aim at one.
+  // Random steps seldom cause a redelivery or a loss, so append steps that are likely to cause one.
   const publish = (['a', 'b', 'c'] as const).map((to) => ({ does: 'publish', to, count: 1 }) as const);
   const purge = seed % 3 === 0 ? [{ does: 'purge', only: null } as const, ...publish] : [];
   const pull = { does: 'pull', count: 4, client: seed % 2 === 0 ? 'nak' : 'ack' } as const;
@@ -35,7 +35,7 @@ function bookedConsumer(seed: number): RandomConsumer {
   return {
     ...rest,
     isMapped: false,
-    // Most random settings allow no second delivery.
+    // Use the default settings for every fourth seed, because most random settings allow no second delivery.
     consumer:
       seed % 4 === 0 ? { ack_policy: 'explicit' } : (JSON.parse(JSON.stringify(kept)) as RandomConsumer['consumer']),
     steps: [...booked, ...publish, ...purge, pull, pull],

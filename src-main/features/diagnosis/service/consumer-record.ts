@@ -13,8 +13,8 @@ export interface ConsumerRecord {
   /** The consumer sequence of the last delivery, which shows whether the file is as new as the counters. */
   deliveries: number;
   /**
-   * The unacked messages. `at` is the time at which the message was stored, or that of the last nak or report of
-   * progress, shifted by a delay. It is rounded down to a whole second.
+   * The unacked messages. `at` is when the message was stored, or when its last nak or in-progress ack arrived,
+   * adjusted for the delay of a nak. It is rounded down to a whole second.
    */
   held: { seq: number; deliveries: number; at: number }[];
   /**

@@ -108,7 +108,8 @@ test('a copy is found wrong exactly where a new message of its origin does not a
       const findings = await diagnose(item.site, item.name);
       const differs = findings.find(({ code }) => code === 'stream.copy-differs');
       if (differs) found.add(item.what);
-      // The copy may reconnect during the diagnosis.
+      // Count a mismatch only if the copy's state did not change during the diagnosis, as it does when the copy
+      // reconnects.
       if (before === (await hasLast(item)) && before === (differs !== undefined))
         wrong.push(`${item.what}: ${findings.map(({ cause }) => cause).join(' ')}`);
     }),
@@ -118,7 +119,8 @@ test('a copy is found wrong exactly where a new message of its origin does not a
     code === 'JETSTREAM_015' && about.kind === 'stream' ? all.filter(({ name }) => name === about.stream) : [],
   );
 
-  // The origin grows past the mirror, which then looks healthy, with four messages of another stream.
+  // Publish until the recreated origin has passed the mirror's last sequence. The mirror then looks healthy, although
+  // its first four messages are from the deleted stream.
   const again = all.find(({ what }) => what === 'mirror, origin created again') ?? all[0];
   for (let more = 0; more < 3; more += 1) await publish(`${again?.origin}.a`);
   const findings = await diagnose('hub', again?.name ?? '');

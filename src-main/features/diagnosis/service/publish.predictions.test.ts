@@ -140,7 +140,8 @@ async function tryRemedy(name: string, message: InputOf<'doctor.publish'>): Prom
     return [`${about}\nwas refused: ${String(error)}`];
   }
   const { findings, outcome } = await core.call('doctor.publish', message);
-  // Another limit, or another header, can be the next cause.
+  // The remedy has failed only if the outcome is unchanged. The publish may still be refused, by another limit or
+  // header.
   const isSame = findings.some(({ code }) => code === way.code) && JSON.stringify(outcome) === JSON.stringify(before);
   return isSame ? [`${about}\nchanged nothing: ${JSON.stringify(outcome)}`] : [];
 }
@@ -181,7 +182,7 @@ function isUnavailable(error: Error): false {
   throw error;
 }
 
-/** What the placeholders of a header mean at this moment. */
+/** Replaces a placeholder in a header value, such as `last`, with the stream's current value. */
 async function meant(value: string, name: string, last: number): Promise<string> {
   const { manager } = lab;
   if (value === 'last') return String(last);
@@ -193,7 +194,7 @@ async function meant(value: string, name: string, last: number): Promise<string>
   return String((await manager.streams.getMessage(name, { last_by_subj: subject }).catch(() => null))?.seq ?? 0);
 }
 
-/** The parts of a prediction that the servers confirm. */
+/** Reduces a prediction to the fields that can be compared with the real ack or error. */
 function shown(said: PublishOutcome | undefined): object | null {
   switch (said?.at) {
     case 'stored':
@@ -209,7 +210,7 @@ function shown(said: PublishOutcome | undefined): object | null {
   }
 }
 
-/** Without acks, only the stream shows what happened. */
+/** Reduces a prediction to the stored sequence. A stream with `no_ack` sends nothing else to compare with. */
 function shownSilently(said: PublishOutcome | undefined): object {
   return { stored: said?.at === 'stored' ? said.seq : null };
 }

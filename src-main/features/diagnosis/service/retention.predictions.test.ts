@@ -94,7 +94,7 @@ async function play(made: Situation, name: string, tally: { all: number; gone: n
     if (isGone) tally.gone += 1;
     // A message that expires by time may be deleted during any other action.
     const isLate = stay.ends.some(({ at }) => at !== null && at < Date.now());
-    // The predicted count holds only if no other message is deleted in the meantime.
+    // The predicted number of further messages holds only if no other message expires in the meantime.
     const brief = present.filter((item) => item !== stay.seq && made.messages[item - 1]?.ttl === '1s');
     const hasRoom = !isGone && made.act.startsWith('publish') && brief.length > 0 && made.config.allow_msg_ttl === true;
     if (isSaid !== isGone && !hasRoom && !(isGone && isLate) && isDone !== 'refused')

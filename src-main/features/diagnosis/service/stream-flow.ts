@@ -49,7 +49,10 @@ export async function countMatching(account: AccountSession, stream: string, fil
   return counted.flatMap(({ counts }) => [...counts.values()]).reduce((sum, item) => sum + item, 0);
 }
 
-/** The first stored message since a time, or one more than the last sequence; `null` for a mirror, which has its origin's times. */
+/**
+ * The sequence of the first message stored since a time, or one more than the last sequence if there is none. `null`
+ * for a mirror, whose messages keep the timestamps of its origin.
+ */
 export async function firstSeqSince(account: AccountSession, { config, state }: StreamDetail, time: string) {
   if (config.mirror != null) return null;
   if (state.messages === 0 || Date.parse(state.last_ts) < Date.parse(time)) return state.last_seq + 1;

@@ -143,7 +143,7 @@ export async function storeOf(
     : { node, used: memory, most: config.max_memory };
 }
 
-/** Whether a consumer's filter matches the subject; `null` if only a consumer that did not answer could. */
+/** Whether a consumer's filter matches the subject; `null` if none does, but some consumers did not answer. */
 async function isWantedIn(account: AccountSession, stream: string, subject: string): Promise<boolean | null> {
   const { infos, missing } = await findConsumers(account, stream);
   const isWanted = infos.map(consumerDetail).some(({ config }) => {

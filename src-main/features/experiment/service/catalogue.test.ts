@@ -33,7 +33,7 @@ describe.each(catalogue)('$name', ({ text }) => {
 
   test('clears every fault that does not end by itself', () => {
     const healed = new Set(file?.steps.flatMap((step) => (step.do === 'heal' ? [step.id] : [])));
-    // A fault also ends when its node is replaced.
+    // Replacing a node also ends the fault on that node, so count that fault as healed.
     for (const step of file?.steps ?? [])
       if (step.do === 'node.replace' && 'fault' in step.node) healed.add(step.node.fault);
     const left = file?.steps.flatMap((step) =>

@@ -104,7 +104,7 @@ ${text.replace('name: p1', 'name: p1, user: shop')}`;
   );
   expect(configOf('n1')).toContain('jetlab@experiment/shop');
 
-  // The user edits the table, and then ends the run.
+  // The user changes the lab's users during the experiment, and then ends the run.
   await write('bob');
   expect(configOf('n1')).toContain('jetlab@experiment/shop');
   await lab.call('experiment.stop', null);

@@ -130,8 +130,8 @@ test.each([
     },
     PATIENT,
   );
-  // The round trip before a new delay must not include the old one, even if the machine is too busy to prove the new
-  // one.
+  // Add a new delay and check only its baseline round trip, which shows that the old delay is gone. A busy machine may
+  // fail to prove the new delay.
   const { out } = await lab.run('fault', 'add', 'link.latency', 'n1', 'n2', '--delay', '50ms', '--json');
   expect(Number(/\((\d+(?:\.\d+)?) ms before\)/.exec(out)?.[1])).toBeLessThan(200);
 });

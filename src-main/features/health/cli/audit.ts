@@ -30,7 +30,8 @@ export function auditCommand(command: Command, cli: () => Cli): void {
         writeTextFile(page, page.endsWith('.md') ? auditMarkdown(report) : auditPage(report));
       }
       cli().out.answer(report, (style) => auditLines(report, style, command.optsWithGlobals()['verbose'] === true));
-      // No server reports a full disk before a write fails. The command line names the disk after any failure.
+      // Check the disk here, because no server reports a full disk before a write fails. Setting the exit code is
+      // enough: after any failure, the CLI prints that the disk is full.
       const isDiskFull = from === undefined && cli().context === null && hasNoSpace(cli().workspaceDir);
       if (isDiskFull || report.findings.some(({ severity }) => severity !== 'info')) process.exitCode = EXIT.refused;
     });

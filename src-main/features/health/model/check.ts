@@ -55,7 +55,7 @@ export const unchecked = (because: string): NotChecked => notChecked('Not checke
 /** The result when the servers' figures neither show the problem nor rule it out. An earlier finding is withdrawn. */
 export const inconclusive = (because: string): Judgement => ({ ...unchecked(because), isReported: true });
 
-/** The result when a report of a server's monitoring endpoints is missing. */
+/** Returns the result "not checked" for a check that lacks the response of a monitoring endpoint. */
 export function unreported({ nodes }: View, what: string): NotChecked {
   return unchecked(
     nodes.some(({ isOfLeaders }) => isOfLeaders)

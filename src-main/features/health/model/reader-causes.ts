@@ -78,8 +78,8 @@ function ofReaders(
 }
 
 /**
- * A rule that reports the consumers whose unread messages have this severity. Buckets are exempt, because they are
- * meant to replace values.
+ * Creates a rule that reports, at the given severity, the consumers that missed messages. Buckets are exempt, because
+ * they are meant to replace values.
  */
 function unread(code: string, severity: Finding['severity']): Rule<StreamCase> {
   const describe = ({ name, tally, created }: StreamReader, context: StreamCase): string | null => {
@@ -103,7 +103,7 @@ function standsStill({ earlier, figures }: StreamReader): boolean {
 
 /** A lower bound of the time for which messages have waited while the consumer delivered none. */
 function stillForMs({ figures, tally, created }: StreamReader, { stream: { config, state }, now }: StreamCase): number {
-  // A mirror has the times of its origin.
+  // A mirror's messages keep the timestamps of its origin, which do not show when they arrived here.
   if (config.mirror != null) return 0;
   const awaitsFirst = tally.takesAll && figures.delivered.stream_seq < state.first_seq;
   const storedAt = timeOf(awaitsFirst ? state.first_ts : state.last_ts);
@@ -112,8 +112,8 @@ function stillForMs({ figures, tally, created }: StreamReader, { stream: { confi
 }
 
 /**
- * A rule that reports the consumers that stand still with this severity. A short standstill can be the pause of a
- * client that works in batches, so it is no warning.
+ * Creates a rule that reports the consumers that deliver nothing although messages wait. Only a long standstill is a
+ * warning, because a short one can be the pause of a client that works in batches.
  */
 function standstill(code: string, severity: Finding['severity']): Rule<StreamCase> {
   const describe = (reader: StreamReader, context: StreamCase): string | null => {
@@ -220,8 +220,7 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
       const kept = formatCountOf(held, 'message');
       const asked = holding.length > 0 ? holding.slice(0, 1) : consumers.slice(0, MAX_ASKED);
       return {
-        // A work queue with active consumers always has some messages, also between the reading of the stream and that
-        // of its consumers.
+        // Report only `info` while the consumers get acks, because a busy work queue always holds some messages.
         severity: (holding.length > 0 ? holding.every(isActive) : consumers.some(isActive)) ? 'info' : 'warning',
         cause:
           holding.length === 0

@@ -128,7 +128,7 @@ export function groupsOn({ groups }: View, node: string): Group[] {
 }
 
 /**
- * The remote servers that reported nothing. The lab has none, because it remembers its nodes' assets; nor has an
+ * The remote servers that reported nothing. Always empty for the lab, which remembers its nodes' assets, and for an
  * ordinary account, which gets a list of all its streams.
  */
 function silentIn({ nodes, groups }: ClusterSnapshot): string[] {

@@ -32,7 +32,7 @@ beforeAll(async () => {
   connection = await lab.connect();
   fresh = await look();
   await arrange();
-  // An election that goes on would hide what the checks of streams find.
+  // Wait for all elections to end, because the stream checks skip a stream without a leader.
   made = await until('every group has its leader', async () => {
     const picture = await look();
     return namesIn(judged(picture)).some((name) => name.startsWith('JETLAB_LEADER ')) ? null : picture;

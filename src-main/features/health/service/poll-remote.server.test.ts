@@ -16,7 +16,7 @@ accounts { SYS { users: [{ user: sys, password: sys }] }, APP { jetstream: enabl
     sys: { url, user: 'sys', password: 'sys' },
   });
 
-  // Before anything else has polled these servers.
+  // The diagnosis must work even if nothing has polled these servers yet.
   const why = await lab.core.hostFor('cli', 'context/app').call('doctor.thing', { kind: 'stream', stream: 'ODD' });
   expect(why.findings.map(({ code }) => code)).toContain('JETLAB_STREAM_KEYS');
 
@@ -45,8 +45,8 @@ test('a stream whose only server is down is a finding, with and without the syst
     }
     return null;
   });
-  // With SIGTERM the server announces its shutdown. After a kill, the others would know for minutes only that it is
-  // silent.
+  // Use SIGTERM, so that the server announces its shutdown. After a kill, the other servers would take minutes to
+  // report it as offline.
   servers[placed.leader === 'b' ? 1 : 2]?.signal('SIGTERM');
   const url = `127.0.0.1:${servers[0].clientPort}`;
   await using lab = await openWith({

@@ -91,7 +91,7 @@ test('a sleep is a gap, and a stream made anew has no negative rate', async () =
   ORDERS.last = 20;
   lab.run(5);
 
-  //                                         5 s       10    sleep until 40           45  anew  55
+  // One rate for every 5 s. It is unknown at the start, during the sleep, and right after the stream was recreated.
   expect(await lab.rates('stream/ORDERS')).toEqual([null, 100, 0, null, null, null, null, null, 0, null, 2]);
   expect(await lab.changes()).toEqual(['47 Stream ORDERS was created.', '47 Stream ORDERS was deleted.']);
 });

@@ -220,14 +220,15 @@ async function watch(lab: Lab, cli: Cli, bucket: string, pattern: string, all: b
     for (const item of items) {
       if (item.kind === 'problem') {
         const error = JetlabError.fromData(item.error as never);
-        // A lab that changes its size or login mode restores its buckets after its servers are back.
+        // Keep watching during an outage: when the lab changes its size or login mode, a bucket is missing until it has
+        // been restored.
         if (item.isFinal && !(isListed && outage.isOn)) failed.reject(error);
         else outage.note(error, true);
       }
       if (item.kind === 'begin' || item.kind === 'resumed') outage.end();
       if (item.kind === 'listed') isListed = true;
       if (item.kind !== 'rows') continue;
-      // A restored bucket is listed again. Only its entries that are newer than all known ones are changes.
+      // After a restore, the feed lists all keys again. Print only the entries that are newer than all earlier ones.
       const isShown = ({ time }: KeyLine) => item.live || (isListed ? time > newest : all);
       for (const line of linesOf(item)) if (isShown(line)) cli.out.item(line, (style) => keyLine(line, style));
       newest = item.times.reduce((max, time) => Math.max(max, time), newest);

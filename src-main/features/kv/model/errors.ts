@@ -14,8 +14,7 @@ const catalogue = {
     message: `You cannot make this change to ${d.bucket}. ${d.reasons.join(' ')}`,
     help: 'Undo these choices and save again. Nothing was changed.',
   }),
-  /** `why` is `null` if the bucket has no message about the key. */
-  /** Otherwise `why` is the operation of the key's delete marker, or `no revision`. */
+  /** `why` is the operation of the key's delete marker, `no revision`, or `null` if the key has no message at all. */
   'key-not-found': (d: { bucket: string; key: string; why: string | null }) =>
     d.why === null || d.why === 'no revision'
       ? {

@@ -46,7 +46,7 @@ test('a bucket is made with every option, and the client opens it', async () => 
 
 test('refuses to create a bucket that exists, and names the different options', async () => {
   await at.bucket('taken', { history: 3 });
-  // The client library returns the old bucket and ignores the options.
+  // For comparison: the client library returns the existing bucket and ignores the new options.
   expect((await (await at.kvm.create('taken', { history: 9, ttl: 1_000 })).status()).history).toBe(3);
 
   const again = at.call('kv.createBucket', newKvDraft({ bucket: 'taken', replicas: 1, history: 9, ttl: 1e9 }));
@@ -62,7 +62,7 @@ test('refuses a history over 64 revisions, which the server accepts but clients 
   const wrong = at.call('kv.createBucket', newKvDraft({ bucket: 'deep', history: 65 }));
 
   await expect(wrong).rejects.toMatchObject({ code: 'invalid-config', details: { field: 'history' } });
-  // The client library sends it, and the server accepts it.
+  // For comparison: the client library sends the invalid history, and the server accepts it.
   expect((await (await at.kvm.create('deep', { history: 65 })).status()).history).toBe(65);
 });
 

@@ -17,7 +17,7 @@ export function contentsOf({ streams, size }: Listed): { streams: number; messag
 export function describeLacks({ streams, size }: Listed): string | null {
   const lost = streams
     .filter(({ inMemory }) => inMemory)
-    // States from older versions have the number in `messages`.
+    // States saved by older Jetlab versions have the number of lost messages in `messages`.
     .map(({ name, lostMessages, messages }) => ({ name, messages: lostMessages ?? messages ?? 0 }))
     .filter(({ messages }) => size === 1 || messages > 0);
   return lost.length === 0 ? null : `without what was in memory: ${formatStreamCounts(lost)}`;

@@ -98,7 +98,7 @@ export class ListenerService {
     const password = before.password || (network === null ? '' : randomBytes(18).toString('base64url'));
     const next = { websocket, mqtt, network, password };
     const run = lab.runOrNull;
-    // The running lab lacks the network listener if its address was missing at the start.
+    // Check that the running lab has the network listener: it starts without one if the address was missing.
     const isCurrent = run === null || change.network === undefined || isDeepStrictEqual(run.cluster.listeners, next);
     if (isDeepStrictEqual(before, next) && isCurrent) return { how: 'unchanged', state: this.#read() };
     this.#requirePossible(next, change.network);

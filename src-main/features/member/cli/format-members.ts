@@ -3,7 +3,7 @@ import { facts } from '#cli/format/table.ts';
 import { formatChange, formatLoadVerdict, formatMembers, formatOutcome, isImpaired } from '#domain/member/format.ts';
 import type { MemberOperation, MemberPlan, PlannedGroup, PlannedStep } from '#domain/member/member-change.ts';
 
-/** The most unremarkable groups that are listed. `--json` has all. */
+/** The maximum number of listed groups that have no problem. `--json` has all. */
 const MAX_LISTED = 20;
 
 /** The preview of a change: its groups, its notes and its steps. */

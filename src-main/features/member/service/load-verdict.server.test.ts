@@ -58,6 +58,7 @@ test('what a limit has deleted is not called lost, and the gap is that of the lo
   const { load } = await onLab(lab).change({ kind: 'replace', node: 'n3' }, 'n3');
 
   expect(load?.missing).toBeNull();
-  // The change can end before the load has its first ack again. The verdict then names no length.
+  // The change can end before the load gets acks again. The verdict then has no length for the gap, so skip the
+  // comparison.
   if (load?.isWaiting !== true) expect(run()?.gaps.map(({ lengthMs }) => lengthMs)).toContain(load?.longestGapMs);
 });

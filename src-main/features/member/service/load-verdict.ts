@@ -23,7 +23,7 @@ export function watchLoad(load: LoadService, account: AccountSession): JudgeLoad
   return async (operation) => {
     const run = load.status;
     if (run.at === 'idle' || (run.endedAt ?? Infinity) < operation.startedAt) return null;
-    // Requested before any other `await`, during which another load could start.
+    // Request the acks before any other `await`, because another load could start meanwhile and replace them.
     const acks = await load.acks();
     const { stream } = run.plan;
     const isSameRun = before.at !== 'idle' && before.runId === run.runId;

@@ -23,7 +23,10 @@ export function memberLab(lab: LabService, lastSeen: () => readonly SeenStream[]
   };
 }
 
-/** Before a start: leaves out a node whose removal had begun when Jetlab ended. The servers may have removed it. */
+/**
+ * Call this before the lab starts. Drops a node whose removal was in progress when Jetlab exited, because the servers
+ * may have removed it.
+ */
 export async function dropLeaving(lab: LabService): Promise<void> {
   const { shape, allNodes } = lab.status;
   if (!isChanged(shape) || shape.leaving === undefined || !allNodes.includes(shape.leaving)) return;

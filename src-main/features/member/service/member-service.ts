@@ -106,7 +106,8 @@ export class MemberService {
     this.#stopping = stopping;
     this.#changes = new MemberChanges(memberLab(lab, seenStreams));
     this.#operation.set(null);
-    // This runs during the start, because a group that still counts the node may have no majority until it is removed.
+    // Finish an interrupted removal during the start. A Raft group that still counts the removed node may have no
+    // majority until then.
     this.#finishing = this.#changes.finishRemoval({ by: 'supervisor', signal: stopping.signal }).then(
       (node) => {
         if (node === null) return;

@@ -137,7 +137,10 @@ describe.skipIf(!hasPrometheus)('with Prometheus', () => {
   });
 });
 
-/** Without the counts of requests to the monitor ports: the first answer cannot have its own. */
+/**
+ * The names of the metrics, except the request counters of the monitor endpoints, which a first response does not have
+ * yet.
+ */
 function namesIn(metrics: string): string[] {
   return metrics.split('\n').filter((line) => line.startsWith('# TYPE') && !line.includes('http_req_stats'));
 }

@@ -110,7 +110,7 @@ describe('the name of a deleted object can be used again', () => {
       await core.call('object.edit', { bucket, name: `old ${name}`, revision, to: name, ...kept });
     },
   };
-  /** The ways in which a name becomes free. */
+  /** The different ways in which an object can end, so that its name is free again. */
   const ends = {
     async 'deleted here'(name: string) {
       const { revision } = await put(bucket, name, Buffer.from('old'));

@@ -45,7 +45,7 @@ test('stores a name beyond ASCII under its UTF-8 bytes, as the Go client does', 
 
   const entry = await put({ bucket: 'names', name }, Buffer.from('x'));
 
-  // base64.URLEncoding of the UTF-8 bytes in Go.
+  // The expected subject is what the Go client computes: base64.URLEncoding of the name's UTF-8 bytes.
   expect(entry.subject).toBe('$O.names.M.w5xiZXJzaWNodCDmnbHkuqwucGRm');
   expect(await read('names', name)).toEqual(Buffer.from('x'));
 });

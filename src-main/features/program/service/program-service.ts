@@ -90,7 +90,8 @@ async function subscriptionsOf(lab: LabService, name: string): Promise<string[]>
   const programs = (await lab.run.host.programs.list()).filter(({ nodes }) => nodes.length > 0);
   const nodes = new Set(programs.find((item) => item.name === name)?.nodes);
   const clients = (await Promise.all([...nodes].map((node) => clientsOf(lab, node)))).flat();
-  // Connections without a name are distinguished by their language, which this list lacks.
+  // Jetlab tells unnamed programs apart by their client language, which `clients` lacks. So connections without a name
+  // can be attributed only if there is a single unnamed program.
   const unnamed = programs.filter((item) => item.name.startsWith('unnamed '));
   const isUnnamed = unnamed.length === 1 && unnamed[0]?.name === name;
   const own = clients.filter((client) => client.type === 'nats' && client.name === (isUnnamed ? null : name));

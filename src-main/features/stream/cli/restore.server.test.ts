@@ -49,7 +49,7 @@ test('a damaged archive leaves the name free, and a refused restore leaves the e
 });
 
 test.each(['SIGINT', 'SIGTERM'] as const)('%s cancels a restore, which leaves no stream', async (signal) => {
-  // Zeros after the identifier that the format skips as padding, in a sparse file that takes long to upload.
+  // Make the archive huge with padding that the format skips, in a sparse file, so that its upload takes long.
   const archive = await copyOfBackup(signal);
   await writeFile(archive, (await readFile(archive)).subarray(0, 10));
   const paddingBytes = 1024 * 1024;

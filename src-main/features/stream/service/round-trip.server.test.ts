@@ -69,7 +69,7 @@ describe('streams', () => {
     const store = () => jetstream(app).publish('placed', randomBytes(100_000), { timeout: 20_000, retries: 5 });
     for (let i = 0; i < 10; i += 1) await store();
     await app.close();
-    // Otherwise the requests of this test, and their answers, would wait on the slow link too.
+    // Move the meta leader away from the slow link first. Otherwise this test's own requests would be slowed too.
     const groups = lab.topic('raft.groups', null);
     await until('n3 leads the meta group', async () => {
       const leader = groups.value?.find(({ id }) => id === 'meta')?.leader;

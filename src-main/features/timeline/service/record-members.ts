@@ -58,7 +58,7 @@ export function recordMemberChange(
       text: [started, error?.message, result && formatResult(result), load && formatLoadVerdict(load)]
         .filter(Boolean)
         .join(' '),
-      // `late` would mark it as a refused action, which causes nothing.
+      // Do not use the severity `late`: it marks a refused action, which is never taken as the cause of another event.
       severity: isWhole ? 'info' : 'down',
       facts: { ...facts, members: result?.meta.members.join(' ') ?? '', ...load },
     });

@@ -57,7 +57,8 @@ export async function consumerPlan({ stream, name, pause_for: pauseMs, ...fields
   if (!isOwnConsumer && limit > 0 && (limitBefore <= 0 || limit < limitBefore) && now.figures.num_ack_pending > 0)
     harm.push('The consumer gives up its unacked messages that have reached the lower max_deliver.');
   if (config.deliver_subject && config.deliver_subject !== now?.config.deliver_subject) {
-    // Ask, because the server pushes at once if anything listens on the subject, even a stream.
+    // This needs consent, because the server pushes messages at once if anything subscribes to the deliver subject,
+    // even a stream.
     if (!isOwnConsumer) harm.push(`Its messages go to ${config.deliver_subject}, and no longer to its clients.`);
     if (retention !== 'limits')
       harm.push(`${stream} has ${retention} retention, and can delete the messages that ${name} pushes.`);

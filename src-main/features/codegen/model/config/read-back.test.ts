@@ -138,7 +138,10 @@ const consumers = fc
     checkConsumerConfig(config, { stream, existing: [] }).every((problem) => problem.severity !== 'error'),
   );
 
-/** Compares both with the server's default values, and leaves out the fields that the text cannot set. */
+/**
+ * Compares the configuration with the one read back from generated code, after filling in the server's defaults. Skips
+ * the fields that the code cannot set.
+ */
 function expectSame(context: object, read: ReadBack, complete: (config: never) => object): void {
   const [meant, said] = [context, read.config].map((config) => plain(complete(config as never)));
   for (const path of read.unset) {
@@ -155,7 +158,7 @@ function drop(config: unknown, [first = '', ...rest]: string[]): void {
   }
 }
 
-/** Without values that mean nothing: false, zero, empty. */
+/** Returns the value without its false, zero and empty parts, which the server treats as not set. */
 function plain(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(plain);
   if (typeof value !== 'object' || value === null) return value;

@@ -266,7 +266,7 @@ describe('another port than the one for clients', () => {
     await using ssh = await TcpTarget.listen(0, ({ socket }) => socket.write('SSH-2.0-OpenSSH_9.9\r\n'));
     await using silent = await TcpTarget.listen();
     await using closing = await TcpTarget.listen(0, ({ socket }) => socket.end());
-    // The port of a client: it belongs to this test, and nothing listens there.
+    // Use the local port of a client socket as a port on which nothing listens. No other program can take it meanwhile.
     using client = await dial(silent.port);
 
     expect(await look(ssh.port)).toMatchObject({ code: 'port-not-nats', message: expect.stringContaining('“SSH-2.0') });

@@ -50,7 +50,8 @@ export function countSequences({ first_seq: first, last_seq: last, messages }: S
 export function limitsAtWork({ config, created, second: state }: StreamFlow, now: number): string[] {
   const { max_msgs: count = -1, max_bytes: bytes = -1, max_msgs_per_subject: each = -1, max_age: age = 0 } = config;
   const { came, gone, between } = countSequences(state, startOf(config));
-  // These limits remove the oldest message, so they leave no gap between stored ones.
+  // `max_msgs`, `max_bytes` and `max_age` remove the oldest message, so they cannot explain a gap between stored
+  // messages.
   const isOldestGone = gone > between;
   const discardsOld = isOldestGone && config.discard !== 'new';
   // Where messages also leave in other ways, a stream that is not full now may have been full before.

@@ -233,7 +233,10 @@ export function repeats({ second: { delivered, ack_floor: floor } }: ConsumerCas
   return delivered.consumer_seq - floor.consumer_seq - (delivered.stream_seq - floor.stream_seq);
 }
 
-/** The messages that reached `max_deliver`. Advisories do not count after a reset, which delivers their messages again. */
+/**
+ * The messages that reached `max_deliver`. After a reset, earlier advisories are ignored, because the consumer delivers
+ * their messages again.
+ */
 export function givenUpOf({ config, second, givenUp: advisories, background }: ConsumerCase): GivenUp {
   const wasReset = background?.changes?.some(({ kind }) => kind === 'reset') === true;
   return givenUp(config, second, wasReset ? 0 : advisories);

@@ -116,7 +116,8 @@ export function diagnoseConsumer(context: ConsumerCase): Verdict {
   );
   const isPaused = findings[0]?.code === access.paused.code;
   const isKnown = judged.isExplained || findings.some(({ code }) => !MINOR.has(code));
-  // A pause is intentional, and the user may have stopped the clients too. It does not excuse a loss.
+  // Lower the other findings of a paused consumer to `info`: a pause is intentional, and the user may have stopped the
+  // clients too. Findings about lost or repeated messages keep their severity.
   const lowered = findings.map((one) =>
     isPaused && !MINOR.has(one.code) ? { ...one, severity: 'info' as const } : one,
   );

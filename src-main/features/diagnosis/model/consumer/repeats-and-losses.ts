@@ -20,8 +20,8 @@ import { pullers } from './facts.ts';
 /** The share of repeated deliveries above which the wasted work matters. */
 const MANY = 0.1;
 /**
- * A deployment redelivers the few messages that its clients held. Fewer than `repeats` redeliveries therefore matter
- * only above `share`.
+ * Restarting a client causes a few redeliveries, which is normal. So fewer than `repeats` redeliveries are a warning
+ * only if they are at least `share` of all deliveries.
  */
 const FEW = { repeats: 10, share: 0.4 };
 /** A consumer that was created this soon after its stream is unlikely to have missed messages before its creation. */

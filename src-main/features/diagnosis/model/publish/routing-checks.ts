@@ -203,7 +203,8 @@ export const offline: Rule<TakenCase> = {
         : noLeaderFor(name, stream.replicas),
       since: sinceSilent(stream.replicas, now),
       evidence: [
-        // For a stream that does not answer, the configuration is known only if its members are.
+        // If the stream does not answer and its replicas are unknown, its configuration is only a placeholder, so leave
+        // it out.
         ...(stream.isUp || stream.replicas.length > 0
           ? [{ label: 'num_replicas', value: String(stream.isUp ? replicas : stream.replicas.length) }]
           : []),

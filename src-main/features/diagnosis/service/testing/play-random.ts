@@ -102,9 +102,9 @@ interface PlayContext {
   origin: string;
   /** The filter with which the origin is copied; empty for all messages. */
   part: string;
-  /** The prefix of published subjects, for a mapping. */
+  /** The prefix that published subjects need to reach the stream through an account mapping. */
   by: string;
-  /** Sequences whose TTL ends soon. */
+  /** The sequences of the messages that were published with a short TTL. */
   short: number[];
   records?: ClientRecords | undefined;
 }

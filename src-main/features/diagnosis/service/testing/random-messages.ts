@@ -8,7 +8,8 @@ import type { StreamConfig } from '#domain/stream/config/schema.ts';
 export interface RandomMessage {
   subject: string;
   /**
-   * `last`, `previous`, `lastId` and `lastOn S.a` are placeholders for the stream's values at the time of the publish.
+   * In header values, `last`, `previous`, `lastId` and `lastOn S.a` are placeholders. The test replaces them with the
+   * stream's current sequences and ids.
    */
   headers: readonly (readonly [string, string])[];
   size: number;

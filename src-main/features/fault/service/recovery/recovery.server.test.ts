@@ -42,7 +42,7 @@ test('a stream goes on in the other region when its own is cut off, and comes ba
   expect(done).toMatchObject({ upTo: 3, isRescued: true, consumers: 2 });
   const second = await host.call('recovery.takeOver', { copy: 'BILLS_WEST', rescue: true });
   expect(second, 'a region needs one rescue for all its copies').toMatchObject({ isRescued: true });
-  // This client had no ack for 5, and sends it again.
+  // Message 5 is sent again, as by a client that got no ack for it.
   await publish(west, ['5', '6']);
   const next = await (await jetstream(west).consumers.get('ORDERS_WEST', 'billing')).next();
   expect(next?.string()).toBe('2');
@@ -65,7 +65,8 @@ test('a stream goes on in the other region when its own is cut off, and comes ba
   await publish(east, ['7']);
   const { state, config } = await manager.streams.info('ORDERS');
   expect([state.messages, config.subjects]).toEqual([7, ['orders.>']]);
-  // It read nothing in the west, whose servers have restarted since.
+  // The consumer `idle` read nothing in the west, and must keep its position although the west's servers have
+  // restarted.
   const idle = await (await jetstream(east).consumers.get('ORDERS', 'idle')).next();
   expect(idle?.string()).toBe('2');
 });

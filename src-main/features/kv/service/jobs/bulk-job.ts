@@ -35,8 +35,8 @@ const TIMEOUT_MS = 30_000;
 const RETRY_MS = [100, 250, 500, 1_000];
 const MAX_REPORTED = 500;
 /**
- * The factor by which an item takes more memory as an object than in the compact list of an import. Copying the
- * unfinished items out of that list therefore saves memory only if fewer than 1 in `LARGE_PART` are unfinished.
+ * An item takes this many times more memory as an object than in the compact list of an import. So unfinished items are
+ * copied out of that list only if they are fewer than 1 in `LARGE_PART`.
  */
 const LARGE_PART = 8;
 

@@ -10,7 +10,7 @@ import { until } from '#broker/testing/index.ts';
  */
 export interface Request extends Pick<ConnectionOptions, 'user' | 'pass'> {
   url: string;
-  /** Keeps the connection, and prints a further line each time that it breaks or is back. */
+  /** Keeps the connection open, and prints a line at each disconnect and reconnect. */
   stays?: boolean;
 }
 

@@ -26,7 +26,10 @@ const PIECE_BYTES = 128 * 1024;
 const PIECE_TIMEOUT_MS = 20_000;
 /** The timeout for the end of a restore. After the upload, the server checks every block and elects a leader. */
 const END_TIMEOUT_MS = 120_000;
-/** How often a restore that loses consumers is tried. Each node checks for orphans once after its start. */
+/**
+ * The maximum number of attempts for a restore that loses consumers. Three are enough, because each node deletes
+ * orphaned consumers only once after its start.
+ */
 const MAX_ATTEMPTS = 3;
 /** How long to wait until the restored consumers answer. */
 const CONSUMERS_WITHIN_MS = 5_000;

@@ -64,7 +64,10 @@ function isPublisher({ subject, consumer }: SituationAim): boolean {
   return subject !== undefined && consumer === undefined;
 }
 
-/** One trip for each kill: before the result is stored, and after that while the work is not yet marked as done. */
+/**
+ * Returns the trips that mark the moments for a kill: one before the result is stored, and one after it is stored but
+ * before the work is marked as done.
+ */
 function tripsOf(aim: SituationAim, { underTest }: TrialContext): FaultRecipe[] {
   const { program, subject, consumer } = aim;
   const first = SITUATIONS.crash.faults(aim);

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { startWatchdog } from './watchdog.ts';
 
 const KEPT_OUTPUT = 4_000;
-/** A shell line gets its watchdog after this time, because most end sooner and a watchdog is a process of its own. */
+/** The delay before a shell command gets a watchdog. Most commands end sooner, and each watchdog costs a process. */
 const WATCH_LINE_AFTER_MS = 1_000;
 const GRACE_MS = 2_000;
 const isWindows = process.platform === 'win32';

@@ -55,7 +55,8 @@ export class Play {
   get played(): Played {
     const [seen, verdict] = [this.#seen, this.#verdict];
     const { feed, underTest } = this.#context;
-    // In these cases the programs were waiting for Jetlab. Their longest pause is then not their fault.
+    // In these cases the programs were waiting for Jetlab to send messages, so their longest pause does not count
+    // against them.
     const wasUnfed = this.#isOneAtATime || (this.#id === 'steady' && feed !== null) || underTest.isJob;
     return {
       ...seen,
@@ -152,7 +153,8 @@ export class Play {
       return this.#cannotPlay('Only --drive or --check shows what a killed publisher must send again.');
     if (underTest.isJob && process === 'one-of-two-killed') return this.skip('The program is a job that ends.');
 
-    // A worker that combines its inputs shows a repeat only if the message comes again among others.
+    // A worker that combines several inputs into one result needs other messages beside the redelivered one, or no
+    // duplicate would show.
     const isAlone = this.#situation.isOneAtATime === true && !context.work.some((work) => work.combinesInputs);
     const isOneAtATime = isAlone && !underTest.isJob && (await this.#quiet());
     const period: Period = { from: this.period?.from ?? Date.now(), to: Infinity };
@@ -223,7 +225,8 @@ export class Play {
     if (underTest.isJob && areTrips) await startJob(this.#context);
     if (isOneAtATime) await feed?.sendRound();
 
-    // A trip that lasts for a set time is proved only at its end, so the first refused publish counts instead.
+    // A trip that lasts for a set time is proved only when it ends, so treat the first refused publish as the sign that
+    // it took effect.
     const hasTakenEffect = () => (areTrips && lasts !== 'over' ? underTest.sum('refused') > refused : faults.areProved);
     await view.until(() => hasTakenEffect() || (areTrips && hasEnded()), areTrips ? RESUME_TIMEOUT_MS : BOUND_MS);
     if (underTest.isJob && !areTrips && underTest.ended?.exitCode === 0)
@@ -268,7 +271,10 @@ export class Play {
     this.#context.underTest.kill('newest');
   }
 
-  /** Without a kill, only an ack that follows the stored result shows that a crash loses nothing. */
+  /**
+   * Handles a situation that needs a kill or a stall, for a program that Jetlab did not start. The situation is
+   * skipped, except that a crash is inconclusive if the program may ack before its result is stored.
+   */
   #withoutProcess(): void {
     const reason = 'Jetlab kills or stalls only a program that it has started.';
     const risky = this.#context.work.find((work) => isUnseen(work) || work.ackedEarly > 0);

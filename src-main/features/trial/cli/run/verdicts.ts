@@ -7,7 +7,10 @@ const JUDGE_EVERY_MS = 300;
 const SETTLES_MS = 120_000;
 /** Like `SETTLES_MS`, for the audit at the end of the trial, when each situation has already waited. */
 const AUDIT_SETTLES_MS = 20_000;
-/** How much earlier traffic the verdict of one situation learns from. The audit learns from all of it. */
+/**
+ * How far before its period the verdict of one situation looks to learn the program's behaviour. The final audit looks
+ * at all traffic.
+ */
 const LEARNS_MS = 60_000;
 /** How often a job is run again for the messages that its consumer delivers again. */
 const MAX_RERUNS = 2;
@@ -60,7 +63,7 @@ function isDecided(verdicts: readonly ProgramVerdict[], waitedMs: number, maxMs:
 
 /** Triggers the redeliveries that the verdict waits for, so that it need not wait for ack_wait. */
 async function triggerRedeliveries({ from }: Period, { view, underTest, startedAt }: TrialContext): Promise<void> {
-  // An ack can be lost in this period for a delivery of an earlier one.
+  // Look back before the period too, because the ack that it lost can belong to a delivery of an earlier period.
   const since = Math.max(startedAt, from - AUDIT_SETTLES_MS);
   await view.host.call('program.redeliver', {
     programs: underTest.names,

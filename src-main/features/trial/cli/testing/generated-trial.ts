@@ -38,7 +38,7 @@ export async function tryGenerated(lab: CliLab, parts: Parts, situations: readon
   const rows = lines.flatMap(({ event, piece }) => (event === 'row' ? piece : []));
   const results = [...rows, ...(await withManager(lab, (manager) => takeResults(manager, parts)))];
   const end = Math.max(...report.situations.map(({ verdict }) => verdict?.to ?? 0));
-  // The check of a table sees the work until the end of the trial.
+  // For a program that writes a table, `--check` sees all work until the end of the trial, so count up to then.
   const latest = usesTable(parts) ? report.endedAt : end + EDGE_MS;
   const [least, most] = [harmsUntil(end - EDGE_MS, lines, results), harmsUntil(latest, lines, results)];
   const sum = (figure: 'lost' | 'storedTwice' | 'handledTwice') =>

@@ -73,8 +73,8 @@ const SHAPES: Record<string, () => Promise<unknown>> = {
     });
   },
   /**
-   * Keeps each call in a file, and publishes it from there. With the flaw `marks-first` it marks a row as sent before
-   * its ack, and with `new-id` each process gives the rows ids of its own.
+   * An outbox: stores each call as a row in a file, and publishes from there. With the argument `marks-first` it marks
+   * a row as sent before its ack. With `new-id` a restarted process gives the rows new ids.
    */
   async outbox() {
     const rows = (kind: string) => readFileSync(`${argument}.${kind}`, { encoding: 'utf8', flag: 'a+' }).split('\n');
