@@ -18,7 +18,7 @@ import { startTestCluster, testServerProgram } from './testing/index.ts';
  * those releases are in `src-main/cli/released.test.ts`.
  */
 test('the calls of both earlier releases work', async () => {
-  // Only for its broker host, ports and folder.
+  // This test cluster is never started. The test only borrows its broker host, ports and folder.
   await using parts = await startTestCluster({ servers: 1, start: false });
   const { dir, block, secrets, nodes } = parts;
   const host: BrokerHost = parts.host;

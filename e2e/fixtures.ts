@@ -39,7 +39,8 @@ export const test = base.extend<Fixtures>({
   startApp: async ({ lab, context }, provide) => {
     const started: DesktopApp[] = [];
     await provide(async ({ env, args = [] } = {}) => {
-      // On a busy machine, the usual timeout would open a browser.
+      // Gives the window more time. On a busy machine the usual timeout could pass, and the app would fall back to a
+      // browser.
       const all = { JETLAB_WINDOW_TIMEOUT: '300', ...lab.env, ...env };
       const desktop = await startDesktop({ workspace: lab.workspace, env: all, args, context });
       started.push(desktop);

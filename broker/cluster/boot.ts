@@ -10,9 +10,10 @@ import { BootLog } from './boot-log.ts';
 import { nextPollMs } from './readiness.ts';
 
 /**
- * What to do while all nodes are ready and the meta leader lacks one. In about one of fifteen first starts on a busy
- * machine, a meta leader of nats-server 2.10 does not add the third node until it has restarted. If that does not
- * help, the start ends and names that node, because the cluster works without it.
+ * Time limits for the case that all nodes are ready but the meta leader does not list one of them. In about one of
+ * fifteen first starts on a busy machine, a meta leader of nats-server 2.10 adds the third node only after that node
+ * has restarted. If a restart does not help, the start still succeeds and reports the node, because the cluster works
+ * without it.
  */
 const UNLISTED = { restartAfterMs: 8_000, giveUpMs: 15_000 };
 

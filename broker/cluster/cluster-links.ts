@@ -36,7 +36,7 @@ export class ClusterLinks {
     }
   }
 
-  /** Gives the client links the ports of the present listeners. */
+  /** Updates the ports of the client links to match the lab's current listeners. */
   async updateListeners(): Promise<void> {
     if (this.#isOpen) await this.#changes.run(() => this.#listen(this.#layout()));
   }
@@ -65,7 +65,7 @@ export class ClusterLinks {
     await this.#changes.run(() => this.#host.closeLinks());
   }
 
-  /** Call it when the broker host has ended, and the links with it. */
+  /** Marks the links as closed. Call this when the broker host has exited, because the links run in that process. */
   hostGone(): void {
     this.#isOpen = false;
   }

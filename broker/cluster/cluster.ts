@@ -116,8 +116,8 @@ export class Cluster {
   }
 
   /**
-   * Gives the cluster other members. A new node gets its links and is left stopped. A node that is no longer a member
-   * is stopped, and its stored data is deleted. It sends the servers no request: `broker/member` does that.
+   * Changes the cluster's members. A new node gets its links and is left stopped. A node that is no longer a member is
+   * stopped, and its stored data is deleted. This method sends no request to the servers: `broker/member` does that.
    *
    * @throws JetlabError `port-in-use`
    */

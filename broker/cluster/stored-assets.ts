@@ -10,7 +10,10 @@ export interface StoredAsset {
   replicas: number;
 }
 
-/** Lists the streams and durable consumers in a node's store, without a server. What is in memory is not there. */
+/**
+ * Lists the streams and durable consumers in a node's store, without a server. Those with memory storage are missing,
+ * because they have no files.
+ */
 export async function storedAssets(storeDir: string): Promise<StoredAsset[]> {
   const assets: StoredAsset[] = [];
   const root = join(storeDir, 'jetstream');

@@ -4,7 +4,7 @@ import { z } from 'zod';
 export const Figure = z.object({ label: z.string(), value: z.string() });
 export type Figure = z.infer<typeof Figure>;
 
-/** The check has looked, and these figures show that the problem is absent. There is at least one. */
+/** The check was made, and the problem is absent. `evidence` has at least one figure that shows this. */
 export const RuledOut = z.object({
   result: z.literal('ruled-out'),
   /** What the figures show, as a sentence: "It is not paused." */

@@ -34,7 +34,7 @@ test.each([
   expect(code, output).toBe(0);
 });
 
-/** The programs of other languages start the command line. */
+/** The command with which the examples in other languages start Jetlab's command line. */
 const jetlab = [process.execPath, join(import.meta.dirname, '../../out/main/cli.js')].join(' ');
 
 test('a publisher in Python that loses nothing', async ({ skip }) => {

@@ -101,7 +101,10 @@ export class ProjectProcess {
     return answer;
   }
 
-  /** While it is idle, the child must not keep a test process alive that has not closed its cluster. */
+  /**
+   * Sets whether the child keeps this process alive. An idle child must not, or a test that has not closed its cluster
+   * would never exit.
+   */
   #hold(isHeld: boolean): void {
     const { channel, stderr } = this.#child;
     const handles = [this.#child, channel, stderr] as ({ ref(): void; unref(): void } | null | undefined)[];

@@ -47,7 +47,8 @@ export class RunningCluster implements api.Cluster {
     try {
       await requireValidConfig(running.#parts.cluster, options);
       const { unlisted } = await running.#parts.cluster.start();
-      // A test would fail later, when it creates a stream with a replica on each node.
+      // Waits for nodes that the meta leader does not list yet. Otherwise a test would fail when it creates a stream
+      // with a replica on each node.
       if (unlisted.length > 0) await waitForPeers(running.#parts.cluster);
       await running.#setUpProject();
       return running;
@@ -218,7 +219,7 @@ export class RunningCluster implements api.Cluster {
     return this.#parts.cluster.layout.nodes;
   }
 
-  /** The ports of the nodes in the order of their addresses, which a replacement does not change. */
+  /** The ports of each node, sorted by client port, so that replacing a node does not change the order. */
   get #byPort(): NodePorts[] {
     return this.#names.map((name) => this.#portsOf(name)).sort((a, b) => a.client - b.client);
   }

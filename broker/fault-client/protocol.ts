@@ -8,7 +8,7 @@ import type { Login } from '../login/index.ts';
  *     start             ->                     first, once
  *                       <-      ready          it pulls messages; a poison message is stored
  *                       <-      report         after new deliveries, at most ten times a second
- *                       <-      full           it has the batch with which Jetlab kills it
+ *                       <-      full           it holds a whole batch, so Jetlab can kill it now
  *     leave             ->
  *                       <-      left           it has nakked its open messages
  *

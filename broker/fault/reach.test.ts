@@ -12,13 +12,13 @@ const sources = globSync('**/*.ts', { cwd: root })
   .filter((file) => !file.endsWith('.test.ts') && !file.startsWith('testing'))
   .map((file) => ({ file: file.replaceAll('\\', '/'), text: readFileSync(join(root, file), 'utf8') }));
 
-/** Files with such access, and the reason. */
+/** The exceptions: the modules that each of these files may import. */
 const REACHES: Record<string, readonly string[]> = {
   'probe/probe-line.ts': ['node:net'],
   'probe/client-probe.ts': ['node:crypto', 'node:events', 'node:net'],
   'probe/route-probe.ts': ['node:crypto', 'node:timers/promises'],
   'fault-injector.ts': ['node:crypto'],
-  // Schemas of answers.
+  // These files use zod for the schemas of the servers' responses.
   'cluster-context.ts': ['zod'],
   'consumer-reading.ts': ['zod'],
   'link-faults.ts': ['node:util'],

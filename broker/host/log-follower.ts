@@ -22,7 +22,7 @@ export class LogFollower {
     this.#send = send;
   }
 
-  /** Sends the lines that were written before the reader came, without waiting for more. */
+  /** Sends the lines that were logged before the reader subscribed. They go out at once, without the batching delay. */
   begin(held: readonly LogLine[]): void {
     this.#enqueue(held);
     if (held.length > 0) void this.#flush();

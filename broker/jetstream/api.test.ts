@@ -4,7 +4,10 @@ import { expect, test } from 'vitest';
 import { JetStreamApi } from './api.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
-/** Models hold permissions and generated code, and recognise subjects; they send nothing. */
+/**
+ * The files that may contain JetStream API subjects. Models may, because they need the subjects only for permissions,
+ * generated code and matching, and send no requests.
+ */
 const MAY_SPELL = /^broker\/(jetstream\/|domain\/api-subjects\.ts$)|\/(model|testing)\/|\.test\.ts$/;
 const COMMENT = /^\s*(\/\/|\/\*|\*)/;
 

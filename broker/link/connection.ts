@@ -52,7 +52,7 @@ export class Connection {
     timeouts: DialTimeouts;
     mode: LinkMode;
     buckets: LinkBuckets;
-    /** Stages between the dialer and everything else, which stay until the connection closes. */
+    /** For each direction, a stage that sits directly next to the dialer and stays until the connection closes. */
     filters: Partial<Record<Direction, MakeStage>>;
     events: ConnectionEvents;
   }) {
@@ -160,7 +160,7 @@ export class Connection {
         },
       });
     const flows = { up: flow('up', this.#dialer, target), down: flow('down', target, this.#dialer) };
-    // Set the flows before the first bytes pass, because these can install a tap or end the connection.
+    // Set the flows before the first bytes pass, because reading those bytes can install a tap or end the connection.
     this.#flows = flows;
     for (const chunk of early) flows.up.push(chunk);
   }

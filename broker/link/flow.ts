@@ -28,7 +28,10 @@ export class Flow {
   readonly #sink: Socket;
   readonly #onBytes: (count: number) => void;
   readonly #onEnd: () => void;
-  /** The first and the last step of the flow: the filter, at the end that has it. */
+  /**
+   * The entry and the exit of the flow. A filter, if there is one, sits at one of these two ends: the one on the
+   * dialer's side.
+   */
   readonly #input: Pick<Stage, 'push' | 'end'>;
   readonly #exit: Pick<Stage, 'push' | 'end'>;
   #stages: Stage[] = [];

@@ -288,7 +288,10 @@ test('delivers every byte once and in order while the shapes change', async () =
   expect(pair.server.text()).toBe(sent);
 });
 
-/** A second connection that closes with the first. Its round trips prove that time has passed for the first one too. */
+/**
+ * Opens a second connection, which is closed together with `pair`. A test uses its round trips to prove that enough
+ * time has passed for data to arrive on `pair` too.
+ */
 async function openPairBeside(pair: Pair): Promise<Pair> {
   const beside = await openPair();
   const end = pair[Symbol.asyncDispose].bind(pair);
@@ -338,7 +341,10 @@ async function medianRoundTrip(pair: Pair): Promise<number> {
   return trips.toSorted((a, b) => a - b)[2] ?? 0;
 }
 
-/** Exact, because `waitFor` checks only every 20 ms. */
+/**
+ * Resolves as soon as the data has arrived. `waitFor` is too inexact for measuring time, because it checks only every
+ * 20 ms.
+ */
 function arrival(peer: Peer, what: string, isHere: () => boolean): Promise<void> {
   return new Promise((resolve, reject) => {
     const deadline = setTimeout(() => reject(new Error(`${what}: not here after 10 s`)), 10_000);

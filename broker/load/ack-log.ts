@@ -4,12 +4,15 @@
  */
 const MAX_RANGES = 100_000;
 
-/** `count` messages of a load from `number` on, whose acks named the stream sequences from `sequence` on. */
+/**
+ * A run of `count` consecutive acks: it starts with the load's message `number`, which was stored at the stream
+ * sequence `sequence`.
+ */
 export type AckRange = [number: number, sequence: number, count: number];
 
 /** The acks of a load, so that their messages can be looked up in the stream. */
 export interface Acks {
-  /** All acks of the load. More than the ranges have, if the oldest ranges were dropped. */
+  /** The number of all acks of the load. It exceeds the sum of the ranges if the oldest ranges were dropped. */
   total: number;
   /** Oldest first. */
   ranges: AckRange[];

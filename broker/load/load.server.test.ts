@@ -108,7 +108,8 @@ test('a killed stream leader causes a gap until the election, and no message is 
   await until('acks on the chosen node', () => load.figures().acked > 200 && load.figures().node === other);
 
   await cluster.kill(leader);
-  // An election never begins earlier. On a busy machine there are shorter gaps too.
+  // Picks the gap that the election caused. An election never begins within 3 s, and a busy machine causes shorter gaps
+  // too.
   const ofElection = ({ gap }: { gap: AckGap }) => gap.lengthMs > 3_000;
   const { gap } = await until('the gap to close', () =>
     load.gaps.find((reported) => reported.change === 'closed' && ofElection(reported)),

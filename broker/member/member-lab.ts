@@ -6,9 +6,9 @@ import type { Cluster } from '../cluster/cluster.ts';
 /** What a change of members needs from the owner of a cluster. */
 export interface MemberLab {
   readonly cluster: Cluster;
-  /** The shape that was last given to `keep`, else the one of the start. */
+  /** The lab's current shape: the members last passed to `keep`, or else the shape at the start. */
   shape(): LabShape;
-  /** Stores the members for the next start. It must have done so when it returns. */
+  /** Stores the members for the next start. They must be saved by the time this returns. */
   keep(members: LabMembers): void;
   /** Called before a node joins. Throw to refuse it. */
   prepare?(node: NodeName, replacing: NodeName | undefined): Promise<void>;

@@ -33,7 +33,8 @@ export async function readSurvey(lab: MemberLab, starting = 0): Promise<Survey> 
 /** Reads everything that the plan of a change depends on. */
 export async function readPlanInput(lab: MemberLab, change: MemberChange): Promise<PlanInput> {
   const members = membersOf(lab.shape());
-  // A replacement starts its new node again if that is down, and the majority may depend on it.
+  // Resuming a replacement restarts its new node if that node is down. So the node is counted as starting, because the
+  // majority may depend on it.
   const spare = members && change.kind === 'replace' ? successorOf(members, change.node)?.name : undefined;
   const [survey, versions] = await Promise.all([
     readSurvey(lab, spare === undefined || isRunning(lab, spare) ? 0 : 1),

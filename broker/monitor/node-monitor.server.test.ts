@@ -110,7 +110,8 @@ test('shows how far a returning follower is behind until it has caught up', asyn
   const follower = orders.members.find((member) => member.role === 'follower')?.node ?? '';
   await lab.kill(follower);
   await publish(40_000);
-  // About 12 MB. On a fast machine the transfer would otherwise end before the test checks it.
+  // Limits the bandwidth. The follower must catch up on about 12 MB, which on a fast machine would otherwise end before
+  // the test sees it.
   const narrow = { ...FREE, bandwidth: { bytesPerSecond: 8_000_000 } };
   for (const { id } of ringLinks(lab.nodes).filter((link) => [link.from, link.to].includes(follower)))
     await lab.host.setLinkMode(id, { at: 'shape', up: narrow, down: narrow, slowCloseMs: 0 });

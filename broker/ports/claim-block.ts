@@ -6,7 +6,10 @@ import { portBlock, portsOf, type PortBlock } from '#domain/lab/port-block.ts';
 import { isPortFree } from './port-check.ts';
 
 const TRIES = 200;
-/** Blocks are claimed in ranges of this many ports, which end below those of outgoing connections (32768 and up). */
+/**
+ * Blocks are claimed within ranges of this many ports. All ranges end below 32768, where the system's ephemeral ports
+ * begin.
+ */
 const RANGE = 5_000;
 const LAST_RANGE = 25_000;
 

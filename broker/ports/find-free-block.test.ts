@@ -45,7 +45,7 @@ test.each(['client', 'directClient', 'route', 'link', 'monitor'])(
 test.each(['127.0.0.1', '0.0.0.0', '::', '::1'])('a port is not free if a program listens on %s', async (host) => {
   const { base } = await findTestBlock(nodes);
   const holder = await hold(base, host).catch((error: NodeJS.ErrnoException) => error);
-  // A machine without IPv6 has no such program either.
+  // On a machine without IPv6, no program can listen on this address, so there is nothing to test.
   if (holder instanceof Error) return expect(['EADDRNOTAVAIL', 'EAFNOSUPPORT']).toContain(holder.code);
   await using _holder = holder;
 

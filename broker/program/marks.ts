@@ -14,8 +14,8 @@ const TIME_STAMP =
 const WORD = /[a-z\d]+(?:[-_][a-z\d]+)*/gi;
 
 /**
- * Hashes what identifies the work that a message is about: its payload without time stamps, and each word that can be
- * an id. See `Observed`.
+ * Returns the hashes by which a message is matched to a piece of work: one of its payload without time stamps (`gist`),
+ * and one of each word that can be an id (`marks`). See `Observed`.
  */
 export function marksOf(
   { subject, id, print }: { subject: string; id: string | null; print: number },

@@ -33,7 +33,7 @@ afterAll(async () => {
   await cluster.close();
 });
 
-/** A stream and a program of their own. */
+/** Creates a new stream and a new program for one test. */
 async function open(retention: 'limits' | 'workqueue' = 'limits') {
   const name = `P${++made}`;
   await manager.streams.add({ name, subjects: [`${name}.>`], retention });
@@ -304,7 +304,8 @@ test('the verdict agrees with the stream, for publishers and faults made at rand
       const body = `order ${n}`.padEnd(padding);
       const attempt = () =>
         send(p.js, p.subject, body, { none: undefined, same: `id-${n}`, new: `id-${n}-${attempts}` }[id]);
-      // The ack of a duplicate is not that of a stored publish, so only the first attempt can lose one.
+      // A retry with the same id is acked as a duplicate, and the fault that loses an ack ignores those. So only the
+      // first attempt gets a fault in that case.
       for (const fault of faults.slice(0, retries && id !== 'same' ? 2 : 1)) {
         const { reconnects } = await watch.figures();
         const trip = await p.client[fault]();

@@ -17,7 +17,7 @@ interface Start {
   env: Record<string, string>;
   /** More arguments, such as a file to open. */
   args?: string[];
-  /** The windows are pages of this context where Electron's program is not installed. */
+  /** If Electron is not installed, the app's windows are opened as pages of this browser context. */
   context: BrowserContext;
 }
 
@@ -102,7 +102,7 @@ class StandIn implements DesktopApp {
   readonly #waiting = new Map<number, PromiseWithResolvers<never>>();
   readonly #frames = new Map<number, unknown[][]>();
   readonly #withheld: ReadonlySet<Withheld>;
-  /** How to load the windows again whose pages have crashed. Playwright cannot reload such a page. */
+  /** For each window whose page has crashed, what is needed to load it again. Playwright cannot reload such a page. */
   readonly #crashed = new Map<number, Load>();
   #loads = 0;
   #nextId = 1;
@@ -138,7 +138,8 @@ class StandIn implements DesktopApp {
   }
 
   async quit(): Promise<void> {
-    // Not `disconnect()`: Node never closes the channel if a part of a message has just arrived.
+    // Sends a message instead of calling `disconnect()`, because Node never closes the channel if a part of a message
+    // has just arrived.
     this.#notify({ t: 'quit' });
     await this.ended;
   }

@@ -8,13 +8,14 @@ import type { FromApp, ToApp } from './messages.ts';
 import { withheldIn, type Withheld } from './withheld.ts';
 
 /*
- * Takes Electron's place where its program is not installed. The built main process runs in Node, its windows are pages
- * of the test's Chromium, and the two processes exchange structured clones. Signatures are checked against electron.d.ts.
+ * Replaces the `electron` module if Electron is not installed. The built main process runs in Node, its windows are
+ * pages of the test's Chromium, and the two processes exchange structured clones. Signatures are checked against
+ * electron.d.ts.
  *
  *     built main process ── this module ══ Node's IPC ══ desktop-app.ts ── page with the built preload script
  *
- * It has no title bar, no menu on screen, no sandbox and no permissions of its own. `seen` has what the app gave to the
- * system, for tests that do not run with Electron itself. withheld.ts lists what it can withhold.
+ * It has no title bar, no menu on screen, no sandbox and no permissions of its own. `seen` records what the app passed
+ * to Electron's API, so that tests can check it. withheld.ts lists the events and responses that tests can suppress.
  */
 export const seen = {
   schemes: [] as Electron.CustomScheme[],
@@ -327,9 +328,9 @@ export const nativeImage = {
   createFromBuffer: (buffer: Buffer) => ({ buffer, setTemplateImage: (): void => undefined }),
 } satisfies Record<keyof Pick<typeof Electron.nativeImage, 'createFromBuffer'>, unknown>;
 
-/** A test replaces `showMessageBox` to answer a question. Unanswered, each question is cancelled. */
+/** A test replaces `showMessageBox` to answer a dialog. By default, every dialog is cancelled. */
 export const dialog = {
-  /** Electron writes to the same place while there is no window system. */
+  /** Writes to standard error, as Electron does while there is no window system. */
   showErrorBox: (title: string, content: string): void => console.error(`${title}\n${content}`),
   showMessageBox: (...args: unknown[]): Promise<Electron.MessageBoxReturnValue> => {
     const options = args.at(-1) as Electron.MessageBoxOptions;
@@ -405,7 +406,7 @@ async function answer(message: ToApp): Promise<void> {
       emitUnlessWithheld(window?.webContents, 'render-process-gone', { reason: 'crashed', exitCode: 139 });
       return;
     case 'window-open':
-      // The app opens a window of its own, or none.
+      // The handler's result is ignored: the app either creates a window itself or opens none.
       window?.webContents.windowOpenHandler?.({ ...message, features: '', disposition: 'new-window' } as never);
       return;
     case 'ipc': {

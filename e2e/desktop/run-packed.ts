@@ -6,7 +6,7 @@ import { startStandIn } from './desktop-app.ts';
 /*
  *   node e2e/desktop/run-packed.ts FOLDER
  *
- * Takes the place of `jetlab-desktop` for a packed folder whose program is Node. The windows are pages of Chromium.
+ * Replaces `jetlab-desktop` for a packed folder that has Node in place of Electron. The windows are Chromium pages.
  */
 const [folder = ''] = process.argv.slice(2);
 const resources = join(folder, 'resources');

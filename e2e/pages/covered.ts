@@ -67,7 +67,8 @@ export function whatIsUnreadable(page: Page, selector: string, leastShare: numbe
           );
           if (!text || !item.checkVisibility() || item.closest('.visually-hidden')) return [];
           const size = parseFloat(getComputedStyle(item).fontSize) * item.currentCSSZoom;
-          // A window that is narrower than 16:9 shows the same picture with room to spare.
+          // In a window narrower than 16:9, the width limits the picture. So compare with the height of a 16:9 picture
+          // of that width.
           const height = Math.min(innerHeight, (innerWidth * 9) / 16);
           return size < height * least ? [`“${text.textContent?.slice(0, 40)}” has ${size.toFixed(1)} px`] : [];
         });

@@ -1,6 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 
-/** A run elects, restarts a server, waits for it and reads every replica back. */
+/** The timeout is long, because a run includes an election, the restart of a server, and reading every replica. */
 export const VERDICT_TIMEOUT_MS = 180_000;
 
 /** The Learn screen: the files of experiments, the running one, and its verdict. */

@@ -15,7 +15,10 @@ export class Timeline {
       .or(this.region.getByRole('listitem').filter({ hasText: words }));
   }
 
-  /** Chooses the latest such event by keys. Without a choice, the window shows the newest event. */
+  /**
+   * Selects the latest event that matches, with the keyboard. While no event is selected, the window shows the newest
+   * one.
+   */
   async choose(words: RegExp): Promise<void> {
     await expect(this.event(words)).not.toHaveCount(0);
     const list = this.region.getByRole('listbox', { name: 'Events on the timeline' });

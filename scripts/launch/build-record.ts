@@ -29,7 +29,8 @@ const RECORD = 'out/sources.json';
 const COMMAND_LINE = 'src-main/cli/main.ts';
 const COMMAND_TABLE = 'src-main/features/commands.ts';
 /**
- * This module's dynamic imports are needed only for `--context`, for which bin/jetlab.mjs never takes the fast path.
+ * The dynamic imports of this file are not followed. They are needed only for `--context`, for which bin/jetlab.mjs
+ * never takes the fast path.
  */
 const LAB = 'src-main/cli/lab.ts';
 /** A command that can load this package needs the slow path, because Node 20 crashes on it. */

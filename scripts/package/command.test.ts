@@ -24,7 +24,7 @@ function writeProgram(path: string, code: string): void {
   writeFileSync(path, script, { mode: 0o755 });
 }
 
-/** Returns the command. */
+/** Lays out an installed package in `folder`, and returns the path of its `jetlab` command. */
 function install(system: 'linux' | 'mac', folder: string, code: string): string {
   const [command, program] = [
     join(folder, 'Resources/bin/jetlab'),

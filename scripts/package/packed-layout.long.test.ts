@@ -12,7 +12,7 @@ import { archivedIn, pack, packFolder, runByNode } from './testing/stand-in.ts';
 /* Packs for Linux with a stand-in for Electron. Checks the layout, the main process, the page in Chromium and the command line. */
 const root = join(import.meta.dirname, '../..');
 const run = promisify(execFile);
-/** Enough of the environment to find Chromium, and not the tests' nats-server. */
+/** Only the variables that are needed to find Chromium. The variable that names the tests' nats-server is left out. */
 const BROWSER = { PATH: process.env['PATH'], JETLAB_CHROMIUM: findChromium()?.executablePath };
 let work: string;
 let folder: string;
@@ -117,7 +117,10 @@ describe.runIf(process.platform === 'linux')('the packed app', () => {
   });
 });
 
-/** The two programs that packages install, for this folder instead of /opt. The window has the stand-in as its `electron`. */
+/**
+ * Writes the two programs that a package installs, pointing at this folder instead of /opt. The program for the window
+ * runs with the stand-in for Electron.
+ */
 async function install(): Promise<{ window: string; command: string }> {
   await runByNode(folder);
   const programs = { window: join(work, 'jetlab-desktop'), command: join(work, 'jetlab') };

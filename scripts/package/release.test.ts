@@ -135,7 +135,7 @@ describe('the files for Homebrew and winget', () => {
     const file = join(schemas ?? '', `manifest.${manifest['ManifestType']}.${manifest['ManifestVersion']}.json`);
     const schema = JSON.parse(await readFile(file, 'utf8')) as object;
 
-    // The schemas allow any other field, so a misspelt one would pass.
+    // Forbid additional properties. The schemas allow them, so a misspelt field would pass.
     const check = new Ajv({ strict: false, validateFormats: false }).compile({
       ...schema,
       additionalProperties: false,

@@ -51,7 +51,10 @@ async function tryApp(): Promise<void> {
   await killLeader();
 }
 
-/** The app writes its line only when the window is visible and the page has drawn a frame with text. */
+/**
+ * Waits for the app to print that its window is shown. It does so only when the window is visible and the page has
+ * drawn a frame with text.
+ */
 async function seePage(): Promise<void> {
   const isReport = (line: string) => line.includes(WINDOW_LINES.shown) || line.includes(WINDOW_LINES.inBrowser);
   const report = await until('the app reports on its window', () => said.split('\n').slice(0, -1).find(isReport), {

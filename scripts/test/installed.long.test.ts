@@ -51,7 +51,8 @@ async function installAndKillLeader(name: string, source: string): Promise<void>
   await run(folder, 'npm', ['ci', '--prefer-offline']);
   expect(await nodeOfProject()).toBe(before);
   const packages = await readdir(join(folder, 'node_modules'));
-  // Anything else would be a development package that Jetlab needs to run. @napi-rs has the keychain, where there is one.
+  // Any other package would mean that Jetlab needs a development package at run time. @napi-rs is allowed: it provides
+  // the keychain on systems that have one.
   expect(packages.filter((entry) => !/^\.|^@napi-rs$/.test(entry)).toSorted()).toEqual(['jetlab']);
 
   const { base } = await findTestBlock(['n1', 'n2', 'n3']);

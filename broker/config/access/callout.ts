@@ -38,8 +38,9 @@ export function calloutMaps(access: LabAccess): { accounts: ConfMap; top: ConfMa
     // "lab" is exempt because edges log in with it: the servers send every leaf connection to the callout unless its
     // user is listed here.
     auth_users: [CALLOUT_USER, LAB_USER],
-    // With only the service's own account here, the servers ask just about logins that the configuration does not
-    // accept. So Jetlab gets in while the service is down, and users can change without a restart.
+    // Only the callout service's own account is listed, so the servers call the service only for logins that the
+    // configuration does not accept. Jetlab can then log in while the service is down, and users can change without a
+    // restart.
     allowed_accounts: [CALLOUT_ACCOUNT],
     ...(xkey !== undefined && { xkey }),
   };

@@ -91,7 +91,7 @@ test.runIf(isInstalled('systemd-analyze', '--version'))('systemd accepts the uni
     }
   })();
 
-  // The program itself is not installed here.
+  // The filter below ignores "not executable", because nats-server is not installed at the path that the unit names.
   expect(await readFile(unit, 'utf8')).toMatch(/^KillSignal=SIGUSR2$/m);
   const faults = reported
     .split('\n')
@@ -171,7 +171,7 @@ test('regions get gateways, and an edge connects to the first region, for every 
     const file = join(root, `${dirname(path)}-joined.conf`);
     await writeFile(file, text);
     execFileSync(testServerProgram().path, ['-t', '-c', file], { env: place, stdio: 'pipe' });
-    // A server takes this number for the size of the meta group.
+    // A server takes the number of its configured route and gateway addresses as the size of the meta group.
     expect(addresses(text), path).toHaveLength(path.startsWith('n5/') ? 0 : 4);
   }
   const files = productionFiles(joined, 'helm');

@@ -21,7 +21,10 @@ export type Callout = z.infer<typeof Callout>;
 export const CALLOUT_ACCOUNT = 'jetlab@auth';
 /** The user of the service. Jetlab also listens for refused logins as this user. */
 export const CALLOUT_USER = 'jetlab@callout';
-/** In operator mode, the user whose credentials file sends a client to the service. */
+/**
+ * In operator mode, a client connects with this user's credentials file to have its login checked by the callout
+ * service.
+ */
 export const SENTINEL_USER = 'jetlab@sentinel';
 export const CALLOUT_SUBJECT = '$SYS.REQ.USER.AUTH';
 

@@ -14,7 +14,8 @@ export interface TarEntry {
 /**
  * The entries of a tar archive, with the long names of PAX headers. The caller decides which damage it accepts.
  *
- * nanotar does not fit: it hides the header with its checksum, and it cuts a PAX name at the first `=`.
+ * The package nanotar is not used: it does not expose the header and its checksum, and it cuts a PAX name at the
+ * first `=`.
  */
 export function* tarEntries(tar: Uint8Array, decoder: { decode(bytes: Uint8Array): string }): Generator<TarEntry> {
   let longName: string | undefined;

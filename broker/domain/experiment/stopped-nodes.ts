@@ -1,4 +1,4 @@
-/** The beginning of the question before an experiment that can empty streams in memory. */
+/** The first words of the confirmation prompt for an experiment that can make memory streams lose their messages. */
 export const STOPS_REPLICAS = 'The experiment can stop every replica of a stream';
 
 /**

@@ -15,9 +15,15 @@ export const LabMember = z.strictObject({
     .int()
     .min(0)
     .max(MAX_NODES - 1),
-  /** Its ports for applications, as offsets from the first port of the lab: its own, then those of removed nodes. */
+  /**
+   * The node's client ports, as offsets from the first port of the lab: first its own, then those inherited from
+   * removed nodes.
+   */
   clientSlots: z.array(z.number().int().min(0).max(8)).min(1),
-  /** The nodes that it replaces or has replaced, oldest first. It has their tags, so that placements keep working. */
+  /**
+   * The nodes that this node replaces or has replaced, oldest first. It has their server tags, so that placements keep
+   * working.
+   */
   replaces: z.array(NodeName),
 });
 export type LabMember = z.infer<typeof LabMember>;
@@ -31,7 +37,10 @@ export const LabMembers = z
     members: z.array(LabMember).min(2).max(MAX_NODES),
     /** The highest number that a node has had. The servers remember removed names, so none is used twice. */
     lastNumber: z.number().int(),
-    /** A node whose removal has begun. If Jetlab ends before it has seen the result, the next start finishes it. */
+    /**
+     * A node whose removal has begun. If Jetlab exits before the removal is confirmed, the next start finishes the
+     * removal.
+     */
     leaving: NodeName.optional(),
   })
   .refine(({ members }) => {
@@ -90,10 +99,10 @@ export function withNewMember(lab: LabMembers, replacing?: NodeName): LabMembers
 }
 
 /**
- * Takes a node out. Its client ports go to its successor, else to the node with the fewest, so that every address of
- * an application stays valid.
+ * Removes a node from the members. Its client ports go to its successor, or else to the node with the fewest client
+ * ports, so that every address that applications use stays valid.
  *
- * @param running the nodes to prefer for its ports
+ * @param running the running nodes, which are preferred as the new owner of the ports
  */
 export function withoutMember(lab: LabMembers, node: NodeName, running: readonly NodeName[]): LabMembers {
   const gone = lab.members.find(({ name }) => name === node);

@@ -80,7 +80,10 @@ export function allowsOrigin(allowed: readonly string[], header: string): boolea
 
 const LOCAL_ORIGIN = /^[a-z][a-z\d+.-]*:\/\/(?:(?:[\w-]+\.)*localhost|127(?:\.\d+){3}|\[::1\])(?::\d+)?$/;
 
-/** Returns an origin as a browser sends it: in lower case and without a default port. `null` if the text is none. */
+/**
+ * Returns an origin as a browser sends it: in lower case and without a default port. `null` if the text is not an
+ * origin.
+ */
 function originOf(text: string): string | null {
   const match = /^([a-z][a-z\d+.-]*):\/\/([\w.-]+|\[[\da-f:]+\])(?::(\d{1,5}))?\/?$/.exec(text.toLowerCase());
   if (match === null) return null;

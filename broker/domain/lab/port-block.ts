@@ -134,9 +134,9 @@ export function routeLinksOf(sites: readonly LabSite[]): RingLink[] {
 }
 
 /**
- * The ports that the node in a slot dials in a lab with changed members, whether there is a node behind them or not.
- * They never change, so running nodes need no new configuration when a node joins or leaves, and a route that a node
- * still tries can only lead through its own link.
+ * Returns the route ports that the node in a slot dials, in a lab with changed members. The list includes the links to
+ * empty slots and never changes. So running nodes need no new configuration when a node joins or leaves, and a node
+ * that keeps dialing an old route still goes through the link for that pair of slots.
  */
 export function dialsOfSlot(base: number, founded: number, slot: number): number[] {
   return slotLinks(founded).flatMap(({ from, offset }) => (from === slot ? [base + offset] : []));

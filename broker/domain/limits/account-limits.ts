@@ -6,8 +6,9 @@ import { Limits } from './limits.ts';
 export const AccountLimits = z.object({
   limits: Limits,
   /**
-   * The limits by number of replicas, such as `R3`; empty unless the account has tiers. A tier counts each message
-   * once, so its storage limits are multiplied by its replicas here, to mean the same as those in `limits`.
+   * The limits of each tier, such as `R3`; empty unless the account has tiers. The server's storage limits for a tier
+   * count each message once, while `limits` counts every replica. To make them comparable, a tier's storage limits are
+   * multiplied by its number of replicas here.
    */
   tiers: z.record(z.string(), Limits),
 });
@@ -32,7 +33,7 @@ function read(reported: Record<string, unknown>, replicas: number): Limits {
     const value = reported[name];
     if (value === true && LIMIT_FIELDS[name].unit === 'switch') return [[name, value]];
     if (typeof value !== 'number') return [];
-    // For the totals, 0 allows nothing. For the other limits, it means no limit.
+    // For `max_storage` and `max_memory`, 0 allows nothing. For the other limits, 0 means no limit.
     const isTotal = name === 'max_storage' || name === 'max_memory';
     const limit = isTotal ? value * replicas : value;
     return Limits.shape[name].safeParse(limit).success ? [[name, limit]] : [];

@@ -46,8 +46,9 @@ export function planFilling(survey: Survey, recipient: Recipient): PlannedGroup[
 }
 
 /**
- * Plans the fewest leader changes after which no node leads two groups more than a follower that could take one over.
- * Streams and consumers are balanced separately, and only in the lab's own account.
+ * Plans the fewest leader changes that balance the leaders. They are balanced when no group's leader leads at least two
+ * more groups than one of that group's followers does. Streams and consumers are balanced separately, and only in the
+ * lab's own account.
  */
 export function planBalance(survey: Survey): PlannedGroup[] {
   return (['stream', 'consumer'] as const).flatMap((kind) => {
@@ -74,8 +75,8 @@ export function planBalance(survey: Survey): PlannedGroup[] {
 }
 
 /**
- * Warns of the absent nodes to which the servers may send a moving consumer. They choose among all members of its
- * stream, also those that are down, and the stream's move then waits for the consumer.
+ * Returns a warning for each unreachable node to which the servers may move a consumer. The servers choose among all
+ * members of the consumer's stream, including those that are down. The stream's move then waits for that consumer.
  */
 export function describeAbsentTargets(survey: Survey, groups: readonly PlannedGroup[]): string[] {
   const notes = groups

@@ -32,7 +32,7 @@ export const steps = {
     command: 'nats stream report',
   }),
 
-  /** A meta leader that removes itself never answers the request. */
+  /** Needed before a removal, because a meta leader that removes itself never answers the request. */
   handOver: (node: NodeName): PlannedStep => ({
     ...plain('step-down', `If ${node} is the meta leader, ask it to step down`),
     ...stepDownMeta(),

@@ -30,8 +30,8 @@ export function advance(
   if (move.state === 'done') return move;
   const group = now.groups.get(move.id);
   if (group === undefined) {
-    // The group was deleted, unless it is one that the servers create again, or a node that may have it does not
-    // respond.
+    // No node reports the group. It counts as deleted, unless the servers will create it again, or a node that may have
+    // a replica of it does not respond.
     const holders = planned.members.filter((node) => node !== planned.from);
     const isDeleted =
       (planned.outcome !== 'lost' || planned.candidates.length === 0) &&

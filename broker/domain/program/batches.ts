@@ -1,8 +1,9 @@
 import { isSettled, type Sent } from './ledger.ts';
 
 /**
- * Gives each publish of a batch (ADR-50) the answer to the batch's commit, which counts for all of them. Their sequences
- * stay unknown, and are found in the stream. Other publishes are returned unchanged.
+ * Copies the response to a batch's commit (ADR-50) to each publish of that batch, because it applies to all of them.
+ * The response does not give their sequences, which are looked up in the stream later. Other publishes are returned
+ * unchanged.
  */
 export function resolveBatches(sent: readonly Sent[]): Sent[] {
   const commits = new Map<string, Sent>();
@@ -17,7 +18,7 @@ export function resolveBatches(sent: readonly Sent[]): Sent[] {
     const open = { ...attempt, reply: attempt.reply ?? batch.id, answer: null, answeredAt: null, sequence: null };
     // A fast batch that allows gaps is committed without the messages that were lost.
     if (commit === undefined || attempt.trip === 'program.lose-publish') return open;
-    // The part of a fast batch before an error is stored.
+    // A fast batch can be stored up to the point of an error, so a failed commit leaves this publish's outcome open.
     if (!batch.isAtomic && !isSettled(commit)) return open;
     const { answer, answeredAt, stream, reason } = commit;
     return { ...open, answer, answeredAt, stream, reason };

@@ -37,7 +37,8 @@ export function judgeIds(messages: readonly Message[], { results }: Books, evide
     const [prints, inputs] = [new Set<number>(), new Set<number | null>()];
     for (const [i, attempt] of attempts.entries()) {
       const [before, input, tries = []] = [attempts[i - 1], inputOf(attempt), byContent.get(contentOf(attempt))];
-      // A retry and the result of a redelivery can have another payload, for example a new random number.
+      // A different payload alone does not make a message new: a retry, or the result of a redelivery, can contain a
+      // new random number, for example.
       const isNew =
         before !== undefined &&
         tries[0] === attempt &&

@@ -7,8 +7,9 @@ import type { Lease } from './verdict.ts';
 const MAX_LEASES = 20;
 
 /**
- * Returns the keys that the programs take with a conditional write and then write again, without an input. While one
- * of two instances is stalled, it also finds a write that replaces the lease of the other instance.
+ * Returns the leases: keys that the programs acquire with a conditional write and then keep writing, not as the result
+ * of an input. While one of two instances is stalled, this also reports a write that overwrites the other instance's
+ * lease.
  */
 export function judgeLeases({ results }: Books, evidence: Evidence, tally: Tally): Lease[] {
   const { ledger, programs, stalledAt } = evidence;

@@ -157,7 +157,8 @@ function judgeUnsettled(
   if (work ? isReplaced(work.match, work.entry, work.book) && !isStored : isOverwritten(last, e)) return;
   // The input will be redelivered, and `judgeWork` judges what the program does then.
   if (work && !work.entry.isFinished) return;
-  // A worker that has waited in vain for the ack of a key, and has then finished the input, retries no more.
+  // The key write is stored, but the worker waited in vain for its ack and then finished the input. No retry will
+  // follow, so there is nothing to wait for.
   if (isStored && isKeyWrite(last) && (work?.entry.last.repliedAt ?? 0) > last.at + TIMELY_MS) return;
   const killedAt = killAfter(last.at, e);
   const wasKilled = killedAt !== null && killedAt - last.at < e.patienceMs;
@@ -165,7 +166,8 @@ function judgeUnsettled(
   // input, and for a service that has reported success to its caller.
   const mustSurviveKill = wasKilled && result === undefined && e.called.has(last.program);
   if (wasKilled && !mustSurviveKill && (isStored || result === undefined)) return;
-  // A kill fails the call that is running. A retry may happen during that call by chance, so the first attempt decides.
+  // A kill makes the running call fail, which excuses that call's publishes. The retry of an earlier, successful call's
+  // message can fall into the failed call by chance, so the time of the first attempt is used.
   const calledAt = mustSurviveKill ? message.first.at : last.at;
   if (e.failedCalls?.some((call) => isInPeriod(calledAt, call)) && result === undefined) return;
   if (mustSurviveKill && mayBeSentAgain(message, killedAt, e))

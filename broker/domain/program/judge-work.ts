@@ -34,7 +34,8 @@ export function judgeWork({ all }: Books, evidence: Evidence, tally: Tally): Set
         for (const alike of Map.groupBy(matches, ({ attempt }) => shapeOf(attempt.subject)).values()) {
           const copies = surplusOf(alike, output, isShared);
           if (copies === null) continue;
-          // A common result that is stored twice counts once, and each input that is handled twice counts.
+          // A result that several inputs share counts as one mistake if it is stored twice. But each input that was
+          // handled twice counts as a mistake of its own.
           const isCounted = copies.every(
             ({ message, delivery }) => counted.has(message) && delivery === copies[0].delivery,
           );
@@ -47,7 +48,10 @@ export function judgeWork({ all }: Books, evidence: Evidence, tally: Tally): Set
   return counted;
 }
 
-/** Whether one of these results was published while the program had this input, and is not known to be its result. */
+/**
+ * Whether one of `results` may belong to this input: it was published while the program was handling a delivery of the
+ * input, and that delivery has no known result.
+ */
 function mayBeIn(results: readonly Sent[], { arrived, matches }: Entry): boolean {
   return arrived.some(
     (delivery) =>
@@ -56,7 +60,7 @@ function mayBeIn(results: readonly Sent[], { arrived, matches }: Entry): boolean
   );
 }
 
-/** Judges an input for which the program has published nothing, although it does for every other. */
+/** Judges an input that has no result in this stream, although the program usually publishes one for every input. */
 function judgeMissing(entry: Entry, { stream }: Output, e: Evidence & { book: Book }, tally: Tally): void {
   const { last, isFinished, isTouched } = entry;
   if (!isFinished || last.reply !== 'ack' || last.repliedAt === null) return;
@@ -89,7 +93,8 @@ function surplusOf(
   { max }: Output,
   isShared: (match: ResultMatch) => boolean,
 ): [ResultMatch, ...ResultMatch[]] | null {
-  // A second write of the input's own key replaces the first. So does the same value in a key that all inputs write.
+  // Writes of the same key count as one result, because the second replaces the first. For a key that all inputs write,
+  // that holds only if the values are equal too.
   const identity = (match: ResultMatch) =>
     isKeyWrite(match.attempt) ? `${match.attempt.subject} ${isShared(match) ? contentOf(match.attempt) : ''}` : match;
   const stored = matches.filter(({ message, attempt }) => message.copies.has(attempt));

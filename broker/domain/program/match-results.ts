@@ -70,8 +70,8 @@ export function matchResults(
 }
 
 /**
- * Returns a function that finds the inputs of which a publish repeats a long word, such as an id, that no other input
- * has. The likeliest input comes first.
+ * Returns a function that finds the inputs of a publish by content. An input matches if the publish contains a long
+ * word, such as an id, that only this input has. The likeliest input comes first.
  */
 function inputFinder(inputs: readonly Deliveries[]): (publish: Publish) => ResultMatch[] {
   const owners = new Map<number, Deliveries[] | 'common'>();
@@ -103,11 +103,11 @@ function inputFinder(inputs: readonly Deliveries[]): (publish: Publish) => Resul
 }
 
 /**
- * Decides what a publish means that names several inputs. Usually it is their common result, such as the sum of a batch.
- * But if the program also names inputs that have their result already, as in a list of the ids that it has seen, each
- * publish belongs to its likeliest input alone.
+ * Decides which inputs a publish belongs to if it contains the ids of several. Usually it is the common result of them
+ * all, such as the sum of a batch. But a program may also mention inputs that already have their result, as in a list
+ * of the ids that it has seen. In that case each publish belongs only to its likeliest input.
  *
- * @param named for each publish, oldest first, the inputs that it names
+ * @param named for each publish, oldest first, the inputs whose ids it contains
  */
 function tiesOf(named: readonly ResultMatch[][]): ResultMatch[] {
   const served = new Map<Delivery, ResultMatch[]>();
@@ -215,9 +215,9 @@ function isFailedWrite(sent: Sent): boolean {
 }
 
 /**
- * Whether a write of a key retries the failed write just before it. The values cannot be compared, because a counter is
- * read again first. It counts as a retry if the program has waited, and finishes the same input before it does anything
- * else.
+ * Whether a write of a key retries the failed write just before it. Comparing the values would not work, because a
+ * program that updates a counter reads it again before it retries. So the write counts as a retry if the program has
+ * waited for the failed write, and finishes the same input before it does anything else.
  */
 function isRewrite(
   { attempt: failed, delivery }: ResultMatch,

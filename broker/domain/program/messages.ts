@@ -127,7 +127,8 @@ function streamFinder(sent: readonly Sent[], streams: readonly StreamReading[]):
 
 /**
  * Returns the publishes that repeat a content on purpose: the earlier publish had succeeded, and no redelivery came in
- * between. A batch that starts again after a failure is no such repeat, unless the program also repeats without one.
+ * between. A program that resends a whole batch after one message failed also repeats successful publishes. So the
+ * repeats on a kind of subject are left out if all of them lie between a failed publish and its retry.
  */
 function repeatsIn(sent: readonly Sent[], again: readonly Delivery[], contentOf: (sent: Sent) => string): Sent[] {
   const before = new Map<string, Sent>();

@@ -57,7 +57,7 @@ export const Program = z.object({
   subjects: z.array(z.string()),
   streams: z.array(z.string()),
   consumers: z.array(z.object({ stream: z.string(), name: z.string() })),
-  /** The subjects of its core subscriptions that Jetlab has seen it make, without inboxes: the latest 20. */
+  /** The subjects of the latest 20 core subscriptions that Jetlab has seen the program make, without inboxes. */
   subscriptions: z.array(z.string()),
   /** Core messages and requests that reached it, its replies to those requests, and its naks and terms of deliveries. */
   other: z.object({ received: z.number(), replied: z.number(), rejected: z.number() }),

@@ -21,7 +21,7 @@ export class Tally {
     this.#mistakes.set(key, { ...before, count: before.count + 1 });
   }
 
-  /** Counts a mistake unless this input already counts for its harm. An input can have several results. */
+  /** Counts a mistake, but only once for each input and kind of harm, because an input can have several results. */
   addOnce(kind: MistakeKind, input: Placed, did: string): void {
     const key = `${HARM_OF[kind]} ${input.stream} ${input.consumer} ${input.sequence}`;
     if (!this.#counted.has(key)) this.add(kind, input, did);

@@ -92,7 +92,7 @@ describe('Jetlab and a running server agree', () => {
     ]);
     expect(Math.abs((counts.get('other.x') ?? 0) / sent - 0.6)).toBeLessThan(0.06);
     expect(Math.abs((counts.get('some.x') ?? 0) / sent - 0.4)).toBeLessThan(0.06);
-    // If a destination is the same subject in another form, the rest of its share stays there too.
+    // All messages stay on `same.x`: 60 % are mapped to it with `{{wildcard(1)}}`, and the other 40 % are not mapped.
     expect(counts.get('same.x')).toBe(sent);
     // The server maps a message only once, so a message that a mapping sends to `half` is not mapped again.
     expect(counts.get('half')).toBe(sent);

@@ -9,8 +9,8 @@ const HIDDEN = /[\ue000-\ue07f]/g;
 const OFFSET = 0xe000;
 
 /**
- * Parses YAML that a person has typed. A lone carriage return ends a line, and a template field is text with or without
- * quotes. Offsets in the document are those of the given text.
+ * Parses YAML that a person has typed. A lone carriage return ends a line. A template field such as `{{orderId}}` is
+ * read as a string, whether or not it is quoted. Offsets in the document are those of the given text.
  */
 export function parseTypedYaml(given: string, lineCounter?: LineCounter): Document.Parsed {
   const text = given.replaceAll(/\r(?!\n)/g, '\n');

@@ -33,7 +33,7 @@ test('reports no violation in 3,000 histories of a correct stream', () => {
       const violated = verdict.findings.filter(({ state }) => state === 'violated');
       const unknown = verdict.findings.filter(({ state }) => state === 'unknown').map(({ id }) => id);
       expect(violated).toEqual([]);
-      // A publisher whose last message was sent during the outage never saw its end.
+      // `recovery` may be unknown: a publisher that sent its last message during the outage never sees acks resume.
       expect(unknown.filter((id) => id !== 'recovery')).toEqual([]);
       expect(verdict.word).toBe(unknown.length === 0 ? 'pass' : 'inconclusive');
       expect(verdict.figures).toMatchObject({ lost: 0, duplicated: 0 });

@@ -89,8 +89,8 @@ async function lead(options: ReadBackOptions, node: NodeName): Promise<Info> {
       const info = await infoOf(options);
       if (info.leader === node) return info;
       seen = `${info.leader ?? 'nobody'} leads`;
-      // Asks each new leader at once, and the same one again every tenth poll, in case it has refused. The next leader
-      // takes over after about 30 ms.
+      // Asks each new leader to step down at once, and asks the same leader again every tenth poll, in case it has
+      // refused. The next leader takes over after about 30 ms.
       if (info.leader !== null && (info.leader !== asked || polls % 10 === 0)) {
         asked = info.leader;
         await stepDown(options, node);

@@ -220,7 +220,8 @@ test('the checker and an independent client measure the same gap within 100 ms',
     { do: 'heal', id: 'kill' },
     { do: 'wait', for: 'publishing', within: TIMEOUT_MS },
   ]);
-  // On a busy machine one of the two processes is sometimes late. A wrong measurement would differ each time.
+  // Tries up to three times, because on a busy machine the run or the probe is sometimes late. If the run measured
+  // wrongly, the two would disagree every time.
   const differences: number[] = [];
   while (differences.length < 3 && !differences.some((ms) => ms < 100)) {
     const over = new AbortController();

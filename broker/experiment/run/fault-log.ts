@@ -112,7 +112,12 @@ export class FaultLog {
     if (entry) entry.proof = { state: 'unproved', evidence };
   }
 
-  /** The node that a fault has hit: its only one, or the one that all of its links have. @throws JetlabError */
+  /**
+   * Returns the single node that a fault has hit. For a fault on links, that is the node that all its links have in
+   * common.
+   *
+   * @throws JetlabError
+   */
   nodeHitBy(id: string): NodeName {
     const ends = (this.#entries.get(id)?.resolved ?? []).map((name) => name.split('-').filter(isNodeName));
     const [node, ...others] = ends[0]?.filter((name) => ends.every((names) => names.includes(name))) ?? [];

@@ -10,7 +10,7 @@ import type { RunState } from './run-state.ts';
 
 /**
  * Changes the members of the lab, and returns when the change has ended. The change is recorded like a fault, so that
- * the limits of the experiment apply to it, with the members that the servers report as its proof.
+ * the limits of the experiment apply to it. Its proof is the list of members that the servers report.
  */
 export async function changeMembers(run: RunState, step: MemberStep): Promise<Judged> {
   const { context, file } = run.o;

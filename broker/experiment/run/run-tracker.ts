@@ -180,8 +180,8 @@ export class RunTracker {
 
   event(event: ContextEvent, at: number): void {
     const { kind, stream, consumer, leader } = event;
-    // Ignores elections while Jetlab reads the replicas: it makes each of them leader for that, which is not part of
-    // the experiment.
+    // Ignores elections while Jetlab reads the replicas. Jetlab causes these itself, because it makes each replica the
+    // leader in order to read it.
     if (this.#run.at === 'reading') return;
     const name = consumer ?? stream ?? '';
     const group = consumer === null ? streamGroupId(stream ?? '') : consumerGroupId(stream ?? '', consumer);

@@ -22,8 +22,8 @@ export interface Carrier {
 }
 
 /**
- * Proves that the link passes bytes at the wanted rate, within 20 %. It measures only until the last message of a test
- * transfer arrives, because only while data is waiting is the link the bottleneck.
+ * Proves that the link passes bytes at the wanted rate, within 20 %. The measurement ends when the last message of a
+ * test transfer arrives, because the link limits the rate only while data is waiting.
  */
 export function proveRate(options: {
   name: string;

@@ -15,7 +15,8 @@ const HANDSHAKES: Record<ClientProtocol, (admission: Admission) => Handshake> = 
 };
 
 /**
- * Returns the stages that stay next to a client for as long as it is connected.
+ * Returns the filters of a client connection: the stages on the client's side of the link, which stay until the
+ * connection closes.
  *
  * @param address the address of this computer that a client from the network has connected to; `null` on loopback
  */

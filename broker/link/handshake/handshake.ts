@@ -3,8 +3,8 @@ import { NETWORK_USER } from '#domain/lab/listeners.ts';
 import type { ConnectInfo } from '../connect-info.ts';
 
 /**
- * The origin that the servers' own WebSocket ports allow. No page can have it, so a page cannot go around the links. A
- * link replaces each origin that it has checked with this one.
+ * The only origin that the servers' own WebSocket ports allow. No web page can have this origin, so a page cannot
+ * bypass the links. A link checks the client's real origin, and then replaces it with this one.
  */
 export const CHECKED_ORIGIN = 'http://jetlab.invalid';
 

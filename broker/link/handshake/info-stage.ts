@@ -11,9 +11,9 @@ const NOTHING = Buffer.alloc(0);
 type Rewrite = (chunk: Buffer) => Buffer;
 
 /**
- * A stage that rewrites each INFO for a client from the network. The servers advertise the links on 127.0.0.1, where
- * such a client would find nothing after a failover, or another lab. And some clients send their login only if INFO
- * asks for one, and the INFO of an open lab does not.
+ * A stage that rewrites each INFO for a client from the network, for two reasons. First, the servers advertise the
+ * links on 127.0.0.1. After a failover, the client would dial its own machine and find nothing, or another lab. Second,
+ * some clients send their login only if INFO asks for one, and the INFO of an open lab does not.
  *
  * @param address the address of this computer that the client has connected to
  */

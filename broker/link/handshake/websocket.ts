@@ -17,7 +17,8 @@ export function websocketHandshake({ origins, logins }: Admission): Handshake {
     const end = bytes.indexOf('\r\n\r\n');
     if (end === -1) return null;
     const [request = '', ...headers] = bytes.toString('latin1', 0, end).split(/\r?\n/);
-    // A program that is not a browser sends no origin, and could send any.
+    // A request without an origin is allowed. It does not come from a browser, and any other program could fake an
+    // allowed origin anyway.
     const origin = headers
       .filter((header) => ORIGIN_HEADER.test(header))
       .map((header) => header.replace(ORIGIN_HEADER, '').trim())

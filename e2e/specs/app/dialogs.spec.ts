@@ -75,7 +75,7 @@ async function openBy({ page, palette }: App, { at, by }: DialogLocation): Promi
   await button.focus();
   await page.keyboard.press('Enter');
   await expect(page.getByRole('menuitem').first()).toBeFocused();
-  // As a person does in a menu: types the beginning of the words.
+  // Selects the menu entry by typing its first letters, as a keyboard user would.
   await page.keyboard.type(entry);
   await expect(page.getByRole('menuitem', { name: entry }).first()).toBeFocused();
   await page.keyboard.press('Enter');

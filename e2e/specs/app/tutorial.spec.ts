@@ -15,7 +15,10 @@ test('the tutorial works as it is written', async ({ app, lab }) => {
   const { page } = app;
   const canvas = new CanvasPage(page);
   const labels = Array.from(TUTORIAL.matchAll(/\*\*(.+?)\*\*/g), ([, label = '']) => label);
-  /** The next control that the tutorial names. The test fails if the page and these steps differ. */
+  /**
+   * Checks that `label` is the next control that the tutorial names, and returns it. So the test fails if its steps
+   * differ from the tutorial's.
+   */
   const next = (label: string): string => {
     expect(labels.shift()).toBe(label);
     return label;

@@ -302,7 +302,8 @@ test('the main process answers only its own pages, and denies what they do not n
     ask(90_002, 'jetlab://app/', {});
     ask(90_003, 'jetlab://app/', null);
     ask(90_004, 'jetlab://app/streams', null, 'lab.nothing');
-    // Calls are answered in order, so an answer to one of the first two would have arrived by now.
+    // Waits for the answers to the last two calls. Calls are answered in order, so an answer to one of the first two
+    // would have arrived before them.
     await both.promise;
 
     const isPrevented = (url: string) => {

@@ -32,7 +32,7 @@ test('a user types a JSON payload, sends it with Ctrl Enter, and finds the draft
   await expect(ack).toContainText('seq 1');
   expect(await stored(1)).toBe('{"id":7,"lines":[1,2]}');
 
-  // The next message: the ack of the last one is gone, and closing the drawer loses nothing.
+  // Editing the payload hides the ack of the previous message, and closing the drawer keeps the draft.
   await payload.press('End');
   await page.keyboard.type(' ');
   await expect(ack).toBeHidden();

@@ -22,7 +22,7 @@ test('the window asks before a change that cannot be undone', async ({ app, lab 
     }, path);
   const question = page.getByRole('alertdialog');
 
-  /** Declines once, then agrees. */
+  /** Presses the button twice: cancels its confirmation dialog the first time, and confirms it the second time. */
   const answer = async (button: string | RegExp, effect: string, word: string, stream: string) => {
     const stored = async () => (await streams.info(stream)).config;
     const before = await stored();

@@ -32,7 +32,7 @@ test('a lecture runs by a clicker alone, and the class guesses on a page of its 
   await app.ready();
   await app.open('Learn');
   await page.getByRole('link', { name: /^Lectures/ }).click();
-  // The list of lessons has a button of the same name.
+  // Wait until the list of lectures is shown, because the list of lessons has an Import button too.
   await expect(page.getByRole('link', { name: /^Lectures/ })).toHaveAttribute('aria-current', 'page');
   await chooseFiles(page.getByRole('button', { name: 'Import', exact: true }), {
     name: 'two.yaml',

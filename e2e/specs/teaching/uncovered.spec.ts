@@ -20,7 +20,10 @@ const LESSONS = IS_LONG ? shipped('lessons') : ['kill-versus-stop'];
 const LECTURES = IS_LONG ? shipped('lectures') : ['broker-dies-in-ten'];
 
 const NODES = '[role="group"][data-point^="node."]';
-/** The smallest readable text: 20 of 720 lines, about 5 cm on a projection that is 1.8 m high. */
+/**
+ * The smallest readable font size, as a share of the window's height: 20 of 720 pixels, or about 5 cm on a projection
+ * that is 1.8 m high.
+ */
 const BACK_ROW = 1 / 36;
 
 const test = base.extend<{ host: HostSocket }>({

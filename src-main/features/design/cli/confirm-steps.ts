@@ -14,7 +14,8 @@ export function confirmOption(): Option {
 }
 
 /**
- * Refuses until the user has repeated the name of each step that cannot be undone, and of each question.
+ * Throws unless the user has confirmed, by name, each step that cannot be undone and each stream in `questions`, which
+ * would lose messages.
  *
  * @throws JetlabError `not-allowed`
  */

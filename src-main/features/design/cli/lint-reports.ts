@@ -107,7 +107,10 @@ function ruleOf(id: string): object {
   };
 }
 
-/** The file's path relative to the repository, where code scanning services expect the command to run. */
+/**
+ * The file's location, relative to the current folder. Code scanning services expect the command to run in the root of
+ * the repository.
+ */
 function locationOf(file: string): object {
   const path = fromHere(file);
   if (path.startsWith('../') || /^(?:\/|[A-Za-z]:)/.test(path)) return { uri: pathToFileURL(resolve(file)).href };

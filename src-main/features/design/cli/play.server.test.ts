@@ -64,7 +64,7 @@ test('Ctrl C, a killed command and a killed Jetlab leave nothing behind', async 
   expect(await interrupted.ended()).toMatchObject({ code: 130, out: expect.stringContaining('No verdict') });
   await untilClean();
 
-  // The account can be removed only when the killed node runs again.
+  // Play's account can be removed only when the killed node runs again.
   const killed = play(SHOP, '--for', '15s', '--kill', 'n2');
   await killed.waitForOutput('Killed n2');
   killed.child.kill('SIGKILL');

@@ -37,8 +37,8 @@ export const play = {
     output: z.null(),
   }),
   /**
-   * Publishes one message, which counts in the balance. Returns when every reader has it, or after a few seconds. The
-   * `trace` of the status follows it further.
+   * Publishes one message, which counts in the balance. Returns when every reader has it, or after a few seconds. After
+   * that, `trace` in the status keeps tracking the message.
    */
   'play.sendOne': command({
     effect: 'write',

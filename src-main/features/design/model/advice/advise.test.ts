@@ -11,7 +11,7 @@ import { fleet, kafka, retail } from './testing/estates.ts';
 const accept = (design: Design, proposal: Proposal): Design =>
   applyChange(design, acceptProposal(design, proposal)).design;
 
-/** Accepts the first proposal until the design has it. */
+/** Keeps accepting the first proposal, until that proposal no longer changes the design. */
 function follow(design: Design): { design: Design; proposal: Proposal } {
   const [proposal] = adviseDesign(design).proposals;
   if (proposal === undefined) throw new Error('no proposal');

@@ -138,7 +138,7 @@ function describe({
 }
 
 interface Before {
-  /** Streams that a proposal may change: they store only subjects of this branch, and those need a stream. */
+  /** Streams that a proposal may change: all their subjects belong to this branch and need a stream. */
   own: readonly PlannedStream[];
   /** Subjects of all other streams. */
   fixed: readonly string[];

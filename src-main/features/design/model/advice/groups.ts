@@ -45,8 +45,8 @@ const MAX_COMPARED = 150;
 
 /**
  * Returns the number of streams that an operator expects for this many subjects. `max` is 5 for 25 subjects, 11 for 70,
- * and 43 for 1,000. Domains of one owner share streams until there are only `few`, about the square root of the number
- * of subjects.
+ * and 43 for 1,000. `few` is about the square root of the number of subjects: domains of one owner are merged until
+ * only that many streams are left.
  */
 function usualCount(subjects: number): { max: number; few: number } {
   const few = Math.max(5, Math.round(Math.sqrt(subjects)));

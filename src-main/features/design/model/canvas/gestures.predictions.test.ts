@@ -204,7 +204,10 @@ async function ask(connection: NatsConnection, api: string, body?: object): Prom
   return error ? `${api}: ${error.description}` : null;
 }
 
-/** One server has one replica, and little space. */
+/**
+ * Creates or updates a stream, scaled down for the test's single server, which allows only one replica and has little
+ * space.
+ */
 function putStream(connection: NatsConnection, verb: 'CREATE' | 'UPDATE', stream: PlannedStream) {
   return ask(connection, `STREAM.${verb}.${stream.name}`, {
     ...wire(stream),
@@ -225,7 +228,7 @@ function putConsumer(connection: NatsConnection, consumer: PlannedConsumer) {
 async function create(connection: NatsConnection, { streams, consumers }: Design): Promise<string[]> {
   const errors: (string | null)[] = [];
   for (const stream of streams) errors.push(await putStream(connection, 'CREATE', stream));
-  // The server looks for cycles only among the streams that exist, so it is asked again when all do.
+  // The server looks for cycles only among the streams that exist, so update each stream once all are created.
   for (const stream of streams) errors.push(await putStream(connection, 'UPDATE', stream));
   for (const consumer of consumers) errors.push(await putConsumer(connection, consumer));
   return errors.filter((error) => error !== null);

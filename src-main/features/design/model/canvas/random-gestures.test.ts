@@ -56,7 +56,7 @@ test.each(Array.from({ length: SITUATIONS }, (_, at) => FIRST_SEED + at))(
       ).toEqual([]);
       expect(brokenPromises(gesture, canvas, next, offer.effect), story).toEqual([]);
 
-      // Saving reads the text anew, as the window does.
+      // Sometimes parse the text again, as the window does after saving.
       if (pick([true, false, false])) file = read(text);
       canvas = file.text === text ? canvasOf(file.design) : next;
     }
@@ -119,7 +119,8 @@ function brokenPromises(gesture: Gesture, before: Canvas, after: Canvas, effect:
     case 'connect':
       return [
         ...otherReaders,
-        // A consumer can replace a core subscription, and a first filter takes the other subjects away.
+        // A new line may remove others in two cases: a consumer replaces a core subscription, or a consumer gets its
+        // first filter and so loses its other subjects.
         ...lost.filter((line) => !isCore(line) && !effect.includes('read only')),
         ...(gained.length === 0 && !effect.includes('read only') && !effect.includes('new consumer')
           ? ['no new line']
@@ -147,7 +148,10 @@ function widened(before: Design, after: Design): string[] {
   return [...takenBy(after, [...concrete])].filter((taken) => !old.has(taken));
 }
 
-/** Which stream stores each subject and which consumer would pass it, by the server's rules and not by Jetlab's. */
+/**
+ * Which stream stores each subject and which consumer would deliver it. This implements the server's rules again, so
+ * that it does not depend on the code under test.
+ */
 function takenBy({ streams, consumers }: Design, subjects: readonly string[]): Set<string> {
   const matching = (patterns: readonly string[]): string[] => {
     const source = patterns.map((pattern) =>

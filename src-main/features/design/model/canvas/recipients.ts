@@ -105,8 +105,9 @@ function recipientsIn(design: Design): (subject: string) => Map<string, string |
 }
 
 /**
- * Returns a function that lists concrete subjects of a planned subject, as tokens. Wildcards and open placeholders also
- * get the words that only the design's patterns have, because a filter may single out such a value.
+ * Returns a function that lists sample concrete subjects for a planned subject, as tokens. A wildcard, or a placeholder
+ * without listed values, is also filled with each word that occurs in the design's patterns but in no planned subject,
+ * because a filter may select exactly that value.
  */
 function sampler(design: Design): (subject: string) => string[][] {
   const placeholders = placeholdersByName(design.placeholders);

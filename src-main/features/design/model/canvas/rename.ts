@@ -17,7 +17,7 @@ import { renameSubjectsBox } from './rename-subjects.ts';
  * Renames a box, and updates everything that refers to it.
  *
  * @param typed the name as the canvas shows it, so without `KV_` or `OBJ_` for a bucket
- * @param isNew whether the box has just been added with a default name, so that its new name may decide its lines
+ * @param isNew whether the box has just been added with a default name. The rename may then change which lines it has
  */
 export function renameBox(canvas: Canvas, element: ElementId, typed: string, { isNew = false } = {}): Outcome {
   const box = boxesOf(canvas).get(element);

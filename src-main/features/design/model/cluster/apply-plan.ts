@@ -16,7 +16,7 @@ import { withoutServerFields, type LiveAssets } from './live.ts';
 
 type Config = Record<string, unknown>;
 
-/** The text for an asset that does not answer. Jetlab knows no more: its nodes may be down, or in an election. */
+/** The text for an asset that does not answer. Jetlab cannot tell why: its nodes may be down, or in an election. */
 export const SILENT = 'no leader answers for it';
 
 /** One step from the present cluster to the plan. `undo` reverses it if a later step fails. */
@@ -36,8 +36,8 @@ export interface ApplyStep {
   /** Why Jetlab cannot undo the step after a later failure, as a sentence. `null` if it can. */
   irreversible: string | null;
   /**
-   * What the step deletes of the data that is stored now, as a sentence. A command that did not name this deletion,
-   * such as a set-up or an undo, asks the user first.
+   * A sentence on the stored data that the step deletes. If the user did not ask for this deletion explicitly, as in a
+   * project's set-up or an undo, the command shows the sentence and asks for confirmation.
    */
   question?: string;
   request:

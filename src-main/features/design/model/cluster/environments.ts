@@ -88,8 +88,8 @@ export function compareEnvironments(environments: readonly Environment[]): Envir
       environments[at]?.plan === 'stated' && !(field in (configs[at] ?? {}));
     const fields = [...new Set(there.flatMap((config) => Object.keys(config)))].filter((field) => {
       const values = configs.flatMap((config, at) => (config === null || isOpen(field, at) ? [] : [config[field]]));
-      // Also compare the sides that come from designs with each other, because between those a field that only one sets
-      // is a difference.
+      // Also compare the environments that come from designs with each other. Between two designs, a field that only
+      // one of them sets is a difference.
       const planned = configs.flatMap((config, at) =>
         config !== null && environments[at]?.plan ? [config[field]] : [],
       );

@@ -16,7 +16,10 @@ export interface LiveAssets {
   contents?: Readonly<Record<string, StreamContent>>;
 }
 
-/** Returns a configuration without the metadata that the server adds. `metadata: null` asks for none, and stays. */
+/**
+ * Returns a configuration without the metadata that the server adds. An explicit `metadata: null` means that there must
+ * be no metadata, so the field is not dropped in that case.
+ */
 export function withoutServerFields<T extends object>(config: T): T {
   const { metadata, ...rest } = config as T & { metadata?: Record<string, string> | null };
   const own = Object.entries(metadata ?? {}).filter(([key]) => !key.startsWith('_nats.'));

@@ -11,8 +11,8 @@ import type { LiveAssets } from './live.ts';
 const REFUSALS: ReadonlySet<LintRuleId> = new Set(['config-refused', 'name-refused', 'overlap', 'work-queue-filters']);
 
 /**
- * Marks each step as refused that lint predicts the server to refuse, so that no earlier step has to be rolled back
- * because of it. A design can lower the severity of such a rule to let the server decide.
+ * Marks a step as refused if lint predicts that the server will refuse it. The apply then does not begin, so no earlier
+ * step has to be rolled back. A design can lower the severity of such a rule to let the server decide.
  */
 export function withLintRefusals(steps: readonly ApplyStep[], { streams, consumers, lint }: Design): ApplyStep[] {
   if (steps.length === 0) return [];

@@ -110,7 +110,8 @@ export function changeOf({ kind, name, state, fields }: Difference, step: ApplyS
     refused,
     ...(step?.isInvalid && { isInvalid: true }),
     loses,
-    // Ask even if there is a snapshot: switching the git branch should not delete data without a question.
+    // Ask even if there is a snapshot, because merely switching the git branch should not delete data without
+    // confirmation.
     question: isHarmless ? null : (irreversible ?? question),
     line: null,
   };

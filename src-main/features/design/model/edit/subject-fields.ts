@@ -2,7 +2,10 @@ import type { Design } from '../document.ts';
 import { withoutOverlap } from '../match/without-overlap.ts';
 import { replaceItems, type EditStep } from './change.ts';
 
-/** Returns the patterns that replace a pattern. A field that holds one subject changes only if there is exactly one. */
+/**
+ * Returns the patterns that replace a pattern. A field that holds a single subject changes only if exactly one pattern
+ * is returned.
+ */
 export type Rewrite = (pattern: string) => readonly string[];
 
 type Fields = Record<string, unknown>;

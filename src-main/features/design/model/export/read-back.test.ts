@@ -14,7 +14,7 @@ const schema = fc.oneof(
   fc.constant({ type: 'object', properties: { id: { type: 'string' } } }),
 );
 const subscriber = fc.oneof(word, fc.record({ name: word, queue: fc.constantFrom('q', 'workers') }));
-/** Without the fields that have no value, as a file has it. */
+/** Drops the fields that are `undefined`, as writing the value to a file would. */
 const plain = <T>(value: T): T => JSON.parse(JSON.stringify(value)) as T;
 
 const planned = fc

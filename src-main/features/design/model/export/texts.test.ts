@@ -39,7 +39,10 @@ const PIECES = [
 const TEXTS = fc
   .sample(fc.array(fc.constantFrom(...PIECES), { maxLength: 5 }), { seed: 11, numRuns: 150 })
   .map((pieces) => `a${pieces.join('')}z`.replaceAll(/ +/g, ' '));
-/** Each text as a purpose, and as a value that the code has as a literal. */
+/**
+ * A design that uses each text twice: as the purpose of a subject, and as an enum value, which becomes a string literal
+ * in generated code.
+ */
 const WITH_TEXTS: Design = {
   ...emptyDesign(PIECES.join('')),
   placeholders: [{ name: 'kind', type: 'enum', values: TEXTS }],
