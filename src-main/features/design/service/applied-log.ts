@@ -47,8 +47,8 @@ export class AppliedLog {
   }
 
   /**
-   * Returns the apply that carried out a rename phase: `one` itself, or the one that it undid or redid, following the
-   * chain of undos. `null` if `one` concerns no rename.
+   * Returns the apply that carried out a rename phase: `applied` itself, or the one that it undid or redid, following
+   * the chain of undos. `null` if `applied` concerns no rename.
    */
   phaseOf(applied: Applied): Applied | null {
     if (applied.rename !== null) return applied;

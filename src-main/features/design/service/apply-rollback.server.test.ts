@@ -104,7 +104,8 @@ ${more}`;
     ['JOBS/b-refused', 'failed'],
   ]);
   const consumer = await js.consumers.get('JOBS', 'a-worker');
-  // Without heartbeats, which would also make the server look for messages.
+  // Send a raw pull request without heartbeats. A heartbeat would also make the server look for messages, and the test
+  // checks that the publish alone triggers the delivery.
   const pull = JSON.stringify({ batch: 1, expires: 5_000_000_000 });
   const waiting = application.request('$JS.API.CONSUMER.MSG.NEXT.JOBS.a-worker', pull, {
     timeout: 10_000,

@@ -6,7 +6,7 @@ import { requireComplete } from '../model/text/require-complete.ts';
 import type { DesignFiles } from './design-files.ts';
 import { parseInThread, type ParsedText } from './parse/parse-in-thread.ts';
 
-/** Parses designs for the host. A text that would block it goes to a worker thread. */
+/** Parses designs for the host. A text that would take long enough to block the host is parsed in a worker thread. */
 export class DesignReader {
   readonly files: DesignFiles;
   readonly #workerEntry: string;

@@ -27,7 +27,7 @@ export const importCommands: ImportFormat = (source) => {
   const files = filesIn(source.text);
   /** Maps each command that adds nothing to a design to the first line where it occurs. */
   const others = new Map<string, number>();
-  /** The lines that run a command which only the running script knows. */
+  /** The lines whose command is computed at run time, such as `eval …`, and so cannot be imported. */
   const computed = new Set<number>();
   const ofTopics = new Set<string>();
   const ofTool = new ToolDefaults('the nats command');

@@ -23,7 +23,7 @@ export function isPlainlyDesign(text: string): boolean {
 export const importDesignText: ImportFormat = (source) => {
   if (!isPlainlyDesign(source.text) && !isDesign(source.documents.map(fields)[0], source.text)) return null;
   const { design, problems } = parseDesign(source.text);
-  // `importDesign` names rounded numbers, for all formats.
+  // Skip the problems about rounded numbers, because `importDesign` reports those for all formats.
   const remarks = problems
     .filter(({ kind }) => kind !== 'rounded')
     .map(({ line, text }) => leftOut(`Line ${line}: ${text}.`));

@@ -308,7 +308,8 @@ test('reads what a team says about its topics in its own words', () => {
       publishers: ['core'],
     },
     { subject: 'parcel.{id}.state', owner: 'Core', durability: 'loss-critical', rate: 62.5, keep: 'last', size: 2000 },
-    // With one subject for all parcels, the last message would be the only one.
+    // This compacted topic keeps everything: its subject has no token for the key, so `last` would keep a single
+    // message for all parcels.
     { subject: 'parcel.stock', owner: 'Core', durability: 'loss-critical', rate: 0.1, keep: 'forever' },
     { subject: 'truck.seen', owner: 'Fleet', purpose: 'Position', durability: 'loss-tolerant', publishers: ['unit'] },
     { subject: 'mail.send', keep: 'done' },

@@ -22,7 +22,8 @@ const ALONE = /^--(?:no-)?(?:tls-?first|trace|context)$/;
  * command.
  */
 export function natsCommandIn(words: readonly string[]): NatsCommand | null {
-  // The prefix can have the word too, as the name of a container or a namespace.
+  // Try each occurrence of `nats`, because the prefix can contain that word too, as the name of a container or a
+  // namespace.
   for (const [at, word] of words.entries()) {
     const command = /(?:^|[\\/])nats(?:\.exe)?$/.test(word) ? commandOf(words.slice(at + 1)) : null;
     if (command !== null) return command;

@@ -123,7 +123,8 @@ function put(into: Assets, is: 'stream' | 'consumer', became: string, config: Fi
   const { found, source } = into;
   const line = source.lineOf(config, Object.keys(config)[0] ?? '');
   for (const key of bareDurations(is, config)) {
-    // Jetlab's own designs have a version, and may have nanoseconds. Other files must not be read as one.
+    // A duration without a unit marks the file as foreign, so that it is imported here, with a remark, and not read as
+    // a Jetlab design. A real design may have nanoseconds too, but it has a version and was skipped earlier.
     into.isForeign = true;
     if (left.some((problem) => problem.startsWith(`${key} is`))) continue;
     const remark = `${key} of ${became} has no unit. Jetlab reads it as nanoseconds, as the server does.`;

@@ -4,8 +4,8 @@ import { changed, type Remark } from './remark.ts';
 const MAX_NAMED = 12;
 
 /**
- * Collects the values that a tool such as Terraform sets by itself, and that the server alone would not set. With them
- * the design creates what the tool would create, so they are reported but do not fail `--strict`.
+ * Collects the defaults that a tool such as Terraform fills in, and that the server alone would not set. The design
+ * needs them to create the same assets as the tool would. So they are reported, but do not fail `--strict`.
  */
 export class ToolDefaults {
   readonly #tool: string;

@@ -186,8 +186,8 @@ const NO_LIMIT = /^(?:-1|unlimited|no limit|none|infinite|forever|∞|never)$/i;
 const MIN_NANOS = 1e6;
 
 /**
- * Whether a bare number can be taken as nanoseconds. An age limit deletes messages, so it must be whole seconds:
- * 604800000 is far more likely a week in milliseconds than 0.6 s.
+ * Whether a bare number can be taken as nanoseconds. A misread `max_age` would delete messages, so that field is
+ * accepted only if it makes whole seconds: 604800000 is far more likely a week in milliseconds than 0.6 s.
  */
 function isNanos({ name }: KnownField, value: number): boolean {
   return value === 0 || (name === 'max_age' ? value > 0 && value % 1e9 === 0 : value >= MIN_NANOS);

@@ -14,7 +14,10 @@ const pattern = fc
   .tuple(fc.array(token, { maxLength: 4 }), fc.boolean())
   .filter(([tokens, tail]) => tokens.length > 0 || tail)
   .map(([tokens, tail]) => [...tokens, ...(tail ? ['>'] : [])].join('.'));
-/** Every literal of up to five tokens with three words, which is enough to distinguish patterns with four tokens. */
+/**
+ * Every literal subject of up to five tokens that can be built from three words. That is enough to distinguish patterns
+ * with four tokens.
+ */
 const literals = Array.from({ length: 5 }, (_, i) => i + 1).flatMap((length) =>
   Array.from({ length: 3 ** length }, (_, n) =>
     Array.from({ length }, (_, i) => 'abc'[Math.floor(n / 3 ** i) % 3]).join('.'),

@@ -1,12 +1,12 @@
 import type { Cure, Loss } from './balance.ts';
 import { isLimit, type PlanStream } from './plan.ts';
 
-/** What Jetlab has observed about a stream whose messages a source or mirror has not all copied. */
+/** What Jetlab has observed about an origin stream from which a source or mirror has failed to copy some messages. */
 export interface MissedOrigin {
   name: string;
-  /** The limits by which it has removed messages. */
+  /** The limits that have made the origin remove messages. */
   reachedLimits: readonly string[];
-  /** Whether it has lost its messages with a node, and counts from the start again. */
+  /** Whether the origin lost its messages when a node failed, and has restarted its sequence numbers. */
   hasRestarted: boolean;
 }
 

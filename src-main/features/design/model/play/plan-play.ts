@@ -82,8 +82,8 @@ export function planPlay(whole: Design, { nodes, region, limits }: PlaySite): Pl
 
 function unplayedParts(design: Design): string[] {
   const first = firstAccountOnly(design);
-  // Lint for denied permissions only if the design overrides that rule's severity. By default it is an error, and
-  // `planPlay` has already refused the design.
+  // Look for denied permissions only if the design overrides that rule's severity. With the default severity they are
+  // errors, so `planPlay` would already have refused the design.
   const denied =
     design.roles.length > 0 && design.lint?.['permission-denies'] !== undefined
       ? lintDesign({ ...design, lint: {} }).filter(({ rule }) => rule === 'permission-denies')

@@ -34,7 +34,9 @@ export const DEFAULT_KNOBS: Knobs = {
 
 /** How the user's program connects in place of a stand-in. */
 export const OwnProgram = z.object({
-  /** The URLs of all nodes, separated by commas. They have no login, because some clients ignore it there. */
+  /**
+   * The URLs of all nodes, separated by commas. They contain no login, because some clients ignore a login in a URL.
+   */
   address: z.string(),
   /** What the program needs besides the address, such as a creds file. */
   login: z.array(z.object({ label: z.string(), value: z.string() })),

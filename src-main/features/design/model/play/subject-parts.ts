@@ -24,7 +24,8 @@ interface Position {
 /**
  * Finds the lines that get only a part of a planned subject, because streams or filters take only some of its values.
  * Returns the plan with the `parts` of these lines, and with a note for each subscriber that gets only a part of a
- * loss-critical subject. If no reader gets the other part, the plan cannot have a verdict.
+ * loss-critical subject. If some part of that subject reaches no reader at all, the note also goes into `unplayed`, so
+ * that the verdict cannot be `held`.
  */
 export function withSubjectParts(plan: PlayPlan, system: System): PlayPlan {
   const placeholders = placeholdersByName(plan.placeholders);

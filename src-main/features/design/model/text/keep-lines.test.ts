@@ -171,7 +171,8 @@ test('writes a text that means the design after any edits', () => {
       let { design } = source;
       for (const edit of edits) design = applyChange(design, edit(design)).design;
       const again = parseDesign(printChanged(source, design)).design;
-      // A comment can be at the end of a line that an edit removes.
+      // Compare as JSON, which has no comments, because an edit that removes a line also removes the comment at its
+      // end.
       expect(again && JSON.parse(printDesignJson(again))).toEqual(JSON.parse(printDesignJson(design)));
     }),
     { numRuns: 300 },

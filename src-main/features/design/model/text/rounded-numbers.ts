@@ -5,8 +5,8 @@ import type { TextProblem } from './whole-yaml.ts';
 const LONG_NUMBER = /(?<![\w."'])[1-9]\d{15,}(?![\w"']|\.\w)/g;
 
 /**
- * Finds the whole numbers of a text that its design has with other digits. It compares the two, so it works for every
- * format, and passes over numbers that the design has as a text or not at all.
+ * Finds the integers in a text that were rounded when it was read into `design`. It compares the text with the design,
+ * so it works for every format. Numbers that the design has as a string, or not at all, are skipped.
  */
 export function roundedNumbers(text: string, design: Design): TextProblem[] {
   const tooLong = [...text.matchAll(LONG_NUMBER)].filter(([written]) => String(Number(written)) !== written);

@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { tokenTreeOf } from './token-tree.ts';
 
-/** Few enough words for repetitions, but enough for levels with an index. */
+/** Few enough tokens that subjects repeat, but enough that some nodes have so many children that they use an index. */
 const token = fc.oneof(fc.constantFrom('a', 'b', '{id}', ''), fc.nat(30).map(String));
 const subjects = fc
   .array(fc.array(token, { minLength: 1, maxLength: 4 }), { maxLength: 60 })

@@ -77,7 +77,8 @@ test.for([
       return { child, done, said: () => said };
     };
 
-    // Alone, a worker takes every partition. Then the second worker starts, and gets its own.
+    // While it was alone, the first worker took every partition. Now the second worker starts, and takes over the
+    // partitions assigned to it.
     const second = start(1);
     await publish([1, 2]);
     await until('it has done all', () => KEYS.every((key) => second.done(key).includes(2)), TIMEOUT);

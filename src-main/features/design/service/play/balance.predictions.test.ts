@@ -158,7 +158,10 @@ function figuresOf({ balance }: PlayStatus): (Figures & { key: string })[] {
   }));
 }
 
-/** A work queue allows one consumer for each message, and a copy is made only of a stream without limits. */
+/**
+ * Builds the streams of a random design. A stream with a retention policy gets at most one consumer, because a work
+ * queue allows only one for each message. Only a stream without limits gets a copy.
+ */
 function streamsOf({ streams }: Situation) {
   return streams.flatMap(({ config, place, copy, consumers }, at) => {
     const origin = `S${at}`;

@@ -27,7 +27,7 @@ test('what a stop leaves while nodes are down is removed when they are back, als
   await lab.call('labState.remove', { id: state.id, confirm: state.name });
   await untilClean(lab);
 
-  // The servers replay their logs, which name the removed account.
+  // Also check a restart, in which the server replays logs that still name the removed account.
   await lab.call('node.kill', { node: 'n1' });
   await lab.call('node.start', { node: 'n1' });
   await untilClean(lab);

@@ -40,7 +40,10 @@ export interface PlayRunOptions {
 interface ServiceState {
   knobs: Knobs;
   stoppedAt: number | null;
-  /** The name from which the login of the user's program is made; `null` without one. A rename does not change it. */
+  /**
+   * The name from which the login of the user's program is derived; `null` if no program replaces the stand-in.
+   * Renaming the service does not change it.
+   */
   login: string | null;
 }
 
@@ -139,8 +142,8 @@ export class PlayRun {
       const direct = servers.filter(({ node }) => links.some((link) => link.node === node));
       const [clientUrls, directUrls] = [links.map(({ url }) => url), direct.map(({ address }) => address)];
       const opened = this.#process.ask('open', { clientUrls, directUrls, login: logins.tenant(PLAY_ACCOUNT) });
-      // Await `opened` only after the streams are created, so that its failure does not start the cleanup in the middle
-      // of that. Until then, suppress the unhandled rejection.
+      // Await `opened` only after the streams are created. Otherwise its failure could start the cleanup while they are
+      // still being created. Until then, suppress the unhandled rejection.
       opened.catch(() => undefined);
       await account.withApi((api) => changeAssets(api, NO_ASSETS, this.#plan));
       await opened;

@@ -150,8 +150,8 @@ export class LineLedger {
     const next = this.#others(id).find((other) => isSuccessor(other) && other.waiting.has(id));
     const waiting = next?.waiting.get(id);
     if (waiting === undefined) return this.lose(id, 'line-removed');
-    // The message was expected before the edit, so it must count as lost if the stream no longer has it. An unconfirmed
-    // message would only be withdrawn.
+    // Mark the message as confirmed on the new line. It was expected before the edit, so it must count as lost if the
+    // stream no longer has it. An unconfirmed message would be withdrawn without counting as a loss.
     waiting.isUnconfirmed = false;
     this.withdraw(id);
   }
@@ -197,8 +197,8 @@ export class LineLedger {
   }
 
   /**
-   * On a line without a consumer: counts a waiting message that the stream no longer has as lost, unless a line of a
-   * copy of the stream accounts for it.
+   * For a line without a consumer. Counts a waiting message that the stream no longer has as lost, unless one of
+   * `copies`, the lines of streams that mirror or source this one, tracks the message.
    */
   loseUnlessCopied(id: number, cause: LossCause, copies: readonly LineLedger[]): void {
     if (!copies.some((copy) => copy.knows(id) && !copy.#released.has(id))) return this.lose(id, cause);

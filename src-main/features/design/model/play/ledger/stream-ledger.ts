@@ -37,7 +37,7 @@ export class StreamLedger {
   copies: StreamLedger[] = [];
   /** The highest sequence that is known to be used. */
   lastSeq = 0;
-  /** Increases when the stream has lost its messages and counts from the start again. */
+  /** Increases each time the stream loses its messages and restarts its sequence numbers. */
   generation = 0;
   /** The time of the last poll for which Jetlab has identified every message in the stream. */
   indexedAt = -Infinity;
@@ -261,7 +261,8 @@ export class StreamLedger {
     if ((origin === null ? this.indexedAt : this.copiedAt) < since + GRACE_MS) return;
     if (cause === 'node-lost') return this.#loseRemoved(line, id, cause);
     if (cause !== 'not-copied') return line.lose(id, this.#missed.size === 0 ? cause : 'unconfirmed');
-    // A mirror also has a gap where it has not copied a message, so a gap shows a removal only if the stream can remove.
+    // A gap in the sequences can mean that the stream copied the message and removed it. But a mirror also has a gap
+    // where it has not copied a message. So assume a removal only if the stream has limits or interest retention.
     if (this.#missed.size === 0 || !(this.#hasLimits || this.#keepsByInterest || this.reachedLimits.size > 0)) {
       if (origin !== null) line.missedOrigins.add(origin);
       return line.lose(id, cause);

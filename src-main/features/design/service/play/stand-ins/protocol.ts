@@ -5,7 +5,10 @@ import type { Knobs, MessageTrace, PlayedService, PlayStatus } from '../../../mo
 
 /** The header with the id by which the ledger knows a message. */
 export const ID_HEADER = 'Jetlab-Play';
-/** Marks the acks of a stand-in, which can still be on their way when the user's program has taken its place. */
+/**
+ * Marks the acks of a stand-in, so that they are not counted for the user's program. They can still be in transit after
+ * that program has replaced the stand-in.
+ */
 export const STAND_IN_ACK_HEADER = 'Jetlab-Stand-In';
 
 /** Where the stand-ins connect. */
