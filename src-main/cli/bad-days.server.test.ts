@@ -176,7 +176,7 @@ test.runIf(process.platform === 'linux' && process.getuid?.() === 0)(
     expect(said).not.toContain('no consumer wants it');
     expect(refused).toMatchObject({ code: 1, err: expect.stringContaining(full) });
     await lab.json('kill', 'n1');
-    // A server that fails frees a little space, so the start may succeed.
+    // Accept both outcomes: a server that fails frees a little disk space, so the start may succeed.
     expect((await lab.run('start', 'n1')).err).toMatch(/^$|The disk of .* is full/);
     fill();
     expect((await lab.run('events')).out).toContain('n1 killed');

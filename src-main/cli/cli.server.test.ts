@@ -174,7 +174,7 @@ test('nodes are stopped, wiped, started, paused and resumed from the command lin
   const stepdown = await lab.run('stepdown', 'meta', '--prefer', next);
   expect(stepdown).toMatchObject({
     code: 0,
-    // On a busy machine, the third node can have become the leader since.
+    // Accept any node as the old leader: on a busy machine, the third node may have taken over in the meantime.
     out: expect.stringMatching(`^${next} leads meta, n\\d stepped`) as string,
   });
   expect((await lab.run('connect')).out).toContain(`NATS_URL='nats://127.0.0.1:${lab.firstPort},`);

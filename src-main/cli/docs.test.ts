@@ -54,7 +54,7 @@ test.each(pages.flatMap(({ path, text }) => commandsIn(text).map((line) => ({ pa
     // Text may name a command without its arguments. Errors that do not come from Commander are from the command
     // itself.
     expect(error).not.toMatchObject({ code: expect.stringMatching(/^commander\.(?!help|missing|version)/) });
-    // A line with a real name is meant to be typed.
+    // A command with a real name, not the placeholder NAME, is meant to be typed, so it needs its required options.
     if (/\s(?!NAME)[A-Z'"]/.test(line))
       expect(error).not.toMatchObject({ code: 'commander.missingMandatoryOptionValue' });
   },

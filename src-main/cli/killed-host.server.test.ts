@@ -62,7 +62,7 @@ function hostPid(): number {
   return pid;
 }
 
-/** The lab is ready before its streams and consumers have elected their leaders. */
+/** Waits until the streams and consumers have leaders. The lab reports that it is ready before they do. */
 function untilLed(): Promise<void> {
   return asClient(async (app) => {
     const { streams, consumers } = await jetstreamManager(app, { timeout: 1_000, checkAPI: false });
@@ -164,7 +164,7 @@ test('the stream of an interrupted restore is kept if its backup is gone', async
 test('a stream that a client has written to or created since is kept', async () => {
   const [journal, aside] = [workspaceFiles(lab.workspace).journal, join(lab.workspace, 'aside')];
   await using restore = await halfRestored(backup, 'stream', 'restore', backup, '--as', 'R4');
-  // The entry is held back during one start, so that the client acts before Jetlab checks the stream.
+  // Hide the restore's journal entry during one start, so that the client can act before Jetlab checks the stream.
   cpSync(journal, aside, { recursive: true });
   rmSync(journal, { recursive: true });
   await killHost(restore.command);

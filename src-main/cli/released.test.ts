@@ -19,7 +19,7 @@ test.each([1, 2, 3])('has every command, argument and option of release %s', asy
     const parts = text.split(', ').filter(Boolean);
     const given = parts.filter((part) => !part.startsWith('-'));
     const accepted = command.registeredArguments;
-    // An argument that was optional may not be required now.
+    // An argument that was optional must not have become required.
     const needed = accepted.filter(({ required }) => required).length;
     const isShort = given.length > accepted.length && accepted.at(-1)?.variadic !== true;
     const isMore = needed > given.filter((part) => part.startsWith('<')).length;
@@ -37,12 +37,12 @@ function commandIn(parent: Command | undefined, name: string): Command | undefin
   return parent?.commands.find((command) => command.name() === name || command.aliases().includes(name));
 }
 
-/** `-d, --detach` is split by the comma; `--port-base <n>` takes a value. */
+/** Whether the command has the flag. A flag is one comma-separated part, such as `-d` or `--port-base <n>`. */
 function hasOption(command: Command, flag: string): boolean {
   const [name = '', value] = flag.split(' ');
   const option = command.options.find(({ short, long }) => short === name || long === name);
   if (option === undefined) return false;
-  // Of `-n, --limit <n>` only the second part says that there is a value.
+  // In `-n, --limit <n>` only the long flag shows the value, so the value is checked only for long flags.
   const takesValue = option.required || option.optional;
   return flag.startsWith('--') ? takesValue === (value !== undefined) : true;
 }

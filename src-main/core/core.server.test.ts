@@ -30,7 +30,7 @@ test('starts a lab, elects a new leader after a kill, and shows both on the time
   expect(phase).toBe('degraded');
 
   const kill = await until('the kill on the timeline', () => events.items.findLast((e) => e.kind === 'node.kill'));
-  // A new stream may have an election of its own. This looks for the one after the kill.
+  // A new stream can have an earlier election too, so look for the one after the kill.
   const elected = await until('the election of ORDERS on the timeline, with its term', () =>
     events.items.findLast(
       (e) =>
@@ -107,7 +107,8 @@ test('names a kill as the cause of the election and of the gap in a load run', a
   const from = await until('ORDERS has a leader', leader);
   await lab.call('node.kill', { node: from });
 
-  // The acks may come before the report of the election, or after it. Jetlab finds the cause when both are there.
+  // The acks may resume before or after the election is reported. Jetlab links an event to its cause only once it has
+  // seen both.
   const waitOptions = { lastSeen: () => events.items.slice(-5) };
   const kill = await until('the kill', () => events.items.findLast((e) => e.kind === 'node.kill'), waitOptions);
   const isCausedByKill = (kind: string) => (e: (typeof events.items)[number]) =>

@@ -115,7 +115,7 @@ describe.runIf(release.isThere)('the project and the files that the third releas
       messages: state.messages,
       ...(masks.length === 0 && { sha256 }),
     }));
-    // The masked case says that it lacks the one key whose value is no JSON.
+    // The masked case leaves out one key, because its value is not JSON and so cannot be masked.
     const lacking = masks.length === 0 ? {} : { KV_settings: { messages: 2 } };
     expect(Object.keys(streams).toSorted()).toEqual(Object.keys(manifest.streams));
     expect({ ...manifest.streams, ...lacking }).toMatchObject(streams);

@@ -81,7 +81,7 @@ export class PageWatchdog {
 
   #isOnScreen(): boolean {
     const window = this.#window;
-    // On macOS, `isVisible` is also false for an app that the user has hidden, whose page then says that it is covered.
+    // On macOS, `isVisible` is also false if the user has hidden the app. The page then reports the state `covered`.
     const isHiddenByUser = process.platform === 'darwin' && this.#report?.state === 'covered';
     return !window.isDestroyed() && (window.isVisible() || window.isMinimized() || isHiddenByUser);
   }

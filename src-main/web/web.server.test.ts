@@ -18,7 +18,7 @@ import { catchBrowser } from './testing/catch-browser.ts';
 /** The built program, because it starts three times as fast as its source. */
 const MAIN = fileURLToPath(new URL('../../out/main/web.js', import.meta.url));
 
-/** The oldest Node that runs a lab does not have these. */
+/** Removes the globals that Node 22, the oldest version that runs a lab, does not have. */
 const AS_NODE_22 = 'data:text/javascript,delete globalThis.AsyncDisposableStack; delete globalThis.DisposableStack';
 
 /** The web host as a user starts it: a separate process. The test uses its terminal and its socket. */
@@ -168,7 +168,8 @@ test.runIf(process.platform === 'linux')('every start opens one page, and its ad
   const opened: URL[] = [];
   using browser = catchBrowser((url) => opened.push(new URL(url)));
 
-  // The first start, a start beside it, and an everyday start, which opens the page before it loads the core.
+  // Three starts: the first one, a second one while the first host runs, and one after that host has stopped. The last
+  // one opens the page before it loads the core.
   for (const [before, step] of ['first', 'beside', 'again'].entries()) {
     if (step === 'again') {
       hosts[0]?.process.kill('SIGTERM');

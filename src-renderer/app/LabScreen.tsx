@@ -8,8 +8,8 @@ import { BarLinks } from '#renderer/ui/BarLinks.tsx';
 const lists = OPTIONAL_FEATURES.flatMap(({ labLists = [] }) => labLists).toSorted((a, b) => a.order - b.order);
 
 /**
- * The Learn screen: the lists that features contribute, such as lessons at `/lab/lessons`. The first list has `/lab`
- * itself.
+ * The Learn screen: the lists that features contribute, such as lessons at `/lab/lessons`. The path `/lab` shows the
+ * first list.
  */
 export function LabScreen() {
   const [, place, selected = null] = partsOf(usePath());

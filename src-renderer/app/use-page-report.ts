@@ -25,7 +25,7 @@ export function usePageReport(host: HostClient): void {
       document.removeEventListener('visibilitychange', reportCovered);
       report({ state: 'drawn', characters });
     };
-    // The second callback runs only when Chromium has produced the frame of the first.
+    // Nest two animation frames: the inner callback runs only after Chromium has drawn the first frame.
     const afterNextFrame = (): void => {
       frame = requestAnimationFrame(() => (frame = requestAnimationFrame(reportDrawn)));
     };

@@ -4,7 +4,7 @@ import type { ClientFrame, HostFrame } from '#platform/protocol/wire.ts';
 import { createHostClient } from './client.ts';
 import type { Transport, TransportListener } from './transport.ts';
 
-/** A connection on which the test plays the host. */
+/** A fake connection on which the test acts as the host. */
 function line() {
   const sent: ClientFrame[] = [];
   let listener: TransportListener | undefined;

@@ -14,7 +14,7 @@ export function useFirstSteps(): FirstStep[] {
 export function finishFirstSteps(host: HostClient, steps = STEPS): void {
   const done = host.peek('settings.value', null)?.firstStepsDone ?? STEPS;
   if (steps.every((step) => done.includes(step))) return;
-  // If the host cannot save this, the step is only offered again.
+  // Ignore a failure: if the host cannot save this, the step is just offered again.
   host.call('settings.update', { firstStepsDone: [...new Set([...done, ...steps])] }).catch(() => undefined);
 }
 

@@ -7,7 +7,10 @@ const sources = Object.values(files).join('\n');
 const hasDesigner = Object.keys(files).some((path) => path.startsWith('../features/design/'));
 const names = Object.keys(POINTS).filter((name) => hasDesigner || !name.startsWith('designer.'));
 
-/** Marks that contain a name: a list of the Learn screen, a screen, a tab of a stream, a node, a link. */
+/**
+ * The names that are built at run time, and so do not occur literally in the sources: of a list of the Learn screen, a
+ * screen, a stream's tab, a node or a link.
+ */
 const MADE = [/^lab\./, /^rail\./, /^stream\.(overview|messages|consumers|config)$/, /^link\./, /^node\./];
 
 test('every point exists on a screen', () => {

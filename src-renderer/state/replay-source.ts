@@ -50,7 +50,9 @@ class ReplaySource implements PastSource {
     });
   }
 
-  /** Whether the screens show a past moment. That begins as soon as it is known whether the moment was recorded. */
+  /**
+   * Whether the screens show a past moment. They switch to it only once it is known whether the moment was recorded.
+   */
   isShown = (): boolean => useMoment.getState().moment.at === 'past' && this.#shown !== null;
 
   /** Whether anything was recorded at the moment that is shown. */

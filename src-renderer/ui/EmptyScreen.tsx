@@ -5,7 +5,7 @@ import { Icon, type IconName } from './Icon.tsx';
 interface EmptyScreenProps {
   icon: IconName;
   title: string;
-  /** What the missing things are for. */
+  /** A text that explains the purpose of the items that the screen will list. */
   children: ReactNode;
   /** At most one primary button and one example. */
   actions?: ReactNode;

@@ -55,7 +55,10 @@ export function Segmented<T extends string>({
   );
 }
 
-/** Moves the focus to the chosen option. Tab would stop at the first option, and Enter there would choose it. */
+/**
+ * When the user tabs into the group, moves the focus to the chosen option. It would otherwise stop at the first option,
+ * where Enter would change the choice.
+ */
 function enterAtChosen({ target, relatedTarget }: FocusEvent): void {
   const group = target.parentElement;
   // Exclude a hovered option, because after typing, a mouse press also counts as :focus-visible.

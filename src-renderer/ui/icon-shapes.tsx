@@ -176,7 +176,7 @@ export const iconShapes = {
   'waiting-arc': <path d="M8 2.2A5.8 5.8 0 1 1 2.2 8" />,
   pending: <circle cx="8" cy="8" r="5.8" strokeDasharray="1 2.65" />,
   edit: <path d="M10.5 2.8 13.2 5.5 5.6 13H3v-2.6z" />,
-  /** The ring of buttons that the user must hold. */
+  /** The ring icon on buttons that the user must hold down. */
   hold: (
     <>
       <circle cx="8" cy="8" r="6.6" />

@@ -13,7 +13,7 @@ export function useFirstFocus(ref: RefObject<HTMLElement | null>, isOn: boolean)
       const active = document.activeElement;
       const { current } = ref;
       const first = current instanceof HTMLFormElement ? current.querySelector('input') : current;
-      // Also take the focus from where the user came from: the rail, or a control above the screen.
+      // Also take the focus if it is still on the control that navigated here: in the rail, or above the screen.
       const isElsewhere = active?.closest('main, [role="dialog"], [role="menu"]') === null;
       if (isElsewhere || active?.tagName === 'H1') first?.focus();
       left -= 1;

@@ -82,7 +82,8 @@ export function refuseUnknown(parent: Command, word: string): never {
 
 function withSuggestion(command: Command, text: string): string {
   const [first = ''] = text.split('\n');
-  // In Compose, `stop` and `start` without a name mean everything.
+  // Docker Compose users expect `stop` and `start` without a name to act on everything, so suggest the command for the
+  // whole lab.
   const whole = WHOLE_LAB.get(pathOf(command));
   if (whole && first.startsWith('error: missing required argument')) return `${first}\n(For the whole lab: ${whole})\n`;
   const [, kind, word = ''] = /^error: unknown (command|option) '(.*)'$/.exec(first) ?? [];

@@ -1,8 +1,9 @@
 import { connect, type Socket } from 'node:net';
 
 /*
- * The client's side of a WebSocket (RFC 6455), for a host on this machine. A command of `jetlab` may take no longer than twice
- * an empty Node, and the client of `ws` alone would need most of that: it loads TLS, HTTP and zlib.
+ * A minimal WebSocket client (RFC 6455) for a host on this machine. A `jetlab` command may take at most twice as long
+ * as an empty Node program. Loading the `ws` library would use up most of that time, because it imports TLS, HTTP and
+ * zlib.
  *
  *     request ──► 101 … \r\n\r\n, then frames:  FIN+opcode | length | payload
  */
@@ -33,7 +34,10 @@ export class LoopbackSocket {
   /** The earlier frames of a fragmented message. */
   #parts: Buffer[] = [];
 
-  /** @param first is sent at once, with the request. If the server refuses the upgrade, the socket closes. */
+  /**
+   * @param first the first message, which is sent together with the upgrade request. If the server refuses the upgrade,
+   * the socket closes
+   */
   constructor(port: number, path: string, first: string) {
     const buffer = Buffer.allocUnsafe(65_536);
     // Reads through `onread` and not through a stream, which saves each command a millisecond.

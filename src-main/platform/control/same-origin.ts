@@ -1,9 +1,9 @@
 import type { IncomingHttpHeaders } from 'node:http';
 
 /**
- * Returns why a request is refused as coming from another website, or `null` if it is allowed. `Host` reveals a domain
- * that was pointed at 127.0.0.1, and `Origin` reveals a page of another website. Node clients send no `Origin`;
- * browsers always do for a socket.
+ * Returns why a request is refused as coming from another website, or `null` if it is allowed. The `Host` header
+ * exposes DNS rebinding (another domain that resolves to 127.0.0.1), and `Origin` exposes a page of another website.
+ * Node clients send no `Origin`; browsers always do for a socket.
  */
 export function checkSource(headers: IncomingHttpHeaders, port: number): string | null {
   const hosts = [`127.0.0.1:${port}`, `localhost:${port}`];

@@ -228,7 +228,7 @@ test('sends a slow reader the newest value, and counts the items that it dropped
   const pushed = 40_000;
   for (let seq = 1; seq <= pushed; seq++) {
     control.parts.log.push(logLine(seq, 'x'.repeat(1_000)));
-    // Time between two items, longer than the interval of the batches.
+    // Pause for longer than the feed's batch interval, so that the items are sent in many batches.
     if (seq % 1_000 === 0) await new Promise((resolve) => setTimeout(resolve, 6));
     if (seq % 1_000 === 0) control.parts.settings.set({ ...initialSettings, portBase: 1024 + seq / 100 });
   }

@@ -20,7 +20,8 @@ test('closes while the server ends the connection, without an error that nobody 
   const subscription = connection.subscribe('orders');
   await connection.flush();
 
-  // After `end` the client library writes once more, and ends the socket. The socket closes a moment later.
+  // After the socket's `end` event, the client library writes once more and ends the socket, which closes a moment
+  // later. Close the connection in that gap.
   const closed = new Promise<void>((resolve) => {
     const closeBetween = (): void => {
       expect(socket).toMatchObject({ writableEnded: true, destroyed: false });

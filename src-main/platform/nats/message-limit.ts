@@ -3,7 +3,7 @@ import type { Login } from '#broker/login/index.ts';
 import { dial, type Server } from './dial.ts';
 import type { Pace } from './pinned-connection.ts';
 
-/** Every usual server accepts a message of this size, so its max_payload need not be requested again. */
+/** Practically every server accepts a message of this size, so Jetlab does not check max_payload again for it. */
 const SMALL_BYTES = 64_000;
 const KNOWN_MS = 3_000;
 const askedAt = new WeakMap<NatsConnection, number>();

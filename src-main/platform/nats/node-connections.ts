@@ -135,8 +135,8 @@ export class NodeConnections {
   }
 
   /**
-   * Reads max_payload again on every connection. Call it after that limit has changed. The connection of a task reads it
-   * at its next `messageLimit`.
+   * Reads max_payload again on every connection of this session. Call it after that limit has changed. A separate
+   * connection, such as the one for publishing, reads the limit at its next call of `messageLimit`.
    */
   async refreshMessageLimits(): Promise<void> {
     this.#limitChangedAt = performance.now();

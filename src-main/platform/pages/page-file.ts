@@ -12,9 +12,9 @@ const TYPES: Record<string, string> = {
 };
 
 /**
- * The built file for a URL path, or `null`. Never a file outside `rendererDir`, or of a type that the build does not
- * create. A path without an extension, or outside `/assets`, is a screen of the app and returns index.html, because the
- * name of a key or object can look like a file: `/kv/fleet/truck.json`.
+ * Returns the built file for a URL path, or `null`. Never returns a file outside `rendererDir`, or of a type that the
+ * build does not create. A path without an extension is a screen of the app, and gets index.html. So does a path
+ * outside `/assets`, because the name of a key or object can look like a file: `/kv/fleet/truck.json`.
  */
 export async function pageFile(rendererDir: string, urlPath: string): Promise<{ path: string; type: string } | null> {
   const decoded = decode(urlPath);

@@ -2,8 +2,8 @@ import { commandError } from '#domain/command-errors.ts';
 import type { ClientFrame } from './wire.ts';
 
 /*
- * Sends a long frame of a client in pieces, because the host closes a connection that sends a long message: it has to
- * receive a connection's first message before it knows who the sender is.
+ * Sends a long frame of a client in pieces, because the host closes a connection that sends a long WebSocket message.
+ * The host needs that size limit because it must accept the first message from a sender that is not authenticated yet.
  *
  *     0<bytes>    binary: more pieces of this frame follow
  *     1<bytes>    binary: the last piece. The bytes of all pieces are the JSON of the frame

@@ -38,7 +38,7 @@ function runSql(files: WorkspaceFiles, sql: string): void {
   database.close();
 }
 
-/** As the versions before `setup.json` left it. */
+/** Turns the workspace into one from a version of Jetlab that had no `setup.json`. */
 function forgetFile(files: WorkspaceFiles): void {
   rmSync(files.setup);
   runSql(files, "DELETE FROM lab_state WHERE key = 'setup-digest'");
@@ -50,7 +50,7 @@ const damages = fc.oneof(
   fc
     .tuple(fc.nat(), fc.integer({ min: 1, max: 3_000 }), fc.constantFrom(0, 0xff))
     .map(([at, length, byte]) => (bytes: Buffer) => {
-      // The header has the version, and a newer one is refused.
+      // Leave the database's header intact: it has the schema version, and a newer version would be refused.
       const from = Math.max(bytes.length > 4_096 ? 100 : 0, at % (bytes.length - 1));
       return bytes.fill(byte, from, Math.min(bytes.length, from + length));
     }),

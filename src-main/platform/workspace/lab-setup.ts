@@ -27,7 +27,7 @@ const LabSetup = z
     persistence: Persistence,
     /** The lab's topology: the number of nodes, or its regions and edges. */
     size: LabShape,
-    /** The topology that the persistent data has, after the members of an ephemeral lab have changed. */
+    /** The topology of the persistent data. Set only if the lab is ephemeral and its members have changed since. */
     'persistent-size': z.strictObject({ size: LabShape.optional() }),
     /** The versions of nats-server that the user chose. */
     versions: LabVersions,

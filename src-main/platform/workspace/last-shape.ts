@@ -22,7 +22,10 @@ export function readLastShape(lab: string, nodes: readonly NodeName[]): LabShape
   return LabShape.safeParse(edges.length === 0 && regions.size === 1 ? oneCluster(nodes) : joined).data ?? null;
 }
 
-/** The number of nodes, or the members if some were added or removed. The stores do not depend on the ports. */
+/**
+ * Returns the shape of a lab with one cluster: the number of nodes, or the list of members if some were added or
+ * removed. The slots can be assigned in order, because the stores do not depend on the ports.
+ */
 function oneCluster(nodes: readonly NodeName[]): unknown {
   const names = nodes.toSorted(compareNodes);
   const lastNumber = Number(names.at(-1)?.slice(1));

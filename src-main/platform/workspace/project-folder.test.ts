@@ -17,7 +17,10 @@ function twoSpellings() {
     upper,
     lower,
     workspaceOf: (folder: string) => projectWorkspace(join(root, 'data'), join(folder, PROJECT_FILE)),
-    /** From now on the system answers as Windows does: both are `Shop`. Node's own `realpathSync` keeps the letters. */
+    /**
+     * Simulates Windows, where `realpathSync.native` returns `Shop` for both folders. Plain `realpathSync` keeps the
+     * letter case that it is given.
+     */
     ignoreCase: () => vi.spyOn(realpathSync, 'native').mockImplementation((path) => String(path).replace(lower, upper)),
     [Symbol.dispose]: () => temp[Symbol.dispose](),
   };

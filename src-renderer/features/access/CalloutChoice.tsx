@@ -26,7 +26,7 @@ const KEYS = [
   },
 ] as const;
 
-/** Whether the servers ask the user's service about logins, and with which keys. */
+/** The switch for the auth callout, with which the servers ask the user's service about logins, and its keys. */
 export function CalloutChoice({ callout, onChange }: CalloutChoiceProps) {
   return (
     <section className={styles.block} aria-labelledby="callout">

@@ -7,7 +7,7 @@ import type { LinkLine } from './topology/boxes.ts';
 interface LinkLinesProps {
   lines: readonly LinkLine[];
   views: ReadonlyMap<string, LinkView>;
-  /** The links that the line which the user is dragging would cut. They are already drawn as cut. */
+  /** The links that would be cut if the user released the drag now. They are already drawn as cut. */
   previewCut: readonly string[];
   width: number;
   height: number;

@@ -22,7 +22,7 @@ interface NodeStripProps {
   isGone: boolean;
   /** The node cannot reach at least one other node. */
   isIsolated: boolean;
-  /** A single server and a lab of several sites cannot replace a node. */
+  /** Whether the node can be replaced. That is not possible in a lab with a single server or with several sites. */
   isReplaceable: boolean;
 }
 

@@ -34,11 +34,14 @@ interface VerdictDialogProps {
   onClose: () => void;
 }
 
-/** Long enough for a client that pulls a batch every few seconds. */
+/** How long the Watch button observes the asset: long enough to see a client that pulls only every few seconds. */
 const LONG_WATCH_MS = 10_000;
 const KINDS = { critical: 'down', warning: 'late', info: 'plain' } as const;
 
-/** Shows a diagnosis: the balance, the causes with their evidence and remedies, and what was not checked. */
+/**
+ * Shows a diagnosis: the counts of received, stored and removed messages, the causes with their evidence and remedies,
+ * and what was not checked.
+ */
 export function VerdictDialog({ of, onClose }: VerdictDialogProps) {
   const isSubject = 'subject' in of;
   const [longRuns, setLongRuns] = useState(0);

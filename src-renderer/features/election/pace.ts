@@ -7,7 +7,7 @@ export type Slowdown = (typeof SLOWDOWNS)[number];
 const TRAVEL_MS = { least: 500, most: 3_000 };
 /** The minimum time for which a step is shown, so that its sentence can be read. */
 const READ_MS = 1_800;
-/** The longest pause between steps. Slowed down, a silence of seconds would last for minutes. */
+/** The longest pause between steps. Without a limit, a few seconds between two steps would take minutes to replay. */
 const MAX_MS = 6_000;
 
 /** How long a message travels on the screen, and when the next step begins, in milliseconds. */

@@ -3,7 +3,7 @@ import type { ExperimentEntry } from '#domain/experiment/experiment.ts';
 import type { World } from '#renderer/state/world.ts';
 import { experimentOffers } from './experiment-actions.tsx';
 
-// The files that the build tool finds, so a new experiment is part of this test automatically.
+// Finds the files with a glob, so that a new experiment is part of this test automatically.
 const files = Object.keys(import.meta.glob('../../../resources/experiments/*.yaml'));
 
 const entries = files.map((path): ExperimentEntry => {

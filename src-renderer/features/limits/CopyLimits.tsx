@@ -8,7 +8,7 @@ interface CopyLimitsProps {
   onRead: (read: OutputOf<'limits.ofConnection'>, connection: string) => void;
 }
 
-/** Reads the limits of a connection, for the form. */
+/** Lets the user copy the limits of a saved connection into the form. */
 export function CopyLimits({ onRead }: CopyLimitsProps) {
   const connections = useTopic('connection.list', null) ?? [];
   const read = useCall('limits.ofConnection');

@@ -15,7 +15,7 @@ import { startChange } from './start-change.ts';
 
 interface ChangeDialogProps {
   change: MemberChange;
-  /** The default is the change in words. */
+  /** The dialog's title. By default it is the description of the change. */
   title?: string;
   /** The fields that choose the change. */
   children?: ReactNode;
@@ -30,7 +30,7 @@ const explain = (thrown: unknown): ErrorData => toErrorData(thrown, 'member.chan
  */
 export function ChangeDialog({ change, title = formatChange(change), children, onClose }: ChangeDialogProps) {
   const host = useHost();
-  // Keeps the topic open, so that `startChange` knows the operation before the new one.
+  // Stay subscribed, so that `startChange` gets the previous operation at once and can tell the new one from it.
   useTopic('member.operation', null);
   const [isBusy, setBusy] = useState(false);
   const [failure, setFailure] = useState<ErrorData | null>(null);

@@ -5,7 +5,7 @@ import { SafeText } from '#renderer/ui/SafeText.tsx';
 import styles from './MoveLayer.module.css';
 import { journeysOf, tagsOf } from './operation-view.ts';
 
-/** The middle of a card's tag: between the points where links can end on its upper edge. */
+/** The centre of a card's label, from the card's left edge. It lies between the points where links end on the card. */
 const TAG_X = 104;
 
 interface Point {

@@ -11,7 +11,7 @@ import { inspectChange } from './show-change.ts';
 const ChangeDialog = lazyPart(async () => (await import('./ChangeDialog.tsx')).ChangeDialog);
 const MoveDialog = lazyPart(async () => (await import('./MoveDialog.tsx')).MoveDialog);
 
-/** Whether a change can be asked for. Its preview has the other reasons for a refusal, each with its help. */
+/** Whether the user can request a change now. Other reasons for a refusal are shown in the change's preview. */
 function canChange(world: World): true | string {
   const phase = world.lab?.phase;
   if (phase !== 'ready' && phase !== 'degraded' && phase !== 'no-quorum') return 'The cluster is not running.';

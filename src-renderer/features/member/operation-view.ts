@@ -20,9 +20,10 @@ export function copiedShare({ copied }: ReplicaMove): number | null {
 }
 
 /**
- * Groups the running moves by their two nodes. A replica whose old node is not on the stage comes from its leader.
+ * Groups the running moves by their old and new node. If a replica's old node is not drawn, its move starts at the
+ * group's leader.
  *
- * @param nodes those on the stage
+ * @param nodes the nodes that the topology view draws
  */
 export function journeysOf(
   { moves }: MemberOperation,
@@ -78,8 +79,8 @@ export function isEmptied({ id }: ReplicaMove, { plan, result }: MemberOperation
 }
 
 /**
- * The most severe outcome that the servers report after a change. `ok` requires their report and, if a load ran, its
- * check.
+ * Returns the most severe outcome of a change. It is `ok` only if the servers have reported the members and, if a load
+ * ran, its messages were checked.
  */
 export function verdictOf({ state, plan, result, load }: MemberOperation): {
   kind: 'ok' | 'late' | 'down';

@@ -9,7 +9,7 @@ import type { MessageList } from './list/use-message-list.ts';
 import { allowDirect } from './message-actions.tsx';
 import styles from './messages.module.css';
 
-/** Up to this many messages, nobody notices that they are read one by one. */
+/** Above this many messages, a note warns that reading without `allow_direct` is slow. */
 const SLOW_FROM = 1_000;
 
 interface ListNotesProps {

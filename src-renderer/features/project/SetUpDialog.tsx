@@ -153,7 +153,9 @@ function report({ made, applied, remarks }: SetUp): void {
     toast({ tone: 'plain', title: parts.join('. '), text: remarks.join(' '), ...(action && { action }) });
 }
 
-/** The host's help names the flag of the command line. Here, each change has a checkbox instead. */
+/**
+ * Replaces the host's help text, which names a command line flag. In this dialog each change has a checkbox instead.
+ */
 function withWindowHelp(failure: SetUp['failures'][number]): SetUp['failures'][number] {
   if (failure.code !== 'set-up-unconfirmed') return failure;
   return { ...failure, help: 'To do it, select the checkbox of this change below, and apply again.' };

@@ -117,7 +117,7 @@ export function PlotArea({ isLoadRunning, programs, tools }: PlotAreaProps) {
 const HALF_LABEL = 30;
 const ZOOM_WIDTH = 82;
 
-/** Keeps the playhead's time inside the plot and off the zoom buttons. */
+/** Returns the offset that keeps the playhead's time label inside the plot and away from the zoom buttons. */
 function labelShift(x: number, width: number): number {
   return Math.min(Math.max(-HALF_LABEL, -x), width - ZOOM_WIDTH - x - 2 * HALF_LABEL);
 }

@@ -21,7 +21,7 @@ export function iconOf({ kind, lane }: Pick<TimelineEvent, 'kind' | 'lane'>): Ic
   return icon === 'lane' ? LANE_ICONS[lane] : icon;
 }
 
-/** The headline of an event: "Leader elected", else its title on the lane. */
+/** Returns the headline of an event, such as "Leader elected". If its kind has none, returns the event's title. */
 export function headlineOf(event: TimelineEvent): string {
   const length = `${event.title}${event.open ? ' so far' : ''}`;
   if (event.kind === 'publish.gap') return `Publish gap, ${length}`;

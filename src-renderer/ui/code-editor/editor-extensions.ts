@@ -78,7 +78,7 @@ export function completionFrom(complete: () => CodeEditorProps['complete']): Ext
     override: [
       async (context) => {
         const { state, pos, explicit } = context;
-        // Request again after each key. Otherwise a late empty result leaves the list closed.
+        // Abort and repeat a pending request after each key. Otherwise a late empty result would leave the list closed.
         context.addEventListener('abort', () => undefined, { onDocChange: true });
         const found = await complete()?.(state.doc.toString(), pos);
         if (!found || found.options.length === 0 || (!explicit && found.from === pos)) return null;

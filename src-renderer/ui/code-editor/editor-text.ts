@@ -39,7 +39,7 @@ export interface CodeEditorProps {
   lines?: number | undefined;
 }
 
-/** The problem with its range inside a text of that length, and never empty, so that it can be underlined. */
+/** Clamps a problem's range to a text of this length, and widens an empty range so that it can be underlined. */
 export function clampProblem(problem: EditorProblem, length: number): EditorProblem {
   const from = Math.max(0, Math.min(problem.from, length));
   const to = Math.max(from, Math.min(problem.to, length));

@@ -153,7 +153,7 @@ export function Tree(props: TreeProps) {
   };
 
   const indexes = Array.from({ length: view.end - view.first }, (_, i) => view.first + i);
-  // The row that has the focus stays in the document wherever it has been scrolled to.
+  // Keep the focused row in the document even when it is scrolled out of view.
   if (isWhere && (currentIndex < view.first || currentIndex >= view.end)) indexes.push(currentIndex);
 
   return (

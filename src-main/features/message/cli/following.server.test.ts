@@ -51,7 +51,7 @@ test('following commands go on after the lab has restarted with empty storage an
   expect(messages.out.match(/before|after/g)).toEqual(['before', 'after']);
 }, 120_000);
 
-// The lab has one node by now.
+// This test relies on the previous one, which has resized the lab to one node.
 test('`--follow` starts again with a stream in memory that a restart has emptied', async () => {
   await lab.json('stream', 'add', 'BRIEF', '--subjects', 'brief', '--storage', 'memory', '--replicas', '1');
   await lab.json('pub', 'brief', 'before');

@@ -91,7 +91,8 @@ function byRetention(
   }
   return {
     cause: 'acked',
-    // A consumer that gets the schedule but not its messages probably exists to keep the schedule stored.
+    // A consumer that gets the schedule, but not the messages that the schedule publishes, probably exists only to keep
+    // the schedule stored.
     severity: receivers.some((consumer) => !receives(consumer, target)) ? 'info' : 'warning',
     text: `It will not fire once it is acked by ${names}: an interest stream removes what all consumers have acked.`,
     remedy,

@@ -3,7 +3,7 @@ import { patternSample } from './pattern-sample.ts';
 
 type Schema = Record<string, unknown>;
 
-/** Below this depth only required properties are filled in, so that a recursive schema ends. */
+/** Beyond this depth only required properties are filled in, so that the sample of a recursive schema is finite. */
 const OPTIONAL_DEPTH = 3;
 const MAX_DEPTH = 12;
 const MAX_ITEMS = 100;

@@ -84,7 +84,7 @@ test('finds the first message that was stored at a time', async () => {
   const at = await lab.call('message.locate', { stream: 'TIMED', time, filter: null });
   const after = await lab.call('message.locate', { stream: 'TIMED', time: Date.now() + 60_000, filter: null });
 
-  // Several messages can have the same millisecond. The first of them counts.
+  // Several messages can be stored in the same millisecond. The first of them is the expected one.
   expect(at.seq).toBe(rows.find((row) => Date.parse(row.time) >= time)?.seq);
   expect(after.seq).toBeNull();
 });
@@ -211,7 +211,7 @@ test('a search looks at every message once and counts exactly', async () => {
   expect(text).toMatchObject({ at: 'done', scanned: 11_996, found: 111, unjudged: 0 });
   expect(seqs(text.rows)).toHaveLength(111);
   expect(path).toMatchObject({ at: 'done', found: 1, rows: [{ seq: 5_000 }] });
-  // 4,000 of them, without 7 and 4,000. So 1 is left.
+  // The filter matches 4,000 messages, of which two were deleted: sequences 7 and 4,000.
   expect(filtered).toMatchObject({ scanned: 3_998, found: 3_998 });
   expect(filtered.rows).toHaveLength(2_000);
 });

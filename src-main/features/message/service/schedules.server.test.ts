@@ -65,7 +65,8 @@ test.concurrent.for(Object.entries(CASES))(
 
     let predicted = await lab.call('doctor.publish', { subject, size: 1, headers: sent });
     await publish(subject, sent);
-    // A schedule in another stream that is due a little later shows when the time has passed.
+    // Use a schedule in another stream as a clock: it is due a second later, so once it has fired, the tested one was
+    // due too.
     await publish(`clock.${name}.plan`, headersFor(due + 1_000, `clock.${name}.out`));
     if (isOverwritten) {
       predicted = await lab.call('doctor.publish', { subject, size: 1, headers: [] });

@@ -25,8 +25,8 @@ interface Status {
 }
 
 /**
- * Runs an experiment, and calls `round` again and again until it ends. The streams of the requests and that of the
- * experiment get their leaders on one node first, so that a fault on "the leader" hits them all.
+ * Runs an experiment, and calls `round` repeatedly until it ends. First moves the leaders of the requests' streams and
+ * of the experiment's stream to one node, so that a fault on "the leader" hits them all.
  */
 export async function duringExperiment(
   lab: Lab,
@@ -64,7 +64,7 @@ export async function duringExperiment(
   };
 }
 
-/** Moves the leaders of the streams to one node, as far as they have a replica there. Returns where each one is then. */
+/** Moves the leader of each stream to one common node, if it has a replica there. Returns the resulting leaders. */
 async function gatherLeaders({ host }: Lab, used: readonly StreamSummary[]) {
   // Chooses the leader of the stream with the fewest replicas, because that stream can move to the fewest nodes.
   const leader = used.toSorted((a, b) => a.num_replicas - b.num_replicas)[0]?.leader ?? undefined;

@@ -59,7 +59,10 @@ function composeTexts(path: string): ComposeTexts {
   };
 }
 
-/** A configuration that cannot be read is listed as not taken, and the rest of the Compose file still counts. */
+/**
+ * Reads a mounted server configuration. If that fails, it is listed as not imported, and the rest of the Compose file
+ * is still used.
+ */
 function readMounted(folder: string, path: string): ServerSetUp {
   try {
     return fromServerConf(relative(folder, path), readText(path));

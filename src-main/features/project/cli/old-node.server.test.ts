@@ -19,7 +19,7 @@ test.runIf(oldNode !== undefined)(
 
     const tried = await onOldNode('try', '--only', 'steady', '--patience', '1s', '--', process.execPath, '-e', '0');
     expect(tried.err.match(/Jetlab starts one for this trial/g)).toHaveLength(1);
-    // The lab has started, and so has the program, which ends at once.
+    // This message shows that the lab has started and has run the program, which exits at once.
     expect(tried.err).toContain('It ended with exit code 0.');
 
     const opened = await onOldNode('case', 'open', file, '--no-open');

@@ -34,7 +34,8 @@ test('`jetlab up` follows the limits and the callout of a project, in the order 
   expect(conflict.out + conflict.err).toContain('jetlab.yaml, line 3: The lab does not fit max_bytes_required.');
   expect(conflict.out).toMatch(/Changed:[^]*~ setting limits.*\n +max_streams: 1 -> 2\n(?! +max_bytes)/);
 
-  // C needs the higher limit first, and max_bytes_required needs the change of A first.
+  // The order matters: C can be created only after max_streams is raised, and max_bytes_required can be set only after
+  // A has max_bytes.
   const C = 'name: C, subjects: [c.>], max_bytes: 1048576';
   pull('limits: { max_streams: 3, max_bytes_required: true }', `${A}, max_bytes: 1048576`, B, C);
   expect(await jetlab('up', '--apply')).toMatchObject({ code: 0, err: '' });
@@ -46,7 +47,7 @@ test('`jetlab up` follows the limits and the callout of a project, in the order 
   expect((await jetlab('limits', 'remove', 'max_streams')).out).not.toContain('max_streams');
   expect((await jetlab('up', '--detach')).out).toContain('max_payload');
 
-  // A new stream would be refused too, so deleting the old one does not help.
+  // The server would also refuse a new stream with this config, so the error must not suggest deleting the old one.
   pull('limits: { max_streams: 3 }', `${A}, max_bytes: 10MB`, B, C);
   const mistake = await jetlab('up', '--apply');
   expect(mistake.err).toMatch(/cannot update the stream A.*\nCorrect the file/);

@@ -27,7 +27,7 @@ steps:
   - { do: wait, for: whole, within: 60s }
 `;
 
-/** A port that a project can ask for, and that this test holds. */
+/** Occupies a port in the range that a project can ask for. */
 async function takenPort(): Promise<Server> {
   for (let port = 2_100; ; port += 10) {
     const server = createServer().listen(port, '127.0.0.1');
@@ -51,7 +51,7 @@ test('somebody who gets the folder of a project has its lab, its requests and it
   await until('the mock answers', () => mock.output.out.includes('Payments answers'), {
     lastSeen: () => mock.output.err,
   });
-  // Their packages are those of the checkout.
+  // Run the programs from the checkout and not from the clone, so that they find the checkout's npm packages.
   const programs = ['orders.mjs', 'worker.mjs'].map((name) => start([join(EXAMPLE, name)], { NATS_URL: urls }));
   await until('the order service listens', async () => (await jetlab('request', 'run')).code === 0, { everyMs: 500 });
 

@@ -2,8 +2,8 @@ import { join } from 'node:path';
 import type { Cli } from '#cli/cli.ts';
 
 /**
- * After a server has not started: gives the lab the server settings that the project has now, if it had others. The
- * set-up would do that only once the lab runs.
+ * Call this after a server has failed to start. Writes the project's current server settings to the lab, if the lab has
+ * different ones. The set-up would do that too, but only once the lab runs.
  *
  * @returns whether another start is worth a try
  */

@@ -131,7 +131,7 @@ function pathsOr(paths: readonly string[], project: Project | null): readonly st
   return [relative(process.cwd(), project.requests) || '.'];
 }
 
-/** The request files at these paths. Names the other YAML files of their folders. */
+/** Returns the request files at these paths, and prints a note for each file in their folders that is not sent. */
 function requestsAt(paths: readonly string[], { out }: Cli): { path: string; text: string }[] {
   const found = paths.map(requestFilesAt);
   for (const path of found.flatMap(({ others }) => others))

@@ -21,7 +21,7 @@ export const mock = {
     output: z.object({ version: z.string() }),
   }),
   'mock.check': command({ effect: 'local', input: z.object({ text }), output: Checked }),
-  /** Gives a running mock a new text. With a mistake in it, the mock answers as before and has a `problem`. */
+  /** Gives a running mock a new text. If the text has a mistake, the mock answers as before and reports a `problem`. */
   'mock.reload': command({ effect: 'write', input: z.object({ id: z.string(), text }), output: z.null() }),
   /**
    * Starts a mock from a text, or from a file of `mock.files`. A mock from a file is reloaded when the file changes.

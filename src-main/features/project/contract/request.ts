@@ -85,9 +85,9 @@ export const request = {
     output: RequestOutcome,
   }),
   /**
-   * Sends the saved requests of a folder, such as `orders/`; an empty name means all folders. Later files get the
-   * values that earlier ones keep. `others` lists the folder's YAML files that are not requests, `unread` its
-   * links and hidden files. Sends nothing if a file has a mistake.
+   * Sends the saved requests of a folder, such as `orders/`; an empty name means all folders. Later files can use the
+   * values that earlier ones save with `keep`. `others` lists the folder's YAML files that are not requests, and
+   * `unread` its symbolic links and hidden files. Sends nothing if a file has a mistake.
    */
   'request.runFolder': command({
     effect: 'write',

@@ -30,7 +30,10 @@ export type ProjectLogins = z.infer<typeof ProjectLogins>;
 /** The kinds of `LoginItem`, in the order in which they can be created. */
 export const LOGIN_KINDS = ['account', 'user', 'account mapping', 'share'] as const;
 
-/** An account, a user, a mapping of a further account, or a share: a part of the logins that changes on its own. */
+/**
+ * A part of the logins that can be changed separately: an account, a user, a share, or a subject mapping of an account
+ * other than LAB.
+ */
 export interface LoginItem {
   kind: (typeof LOGIN_KINDS)[number];
   name: string;
@@ -38,7 +41,7 @@ export interface LoginItem {
   values: Record<string, unknown>;
   /** Its path below `logins` in jetlab.yaml. */
   path: (string | number)[];
-  /** Adds the item, or replaces the one of its name. */
+  /** Adds the item, or replaces the one with the same name. */
   putInto: (access: Access) => Access;
   removeFrom: (access: Access) => Access;
 }

@@ -2,9 +2,9 @@ import { shellWord } from '#domain/text/shell-word.ts';
 import type { ProjectChange } from './set-up.ts';
 
 /**
- * What the user can do about an update that the server refuses, such as another `storage`: the commands that create the
- * asset anew, and those that keep its data. `null` for any other change, and if the server would refuse the new
- * asset too.
+ * Returns instructions for an update that the server refuses, such as a change of `storage`: the commands that recreate
+ * the asset, and those that preserve its data. `null` for any other change, or if the server would refuse the new asset
+ * too.
  */
 export function recreateSteps({ kind, name, does, refused, isInvalid }: ProjectChange): string | null {
   if (does !== 'update' || refused.length === 0 || isInvalid) return null;

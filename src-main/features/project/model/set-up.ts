@@ -49,7 +49,7 @@ export function titleOf({ kind, name }: Pick<ProjectChange, 'kind' | 'name'>): s
   return name === '' ? `the ${kind}` : `the ${kind} ${name}`;
 }
 
-/** Whether a change is part of the apply that the designer records, and can take back. */
+/** Whether the designer applies this change, and can therefore undo it. */
 export function isUndoable({ kind, does }: ProjectChange): boolean {
   const isBucket = kind === 'bucket' || kind === 'object store';
   return isBucket ? does === 'update' : /^(?:stream|consumer|mapping|role)$/.test(kind);

@@ -14,7 +14,7 @@ export interface FilesOfKind {
   texts: { path: string; text: string }[];
   /** The other YAML files, without those that a request names as its body. */
   others: string[];
-  /** Links and hidden YAML files, which are not read. */
+  /** Symbolic links and hidden YAML files, which are not read. */
   unread: string[];
 }
 

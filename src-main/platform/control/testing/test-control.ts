@@ -89,7 +89,7 @@ export class TestControl implements AsyncDisposable {
     return dial(this.server, options, path);
   }
 
-  /** Sends a request without changes to its path and headers. */
+  /** Sends a request with exactly this path and these headers, without normalising them. */
   async get(path: string, headers: Record<string, string> = {}) {
     const request = httpRequest({ host: '127.0.0.1', port: this.server.port, path, headers });
     request.end();

@@ -73,8 +73,8 @@ function staysInside(folder: string, path: string): boolean {
   let links = 0;
   for (let segment = segments.shift(); segment !== undefined; segment = segments.shift()) {
     const next = join(current, segment);
-    // A path may pass through the parents of the root on its way back in. They are real folders, so they need no check
-    // for links.
+    // A path may leave the root through its parents and come back in. The parents are real folders, so they need no
+    // check for links.
     const isAbove = isBelow(next, root);
     if (!isAbove && !isBelow(root, next)) return false;
     const target = isAbove ? null : linkTargetOf(next);

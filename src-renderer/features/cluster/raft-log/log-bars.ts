@@ -39,7 +39,7 @@ export function layoutLog(log: RaftLog, window: LogWindow): LogBars {
   const to = Math.max(...ends, 1);
   const first = Math.max(1, Math.min(...ends));
   const from = window === 'tail' ? Math.max(first, to - TAIL + 1) : first;
-  // An entry fills the space from the index before it, so the first one begins at `from - 1`.
+  // Entry `i` is drawn from `i - 1` to `i`, so the axis begins at `from - 1`.
   const at = (index: number) => Math.min(1, Math.max(0, (index - from + 1) / (to - from + 1)));
   return {
     axis: { from, to, ticks: ticksOf(from, to).map((index) => ({ index, at: at(index) })) },

@@ -48,7 +48,7 @@ export function Topology({ cluster }: { cluster: Cluster }) {
   const selection = useClusterView((state) => state.selection);
   const { nodes, links, joins, lab } = cluster;
   const { sites } = lab;
-  // A replacement gets the client port of the old node, so this order also gives it the old node's place.
+  // Sort by client port: a node that replaces another gets its port, and so also its position on screen.
   const names = nodes
     .toSorted((a, b) => a.ports.client - b.ports.client)
     .map((n) => n.name)
@@ -100,7 +100,7 @@ export function Topology({ cluster }: { cluster: Cluster }) {
     stops.current.get(nextStop(focusStops, from, direction))?.focus();
   };
   const inset = sites ? 16 : geometry.raft.x;
-  // The result of a change of members is hidden when newer events need its place.
+  // The result of a change of members is shown only while no fault or catch-up needs its space.
   const isCalm = cluster.faults.length === 0 && viewCatchUp(cluster.group) === null;
   const isMeasured = size.width > 0;
   return (

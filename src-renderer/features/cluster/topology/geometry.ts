@@ -31,7 +31,7 @@ export function topologyFit(size: Size, min: number): number {
   return Math.max(min, Math.min(1, size.width / leastWidth(16)));
 }
 
-/** Like `topologyFit`, for the height. The buttons of the lowest cards are the first thing that a low view cuts off. */
+/** Like `topologyFit`, for the height. Without scaling, a short view would cut off the buttons of the lowest cards. */
 export function heightFit(size: Size, minSize: Size, min: number): number {
   return Math.max(min, wholeFit({ ...size, width: Infinity }, minSize, 1));
 }

@@ -7,7 +7,7 @@ const LOW_PROJECTOR_CARD_HEIGHT = 146;
 const MAX_ROW_GAP = 140;
 const CALLOUT = { width: 240, height: 52 };
 const PROGRESS = { width: 240, height: 50 };
-/** How far below the upper edge of the last pair its link runs, and where the messages below that link begin. */
+/** Offsets from the top of the last two cards: of the link between them, and of the status messages below it. */
 const LAST_LINK_Y = 22;
 const MESSAGES_Y = 42;
 const SPACE = 8;
@@ -19,7 +19,7 @@ export interface Frame {
   top: number;
   bottom: number;
   cornerWidth: number;
-  /** Projector mode has no messages between the cards, and other cards. */
+  /** Projector mode shows no status messages between the cards, and its cards have a different height. */
   isProjectorLayout: boolean;
 }
 
@@ -72,7 +72,10 @@ function rowsOf(count: number): number {
   return 1 + Math.floor(count / 2);
 }
 
-/** With an odd number of nodes the messages are between the cards of the last row, and can reach below them. */
+/**
+ * Returns the height of the last row. With an odd number of nodes, the election and catch-up messages are between its
+ * cards, and can reach below them.
+ */
 function lastRowHeight(count: number, cardHeight: number, frame: Omit<Frame, 'bottom'>): number {
   if (count % 2 === 0 || frame.isProjectorLayout) return cardHeight;
   return Math.max(cardHeight, MESSAGES_Y + CALLOUT.height + (isSideBySide(frame) ? 0 : SPACE + PROGRESS.height));
@@ -129,7 +132,7 @@ function portOf(card: Slot, other: Slot, slots: readonly Slot[]): Point {
   if (other.side === card.side && Math.abs(other.row - card.row) === 1)
     return { x: card.x + card.width / 2, y: facing };
   const x = card.side < 0 ? card.x + card.width : card.x;
-  // The links of the last pair stay above the messages between its cards.
+  // The links of the last row end near the top of its cards, so that they stay above the status messages.
   if (card.row === slots.at(-1)?.row) return { x, y: card.y + (down === 0 ? LAST_LINK_Y : other.side === 0 ? 4 : 12) };
   return { x, y: card.y + card.height * (0.5 + down * (other.side === 0 ? 0.28 : 0.2)) };
 }

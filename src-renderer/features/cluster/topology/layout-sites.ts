@@ -44,8 +44,8 @@ function leastSizeOf(sites: readonly LabSite[], pad: number, middle: number): { 
 }
 
 /**
- * Several sites: the first region at the left, the others below each other at the right. A join runs horizontally from frame to
- * frame.
+ * Lays out several sites: the first region at the left, the others below each other at the right. The line for the
+ * connections between two sites (a join) runs horizontally from frame to frame.
  *
  *     ┌ east ───┐  raft groups  ┌ west ───┐
  *     │    n1   │               │   n4    │

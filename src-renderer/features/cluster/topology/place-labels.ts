@@ -6,7 +6,7 @@ type Line = Omit<LinkLine, 'label'>;
 const WIDTHS = [110, 32];
 /** A label keeps this distance from other lines where it can, so that it is clear to which line it belongs. */
 const CLEARANCES = [28, 16, 0];
-/** The positions to try, as shares of a line: the middle first, then further and further from it. */
+/** The positions to try, as fractions of a line's length: the middle first, then further and further from it. */
 const SHARES = Array.from({ length: 45 }, (_, i) => 0.5 + (i % 2 === 0 ? 1 : -1) * Math.ceil(i / 2) * 0.02);
 
 /**
@@ -40,7 +40,10 @@ function lengthOf({ from, to }: Line): number {
   return Math.hypot(to.x - from.x, to.y - from.y);
 }
 
-/** Counts the share from the upper end, so that the labels of two mirrored lines are mirrored too. */
+/**
+ * Returns the point at a fraction of the line. It measures from the upper end, so that the labels of two mirrored lines
+ * are mirrored too.
+ */
 function pointOn(line: Line, share: number): Point {
   const [from, to] = line.from.y <= line.to.y ? [line.from, line.to] : [line.to, line.from];
   return { x: from.x + share * (to.x - from.x), y: from.y + share * (to.y - from.y) };

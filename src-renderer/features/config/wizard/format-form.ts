@@ -22,7 +22,7 @@ export function describeForm<Step extends string>(
 ): FormLabels {
   const errors = errorsOf(problems);
   const advice = problems.length - errors.length;
-  // An error with remedies is shown before its field is touched.
+  // An error that has remedies is shown even before the user has visited its field.
   const seen = errors.filter((problem) => draft.touched.has(problem.field) || problem.ways?.length).length;
   const toCorrect = errors.length > 0 ? `First correct ${counted(errors.length, 'problem')}` : options.idle;
   return {

@@ -29,7 +29,9 @@ const KEYS = [
   ['Remove a line, and more', 'Shift F10'],
 ] as const;
 
-/** Fills the inspector's place while nothing is selected, so that a selection does not move the drawing. */
+/**
+ * The guide that takes the inspector's space while nothing is selected, so that selecting does not move the drawing.
+ */
 export function CanvasGuide({ design }: { design: Design }) {
   const isPlayed = usePlay(isPlaying);
   const title = isPlayed ? 'Playing' : 'Drawing';

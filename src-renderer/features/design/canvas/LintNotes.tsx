@@ -13,7 +13,7 @@ import type { Scene } from './scene.ts';
 
 /** If more core NATS lines than this have a violation, each gets only a small mark instead of a callout. */
 const MAX_CALLOUTS = 2;
-/** The highest position of a callout's middle that leaves the column headings free. */
+/** The smallest y of a callout's centre at which the callout does not cover the column headings. */
 const MIN_CALLOUT_Y = 62;
 /** How far a mark moves down while the design plays, because the middle of its line then has a figure. */
 const FIGURE_CLEARANCE = 20;

@@ -6,8 +6,8 @@ import { announce } from '#renderer/ui/announcer.ts';
 import { useDesign } from '../document/design-state.ts';
 
 /**
- * The offer that the last gesture applied. It is kept while the user can still switch to one of the gesture's other
- * offers.
+ * A gesture can have several meanings (offers). This is the one that the last gesture applied. It is kept while the
+ * user can still switch to another.
  */
 export interface Taken {
   offer: Offer;

@@ -6,7 +6,10 @@ import { counted } from '#renderer/ui/figures.ts';
 import { isPlaying, usePlay } from '../play/play-state.ts';
 import { useCanvas } from './canvas-state.ts';
 
-/** Renames a box. Refuses a stream that plays and has messages, because the server could only delete it. */
+/**
+ * Renames a box. While the design plays, refuses to rename a stream that has messages: the server cannot rename a
+ * stream, so it would have to be deleted.
+ */
 export function renameElement(canvas: Canvas, element: ElementId, name: string): Outcome {
   const play = usePlay.getState();
   const stream = isPlaying(play) ? play.status?.streams.find((item) => `stream ${item.name}` === element) : undefined;

@@ -40,8 +40,8 @@ export function useInspected(keys: readonly string[], chosenNow: () => Chosen | 
   });
   useEffect(() => inspect(), [keys]);
 
-  // When the play ends, the service's form would replace the settings of its stand-in, and cover the final balance in a
-  // narrow window.
+  // In a narrow window, close the inspector when the design stops playing. It would otherwise switch from the
+  // stand-in's settings to the service's form, and cover the final balance.
   const isPlayed = usePlay(isPlaying);
   const closeKnobs = useEffectEvent(() => {
     if (!isDocked) useDesign.getState().choose(null);

@@ -24,7 +24,9 @@ export const useSaving = create<SavingState>()(() => ({ saving: { at: 'saved', w
 // storage.
 trackUnsaved('design', useSaving, ({ saving }) => (saving.at === 'failed' ? [{ name: 'The open design' }] : []));
 
-/** The delay between a change and its save. It grows for texts that take longer to print. */
+/**
+ * The delay between a change and its save. Long texts wait `LATER_MS` instead, because they take longer to serialize.
+ */
 const SOON_MS = 400;
 const LATER_MS = 2_000;
 const LONG_TEXT = 1_000_000;

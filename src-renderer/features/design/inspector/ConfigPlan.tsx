@@ -140,7 +140,7 @@ interface ConsumerPlanProps {
 
 const CONSUMER_FIELDS = consumerFields
   .filter((field) => field.name !== 'name' && field.name !== 'durable_name')
-  // An apply creates a consumer with explicit acks if the plan has no ack policy.
+  // Show `explicit` as the default, because applying a design uses it for a consumer without an ack policy.
   .map((field) => (field.name === 'ack_policy' ? { ...field, default: 'explicit' } : field));
 const CONSUMER_FIRST = ['deliver_policy', 'ack_policy', 'ack_wait', 'max_deliver', 'max_ack_pending'];
 

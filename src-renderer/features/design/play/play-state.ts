@@ -60,7 +60,8 @@ export function PlayLink({ id, design }: { id: string; design: Design }): null {
   }, [id, status]);
   useEffect(() => closeBalance, []);
   const isRunning = usePlay((state) => state.status?.state === 'playing');
-  // Wait for the name of a new box. Otherwise a consumer with the default name would read all messages first.
+  // Send no edit while the user is still naming a new box. Otherwise a consumer would be created under its default
+  // name, and would read all messages before it is renamed.
   const isNamingNew = useCanvas((state) => state.isNamingNew);
   useEffect(() => {
     if (!isRunning || isNamingNew) return;

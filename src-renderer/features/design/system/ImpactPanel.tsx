@@ -5,7 +5,7 @@ import { IconButton } from '#renderer/ui/IconButton.tsx';
 import styles from './SystemView.module.css';
 
 /**
- * The outage that the user wants to see the effects of on the system map: some of its elements, or a node. The node
+ * A hypothetical outage whose effects the system map shows: either some of the map's elements, or a node. A `node` of
  * `null` means any single node.
  */
 export type Stopped = { label: string; elements: readonly ElementId[] } | { node: string | null };

@@ -4,10 +4,10 @@ import type { System } from '#features/design/model/system/system.ts';
 
 /** Below this width the four columns do not fit, and the drawing is scaled down. */
 export const NARROWEST = { toDraw: 860, toPlay: 920 };
-/** In a lower frame, the boxes of services have no space for figures. */
+/** The height that the boxes of services need for their figures. In a shorter frame the drawing is scaled down. */
 const HEIGHT_TO_PLAY = 480;
 const USUAL_MIN_SCALE = 0.8;
-/** Smaller text could no longer be read. */
+/** The scales to try. Below the last one, the text would be unreadable. */
 const SCALES = [1, 0.9, 0.8, 0.72, 0.65];
 /** More streams than this do not fit with their figures at any of the scales. */
 const MAX_STORES = 12;

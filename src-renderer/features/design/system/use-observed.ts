@@ -4,8 +4,8 @@ import type { Observed } from '#features/design/model/system/observed.ts';
 import { useAnswer, useTopic } from '#renderer/host/index.ts';
 
 /**
- * The data that the cluster adds to the map while Traffic is on: the current rates, and the subjects and clients that
- * Jetlab has observed under Traffic.
+ * The data that the cluster adds to the map while the switch Traffic is on: the current rates, and the subjects and
+ * clients that Jetlab has observed in the Traffic tab.
  */
 export function useObserved(traffic: DesignTraffic | undefined): Observed | undefined {
   const isOn = traffic?.at === 'on';

@@ -54,8 +54,8 @@ interface PasteTarget {
 
 /**
  * Plans the changes of a paste, which fills cells from the selected cell to the right and down. A single row is written
- * to every selected row. Pasted rows with a subject are matched by that subject if they lie below the last row, or if
- * the paste has column titles. Unknown subjects are added.
+ * to every selected row. If the paste has column titles, its rows are matched by their subject instead. Rows with an
+ * unknown subject, and rows that land below the table's last row, are added as new subjects.
  */
 export function planPaste(cells: PastedCells, target: PasteTarget): PastePlan {
   const plan: PastePlan = { changes: new Map(), added: [], wrong: [] };

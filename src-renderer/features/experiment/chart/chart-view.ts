@@ -171,7 +171,7 @@ function inRows(bands: readonly PlacedBand[]): PlacedBand[] {
     });
 }
 
-/** Start and end of a band, with its label. */
+/** Returns the horizontal extent of a shaded period, including its label. */
 function reachOf({ left, width, label, labelAt }: PlacedBand): { from: number; to: number } {
   return {
     from: left - (labelAt === 'before' ? widthOf(label) : 0),

@@ -22,7 +22,8 @@ export function LiveScreen() {
   const isInspectorOpen = useView((view) => view.isInspectorOpen);
   const isDocked = useIsDocked();
   const [isAskedFor, setAskedFor] = useState(false);
-  // In a narrow window the inspector covers the payloads and Pause, so it waits until the user wants it.
+  // In a narrow window the inspector covers the payloads and the Pause button, so show it there only on request or for
+  // a selected message.
   const showsInspector = isInspectorOpen && (isDocked || isAskedFor || selected !== null);
   const showInspector = () => {
     setAskedFor(true);

@@ -9,7 +9,7 @@ export interface PublishedMessage {
   payload?: string;
 }
 
-/** Headers to leave out of a copy: the server wrote them, or would refuse or skip the copy because of them. */
+/** Headers to leave out of a copy. Either the server wrote them, or they would make it refuse or skip the copy. */
 const ONCE =
   /^Nats-(Msg-Id|Expected-.*|Batch-.*|Stream|Subject|Sequence|Time-Stamp|Last-Sequence|Num-Pending|Schedul.*)$/i;
 

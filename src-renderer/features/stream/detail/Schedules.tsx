@@ -30,7 +30,7 @@ export function Schedules({ stream }: { stream: string }) {
     setCancelled(cancelled + 1);
   };
   const { schedules = [], unread = 0 } = answer ?? {};
-  // Schedules that will not fire come first, because the list is cut off.
+  // Put schedules that will not fire first, so that they are still shown when the list is truncated.
   const shown = schedules.toSorted((a, b) => Number(isLost(b)) - Number(isLost(a))).slice(0, MAX_SHOWN);
   const problem = cancel.error ?? error;
   return (

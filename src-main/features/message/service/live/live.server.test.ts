@@ -32,7 +32,7 @@ async function open(sources: LiveSource[], watchReplies = false) {
   return { id, status, when };
 }
 
-/** With pauses, because this process also receives the messages and must answer pings. */
+/** Publishes many messages. It pauses regularly, because this process also receives them and must answer pings. */
 async function publishMany(count: number, message: (i: number) => [subject: string, payload: string]): Promise<void> {
   for (let i = 0; i < count; i++) {
     app.publish(...message(i));

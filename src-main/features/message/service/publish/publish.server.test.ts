@@ -108,7 +108,8 @@ test('reports a duplicate message id, and refuses a message whose expectation is
 test('reports a message without a stream as refused, and one without an answer as indeterminate', async () => {
   app.subscribe('mute.a');
   app.subscribe('echo.a', { callback: (_, message) => void message.respond(`re:${message.string()}`) });
-  // The subscriber may be on another node, which gets these messages a little later, but in order.
+  // The subscriptions may be on another node and reach the publisher's node a little later. They arrive in order, so
+  // once `echo.a` replies, `mute.a` is known too.
   await until('they are known there', async () => (await send({ subject: 'echo.a', how: 'request' })).at === 'replied');
 
   expect(await send({ subject: 'nostream.a' })).toMatchObject({ at: 'refused', error: { code: 'no-stream-listens' } });
@@ -228,7 +229,7 @@ test('lists a stream whose only node is stopped, and refuses messages for it wit
   const { leader } = await lab.call('stream.create', config);
   if (leader === null) throw new Error('SOLO has no leader');
   const manager = await jetstreamManager(app);
-  // With consumers to close, the node answers for a while without its streams.
+  // Many consumers slow down the node's shutdown, so that for a while it still responds but reports no streams.
   for (let i = 0; i < 30; i++) await manager.consumers.add('PUB', { durable_name: `c${i}` });
   await send({ subject: 'solo' });
   const streams = lab.topic('stream.list', null);

@@ -19,9 +19,12 @@ export type Service = z.infer<typeof Service>;
 /** The texts from which Compose builds its services. */
 export interface ComposeTexts {
   main: string;
-  /** The override file beside it. */
+  /** The override file beside the main Compose file. */
   override?: string | undefined;
-  /** The `.env` file beside it. The user's environment is not read, because a project is the same for everybody. */
+  /**
+   * The `.env` file beside the main Compose file. The user's environment is not read, because a project must be the
+   * same for everybody.
+   */
   env?: string | undefined;
 }
 

@@ -31,7 +31,7 @@ export const NOTHING_TAKEN: TakenSetUp = { nodes: 3, config: [], users: [], need
 /** The file into which `jetlab init` writes the lines for every server. */
 export const CONFIG_FILE = 'jetlab-server.conf';
 
-/** Takes a client port as the first port of the lab, or reports through `leave` why it cannot be. */
+/** Uses a client port as the lab's first port. If the port is not usable, reports the reason through `leave`. */
 export function firstPort(
   written: string | null,
   leave: (what: string, reason: string) => void,

@@ -5,7 +5,7 @@ import type { ServerSetUp } from './from-server-conf.ts';
 
 /** The official image, also from another registry, with its tag. */
 const NATS_IMAGE = /^(?:.*\/)?nats(?::([^@]*))?(?:@.*)?$/;
-/** Flags for what every lab has: JetStream, monitoring, names and routes. */
+/** The flags for settings that every lab makes itself: JetStream, monitoring, ports, names and routes. */
 const OWN_FLAGS = /^(?:js|jetstream|sd|store_dir|m|http_port|p|port|n|name|server_name|cluster|cluster_name|routes)$/;
 /** Where the official images read their configuration. */
 const USUAL_CONFIGS = ['/etc/nats/nats-server.conf', '/nats-server.conf'];
@@ -73,7 +73,7 @@ export function fromCompose(
   };
 }
 
-/** Routes are set by flags, or in a configuration file. */
+/** Whether the server may have routes, which are set by flags or in a configuration file. */
 function mayJoinCluster(service: Service): boolean {
   return (
     configFileOf(service) !== null ||

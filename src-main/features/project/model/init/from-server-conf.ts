@@ -22,7 +22,7 @@ const PLAIN_OPTIONS = new Set([
   'no_header_support',
 ]);
 
-/** Why an option is left out, for those that have another place in Jetlab. */
+/** Why an option is not imported, for the options that Jetlab handles in another way. */
 const REASONS: [options: RegExp, reason: string][] = [
   [
     /^(?:port|listen|host|net|https?|https?_port|monitor_port|server_name|cluster)$/,
@@ -36,7 +36,7 @@ const REASONS: [options: RegExp, reason: string][] = [
 ];
 
 export interface ServerSetUp extends Omit<TakenSetUp, 'nodes' | 'server' | 'ports'> {
-  /** The client port, as it is written. In a container, it is not yet the port on this computer. */
+  /** The client port, as it is written. For a container, this is the port inside it, not the published one. */
   port?: string;
 }
 
@@ -80,7 +80,9 @@ export function fromServerConf(file: string, text: string): ServerSetUp {
   return { ...taken, listeners, needsLogin: taken.users.length > 0 && fieldOf(conf, 'no_auth_user') === undefined };
 }
 
-/** Whether an entry defines a variable. Its value is taken where it is used. */
+/**
+ * Whether an entry defines a variable. Such an entry is not imported itself; its value is filled in where it is used.
+ */
 function isVariable(key: string, text: string): boolean {
   return text.includes(`$${key}`);
 }

@@ -18,8 +18,8 @@ interface Section {
 }
 
 /**
- * Returns the error for an unknown field that must not be ignored, because a check would then be missing or another
- * message be sent. Returns `null` for one that looks like the user's own note, such as `owner`.
+ * Returns the error for an unknown field if ignoring the field could skip a check or send a different message. Returns
+ * `null` for a field that looks like the user's own note, such as `owner`.
  */
 export function errorOfUnknown({ path, name, value, known, nearest }: Unknown, section: Section): string | null {
   const unknown = `Jetlab does not know the field ${name}`;

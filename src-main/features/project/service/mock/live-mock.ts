@@ -59,7 +59,7 @@ export class LiveMock {
     });
   }
 
-  /** Stops answering until `resume`, because the servers stop. */
+  /** Stops answering until `resume`. Call it when the servers are about to stop. */
   suspend(): Promise<void> {
     return this.#inTurn(async () => {
       await this.#pause();

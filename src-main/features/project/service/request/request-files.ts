@@ -33,8 +33,8 @@ export function unreadIn(folder: string): string[] {
 }
 
 /**
- * Lists everything below a folder, sorted by name. Lists hidden entries apart, and does not look into them, into
- * installed packages, or behind links.
+ * Lists everything below a folder, sorted by name. Hidden entries are listed separately. Does not descend into hidden
+ * folders, `node_modules` or symbolic links.
  */
 export function entriesIn(folder: string): Record<'files' | 'folders' | 'links' | 'hidden', string[]> {
   const [files, folders, links, hidden]: [string[], string[], string[], string[]] = [[], [], [], []];

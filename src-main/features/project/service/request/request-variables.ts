@@ -6,7 +6,7 @@ import type { Secrets } from './secrets.ts';
 
 const SOURCES = { env: 'the environment variable ', secret: 'the secret ' };
 
-/** The values that the request files of one run keep for the later files. */
+/** The values that the request files of one run save with `keep`, for use in later files. */
 export class KeptValues {
   readonly values: Variables = {};
   /** The secrets that earlier files have read, by their source. A kept value can contain one. */

@@ -72,7 +72,7 @@ steps:
   - { subject: parcels.p2, options: { expectedStream: OTHER }, expect: { refused: 10060 } }`,
 ];
 
-/** The keys of these maps are the user's own, so a changed one is no misspelling. */
+/** The user chooses the keys of these maps freely, so a changed key does not count as a misspelling. */
 const OWN_KEYS = new Set(['body', 'headers', 'keep']);
 
 /** Each text that differs from the request in one misspelt field or one changed expected value. */

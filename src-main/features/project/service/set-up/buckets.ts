@@ -118,7 +118,8 @@ export async function removeBuckets(context: SetUpContext): Promise<void> {
     for (const id of record.items.filter((item) => item.startsWith(`${kind}:`) && !declared.includes(item))) {
       const bucket = id.slice(kind.length + 1);
       const stream = prefix + bucket;
-      // Only drop the record if the bucket is already gone, or if it has moved from jetlab.yaml into the design.
+      // If the bucket is already gone, or has moved from jetlab.yaml into the design, delete nothing and just drop the
+      // record.
       if (!streams.has(stream) || `stream:${stream}` in record.design) {
         record.setItem(id, false);
         continue;

@@ -61,8 +61,8 @@ export async function setUpConfig(context: SetUpContext): Promise<void> {
     const fields = changedLines(present, text);
     if (fields.length > 0) {
       if (!access.mayConfigureServers(source.file)) return;
-      // Count the first lines of a lab without streams as a creation, which needs no `apply`. New lines can restart
-      // the nodes, but that disturbs nothing in such a lab.
+      // If the lab has no streams and no custom lines yet, count the change as a creation, which needs no `apply`. New
+      // lines can restart the nodes, but that disturbs nothing in such a lab.
       const does = streams.size === 0 && present.trim() === '' ? 'create' : 'update';
       const write = async (): Promise<string> => {
         const { exposed } = await host.call('lab.writeOwnConfig', { text });

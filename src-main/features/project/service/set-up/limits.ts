@@ -35,7 +35,7 @@ export async function setUpLimits(context: SetUpContext): Promise<() => Promise<
     record.setItem('limits', isDeclared);
     return nothingLeft;
   }
-  // The first limits of a lab without streams disturb nothing, so they need no `apply`.
+  // If the lab has no streams and no limits yet, setting limits disturbs nothing, so it needs no `apply`.
   const does = streams.size === 0 && setLimits(present).length === 0 ? 'create' : 'update';
   const loss = await memoryLoss(context, restartsFor(present, wanted) ? 'in-turn' : null);
   const change = plainChange({ kind: 'setting', name: 'limits', does, ...source }, { fields, ...loss });

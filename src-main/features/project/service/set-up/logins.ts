@@ -24,7 +24,8 @@ export async function setUpLoginMode(context: SetUpContext): Promise<void> {
     .map((field) => ({ field, from: access[field], to: wanted[field] }))
     .filter(({ from, to }) => from !== to);
   if (fields.length > 0) {
-    // Only a new, open lab gets the mode at once. Any other change could let in clients that a login kept out.
+    // Without `apply`, set the mode only in a lab that has no streams and no logins yet. In any other lab, the change
+    // could let in clients that a login kept out.
     const isNew = streams.size === 0 && access.mode === OPEN.mode && access.encryption === OPEN.encryption;
     const known = {
       kind: 'setting',
@@ -74,7 +75,7 @@ export async function setUpUsers(context: SetUpContext): Promise<void> {
   }
   for (const id of removed) {
     const item = present.get(id);
-    // A user may have become a role of the design.
+    // Do not delete a user who has moved from jetlab.yaml into the design as a role.
     if (item !== undefined && !(item.kind === 'user' && `role:${item.name}` in record.design)) {
       const { kind, name, removeFrom } = item;
       const known = { kind, name, does: 'delete', file: project.sourceOf().file, line: null } as const;
@@ -94,7 +95,8 @@ function differences(before: LoginItem, after: LoginItem): ProjectChange['fields
 }
 
 /**
- * Describes what is deleted with an account. The user is always asked, because Jetlab lists only the streams of LAB.
+ * Describes what is deleted with an account. It always asks for confirmation: Jetlab lists only the streams of the
+ * account LAB, so it cannot tell whether this account has any.
  */
 function accountLoss(access: Access, account: LoginItem): Pick<ProjectChange, 'loses' | 'question'> {
   const kept = new Set([account, ...itemsOf(account.removeFrom(access))].map(idOf));

@@ -53,8 +53,8 @@ export class SetUpRecord {
   }
 
   /**
-   * Adds the assets that an undo has restored. Each undo is added only once, because a program may create assets with
-   * the same names later.
+   * Records the assets that an undo has restored as the design's. Each undo is recorded only once, because a program
+   * may later create its own assets with the same names.
    */
   addUndone({ declared, until }: SyncPlan['undone']): void {
     this.#update({ design: mergeDeclared(this.#stored.design, declared), undoneUntil: until });

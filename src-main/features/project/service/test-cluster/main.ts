@@ -9,12 +9,13 @@ import { projectIn, settingsOf } from './settings.ts';
 
 const [folder = '', nodes = ''] = process.argv.slice(2);
 const self = import.meta.url;
-// In the sources, the other entries are found from the command line's entry, which lies at the depth of a built one.
+// `hostEntries` expects an entry file two folders below the root. This source file is deeper, so when running from
+// source, pass the command line's entry instead.
 const { entries } = hostEntries(
   self.endsWith('.ts') ? self.replace(/features\/project\/service\/.*$/, 'cli/main.ts') : self,
 );
 
-// A set-up that is under way removes its temporary folder on `exit`.
+// Exit when the parent disconnects. A running set-up removes its temporary folder in an `exit` listener.
 process.once('disconnect', () => process.exit());
 serve().catch((error: unknown) => exchange(failure(error)));
 

@@ -19,7 +19,7 @@ import {
 } from './names.ts';
 import { SampleName } from './samples.ts';
 
-/** A duration in the form that people write. Milliseconds after parsing. Two minutes at most. */
+/** A duration with its unit, of at most two minutes. It is parsed to milliseconds. */
 const Duration = z
   .string()
   .regex(/^\d+(\.\d+)?(ms|s|m)$/, 'write a duration with its unit, such as 500ms, 10s or 2m')
@@ -216,7 +216,7 @@ export const LessonAction = z.discriminatedUnion('do', [
   z.strictObject({ do: z.literal('faults.clear') }),
   /**
    * Starts a sample program that comes with Jetlab. It uses the streams LAB_ORDERS and LAB_INVOICES, and the consumer
-   * `billing`. The two holders use the buckets LAB_locks and LAB_prices.
+   * `billing`. The programs `holder-a` and `holder-b` use the buckets LAB_locks and LAB_prices.
    */
   z.strictObject({ do: z.literal('program.start'), program: SampleName }),
   z.strictObject({ do: z.literal('program.kill'), program: SampleName }),

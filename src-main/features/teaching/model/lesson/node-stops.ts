@@ -10,7 +10,10 @@ export const stopsReplicas = (what: 'lesson' | 'lecture'): string => `The ${what
 
 const STOPPING = /^(node\.(kill|stop|restart)|rolling-restart|experiment\.run)$/;
 
-/** Goes by the kinds of the actions, because the nodes that they hit are known only when they run. */
+/**
+ * Estimates how many nodes the actions can stop at once. It looks only at the kinds of the actions, because the nodes
+ * that they hit are known only when they run.
+ */
 export function nodeStopsOf(actions: readonly LessonAction[]): NodeStops {
   const [first, second] = actions.filter((action) => STOPPING.test(action.do));
   if (first === undefined) return null;

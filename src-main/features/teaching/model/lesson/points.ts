@@ -12,7 +12,10 @@ export function roleIn(name: PointName): NodeRole | null {
   return group === 'node' && node in NODE_ROLES ? (node as NodeRole) : null;
 }
 
-/** Describes a point. A role can resolve to any node, such as n7, which is then described as `named`. */
+/**
+ * Returns the description of a screen element that a lesson can point at. A name with a node that is not listed, such
+ * as `node.n7`, gets the description of `node.named`.
+ */
 export function pointOf(name: PointName): (typeof POINTS)[PointName] {
   return POINTS[name in POINTS ? name : (name.replace(/^node\.n\d+/, 'node.named') as PointName)];
 }

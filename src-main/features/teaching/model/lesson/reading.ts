@@ -44,7 +44,7 @@ export const READINGS = {
   'nodes.restarted': { of: {}, unit: 'nodes' },
   /** The number of nodes that are ready and run this minor version of nats-server, such as `'2.10'`. */
   'nodes.version': { of: { version: z.string().regex(/^\d+\.\d+$/) }, unit: 'nodes' },
-  /** The name of the node that a reference means now. */
+  /** The name of the node that a reference such as `meta leader` resolves to now. */
   node: { of: ofNode, unit: 'word' },
   /** Since the lesson began: whether the stored data of the node was deleted. */
   'node.wiped': { of: ofNode, unit: 'yes-no' },
@@ -62,7 +62,7 @@ export const READINGS = {
   member: { of: { ...ofGroup, ...ofNode }, unit: 'yes-no' },
   /** The number of streams and consumers of the lab that have a replica on this node. */
   'node.replicas': { of: ofNode, unit: 'replicas' },
-  /** Whether a change of this kind, such as `evacuate`, was started since the step began, and has been finished. */
+  /** Whether a change of the members of this kind, such as `evacuate`, began during the step and has finished. */
   'change.done': {
     of: { change: z.enum(['add', 'evacuate', 'remove', 'replace', 'move', 'balance']) },
     unit: 'yes-no',

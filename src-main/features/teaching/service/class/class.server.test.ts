@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { canUnshare } from '#broker/testing/can-unshare.ts';
 
 const SCRIPT = join(import.meta.dirname, 'testing/share-in-namespace.ts');
-/** A network of its own, with an address that no other process has. */
+/** Sets up the address 10.77.0.1 in a new network namespace, which no other process uses, and runs the script. */
 const IN_NAMESPACE = 'ip link set lo up && ip addr add 10.77.0.1/24 dev lo && exec "$0" "$1"';
 
 test.skipIf(!canUnshare())('thirty learners guess within 10 s, and nothing else answers on the network', async () => {

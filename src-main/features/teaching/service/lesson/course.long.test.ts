@@ -10,8 +10,8 @@ import { provesItself } from './testing/proves-itself.ts';
 import { TIMES } from './testing/truths.ts';
 
 /*
- * Does every lesson of the course on a real cluster. Run by `npm test -- long course`, or one of them by `-t
- * kill-versus-stop`.
+ * Runs every lesson of the course on a real cluster. Start it with `npm test -- long course`. To run only one lesson,
+ * add `-t kill-versus-stop`.
  */
 const course = readdirSync(TEST_ENTRIES.course)
   .filter((name) => name.endsWith('.yaml'))

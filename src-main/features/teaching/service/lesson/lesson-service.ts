@@ -76,7 +76,9 @@ export class LessonService {
     this.#open?.onCall(call);
   }
 
-  /** The lab is about to stop, so the lesson ends at this step. The next start deletes what it has created. */
+  /**
+   * Ends the lesson at its current step because the lab is stopping. The next start deletes what the lesson created.
+   */
   async labStops(): Promise<void> {
     this.#stopLeftover();
     const open = this.#open;

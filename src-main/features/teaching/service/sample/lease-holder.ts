@@ -41,7 +41,7 @@ export async function holdLease(name: string, pause: () => void = () => undefine
     if (refusal !== null) nc.publish(`lab.refused.${refusal.code}`, `${name}: ${refusal.message}`);
   };
 
-  // Each renewal names the revision of the one before, so the tasks must not overlap.
+  // Each renewal expects the revision that the previous one wrote, so the tasks must not overlap.
   let last = Promise.resolve();
   const inTurn = (task: () => Promise<void>) => (last = last.then(task).catch(() => undefined));
   nc.subscribe('lab.price.*', {
@@ -73,7 +73,10 @@ function renew(locks: KV, name: string, lease: Lease): Promise<Lease | null> {
   );
 }
 
-/** Repeats a write until the server answers, because it closes the connection in a long pause. Returns its refusal. */
+/**
+ * Repeats a write until the server answers, because the server closes the connection of a client that pauses for long.
+ * Returns the server's refusal, or `null` if the write succeeded.
+ */
 async function untilAnswered(write: () => Promise<number>): Promise<JetStreamApiError | null> {
   for (;;) {
     try {

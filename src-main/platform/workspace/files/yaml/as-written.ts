@@ -28,9 +28,9 @@ class Readings {
 }
 
 /**
- * Reads a document with its schema, so that each value arrives as it is written. Where any value is allowed, `1.10` and
- * a 64-bit id keep their digits (see `exactNumber`), and `007` is a text. Where the schema wants a text, it gets the
- * written characters, and where it wants one of some words, letter case does not matter.
+ * Parses a document with its schema, and preserves each value as it is written. Where the schema allows any value,
+ * `1.10` and a 64-bit id keep their digits (see `exactNumber`), and `007` is a string. Where it expects a string, it
+ * gets the characters as written. Where it expects an enum value, letter case does not matter.
  */
 export function readAsWritten<T>(
   document: Document,

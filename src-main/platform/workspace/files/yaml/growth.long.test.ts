@@ -34,14 +34,14 @@ const imported = (head: string, line: (i: number) => string) => (count: number) 
   return () => importDesign(text, 'x');
 };
 
-/** Processor time, because other programs can use the machine too. The best of some rounds. */
+/** Returns the processor time of the fastest round. Wall time would depend on other programs on the machine. */
 function cost(work: () => unknown): number {
   const rounds = Array.from({ length: 2 }, () => {
     const before = process.cpuUsage();
     try {
       work();
     } catch {
-      // To find the errors of a long text takes time too.
+      // Ignore the error: the time to reject a long text is measured too.
     }
     return process.cpuUsage(before).user;
   });

@@ -46,7 +46,7 @@ export function LectureDetail({ lecture, taken }: LectureDetailProps) {
     const answer = await trial.call({ id, scene: null, rounds: ROUNDS });
     if (answer) setFound(answer);
   };
-  // The question closes at once, since a trial takes minutes.
+  // Do not await the trial, which takes minutes, so that the confirmation dialog closes at once.
   const askAndTry = () =>
     confirmNodeStops(world, { what: 'lecture', title: 'Try it', stops }, async () => void tryAll());
   const download = async () => {

@@ -1,6 +1,6 @@
 import { Malformed } from './byte-reader.ts';
 
-/** One field of the encoded message, in order. A varint is read as an unsigned 64-bit number. */
+/** One field of an encoded message. A varint is read as an unsigned 64-bit number. */
 export type WireField =
   | { number: number; kind: 'varint'; value: bigint }
   | { number: number; kind: 'fixed64' | 'fixed32' | 'bytes'; bytes: Uint8Array };

@@ -4,7 +4,10 @@ import type { LessonState } from './lesson-state.ts';
 
 type Predict = Extract<LessonStep, { kind: 'predict' }>;
 
-/** The state of a step in the list of steps. A learner who enters the lesson later has skipped the steps before. */
+/**
+ * The state of a step in the list of steps. If the learner entered the lesson at a later step, the earlier ones count
+ * as skipped.
+ */
 export function markOf(state: LessonState, at: number): LessonRun['steps'][number]['state'] {
   if (at === state.index) return 'now';
   if (at > state.furthest) return 'to-come';

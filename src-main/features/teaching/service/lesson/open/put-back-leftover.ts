@@ -9,7 +9,8 @@ import { putBackSteps } from './put-back.ts';
  * Undoes the changes of a lesson that was still open when its host exited, as soon as the lab is ready. If something
  * fails, tries again at the next start of the lab.
  *
- * @param options.after the start time of a run of the lab that is stopping now. The undoing then waits for a later run
+ * @param options.after if the lab is stopping now, the time at which it was started. Jetlab then waits for the next
+ * start
  * @returns a function that cancels the undoing
  */
 export function putBackLeftover(

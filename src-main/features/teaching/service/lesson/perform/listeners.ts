@@ -42,9 +42,9 @@ export class Listeners {
   }
 
   /**
-   * Waits until all servers know the lesson's subscriptions. At first only its own server knows a new subscription. So
-   * this adds a probe subscription and publishes to it until a message arrives. By then the servers know the earlier
-   * subscriptions too.
+   * Waits until all servers know the lesson's subscriptions. At first, a new subscription is known only to the server
+   * that the subscriber is connected to. So this adds a probe subscription and publishes to it until a message arrives.
+   * By then the servers know the earlier subscriptions too.
    */
   async #waitForPropagation(waiter: Waiter): Promise<void> {
     const tail = await this.#add({ kind: 'core', subject: PROBE, queue: null });

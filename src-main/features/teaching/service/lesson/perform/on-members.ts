@@ -7,7 +7,7 @@ import { valueNow } from '../require-free.ts';
 import type { LessonContext, Performers } from './context.ts';
 import { required } from './on-nodes.ts';
 
-/** How long a change that the learner has started may go on. */
+/** How long to wait for a running change of the members, such as one that the learner has started. */
 const CHANGE_MS = 120_000;
 
 /** Everything that a lesson can do to the members of the lab. */
