@@ -30,22 +30,33 @@ export function judgeIds(messages: readonly Message[], { results }: Books, evide
         contentOf(other.attempt) === contentOf(attempt),
     );
   };
+  /** Whether `stored` is another message than `first`, the first attempt with this id, and not a retry of it. */
+  const isOvertaken = (first: Sent, stored: Sent) => {
+    const [own, other] = [inputOf(first), inputOf(stored)];
+    if (contentOf(first) === contentOf(stored)) return false;
+    return own !== null && other !== null ? own !== other : between(again, first, stored) === null;
+  };
   let count = 0;
-  for (const { attempts, stream } of messages) {
+  for (const { attempts, stream, copies } of messages) {
     if (!attempts.some(({ answer }) => answer === 'duplicate')) continue;
     const byContent = Map.groupBy(attempts, contentOf);
+    const stored = attempts.find(({ answer }) => answer === 'stored');
     const [prints, inputs] = [new Set<number>(), new Set<number | null>()];
     for (const [i, attempt] of attempts.entries()) {
-      const [before, input, tries = []] = [attempts[i - 1], inputOf(attempt), byContent.get(contentOf(attempt))];
+      const [input, tries = []] = [inputOf(attempt), byContent.get(contentOf(attempt))];
+      // Compare the first attempt with the stored one: if it failed, another message can take its id before its retry.
+      const rival = attempts[i - 1] ?? stored;
       // A different payload alone does not make a message new: a retry, or the result of a redelivery, can contain a
       // new random number, for example.
+      const differsFromEarlier =
+        input !== null && !inputs.has(null)
+          ? !inputs.has(input)
+          : rival !== undefined && wasFine(rival) && between(again, rival, attempt) === null;
       const isNew =
-        before !== undefined &&
+        rival !== undefined &&
         tries[0] === attempt &&
         !prints.has(attempt.print) &&
-        (input !== null && !inputs.has(null)
-          ? !inputs.has(input)
-          : wasFine(before) && between(again, before, attempt) === null);
+        (i === 0 ? !copies.has(attempt) && isOvertaken(attempt, rival) : differsFromEarlier);
       prints.add(attempt.print);
       inputs.add(input);
       if (!isNew || !isInPeriod(attempt.at, evidence)) continue;
@@ -59,7 +70,7 @@ export function judgeIds(messages: readonly Message[], { results }: Books, evide
         else if (isMissing) addLost(entry, `on ${attempt.subject}`, false, tally);
         continue;
       }
-      if (attempt.gist === null || before.gist === null) {
+      if (attempt.gist === null || rival.gist === null) {
         tally.cannotTell('whether it was new: it had the Nats-Msg-Id of an earlier message, and another payload');
         continue;
       }

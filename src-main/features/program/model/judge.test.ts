@@ -201,3 +201,16 @@ test('tells what a gap did', () => {
     'api: 3 publishes had no ack for 4.6 s. 2 are stored, 1 is not. The program sent 1 again: 1 is stored twice, because it had no Nats-Msg-Id.',
   );
 });
+
+test('finds a message whose id another message took before its retry', () => {
+  const duplicate = { answer: 'duplicate', id: 'a', gist: 1 } as const;
+  const publishes = [
+    sent(1_000, 1, null, { id: 'a', gist: 1 }),
+    sent(1_100, 2, 1, { id: 'a', gist: 2 }),
+    sent(2_000, 1, 1, duplicate),
+  ];
+
+  const verdict = judge(evidence(publishes, [entry(1, 2, { id: 'a' })]));
+
+  expect(verdict).toMatchObject({ lost: 1, mistakes: [{ kind: 'id-reused', count: 1 }] });
+});
