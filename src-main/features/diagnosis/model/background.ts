@@ -12,8 +12,8 @@ import type { Rule } from './rule.ts';
 const RecentChange = z.object({
   at: z.number(),
   text: z.string(),
-  /** `wipe`: a node that has a replica lost its disk. `removal`: messages were purged or deleted. `deletion`: the consumer was deleted. `unacked`: the stream deleted a delivered message before its ack. */
-  kind: z.enum(['wipe', 'removal', 'reset', 'deletion', 'unacked', 'other']),
+  /** `wipe`: a node that has a replica lost its disk. `removal`: messages were purged or deleted. `deletion`: the consumer was deleted. `unacked`: the stream deleted a delivered message before its ack. `restart`: a node that has the consumer's state in memory was started. */
+  kind: z.enum(['wipe', 'removal', 'reset', 'deletion', 'unacked', 'restart', 'other']),
 });
 export type RecentChange = z.infer<typeof RecentChange>;
 

@@ -67,11 +67,17 @@ export async function readBackground(
   consumers: Promise<ListedConsumer[] | null>,
 ): Promise<Omit<Background, 'remarks'>> {
   const own = consumer ? filtersOf(consumer.config) : [];
+  const inMemory = consumer?.config.mem_storage
+    ? { node: consumer.cluster.leader, since: Date.parse(consumer.created) }
+    : undefined;
   const [listed, subscribers, newest, changes] = await Promise.all([
     consumers,
     optional(subscribersOf(target, own.length > 0 ? own : (stream.config.subjects ?? [])), null),
     optional(readNewest(target.run.account, stream), null),
-    optional(recentChanges(past, { stream: stream.config.name, consumer: consumer?.name, detail: stream }), null),
+    optional(
+      recentChanges(past, { stream: stream.config.name, consumer: consumer?.name, detail: stream, inMemory }),
+      null,
+    ),
   ]);
   const overlaps = (filters: readonly string[]): boolean =>
     own.length === 0 || filters.length === 0 || own.some((a) => filters.some((b) => subjectsCollide(a, b)));

@@ -2,6 +2,7 @@ import { isTerminatedByDeletion } from '#domain/lab/advisory.ts';
 import { consumerGroupId, streamGroupId } from '#domain/lab/raft-view.ts';
 import type { ChangeReport } from '#features/history/model/change.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
+import { kindInfo } from '#features/timeline/model/event-kinds.ts';
 import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
 import type { RecentChange } from '../model/background.ts';
 
@@ -15,6 +16,14 @@ export interface Past {
 interface Range {
   from: number;
   to: number;
+}
+
+interface Asked {
+  stream: string;
+  consumer?: string | undefined;
+  detail?: StreamDetail;
+  /** For a consumer with its state in memory: its node and when it was created. Later starts of that node matter. */
+  inMemory?: { node: string | null; since: number } | undefined;
 }
 
 const RECENT_MS = 24 * 3_600_000;
@@ -36,7 +45,7 @@ const KINDS: Readonly<Record<string, RecentChange['kind']>> = {
 /** The changes of the last day that concern a stream or its consumer, newest first; `null` without a history. */
 export async function recentChanges(
   past: Past | undefined,
-  { stream, consumer, detail }: { stream: string; consumer?: string | undefined; detail?: StreamDetail },
+  { stream, consumer, detail, inMemory }: Asked,
 ): Promise<RecentChange[] | null> {
   if (past === undefined) return null;
   const range = { from: Date.now() - RECENT_MS, to: Date.now() };
@@ -49,6 +58,11 @@ export async function recentChanges(
     const isSinceCreation = at > Date.parse(detail?.created ?? '');
     if (kind === 'node.wipe')
       return isSinceCreation && severity !== 'late' && nodes.includes(node) ? 'wipe' : undefined;
+    if (kind === 'node.ready' || kindInfo(kind).startsLab) {
+      const startedAt = kind === 'node.ready' ? at - Number(facts['tookMs'] ?? Infinity) : at;
+      const isOwnNode = kind !== 'node.ready' || node === inMemory?.node;
+      return isOwnNode && severity !== 'late' && startedAt > (inMemory?.since ?? Infinity) ? 'restart' : undefined;
+    }
     if (kind === 'leader.elected') return groups.includes(group ?? '') && facts['from'] ? 'other' : undefined;
     // The deletion of a consumer matters in an interest stream, which deletes the messages that only this consumer
     // needed.
@@ -70,5 +84,7 @@ export async function recentChanges(
       .filter(({ what, thing }) => (what === 'config' || what === 'rate') && things.includes(thing))
       .map(({ at, text }) => ({ at, text, kind: 'other' as const })),
   ];
-  return all.toSorted((a, b) => b.at - a.at).filter(({ kind }, at) => at < MAX_KEPT || kind === 'wipe');
+  return all
+    .toSorted((a, b) => b.at - a.at)
+    .filter(({ kind }, at) => at < MAX_KEPT || kind === 'wipe' || kind === 'restart');
 }

@@ -7,6 +7,7 @@ import type { Finding, Verdict, Remedy } from '#features/diagnosis/model/finding
 import { command } from '#features/diagnosis/model/format.ts';
 import { COMPACT_ACTION } from '#features/diagnosis/model/markers.ts';
 import { judgeByAll, verdictOf, type Judged } from '#features/diagnosis/model/rule.ts';
+import { streamFull } from '#features/diagnosis/model/stream-full.ts';
 import { WATCH_MS } from '#features/diagnosis/model/watch-time.ts';
 import type { Past } from '#features/diagnosis/service/recent-changes.ts';
 import { keptLines } from '#features/diagnosis/service/refusals.ts';
@@ -14,6 +15,7 @@ import { membersOf } from '#features/diagnosis/service/servers.ts';
 import { hasNoJetStream } from '#features/target/service/find-streams.ts';
 import type { Target } from '#features/target/service/target.ts';
 import type { ItemSource } from '#platform/rpc/serve.ts';
+import { streamLimits } from '../model/checks/stream-limits.ts';
 import { diagnoseSilentStream, diagnoseStream } from '../model/diagnose-stream.ts';
 import { healthError } from '../model/errors.ts';
 import { CONNECTION_RULES } from './connection-causes.ts';
@@ -142,7 +144,10 @@ async function onStream({ target, past, checksAbout, watchMs = WATCH_MS }: Exami
     const others = found
       .filter((item) => !isDuplicate(item))
       .map((item) => ({ ...item, ways: item.ways.filter(isKept) }));
-    return verdict(asset, causes, others);
+    // The health check about limits appears only after some seconds. From then on it replaces `stream.full`.
+    const isLimitChecked = found.some(({ code }) => code === streamLimits.code);
+    const findings = causes.findings.filter(({ code }) => !isLimitChecked || code !== streamFull.code);
+    return verdict(asset, { ...causes, findings }, others);
   }
   const { error } = looked;
   if (!(error instanceof JetlabError) || isJetlabError(error, 'stream-not-found')) throw error;

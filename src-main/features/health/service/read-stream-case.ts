@@ -5,7 +5,7 @@ import { storedSubjects } from '#domain/subject/stored-subjects.ts';
 import { subjectMatches } from '#domain/subject/subject.ts';
 import { filtersOf } from '#features/consumer/model/config/defaults.ts';
 import type { ConsumerDetail } from '#features/consumer/model/consumer.ts';
-import { startOf } from '#features/diagnosis/model/balance/stream-balance.ts';
+import { skipsSequences, startOf } from '#features/diagnosis/model/balance/stream-balance.ts';
 import { tallyOf } from '#features/diagnosis/model/balance/tally.ts';
 import { timeOf } from '#features/diagnosis/model/format.ts';
 import { remarksIn } from '#features/diagnosis/model/server-remarks.ts';
@@ -68,7 +68,12 @@ export async function readStreamCase(
     copyFacts(run.account, second.detail),
     optional(orphansOf(run, second.detail, details), null),
   ]);
-  const counted = { ...second.detail.state, start: startOf(config), subjects: storedSubjects(config, origins) };
+  const counted = {
+    ...second.detail.state,
+    start: startOf(config),
+    subjects: storedSubjects(config, origins),
+    skipsSequences: skipsSequences(config),
+  };
   return {
     stream: second.detail,
     flow: flowOf(first, second),

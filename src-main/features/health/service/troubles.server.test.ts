@@ -1,4 +1,11 @@
-import { jetstream, jetstreamManager, type ConsumerConfig, type JsMsg, type StreamConfig } from '@nats-io/jetstream';
+import {
+  jetstream,
+  jetstreamManager,
+  type Consumer,
+  type ConsumerConfig,
+  type JsMsg,
+  type StreamConfig,
+} from '@nats-io/jetstream';
 import { Kvm } from '@nats-io/kv';
 import { Objm } from '@nats-io/obj';
 import { nanos } from '@nats-io/transport-node';
@@ -29,6 +36,11 @@ const on = (node: string) => ({ cluster: '', tags: [`node:${node}`] });
 const whyStream = (stream: string) => lab.core.call('doctor.thing', { kind: 'stream', stream, watchMs: 300 });
 const whyConsumer = (stream: string, consumer = 'w') =>
   lab.core.call('doctor.consumer', { stream, consumer, watchMs: 300 });
+const ackAll = async (consumer: Consumer, count: number) => {
+  for await (const message of await consumer.fetch({ max_messages: count })) await message.ackAck();
+};
+const commands = ({ findings }: Verdict) =>
+  findings.flatMap(({ ways }) => ways.flatMap(({ command }) => command ?? []));
 const warnings = ({ findings }: Verdict) =>
   findings.filter(({ severity }) => severity !== 'info').map(({ code }) => code);
 const row = ({ balance }: Verdict, label: string) => balance.find((figure) => figure.label === label)?.value;
@@ -277,9 +289,10 @@ test.for([
   expect(warnings(await whyConsumer(name))).not.toContain('stream.full');
   await lab.js.publish(`${name}.a`, 'x');
   await expect(lab.js.publish(`${name}.a`, 'x')).rejects.toThrow('maximum');
-  for await (const message of await consumer.fetch({ max_messages: 4 })) await message.ackAck();
+  await ackAll(consumer, 4);
 
   expect(warnings(await whyConsumer(name))).toEqual(['stream.full']);
+  expect(warnings(await whyStream(name))).toEqual([expect.stringMatching(/^(stream.full|JETSTREAM_003)$/)]);
 });
 
 test('a stream names the consumer that delivers nothing, and the one whose backlog grows', async () => {
@@ -301,4 +314,62 @@ test('a stream names the consumer that delivers nothing, and the one whose backl
   isOver = true;
   await working;
   expect(verdict.findings.map(({ code }) => code)).toEqual(['stream.backlog-grows']);
+});
+
+test('a changed filter is not taken for repetitions', async () => {
+  const consumer = await make('MOVED', {}, { filter_subject: 'MOVED.a' }, 10);
+  await ackAll(consumer, 10);
+  await lab.manager.consumers.update('MOVED', 'w', { filter_subject: 'MOVED.b' });
+  await lab.js.publish('MOVED.b');
+  await ackAll(consumer, 1);
+
+  const verdict = await whyConsumer('MOVED');
+
+  expect(row(verdict, 'Repeated')).toContain('unless its filter was changed');
+  expect(warnings(verdict)).toEqual([]);
+});
+
+test('repetitions are not ruled out after a reset, or after the restart of a consumer in memory', async () => {
+  const reset = await make('AGAIN', {}, {}, 5);
+  const forgetful = await make('FORGETS', { placement: on('n3') }, { mem_storage: true }, 5);
+  await Promise.all([ackAll(reset, 5), ackAll(forgetful, 5)]);
+  expect(row(await whyConsumer('FORGETS'), 'Repeated')).toMatch(/^0 /);
+  await lab.core.call('consumer.reset', { stream: 'AGAIN', name: 'w', to: { at: 'first' } });
+  await lab.core.call('node.kill', { node: 'n3' });
+  await lab.core.call('node.start', { node: 'n3' });
+  await until('it has forgotten its acks', async () => (await forgetful.info()).num_pending === 5);
+  await Promise.all([ackAll(reset, 5), ackAll(forgetful, 5)]);
+
+  for (const stream of ['AGAIN', 'FORGETS']) {
+    const verdict = await until('the timeline has the event', async () => {
+      const now = await whyConsumer(stream);
+      return now.findings.some(({ code }) => code === 'consumer.started-over') ? now : null;
+    });
+    expect(row(verdict, 'Repeated')).toMatch(/^unknown/);
+    expect(verdict.excluded.join()).not.toContain('twice');
+  }
+});
+
+test('messages that a mirror has filtered out are no loss of its consumer', async () => {
+  await make('WHOLE', {}, {}, 0);
+  const consumer = await make('PART', { subjects: [], mirror: { name: 'WHOLE', filter_subject: 'WHOLE.a' } }, {}, 0);
+  for (const subject of ['b', 'a', 'b', 'a']) await lab.js.publish(`WHOLE.${subject}`);
+  await ackAll(consumer, 2);
+
+  const verdicts = await Promise.all([whyConsumer('PART'), whyStream('PART')]);
+
+  expect(JSON.stringify(verdicts)).not.toContain('went without a delivery');
+  expect(row(verdicts[0], 'Gone unread')).toMatch(/^unknown/);
+});
+
+test('no limit is raised that the stream or its seal keeps in force', async () => {
+  const consumer = await make('CAPPED', { consumer_limits: { max_ack_pending: 1 } }, {}, 3);
+  await consumer.next();
+  await ackAll(await make('SEALED', { max_msgs: 2 }, {}, 2), 2);
+  await lab.manager.streams.update('SEALED', { sealed: true } as Partial<StreamConfig>);
+
+  const verdicts = await Promise.all([whyConsumer('CAPPED'), whyConsumer('SEALED'), whyStream('SEALED')]);
+
+  expect(verdicts[0].findings[0]?.ways.map(({ text }) => text).join()).toContain('consumer_limits');
+  expect(verdicts.flatMap(commands).filter((command) => JSON.stringify(command).includes('edit'))).toEqual([]);
 });

@@ -2,9 +2,9 @@ import type { Figure } from '#domain/check-result.ts';
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
 import { describeGivenUp } from '#features/consumer/model/given-up.ts';
-import { givenUpOf, lastDelivery, tally, type ConsumerCase } from '../consumer/case.ts';
+import { givenUpOf, lastDelivery, lastStartOver, tally, type ConsumerCase } from '../consumer/case.ts';
 import { timeOf } from '../format.ts';
-import { streamBalance } from './stream-balance.ts';
+import { skipsSequences, streamBalance } from './stream-balance.ts';
 import type { Tally } from './tally.ts';
 
 /** The balance of a consumer: its message counts, shown after those of its stream. */
@@ -22,9 +22,9 @@ export function consumerBalance(context: ConsumerCase): Figure[] {
       ? streamBalance(flow, now)
       : [{ label: 'Stored', value: `${of.messages}, up to sequence ${of.last_seq}` }]),
     { label: 'Delivered', value: deliveries === 0 ? 'nothing' : `${all}; ${meanwhile}` },
-    ...(deliveries === 0 ? [] : [{ label: 'Repeated', value: repeated(counted, deliveries) }, acked(context)]),
+    ...(deliveries === 0 ? [] : [{ label: 'Repeated', value: repeated(context, counted) }, acked(context)]),
     { label: 'Waiting', value: waiting(context) },
-    ...(counted.gone === 0 ? [] : [{ label: 'Gone unread', value: unread(counted) }]),
+    ...(counted.gone === 0 ? [] : [{ label: 'Gone unread', value: unread(context, counted) }]),
   ];
 }
 
@@ -32,8 +32,14 @@ function lastAgo(at: number | null, now: number, what = 'the last'): string {
   return at === null ? '' : `, ${what} ${formatUptime(now - at)} ago`;
 }
 
-function repeated({ repeats, isExact }: Tally, deliveries: number): string {
-  if (repeats === 0) return isExact ? '0' : 'unknown; the counters show none';
+function repeated(context: ConsumerCase, { repeats, provenRepeats, isExact }: Tally): string {
+  const { config, second } = context;
+  if (repeats === 0 && lastStartOver(context)) return 'unknown: its counters began again';
+  if (repeats === 0 && !isExact) return 'unknown; the counters show none';
+  if (repeats === 0) return `0 since it was created${config.mem_storage ? ', reset or restarted' : ' or reset'}`;
+  const deliveries = second.delivered.consumer_seq;
+  if (provenRepeats < repeats)
+    return `at least ${formatCount(repeats)} of these deliveries, unless its filter was changed`;
   const different = formatCountOf(deliveries - repeats, 'different message');
   return `at least ${formatCount(repeats)} of these deliveries, so at most ${different}`;
 }
@@ -62,7 +68,8 @@ function waiting({ first, second, next, now, apartMs }: ConsumerCase): string {
   return `${formatCount(second.num_pending)} not delivered yet${age}${growth === 0 ? '' : change}`;
 }
 
-function unread({ takesAll, unread: count, lost }: Tally): string {
+function unread({ flow }: ConsumerCase, { takesAll, unread: count, lost }: Tally): string {
+  if (skipsSequences(flow?.config)) return 'unknown: messages that the mirror filtered out count as gone too';
   if (!takesAll) return 'unknown: no server keeps the subjects of messages that are gone';
   if (count === 0) return 'unknown; the counters show none';
   return `at least ${formatCount(count)}${lost < count ? ', perhaps before the consumer was created or reset' : ''}`;

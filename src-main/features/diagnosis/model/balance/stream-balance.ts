@@ -4,6 +4,7 @@ import { StreamConfig } from '#domain/stream/config/schema.ts';
 import { formatBytes } from '#domain/text/bytes.ts';
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
+import { filtersOfCopy } from '#features/stream/model/copy-facts.ts';
 import { StreamDetail } from '#features/stream/model/stream.ts';
 import { duration, timeOf } from '../format.ts';
 
@@ -33,9 +34,14 @@ export function startOf({ first_seq: first = 0, mirror }: Partial<StreamConfig> 
   return Math.max(1, first, mirror?.opt_start_seq ?? 0);
 }
 
+/** Whether the stream is a mirror with a filter. It skips the sequences of the messages that it does not copy. */
+export function skipsSequences({ mirror }: Partial<StreamConfig> = {}): boolean {
+  return mirror != null && filtersOfCopy(mirror).length > 0;
+}
+
 /**
- * Counts the sequences that the stream has used, and those that are gone: before its first stored message, and between
- * stored messages.
+ * Counts the sequences that the stream has used (`came`), those without a message (`gone`), and how many of the latter
+ * come after its first stored message (`between`).
  */
 export function countSequences({ first_seq: first, last_seq: last, messages }: Sequences, start: number) {
   const came = Math.max(messages, last - start + 1);
@@ -87,7 +93,10 @@ export function streamBalance(flow: StreamFlow, now: number): Figure[] {
   const start = startOf(config);
   const [before, { came, gone, between }] = [countSequences(first, start), countSequences(second, start)];
   const lastAt = came === 0 ? null : timeOf(second.last_ts);
-  const range = second.messages === 0 ? '' : `, sequences ${second.first_seq} to ${second.last_seq}`;
+  // With gaps, the message with `last_seq` may be gone too.
+  const sequences =
+    between === 0 ? `sequences ${second.first_seq} to ${second.last_seq}` : `from sequence ${second.first_seq}`;
+  const range = second.messages === 0 ? '' : `, ${sequences}`;
   const last =
     lastAt === null
       ? ''
@@ -97,7 +106,7 @@ export function streamBalance(flow: StreamFlow, now: number): Figure[] {
     removers.length === 0
       ? 'purged, deleted, or by an earlier limit'
       : `by ${removers.join(', ')}, an earlier limit or a purge`;
-  const where = between === 0 || between === gone ? '' : ` (${formatCount(between)} between stored ones)`;
+  const where = between === 0 || between === gone ? '' : ` (${formatCount(between)} after the first stored one)`;
   const lately = (count: number): string => `${count === 0 ? 'none' : formatCount(count)} in ${formatLength(apartMs)}`;
   return [
     {

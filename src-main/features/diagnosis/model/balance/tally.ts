@@ -13,6 +13,8 @@ export interface TallyInput {
     start: number;
     /** The subjects under which it stores messages; `null` if they are not all known. */
     subjects: readonly string[] | null;
+    /** Whether it is a mirror with a filter, which skips the sequences of the messages that it does not copy. */
+    skipsSequences: boolean;
   };
   /**
    * The first stored message that is newer than the consumer. One more than the last sequence
@@ -32,8 +34,10 @@ export interface Tally {
   takesAll: boolean;
   /** How many messages are gone from the stream, whether or not they matched. */
   gone: number;
-  /** Deliveries of a message that was delivered before. */
+  /** Deliveries of a message that was delivered before, provided that the consumer always had its present filter. */
   repeats: number;
+  /** The part of `repeats` that holds even if the filter was changed, which no server reports. */
+  provenRepeats: number;
   /** Whether `repeats` is exact, because nothing is gone and the consumer's start is known. */
   isExact: boolean;
   /**
@@ -56,8 +60,10 @@ export function tallyOf({ config, figures, stream, firstNewSeq, everMatching }: 
   const mostDistinct =
     takesAll || everMatching === null ? passed : Math.min(passed, everMatching - figures.num_pending);
   const repeats = Math.max(0, deliveries - Math.max(mostDistinct, 1), repeatsAboveFloor(config, figures));
+  const provenRepeats = Math.max(0, deliveries - Math.max(passed, 1), repeatsAboveFloor(config, figures));
   const isExact = gone === 0 && start !== null && (takesAll || (everMatching !== null && start === stream.start));
-  if (!takesAll) return { takesAll, gone, repeats, isExact, unread: 0, lost: 0 };
+  const counted = { takesAll, gone, repeats, provenRepeats, isExact };
+  if (!takesAll || stream.skipsSequences) return { ...counted, unread: 0, lost: 0 };
 
   const distinct = deliveries - repeats;
   const overtaken = Math.max(0, stream.first_seq - 1 - position);
@@ -67,7 +73,7 @@ export function tallyOf({ config, figures, stream, firstNewSeq, everMatching }: 
   const lost = Math.max(overtaken, skipped);
   const ahead = Math.min(overtaken + between, Math.max(0, stream.last_seq - position - figures.num_pending));
   const unread = start === null ? 0 : Math.min(gone, Math.max(0, passed - distinct) + ahead);
-  return { takesAll, gone, repeats, isExact, unread: Math.max(unread, lost), lost };
+  return { ...counted, unread: Math.max(unread, lost), lost };
 }
 
 /** The sequence at which the consumer began; `null` if the server no longer shows it. */

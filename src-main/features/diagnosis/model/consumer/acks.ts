@@ -6,7 +6,7 @@ import { describeNext } from '#features/consumer/model/describe-next.ts';
 import { describeGivenUp } from '#features/consumer/model/given-up.ts';
 import { nameOfClient } from '../clients.ts';
 import type { Remedy } from '../finding.ts';
-import { advice, ago, command, duration, messages, moment, waiting, type Evidence, timeOf } from '../format.ts';
+import { action, advice, ago, command, duration, messages, moment, waiting, type Evidence, timeOf } from '../format.ts';
 import { givenUpRemedies } from '../given-up-remedies.ts';
 import { labLimit } from '../lab-limit.ts';
 import type { Cause, Rule } from '../rule.ts';
@@ -162,7 +162,6 @@ export const full: Rule<ConsumerCase> = {
     const isAtWork = second.num_redelivered === 0;
     const delayed = isOverdue && isAtWork && isAsked(context);
     const own = labLimit(context.limits, 'max_ack_pending', config.max_ack_pending);
-    const raised = Math.min(second.num_ack_pending * 10, context.limits?.values.max_ack_pending ?? Infinity);
     return {
       severity: isAtWork ? (delayed ? 'warning' : 'info') : 'critical',
       cause: `Clients hold ${messages(second.num_ack_pending)} without an ack. That is the limit of the consumer, so it delivers no more.${delayed ? ' They are older than ack_wait: clients report progress, or have refused them with a delay (nak), which counts as not acked too.' : ''}${own.sentence}`,
@@ -178,14 +177,25 @@ export const full: Rule<ConsumerCase> = {
       effect: `${waiting(second.num_pending)}. The consumer goes on with the next ack. ${untilWhen(context)}`,
       ways: [
         advice('Check that the clients ack each message, and may publish to $JS.ACK.>'),
-        ...(own.remedies.length > 0
-          ? own.remedies
-          : [edit(context, 'Let clients hold more, if the work takes that long', `max_ack_pending=${raised}`)]),
+        ...(own.remedies.length > 0 ? own.remedies : [holdMore(context)]),
         ...inspectBlocking(context),
       ],
     };
   },
 };
+
+/** Returns the remedy that raises `max_ack_pending`, within the limits of the stream and the lab. */
+function holdMore(context: ConsumerCase): Remedy {
+  const { stream, flow, limits, second, config } = context;
+  const ofStream = flow?.config.consumer_limits?.max_ack_pending ?? 0;
+  if (ofStream > 0 && ofStream <= (config.max_ack_pending ?? 0)) {
+    const text = `To let clients hold more, first raise max_ack_pending in the consumer_limits of ${stream}`;
+    return action('stream.edit', { stream }, advice(text));
+  }
+  const most = Math.min(ofStream > 0 ? ofStream : Infinity, limits?.values.max_ack_pending ?? Infinity);
+  const raised = Math.min(second.num_ack_pending * 10, most);
+  return edit(context, 'Let clients hold more, if the work takes that long', `max_ack_pending=${raised}`);
+}
 
 /**
  * Whether messages wait because `max_ack_pending` is reached. A message that is due for redelivery does not count,

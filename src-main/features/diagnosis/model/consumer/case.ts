@@ -10,8 +10,8 @@ import { HeldMessage, nextDelivery, type NextDelivery } from '#features/consumer
 import { KeptLoss } from '#features/consumer/model/retained.ts';
 import { CopyFacts } from '#features/stream/model/copy-facts.ts';
 import { StreamCopy } from '#features/stream/model/stream.ts';
-import { Background } from '../background.ts';
-import { startOf, StreamFlow } from '../balance/stream-balance.ts';
+import { Background, type RecentChange } from '../background.ts';
+import { skipsSequences, startOf, StreamFlow } from '../balance/stream-balance.ts';
 import { tallyOf, type Tally } from '../balance/tally.ts';
 import { Cut, Denial, Listener, Pull } from '../clients.ts';
 import { timeOf } from '../format.ts';
@@ -234,12 +234,22 @@ export function repeats({ second: { delivered, ack_floor: floor } }: ConsumerCas
 }
 
 /**
+ * The newest recorded event that made the consumer forget its deliveries: a reset, or a restart of the only node that
+ * has its state in memory.
+ */
+export function lastStartOver({ background, config, flow, replicas, created }: ConsumerCase): RecentChange | undefined {
+  const forgets = config.mem_storage === true && replicas.length === 0 && flow?.config.storage !== 'memory';
+  return background?.changes?.find(
+    ({ kind, at }) => at > (created ?? 0) && (kind === 'reset' || (forgets && kind === 'restart')),
+  );
+}
+
+/**
  * The messages that reached `max_deliver`. After a reset, earlier advisories are ignored, because the consumer delivers
  * their messages again.
  */
-export function givenUpOf({ config, second, givenUp: advisories, background }: ConsumerCase): GivenUp {
-  const wasReset = background?.changes?.some(({ kind }) => kind === 'reset') === true;
-  return givenUp(config, second, wasReset ? 0 : advisories);
+export function givenUpOf(context: ConsumerCase): GivenUp {
+  return givenUp(context.config, context.second, lastStartOver(context) ? 0 : context.givenUp);
 }
 
 export const filters = ({ config }: ConsumerCase): string[] => filtersOf(config);
@@ -250,7 +260,12 @@ export function tally({ config, second: figures, of, flow, firstNewSeq, everMatc
   return tallyOf({
     config,
     figures,
-    stream: { ...of, start: startOf(flow?.config), subjects: isOpen ? null : of.subjects },
+    stream: {
+      ...of,
+      start: startOf(flow?.config),
+      subjects: isOpen ? null : of.subjects,
+      skipsSequences: skipsSequences(flow?.config),
+    },
     firstNewSeq: firstNewSeq ?? null,
     everMatching: everMatching ?? null,
   });

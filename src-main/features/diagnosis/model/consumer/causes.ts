@@ -6,6 +6,7 @@ import type { Finding, Verdict } from '../finding.ts';
 import { command, waiting } from '../format.ts';
 import { judgeBy, verdictOf, type Rule } from '../rule.ts';
 import { consumerSettings, streamSettings } from '../settings.ts';
+import { streamFull } from '../stream-full.ts';
 import * as access from './access.ts';
 import * as acks from './acks.ts';
 import { isWaiting, nextOf, owed, standsStill, type ConsumerCase } from './case.ts';
@@ -16,7 +17,6 @@ import * as position from './position.ts';
 import * as pulling from './pulling.ts';
 import * as repeatsAndLosses from './repeats-and-losses.ts';
 import * as servers from './servers.ts';
-import { streamFull } from './stream-full.ts';
 
 /**
  * The rules, in the order in which a server decides whether to deliver. The order matters, because a later rule may see
@@ -55,6 +55,7 @@ const RULES: readonly Rule<ConsumerCase>[] = [
   repeatsAndLosses.fannedOut,
   repeatsAndLosses.deletedUnacked,
   repeatsAndLosses.recreated,
+  repeatsAndLosses.startedOver,
   repeatsAndLosses.missed,
   storedTwice,
   wiped,
@@ -90,6 +91,7 @@ const MINOR = new Set(
     repeatsAndLosses.fannedOut,
     repeatsAndLosses.deletedUnacked,
     repeatsAndLosses.recreated,
+    repeatsAndLosses.startedOver,
     repeatsAndLosses.missed,
     storedTwice,
     wiped,
@@ -99,15 +101,18 @@ const MINOR = new Set(
 /** Findings that say more about repeated deliveries than their number. */
 const EXPLAIN_REPEATS = new Set([acks.poison, acks.lateAcks, acks.backoff, acks.gaveUp].map(({ code }) => code));
 
+/** Findings that can explain missing or repeated messages even as `info`, so the answer must not say "No cause found". */
+const POSSIBLE_CAUSES = new Set(
+  [repeatsAndLosses.missed, repeatsAndLosses.deletedUnacked, repeatsAndLosses.startedOver].map(({ code }) => code),
+);
+
 /** Diagnoses a consumer: its message counts (the balance), the causes that explain them, and related facts. */
 export function diagnoseConsumer(context: ConsumerCase): Verdict {
   const { flow, background, config, now } = context;
   const judged = judgeBy(RULES, context);
   const isRepeatExplained = judged.findings.some(({ code }) => EXPLAIN_REPEATS.has(code));
   const isLossExplained = judged.findings.some(({ code }) => code === position.lost.code);
-  const isTroubled = judged.findings.some(
-    ({ code, severity }) => severity !== 'info' || code === repeatsAndLosses.missed.code,
-  );
+  const isTroubled = judged.findings.some(({ code, severity }) => severity !== 'info' || POSSIBLE_CAUSES.has(code));
   const findings = judged.findings.filter(
     ({ code }) =>
       !(isRepeatExplained && code === repeatsAndLosses.repeated.code) &&

@@ -3,13 +3,13 @@ import { isBucketStream } from '#domain/stream/bucket-stream.ts';
 import { formatCount, formatCountOf, formatFew } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
 import type { Background } from '../background.ts';
-import { limitsAtWork, type StreamFlow } from '../balance/stream-balance.ts';
+import { limitsAtWork, skipsSequences, type StreamFlow } from '../balance/stream-balance.ts';
 import type { Tally } from '../balance/tally.ts';
 import { nameOfClient } from '../clients.ts';
 import type { Finding } from '../finding.ts';
 import { action, advice, duration, messages } from '../format.ts';
 import type { Rule } from '../rule.ts';
-import { isCopyBehind, isPush, standsStill, tally, type ConsumerCase } from './case.ts';
+import { isCopyBehind, isPush, lastStartOver, standsStill, tally, type ConsumerCase } from './case.ts';
 import { pullers } from './facts.ts';
 
 /*
@@ -28,7 +28,7 @@ const FEW = { repeats: 10, share: 0.4 };
 const CREATED_TOGETHER_MS = 60_000;
 
 /** The severity of repeated deliveries. A few old redeliveries are normal. */
-export function severityOfRepeats({ repeats }: Tally, deliveries: number): Finding['severity'] {
+export function severityOfRepeats({ provenRepeats: repeats }: Tally, deliveries: number): Finding['severity'] {
   return repeats > 1 && repeats >= deliveries * (repeats < FEW.repeats ? FEW.share : MANY) ? 'warning' : 'info';
 }
 
@@ -66,17 +66,20 @@ export const repeated: Rule<ConsumerCase> = {
     const counted = tally(context);
     const deliveries = second.delivered.consumer_seq;
     if (counted.repeats === 0) {
-      return counted.isExact
-        ? ruledOut('It has delivered no message twice.', { deliveries, 'different messages': deliveries })
+      return counted.isExact && lastStartOver(context) === undefined
+        ? ruledOut('It has delivered no message twice since its counters began.', {
+            deliveries,
+            'different messages': deliveries,
+          })
         : null;
     }
-    const orWider = counted.takesAll ? '' : ', unless its filter was wider before';
+    const unless = counted.provenRepeats < counted.repeats ? ', unless its filter was changed' : '';
     // A backoff replaces ack_wait with its first value.
     const setting = config.backoff?.length ? 'the first value of backoff' : 'ack_wait';
     const wait = `${setting}, ${duration(config.ack_wait)}`;
     return {
       severity: severityOfRepeats(counted, deliveries),
-      cause: `At least ${formatCount(counted.repeats)} of ${formatCountOf(deliveries, 'delivery', 'deliveries')} repeated a message${orWider}.`,
+      cause: `At least ${formatCount(counted.repeats)} of ${formatCountOf(deliveries, 'delivery', 'deliveries')} repeated a message${unless}.`,
       evidence: naks.length === 0 ? [] : [{ label: 'Refused (nak)', value: `${naks.length} while Jetlab listened` }],
       effect: `The server delivers again when a client refuses a message, or has not acked it within ${wait}. That time also runs while the message waits in the client.`,
       ways: [
@@ -84,6 +87,28 @@ export const repeated: Rule<ConsumerCase> = {
           `If a client needs longer for all messages that it takes at once, raise ${setting}, or let it report progress`,
         ),
       ],
+    };
+  },
+};
+
+/** Finds a consumer that has forgotten its deliveries, so that its counters cannot show the messages that came again. */
+export const startedOver: Rule<ConsumerCase> = {
+  code: 'consumer.started-over',
+  isAside: true,
+  judge(context) {
+    const change = lastStartOver(context);
+    if (change === undefined) return null;
+    const isReset = change.kind === 'reset';
+    return {
+      severity: isReset ? 'info' : 'warning',
+      cause: isReset
+        ? 'The consumer was reset.'
+        : 'The consumer has its state in the memory of one node, which has restarted.',
+      since: change.at,
+      evidence: isReset ? [] : [{ label: 'mem_storage', value: 'true' }],
+      effect:
+        'Its counters began again then. Messages that clients had acked before can come again, and no counter shows it.',
+      ways: isReset ? [] : [advice('Create the consumer again without mem_storage')],
     };
   },
 };
@@ -100,6 +125,8 @@ export const missed: Rule<ConsumerCase> = {
     const counted = tally(context);
     if (counted.gone === 0)
       return ruledOut(`${stream} has removed no message.`, { messages: of.messages, last_seq: of.last_seq });
+    if (skipsSequences(flow?.config))
+      return notChecked(WHETHER_MISSED, `${stream} also skips the sequences of the messages that it filters out`);
     if (!counted.takesAll) {
       const because = `${stream} has removed ${messages(counted.gone)}, and no server keeps their subjects`;
       return notChecked(WHETHER_MISSED, because);

@@ -11,7 +11,8 @@ export const streamLimits: Check = {
   how: 'Messages, bytes or consumers are over 90 % of max_msgs, max_bytes or max_consumers. A stream that deletes its oldest messages is full by design.',
   severity: 'warning',
   judge: ofStreams(({ name, config, detail: { state } }) => {
-    const refuses = config.discard === 'new';
+    // A sealed stream has `discard: new` too, but takes no messages at any limit.
+    const refuses = config.discard === 'new' && config.sealed !== true;
     const effect = 'At the limit it refuses new messages.';
     const stream = { config: { ...config, name } };
     const judgement = nearLimit(
