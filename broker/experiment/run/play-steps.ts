@@ -82,19 +82,21 @@ const DONE: Judged = { holds: true, evidence: '' };
 
 async function inject(run: RunState, step: Extract<ScheduledStep, { do: 'inject' }>): Promise<Judged> {
   const { context, tracker } = run.o;
-  const { leader } = run.watch;
+  const { leader, holders } = run.watch;
   run.wholeAgainAt = null;
   const injection = await context.faults.inject(withLoadClient(step.fault, run.clientNode), step.bound ?? null);
-  if (leader !== null && takesAway(injection, leader)) tracker.takesLeader(step.id);
+  if (leader !== null && takesAway(injection, leader, holders)) tracker.takesLeader(step.id);
   run.faults.injected(step.id, injection);
   run.reportFaults();
   return { holds: true, evidence: injection.title };
 }
 
 /**
- * Whether a fault stops, pauses or isolates the node. If so, the Raft groups that the node led have lost their leader.
+ * Whether a fault stops or pauses the stream's leader, or cuts it off from a quorum.
+ *
+ * @param holders the nodes with a replica of the stream
  */
-function takesAway({ recipe, resolved, nodes }: Injection, node: NodeName): boolean {
+function takesAway({ recipe, resolved, nodes }: Injection, node: NodeName, holders: readonly NodeName[]): boolean {
   switch (recipe.kind) {
     case 'node.kill':
     case 'node.stop':
@@ -104,9 +106,15 @@ function takesAway({ recipe, resolved, nodes }: Injection, node: NodeName): bool
       return nodes.includes(node);
     case 'split':
     case 'link.cut':
-    case 'link.black-hole':
-      // The fault must hit more than one route of the node, because with one route left the node still has a quorum.
-      return resolved.filter((link) => !link.startsWith('client-') && link.split('-').includes(node)).length > 1;
+    case 'link.black-hole': {
+      const routes = resolved
+        .map((link) => link.split('-'))
+        .filter((ends) => ends[0] !== 'client' && ends.includes(node));
+      // A stream with one replica needs no quorum, but clients of the other nodes cannot reach an isolated one.
+      if (holders.length <= 1) return routes.length > 1;
+      const reached = holders.filter((holder) => holder === node || !routes.some((ends) => ends.includes(holder)));
+      return reached.length <= holders.length / 2;
+    }
     default:
       return false;
   }

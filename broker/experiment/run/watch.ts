@@ -57,6 +57,11 @@ export class Watch {
     return { at, oldest: Math.min(at, ...fresh.map(([, answer]) => answer.at)), views };
   }
 
+  /** The nodes that report a replica of the stream. */
+  get holders(): NodeName[] {
+    return [...this.#answers].flatMap(([node, { view }]) => (view === 'no-replica' ? [] : node));
+  }
+
   get leader(): NodeName | null {
     return leaderOf(this.replicaReports, this.#stream.replicas);
   }
