@@ -19,5 +19,5 @@ test('writes counts with commas and the right singular or plural', () => {
 
 test('shows an unknown value as a dash and a small percentage with a decimal', () => {
   expect([formatCount(null), formatPercent(NaN)]).toEqual(['–', '–']);
-  expect([0, 0.4, 0.97, 21.4].map(formatPercent)).toEqual(['0%', '0.4%', '1%', '21%']);
+  expect([0, 0.01, 0.4, 0.97, 21.4].map(formatPercent)).toEqual(['0%', '<0.1%', '0.4%', '1%', '21%']);
 });

@@ -16,6 +16,7 @@ export function formatCountOf(value: number, singular: string, many = `${singula
 /** In percent: 0.4 -> "0.4%", 21.3 -> "21%". A small share never becomes 0. */
 export function formatPercent(value: number | null): string {
   if (value === null || !Number.isFinite(value)) return UNKNOWN;
+  if (value > 0 && value < 0.05) return '<0.1%';
   return value > 0 && value < 0.95 ? `${value.toFixed(1)}%` : `${Math.round(value)}%`;
 }
 
