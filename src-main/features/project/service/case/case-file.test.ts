@@ -111,6 +111,7 @@ test('a case has what jetlab.yaml names, and nothing else of the repository', ()
 test.each([
   ['{"user":"a","password":"x"}', ['password']],
   ['API_KEY=abc', ['API_KEY']],
+  ['pwd=x\npass: y\nbypass: z', ['pwd', 'pass']],
   ['url: nats://ada:x@127.0.0.1', ['a private key, or a password in an address']],
   [`{"token":"***","secret":"","passwords": {},"hasToken":true}\nAuthorization: 'Bearer {{secret.TOKEN}}'`, []],
 ])('what looks like a secret in %s', (text, found) => {
