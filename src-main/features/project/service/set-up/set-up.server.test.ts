@@ -22,7 +22,7 @@ const files = fc.record({
   owners: fc.array(fc.constantFrom(...STREAMS), { minLength: BRANCHES.length, maxLength: BRANCHES.length }),
   streams: fc.array(
     some({
-      max_age: ['100s', '1h', '7d'],
+      max_age: ['1000s', '1h', '7d'],
       max_msgs: [1_000, 5_000],
       discard: ['new'],
       description: ['x', 'y'],
