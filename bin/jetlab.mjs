@@ -29,7 +29,7 @@ async function launch() {
  * source files have not changed since the build.
  */
 function isClient() {
-  // An old Node has started this process. start.mjs must run, so that this process exits when its parent does.
+  // If a launcher on an old Node started this process, take the slow path: it makes this process exit with its parent.
   if (process.env.JETLAB_LAUNCHER_PID) return false;
   if (process.env.JETLAB_CONTEXT || args.some((arg) => /^--context\b/.test(arg))) return false;
   const { existsSync, readFileSync, statSync } = builtin('fs');
@@ -49,7 +49,7 @@ function isClient() {
   );
 }
 
-/** Enables Node's compile cache, in the same folder as broker/provision/cache-dir.ts. Node 20 has no such cache. */
+/** Enables Node's compile cache, in the folder that broker/provision/cache-dir.ts uses. Node 20 has no such cache. */
 function keepCompiledCode() {
   const { enableCompileCache } = builtin('module');
   if (!enableCompileCache) return;

@@ -6,7 +6,7 @@ import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
-/** The first release that runs TypeScript files directly; better-sqlite3 crashes on Node 20. */
+/** The first Node release that runs TypeScript files directly. Besides, better-sqlite3 crashes on Node 20. */
 export const MINIMUM_NODE = '22.18.0';
 
 /** The environment variable that holds the pid of the old Node process that started this process. */

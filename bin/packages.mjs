@@ -35,7 +35,7 @@ export async function ensurePackages(root, workspaces) {
   return code === 0;
 }
 
-/** On Windows, npm is a script that only a shell can run. */
+/** Runs a command and collects its output. Uses a shell, because on Windows npm is a script that needs one. */
 function run(command, cwd) {
   const child = spawn(command, { cwd, stdio: ['ignore', 'pipe', 'pipe'], shell: true });
   let output = '';

@@ -31,7 +31,7 @@ test('fails to start with the FTL message when another process takes a port', as
 test('fails to start with the FTL message when the store cannot be written', async () => {
   await using lab = await startTestCluster({ servers: 1, start: false, timings: { backOff: QUICK_BACK_OFF } });
   await mkdir(join(lab.dir, 'n1', 'store'), { recursive: true });
-  // Root can write to a read-only folder, but not to a file where a folder should be.
+  // Put a file where the server expects its folder. A read-only folder would not stop a server that runs as root.
   await writeFile(join(lab.dir, 'n1', 'store', 'jetstream'), '');
 
   const steps: string[] = [];
@@ -147,7 +147,7 @@ test.skipIf(process.platform === 'win32')('lame duck mode ignores SIGTERM and en
   const said: string[] = [];
   lab.host.followLog(['n1'], (lines) => said.push(...lines.map((line) => line.text)));
   await lab.cluster.lameDuckNode('n1', 'app');
-  // The system may deliver two pending signals in either order.
+  // Wait for lame duck mode before sending SIGTERM, because the system may deliver two pending signals in either order.
   await until('n1 says that it is a lame duck', () => said.some((text) => text.includes('lame duck mode')));
 
   await lab.host.signalServer('n1', 'term');
@@ -212,7 +212,8 @@ test.for(['at once', 'starting', 'joining'])(
     await lab.cluster.stop('app');
 
     await expect(start).rejects.toMatchObject({ code: 'node-wrong-state' });
-    // `changeStore` waits for a spawn in progress, and refuses if a process uses the data.
+    // Check that no process is left: `changeStore` waits for a spawn in progress, and rejects if a process uses the
+    // data.
     for (const node of lab.nodes) await lab.cluster.changeStore(node, () => Promise.resolve());
     expect(lab.nodes.map((node) => lab.state(node).at)).toEqual(['stopped', 'stopped', 'stopped']);
   },

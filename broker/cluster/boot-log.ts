@@ -48,7 +48,7 @@ export class BootLog {
     if (next) this.#begin(next);
   }
 
-  /** Marks the current step as failed, which also fails the start. */
+  /** Marks the running step as failed. After that, `isOver` is `true`. */
   failed(evidence: string, node: NodeName | null): void {
     const step = [...this.#steps.values()].find((candidate) => candidate.state === 'running');
     if (!step) return;

@@ -152,7 +152,10 @@ function checkLeader(options: BootOptions, leader: NodeName | null, log: BootLog
   log.progress('meta-leader', 0, 1, `Electing${waitingFor[0] === undefined ? '' : `. ${waitingFor[0]}`}`, null);
 }
 
-/** Returns the ready nodes that the meta leader does not list. */
+/**
+ * Updates the boot step "jetstream", and returns the nodes that the meta leader does not list. Returns none until all
+ * nodes are ready. A single node that stays unlisted is restarted once.
+ */
 async function checkJetStream(
   options: BootOptions,
   log: BootLog,
@@ -176,7 +179,7 @@ async function checkJetStream(
     return unlisted;
   }
   log.progress('jetstream', total - unlisted.length, total, `The meta leader does not list ${first} yet`, first);
-  // Only a single missing node is restarted. All are missing while there is no meta leader.
+  // Restart a node only if it is the only unlisted one. While there is no meta leader, all nodes count as unlisted.
   if (waitedMs >= UNLISTED.restartAfterMs && unlisted.length === 1 && !restarted.has(first)) {
     restarted.add(first);
     await options.restart(first);

@@ -9,7 +9,10 @@ interface Logins {
   access: LabAccess;
 }
 
-/** Adds the user for clients from the network, while the lab is open to them. Operator mode needs none. */
+/**
+ * Adds `NETWORK_USER`, as which clients from the network log in, while the lab is open to the network. Operator mode
+ * does not need this user.
+ */
 export function withNetworkUser({ account, access }: Logins, { network, password }: LabListeners): Logins {
   const isTaken = accountsOf(account, access).some(({ roles }) => roles.some(({ name }) => name === NETWORK_USER));
   if (network === null || access.mode === 'operator' || isTaken) return { account, access };
@@ -38,7 +41,10 @@ export function clientListeners(ports: NodePorts, listeners: LabListeners, login
   };
 }
 
-/** The users whose password cannot be guessed from their name; `null` if every login is a signed JWT. */
+/**
+ * Returns the logins that clients from the network may use: those whose password differs from the user name. `null` in
+ * operator mode, where every login is a signed JWT.
+ */
 function networkLogins({ account, access }: Logins): ClientListeners['logins'] {
   if (access.mode === 'operator') return null;
   return accountsOf(account, access)

@@ -79,7 +79,9 @@ export class ClusterConfig {
     });
   }
 
-  /** Writes the access files, which must exist before the servers read their configuration. An open lab has none. */
+  /**
+   * Writes the certificates, credentials files and seeds, which must exist before the servers read their configuration.
+   */
   async writeAccess(): Promise<void> {
     // Of an experiment's temporary logins (guests), only the certificates are written, because temporary users need no
     // files.

@@ -70,7 +70,10 @@ export class ClusterLinks {
     this.#isOpen = false;
   }
 
-  /** Frees the ports before it opens any, because a client port can pass from one link to another. */
+  /**
+   * Changes the open links from one layout to another. Closes the old ports before it opens new ones, because a client
+   * port can pass from one link to another.
+   */
   async #switch(from: ClusterLayout, to: ClusterLayout): Promise<void> {
     const onlyIn = (a: ClusterLayout, b: ClusterLayout): LinkSpec[] => {
       const others = new Set(specsOf(b).map(({ id }) => id));

@@ -12,7 +12,7 @@ import type { ClusterTimings } from './timings.ts';
 export interface ClusterOptions {
   /** The nodes of all sites at the start: one node, or three or five in ring order. */
   nodes: readonly NodeName[];
-  /** The regions and edges of a lab that has several, or the site of a lab with changed members. */
+  /** The lab's sites. Needed only if it has several sites, or if nodes were added or removed. */
   sites?: readonly LabSite[];
   /** The lab's folder. Each node has its own folder in it. Jetlab never deletes anything outside the lab's folder. */
   dir: string;
@@ -26,11 +26,11 @@ export interface ClusterOptions {
   timings?: Partial<ClusterTimings>;
   /** Subject mappings and users in the configuration of the servers. */
   account?: Given<AccountExtras>;
-  /** How clients log in; open unless given. */
+  /** How clients log in. By default, they need no credentials. */
   access?: LabAccess;
   /** Lines that the user adds to the configuration of every server. */
   additions?: string;
-  /** WebSocket, MQTT and the network, for the nodes of the first site. */
+  /** Whether the nodes of the first site accept WebSocket clients, MQTT clients and clients from the network. */
   listeners?: LabListeners;
 }
 

@@ -79,7 +79,7 @@ describe('a cluster of three servers', () => {
   test.skipIf(process.platform === 'win32')('pauses and resumes a server', async () => {
     await lab.cluster.pauseNode('n3', 'app');
     const monitor = new NodeMonitor({ node: 'n3', monitorPort: lab.ports('n3').monitor, timeoutMs: 300 });
-    // On a busy machine a thread of the server may still answer after the signal was sent.
+    // Poll until a request fails, because on a busy machine the server may still answer just after the signal was sent.
     const failure = await until('n3 does not answer', () =>
       monitor.varz().then(
         () => null,

@@ -181,7 +181,7 @@ export class Cluster {
     await this.#node(node).restart(by);
   }
 
-  /** Deletes the node's stored data. Only while the node is stopped, and only on request. */
+  /** Deletes the node's stored data. Allowed only while the node has no process. */
   async wipeNode(node: NodeName): Promise<void> {
     await this.#node(node).whileDead('wipe', () => this.#storeOf(node).wipe());
   }
@@ -196,7 +196,7 @@ export class Cluster {
     return this.#node(node).whileStill(() => work(this.#storeOf(node)));
   }
 
-  /** The streams and durable consumers in the node's stored data, whatever its state. */
+  /** Lists the streams and durable consumers in the node's stored data. The node can be in any state. */
   storedAssets(node: NodeName): Promise<StoredAsset[]> {
     return storedAssets(this.#options.storeDir(node));
   }

@@ -5,11 +5,9 @@ import { waitUntil } from '../wait/index.ts';
 const ANSWER_MS = 2_000;
 
 /**
- * Makes all servers send their statistics, and returns whether the server on this port has received those of `servers`
- * servers.
- *
- * A meta leader places nothing on a peer that is new, or whose route was closed, until that peer's next STATSZ event,
- * which can take 10 s. No monitor page shows this. A PING without a reply subject makes all servers send the event.
+ * Makes all servers publish their STATSZ event now, by sending a PING without a reply subject. Returns whether the
+ * server on `port` has received the event from at least `servers` servers. A meta leader places no replica on a new or
+ * reconnected peer until that peer's next STATSZ event, which can take 10 s, and no monitor page shows this wait.
  */
 export function exchangeStats(port: number, system: Login, servers: number): Promise<boolean> {
   return onServer(port, system, (connection) => {

@@ -94,7 +94,11 @@ export class NodeStore {
     return measure(this.#dir);
   }
 
-  /** The stream's blocks that are not empty, by number. @throws JetlabError `stream-not-on-node` */
+  /**
+   * Lists the stream's block files that are not empty, sorted by number.
+   *
+   * @throws JetlabError `stream-not-on-node`
+   */
   async blocks(stream: string): Promise<BlockFile[]> {
     const dir = await this.#messagesOf(stream);
     const names = (await readdir(dir)).filter((name) => /^\d+\.blk$/.test(name));

@@ -63,8 +63,8 @@ export class QuickElections {
 
   /**
    * Starts or extends the polling for leaderless groups. Call this after each change that can leave groups without a
-   * leader. Resolves when all groups have had a leader for a while, or after a timeout. The timeout is reached if most
-   * members of a group are down.
+   * leader. Resolves when all groups have a leader, but not before `MIN_WATCH_MS`. Gives up after `MAX_WATCH_MS`, for
+   * example if most members of a group are down.
    */
   watchForLeaderless(): Promise<void> {
     this.#requestedAt = performance.now();
@@ -158,7 +158,7 @@ export class QuickElections {
    * poll's Raft state will be stale once the connection is open.
    */
   #connect(node: NodeName): void {
-    // A node can be removed while a poll is under way.
+    // Skip a node that is already connected, or that was removed during the poll.
     if (this.#lines.has(node) || !regionNodes(this.#options.sites()).includes(node)) return;
     this.#lines.set(node, null);
     const address = `127.0.0.1:${this.#options.ports(node).directClient}`;

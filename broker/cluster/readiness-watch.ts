@@ -8,7 +8,7 @@ interface ReadinessWatch {
   isClustered: boolean;
   /** Aborted when the process has exited, is paused or is stopping. This ends the watch. */
   signal: AbortSignal;
-  /** Called for each check; the last one is `ready`. */
+  /** Called with the result of each check. No call follows the result `ready`. */
   onEvidence(evidence: Evidence, waitedMs: number): void;
 }
 

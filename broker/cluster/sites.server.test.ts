@@ -7,7 +7,7 @@ import { forAllTests } from '../testing/for-all-tests.ts';
 import { startTestCluster, until, type TestCluster } from '../testing/index.ts';
 
 const TIMEOUT = { withinMs: 20_000 };
-/** Messages of an edge that was offline for a week: one a minute. */
+/** The number of messages that an edge collects in a week offline, at one message a minute. */
 const WEEK = 7 * 24 * 60;
 
 describe('two regions', () => {
@@ -15,7 +15,7 @@ describe('two regions', () => {
 
   test('share one JetStream, whose size every node knows', async () => {
     const sizes = () => ask(lab, async (monitor) => (await monitor.jsz('summary')).meta_cluster?.cluster_size);
-    // A new meta leader counts only the members that have contacted it.
+    // Wait for the full size, because a new meta leader counts only the members that have contacted it so far.
     await until('every node counts six members', async () => (await sizes()).every((size) => size === 6), TIMEOUT);
 
     const manager = await jetstreamManager(await lab.connect({ node: 'n1' }));

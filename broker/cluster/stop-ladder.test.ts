@@ -7,7 +7,7 @@ const quick: StopAttempt[] = [
   { step: 'kill', patienceMs: 20 },
 ];
 
-/** A process that ends only after this step or a harder one. */
+/** Fakes a process that exits at the stop step `wanted`, or never if that is `null`. */
 function heeds(wanted: string | null) {
   const gone = Promise.withResolvers<void>();
   const sent: string[] = [];

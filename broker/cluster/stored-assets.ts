@@ -30,7 +30,9 @@ export async function storedAssets(storeDir: string): Promise<StoredAsset[]> {
   return assets;
 }
 
-/** The server renames a folder to a name with a leading dot while it deletes it. */
+/**
+ * Lists a folder without the names that start with a dot: the server gives such a name to a folder that it is deleting.
+ */
 async function namesIn(dir: string): Promise<string[]> {
   return (await readdir(dir).catch(() => [])).filter((name) => !name.startsWith('.'));
 }

@@ -70,10 +70,10 @@ export function additionsFor(text: string, node: string): string {
 }
 
 /**
- * The mistake that `nats-server -t` reports, with its line in the user's text.
+ * Parses the error that `nats-server -t` reports, and converts its line number to a line of the user's text.
  *
- * @param reported the output of the program
- * @param before how many lines of the configuration are Jetlab's
+ * @param reported the output of `nats-server -t`
+ * @param before how many lines of Jetlab's own configuration come before the user's text
  */
 export function readCheck(reported: string, before: number): AdditionProblem {
   const line = /(?:\.conf:|[Ll]ine )(\d+)/.exec(reported)?.[1];

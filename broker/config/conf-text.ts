@@ -37,8 +37,8 @@ function entries(map: ConfMap, indent: string): string {
 }
 
 /**
- * Quotes a key if needed. The server's option names need no quotes. Subjects do, and the lexer accepts no escapes in a
- * key.
+ * Quotes a key that is not a plain word, such as a subject. The lexer accepts no escapes in a key, so a key that
+ * contains `"` gets single quotes.
  */
 function keyText(key: string): string {
   if (/^[A-Za-z_][A-Za-z0-9_]*$/.test(key)) return key;

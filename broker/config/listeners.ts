@@ -31,7 +31,8 @@ export function listenersMap(ports: NodePorts, { websocket, mqtt, clusterSize }:
     ...(mqtt && {
       mqtt: {
         listen: `${HOST}:${listenerPorts(ports, 'mqtt').server}`,
-        // The default is the number of configured routes, which is 1 in the lab's ring.
+        // Set explicitly, because the server's default is the number of configured routes, which is 1 in a lab of
+        // three.
         stream_replicas: Math.min(3, clusterSize),
       },
     }),

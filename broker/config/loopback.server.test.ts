@@ -7,7 +7,10 @@ import { until } from '../testing/index.ts';
 import { checkAdditions } from './additions.ts';
 import { bindToLoopback } from './loopback.ts';
 
-/** How people write a listener without a host. With the port -1, the system chooses one. */
+/**
+ * Ways to write a listener without a host, as pairs of variable definitions and listener fields. With port -1, the
+ * system chooses a free port.
+ */
 const addresses = fc.constantFrom(
   ['', 'port: -1'],
   ['', 'Port = -1'],
@@ -35,7 +38,7 @@ const layouts = fc.constantFrom(
   (name: string, inside: string) => `BLOCK = { ${inside} }\n${name}: $BLOCK`,
 );
 
-/** On Linux, a port that is open on every interface also answers on this second loopback address. */
+/** Whether the port answers on 127.0.0.2. On Linux, that shows that it is open on every interface. */
 async function answersElsewhere(port: number): Promise<boolean> {
   const socket = connect(port, '127.0.0.2');
   const isOpen = await once(socket, 'connect').then(

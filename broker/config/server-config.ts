@@ -13,7 +13,7 @@ export interface ServerConfig {
   storeDir: string;
   /**
    * The JetStream storage limits of this node, in bytes. Always set: without them the server reserves 75 % of the
-   * machine.
+   * machine's memory and free disk space.
    */
   limits: { maxMemoryStore: number; maxFileStore: number };
   /** `null` for a single server. */
@@ -25,7 +25,7 @@ export interface ServerConfig {
   secrets: LabSecrets;
   /** Subject mappings and more users of the account for applications. */
   account?: AccountExtras;
-  /** How clients log in; open unless given. `dir` has the certificates. */
+  /** How clients log in. By default, they need no credentials. `dir` is the folder with the certificates. */
   access?: LabAccess & { dir: string };
   listeners?: ServerListeners | undefined;
   /** Lines that the user adds, in the server's configuration syntax. */
@@ -40,7 +40,10 @@ export interface ClusterConfig {
 
 /** What differs for a node of a lab to which nodes were added, or from which nodes were removed. */
 interface MemberConfig {
-  /** The value of `{node}` in the user's lines. It has one digit, also for n12. */
+  /**
+   * The number that replaces `{node}` in the user's configuration lines. It is the node's slot plus 1, so it has one
+   * digit even for n12.
+   */
   number: number;
   /** The nodes that this node replaces. It gets their tags in addition to its own. */
   replaces: readonly NodeName[];

@@ -1,7 +1,10 @@
 /** The default subject prefix of the JetStream API. For another domain, `withPrefix` replaces it. */
 export const API_PREFIX = '$JS.API';
 
-/** The subjects of the JetStream API. `JetStreamApi` sends most requests; use these where the raw answer matters. */
+/**
+ * The subjects of the JetStream API. Most requests go through `JetStreamApi`; use these subjects directly if you need
+ * the raw response.
+ */
 export const apiSubjects = {
   accountInfo: `${API_PREFIX}.INFO`,
   metaStepDown: `${API_PREFIX}.META.LEADER.STEPDOWN`,

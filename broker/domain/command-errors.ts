@@ -34,7 +34,7 @@ const catalogue = {
   }),
 };
 
-/** Creates an error about any command. */
+/** Creates one of the general errors, which any command can throw. */
 export const commandError = defineErrors(catalogue);
 
 declare module './errors.ts' {

@@ -100,8 +100,8 @@ const EXHAUSTED = new Set([10002, 10023, 10026, 10027, 10028, 10047, 10077]);
 const NO_STORAGE = new Set([10002, 10028, 10047]);
 
 /**
- * Returns special advice for a reached limit, or `null` if the general help applies. The general help says to delete
- * something, which is bad advice for the data of a bucket.
+ * Returns specific advice for a reached limit, or `null` if the error's general help applies. Buckets get their own
+ * advice, because the general help says to delete something, which is bad advice for their data.
  */
 function exhaustedAdvice({ err_code: serverCode, description }: ServerError, stream: string): string | null {
   if (description === 'message too large') return TOO_LARGE_FOR_A_FILE;

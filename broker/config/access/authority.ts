@@ -17,7 +17,8 @@ export function makeAuthority(now: number): Certificates {
 }
 
 /**
- * Renews certificates that expire soon. The certificate authority, which clients trust, is kept unless it also expires.
+ * Renews the server and client certificates if they expire soon. Keeps the certificate authority, which clients trust,
+ * unless it expires within a year.
  */
 export function renewed(certificates: Certificates, now: number): Certificates {
   if (Date.parse(new X509Certificate(certificates.ca).validTo) < now + CERTIFICATE_DAYS * DAY_MS) {

@@ -28,7 +28,10 @@ export function calloutPassword(access: LabAccess): string {
   return createHmac('sha256', access.root).update('callout/password').digest('hex').slice(0, 32);
 }
 
-/** The account of the service and the `authorization` block, outside operator mode. Both are empty without a callout. */
+/**
+ * Returns the configuration for an auth callout outside operator mode: the callout service's account, and the
+ * `authorization` block. Both are empty if the lab has no callout.
+ */
 export function calloutMaps(access: LabAccess): { accounts: ConfMap; top: ConfMap } {
   if (!access.callout) return { accounts: {}, top: {} };
   const { xkey } = access.callout;

@@ -1,6 +1,6 @@
 import { createHash, generateKeyPairSync, randomBytes, sign, type KeyObject } from 'node:crypto';
 
-/** The signer of a certificate: its key, the name in its own certificate, and the id of the key. */
+/** The signer of a certificate: the name in its own certificate, and its private and public key. */
 export interface Issuer {
   name: string;
   key: KeyObject;

@@ -21,7 +21,7 @@ const UNLIMITED = { subs: -1, data: -1, payload: -1 };
 const LIMITS = { ...UNLIMITED, imports: -1, exports: -1, wildcards: true, conn: -1, leaf: -1 };
 
 /**
- * The accounts as JWTs that one operator has signed.
+ * Returns the server configuration for operator mode, with each account as a JWT that the operator has signed.
  *
  * @param limits the JetStream limits of the account LAB
  */

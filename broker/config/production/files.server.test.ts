@@ -12,7 +12,10 @@ import { additionsFor } from '../additions.ts';
 import { productionFiles, type Deployment } from './files.ts';
 import { passwordVariables, type Shape } from './shape.ts';
 
-/** Each file is checked by the program that it is for. Programs that are not installed are skipped. */
+/**
+ * The lab whose exported files these tests check, each with the program that will read it. A test is skipped if its
+ * program is not installed.
+ */
 const shape: Shape = {
   sites: sitesOf(3),
   version: '2.15.1',
@@ -138,7 +141,7 @@ test('the values are fields of the chart, and nats-server accepts what the chart
   const { config, extraResources } = ChartValues.parse(parse(await readFile(file, 'utf8')));
   expect(extraResources?.[0]).toMatchObject({ data: { 'additions.conf': 'mqtt { port: 1881 }\n' } });
 
-  // The chart writes values between << and >> without quotes.
+  // Write the configuration as the chart would, which removes the quotes from values between << and >>.
   const { zz$include, ...merge } = config.merge;
   expect(zz$include).toBe('../nats-additions/additions.conf');
   const conf = join(root, 'helm/nats.conf');
@@ -171,11 +174,12 @@ test('regions get gateways, and an edge connects to the first region, for every 
     const file = join(root, `${dirname(path)}-joined.conf`);
     await writeFile(file, text);
     execFileSync(testServerProgram().path, ['-t', '-c', file], { env: place, stdio: 'pipe' });
-    // A server takes the number of its configured route and gateway addresses as the size of the meta group.
+    // Each server of a region needs four route and gateway addresses, because it takes their number as the size of the
+    // meta group. n5 is the edge.
     expect(addresses(text), path).toHaveLength(path.startsWith('n5/') ? 0 : 4);
   }
   const files = productionFiles(joined, 'helm');
-  // The chart itself writes a route for each server of the region.
+  // The Helm values have only gateway addresses, because the chart itself writes the routes of a region.
   expect(files.map(({ text }) => addresses(text).length)).toEqual([1, 3, 0]);
   const values = files.map(({ path, text }) => [path, ChartValues.parse(parse(text))]);
   const maps = files.map(({ text }) => /metadata: \{ name: (.+) \}/.exec(text)?.[1]);

@@ -59,7 +59,7 @@ export const Access = z.object({
   encryption: Encryption,
   accounts: z.array(AccessAccount).min(1),
   shares: z.array(Share).default([]),
-  /** The auth callout; `null` for none. If it is missing, the lab keeps its setting. */
+  /** The auth callout; `null` for none. If the field is left out, the lab keeps its current callout setting. */
   callout: Callout.nullable().optional(),
 });
 export type Access = z.infer<typeof Access>;

@@ -19,7 +19,7 @@ export type Callout = z.infer<typeof Callout>;
  * The account in which the servers send their requests to the callout service. A user cannot give an account this name.
  */
 export const CALLOUT_ACCOUNT = 'jetlab@auth';
-/** The user of the service. Jetlab also listens for refused logins as this user. */
+/** The user as which the callout service logs in. Jetlab logs in as this user too, to listen for refused logins. */
 export const CALLOUT_USER = 'jetlab@callout';
 /**
  * In operator mode, a client connects with this user's credentials file to have its login checked by the callout

@@ -1,6 +1,7 @@
 /**
- * Unpacks one raw block (google/snappy format_description.txt): a length, then literals and copies of earlier data.
- * S2 adds one thing: a short copy with the offset 0 repeats the last offset. In Snappy, that is damage.
+ * Decompresses one raw Snappy or S2 block (google/snappy format_description.txt): a length, then literals and copies of
+ * earlier data. In S2, a short copy with offset 0 reuses the previous offset. In Snappy, offset 0 means that the block
+ * is damaged.
  *
  * @throws RangeError if the block is damaged or unpacks to more than `maxBytes`
  */

@@ -32,7 +32,8 @@ export const Connection = z.object({
   unlocked: z
     .object({
       /**
-       * When the connection becomes read-only again, in milliseconds since the epoch; `null` if the user must lock it.
+       * When the connection becomes read-only again, in milliseconds since the epoch; `null` if it stays unlocked until
+       * the user locks it.
        */
       until: z.number().nullable(),
     })
@@ -45,8 +46,8 @@ export const Connection = z.object({
 export type Connection = z.infer<typeof Connection>;
 
 /**
- * The workspace, set only if it belongs to a project. Commands that run outside the project's folder must then name the
- * workspace.
+ * The window's workspace, set only if it belongs to a project. A `jetlab` command that runs outside the project's
+ * folder must pass it with `--workspace`.
  */
 const ProjectWorkspace = z.string().optional();
 

@@ -165,7 +165,10 @@ const bound = Duration.refine((ms) => ms >= 1_000 && ms <= LONGEST_BOUND_MS, 'fr
 export const StepFault = z.discriminatedUnion('kind', [...LabFault.options, ...Trip.options]);
 export type StepFault = z.infer<typeof StepFault>;
 
-/** A node by its name or role, or the node that an earlier fault has hit. `fault` is the id of that step. */
+/**
+ * Selects a node by its name or role, or as the node that an earlier fault hit. `fault` is the id of the step that
+ * injected that fault.
+ */
 const MemberAim = z.union([NodeAim, z.strictObject({ fault: Name })]);
 export type MemberAim = z.infer<typeof MemberAim>;
 
@@ -232,8 +235,8 @@ export const ExperimentFile = z.strictObject({
    */
   lab: z.enum(['regions', 'edge']).optional(),
   /**
-   * The nodes restart with this nats-server before the stream is created. After the run they return to their own
-   * version.
+   * The nats-server version for this run. The nodes restart with it before the stream is created, and return to their
+   * own version after the run.
    */
   servers: ServerVersion.optional(),
   /** Users that exist only for the run, in addition to the users of the lab. */

@@ -50,7 +50,7 @@ const DELETED = new Set<FactValue | undefined>([
   'Message deleted by stream limits',
 ]);
 
-/** Whether the facts of a `message-terminated` advisory report a deletion, and not the term of a client. */
+/** Whether a `message-terminated` advisory was caused by the deletion of the message, and not by a client's `+TERM`. */
 export function isTerminatedByDeletion(facts: Readonly<Record<string, FactValue>>): boolean {
   return DELETED.has(facts['reason']);
 }

@@ -41,7 +41,7 @@ const aim = NodeAim;
 const link = LinkAim;
 const direction = FaultDirection.default('both');
 const aims = z.array(NodeAim).min(1).max(9);
-/** The nodes restart with this nats-server version, and keep it until the lab stops. */
+/** If set, the nodes restart with this nats-server version, and keep it until the lab stops. */
 const version = ServerVersion.optional();
 
 /**
@@ -68,7 +68,7 @@ export const LabFault = z.discriminatedUnion('kind', [
   /** Connections stay open but no data passes, and new ones get no answer. */
   z.object({ kind: z.literal('link.black-hole'), link }),
   /**
-   * Holds back the data that flows in one direction. The connection cannot work one-way, so it closes after a while.
+   * Holds back the data that flows in one direction. A connection that carries data only one way closes after a while.
    */
   z.object({ kind: z.literal('link.hold'), link, direction: z.enum(['forward', 'backward']) }),
   z.object({
@@ -128,7 +128,9 @@ export const LabFault = z.discriminatedUnion('kind', [
   }),
   /** Copies the disks of several nodes at one moment, for a roll-back. Pauses running nodes during the copy. */
   z.object({ kind: z.literal('storage.copy'), aims }),
-  /** Restores the copy, to simulate a power loss. Everything written after the copy is lost. */
+  /**
+   * Restores the copy that `storage.copy` made, to simulate a power loss. Everything written after the copy is lost.
+   */
   z.object({ kind: z.literal('storage.roll-back'), aims }),
 
   /** Asks the leader of a group to step down, in favour of `preferred` if given. */

@@ -17,7 +17,7 @@ const blockOf = (shape: LabShape) => portBlock(BASE, nodesOf(shape), sitesOf(sha
 const addresses = (lab: LabMembers) =>
   Object.values(blockOf(lab).nodes).flatMap((ports) => clientPortsOf(ports).map(({ client }) => client));
 
-/** A lab after each of some random changes. */
+/** Generates random sequences of member changes, each as the list of the lab's states after every change. */
 const histories = fc
   .tuple(
     fc.constantFrom(3, 5),

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { NodeName } from './node.ts';
 
-/** A lab of five has a sixth node while one is replaced. */
+/** The most nodes that one cluster can have: five, plus a sixth while one of them is being replaced. */
 export const MAX_NODES = 6;
 
 export const LabMember = z.strictObject({
@@ -28,12 +28,12 @@ export const LabMember = z.strictObject({
 });
 export type LabMember = z.infer<typeof LabMember>;
 
-/** The nodes of a lab of one cluster to which nodes were added, or from which nodes were removed. */
+/** The members of a lab whose nodes were added or removed after it was created. Such a lab has only one cluster. */
 export const LabMembers = z
   .strictObject({
     /** How many nodes the lab had before its first change. */
     founded: z.union([z.literal(3), z.literal(5)]),
-    /** Ordered by number. */
+    /** Sorted by node number. */
     members: z.array(LabMember).min(2).max(MAX_NODES),
     /** The highest number that a node has had. The servers remember removed names, so none is used twice. */
     lastNumber: z.number().int(),
@@ -77,10 +77,11 @@ export function predecessorOf({ members }: LabMembers, node: NodeName): LabMembe
 }
 
 /**
- * Adds the next node. It takes over a client port that another node has inherited, if there is one.
+ * Adds the next node to the members. Unless it replaces a member, it takes over a client port that another node has
+ * inherited, if there is one.
  *
- * @param replacing the member that the new node will replace, and whose client ports it gets then. That member must
- * have neither a successor nor a predecessor
+ * @param replacing the member that the new node will replace. Its client ports pass to the new node when it is removed.
+ * It must have neither a successor nor a predecessor
  */
 export function withNewMember(lab: LabMembers, replacing?: NodeName): LabMembers {
   const old = lab.members.find(({ name }) => name === replacing);

@@ -81,7 +81,10 @@ export const LabSite = z.object({
   name: SiteName,
   kind: z.enum(['region', 'edge']),
   nodes: z.array(z.string()),
-  /** Set if nodes were added or removed. Ports and routes then follow from it, and not from the order of `nodes`. */
+  /**
+   * The lab's members, set only if nodes were added or removed. Ports and routes are then derived from their slots, not
+   * from the order of `nodes`.
+   */
   changed: LabMembers.optional(),
 });
 export type LabSite = z.infer<typeof LabSite>;

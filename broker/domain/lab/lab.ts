@@ -51,7 +51,9 @@ export type LinkSnapshot = z.infer<typeof LinkSnapshot>;
  */
 export const JoinSnapshot = LinkSnapshot.omit({ proxyPort: true, targetPort: true }).extend({
   kind: z.enum(['gateway', 'leaf']),
-  /** The open connections. Each server keeps one, to a node of its choice. Missing in old recordings. */
+  /**
+   * The open gateway or leaf connections. Each server keeps one, to a node that it chooses. Missing in old recordings.
+   */
   connections: z
     .array(z.object({ from: NodeName, to: NodeName, rttMs: z.number().nullable() }))
     .optional()
@@ -102,7 +104,10 @@ export const LabSnapshot = z.object({
   boot: z.array(BootStep),
   nodes: z.array(NodeSnapshot),
   links: z.array(LinkSnapshot),
-  /** Set after nodes were added or removed: how many the lab had before, and the highest number that one has had. */
+  /**
+   * Set after nodes were added or removed. `founded` is the original number of nodes, and `lastNumber` is the highest
+   * node number used so far.
+   */
   changed: z.object({ founded: z.number().int(), lastNumber: z.number().int() }).optional(),
   /** `sites` and `joins` exist only in a lab of several sites. */
   sites: z.array(LabSite).optional(),

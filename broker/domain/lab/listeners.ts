@@ -60,8 +60,8 @@ export function protocolsOf({ websocket, mqtt }: Listeners): ClientProtocol[] {
 }
 
 /**
- * The ports of a node for a protocol: `link` for applications, and `server`, the server's own port behind the link.
- * `PortBlock` shows the rows.
+ * Returns a node's ports for a protocol: `link` for applications, and `server`, the server's own port behind the link.
+ * See `PortBlock` for the layout of all ports.
  */
 export function listenerPorts(
   { client, directClient }: Pick<NodePorts, 'client' | 'directClient'>,

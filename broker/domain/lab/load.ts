@@ -21,8 +21,8 @@ export const AckGap = z.object({ startedAt: z.number(), endedAt: z.number().null
 export type AckGap = z.infer<typeof AckGap>;
 
 /**
- * The publisher's figures. Each message counts once: `acked` (stored), `failed` (refused, so not stored),
- * `indeterminate` (no answer in time, so it may be stored or not), `inFlight` (not finished).
+ * The load generator's figures. Each message counts in one of `acked` (stored), `failed` (refused, so not stored),
+ * `indeterminate` (no answer in time, so it may be stored or not) and `inFlight` (not finished).
  */
 export const LoadFigures = z.object({
   acked: z.number().int(),

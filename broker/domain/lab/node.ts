@@ -99,7 +99,10 @@ export const NodeSnapshot = z.object({
 });
 export type NodeSnapshot = z.infer<typeof NodeSnapshot>;
 
-/** Sixty samples, one per second, oldest first; `null` if the node did not answer. */
+/**
+ * A node's figures over the last minute: one sample per second, oldest first. A sample is `null` if the node did not
+ * answer.
+ */
 export const NodeHistory = z.object({
   cpuPercent: z.array(z.number().nullable()),
   memoryBytes: z.array(z.number().nullable()),

@@ -38,7 +38,7 @@ export interface PortBlock {
   links: Record<string, number>;
 }
 
-/** One link of the ring. `from` connects to `to`. Upstream is `from` to `to`. */
+/** A link between two nodes, on which `from` dials `to`. Data from `from` to `to` counts as upstream. */
 export interface RingLink {
   id: string;
   from: NodeName;

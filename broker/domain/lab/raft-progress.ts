@@ -88,9 +88,9 @@ function storedProgress(
 }
 
 /**
- * Returns the position that a member must have reached to count as up to date. That is the position in `due`, an
- * earlier sample of the leader's progress. The leader's `current` flag is used only if there is no such sample, because
- * a busy leader reports healthy followers as not current.
+ * Returns the position that a member must have reached to count as up to date: the position in `due`, an earlier sample
+ * of the leader's progress. `now` is the leader's present position. The leader's `current` flag for the member is used
+ * only if there is no sample, because a busy leader reports healthy followers as not current.
  */
 function needed(due: ProgressSample | null, now: number, isCalledCurrent: boolean): number {
   if (due === null) return isCalledCurrent ? 0 : now;

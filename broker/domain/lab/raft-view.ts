@@ -2,7 +2,7 @@ import { compareNodes, isNodeName } from './node-name.ts';
 import type { NodeName } from './node.ts';
 import type { RaftGroup } from './raft.ts';
 
-/** What one node reports about its Raft groups: the fields of `/jsz`, `/raftz` and `/routez` that the rules need. */
+/** What one node reports about its Raft groups: the fields of `/jsz`, `/raftz` and `/routez` that Jetlab uses. */
 export interface NodeView {
   node: NodeName;
   /**
@@ -123,7 +123,10 @@ export function parseGroupId(id: string): GroupName | null {
   return null;
 }
 
-/** The server's own name of a group, which its Raft messages carry; `null` if this server is not a member. */
+/**
+ * Returns the name that nats-server uses for the group `id` in its Raft messages; `null` if this server is not a
+ * member.
+ */
 export function raftNameOf(jsz: JszView, id: string): string | null {
   if (id === META_GROUP) return jsz.meta_cluster && META_RAFT;
   const group = parseGroupId(id);
@@ -167,7 +170,7 @@ export function groupReportsOf(view: NodeView): GroupReport[] {
         ...consumer.cluster,
         raft_group: consumer.cluster.raft_group ?? groups.get(consumer.name) ?? null,
       };
-      // A durable consumer without a number of its own has as many replicas as its stream.
+      // A durable consumer without its own `num_replicas` has as many replicas as its stream.
       const inherited = consumer.config?.durable_name ? stream.config?.num_replicas : null;
       groupReports.push({
         ...groupReport(view, consumerName(stream.name, consumer.name), cluster, raft),
@@ -179,8 +182,8 @@ export function groupReportsOf(view: NodeView): GroupReport[] {
 }
 
 /**
- * Builds one node's report about one group. A server without a cluster reports no placement, because it leads
- * everything itself.
+ * Builds one node's report about one group. `placement` is `null` for a server without a cluster, which then counts as
+ * the group's leader.
  */
 function groupReport(
   view: NodeView,

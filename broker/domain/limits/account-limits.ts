@@ -24,7 +24,7 @@ export function readAccountLimits(answer: object): AccountLimits {
     tier,
     read(limits, Number(tier.slice(1)) || 1),
   ]);
-  // An account with tiers reports 0 for each of its own limits.
+  // Ignore the top-level limits of an account with tiers, because the server reports 0 for each of them.
   return { limits: tiers.length > 0 ? {} : read(info.limits, 1), tiers: Object.fromEntries(tiers) };
 }
 
@@ -33,7 +33,8 @@ function read(reported: Record<string, unknown>, replicas: number): Limits {
     const value = reported[name];
     if (value === true && LIMIT_FIELDS[name].unit === 'switch') return [[name, value]];
     if (typeof value !== 'number') return [];
-    // For `max_storage` and `max_memory`, 0 allows nothing. For the other limits, 0 means no limit.
+    // `max_storage` and `max_memory` are scaled to count every replica, and 0 allows nothing. For the other limits, 0
+    // means no limit, so the schema check below drops them.
     const isTotal = name === 'max_storage' || name === 'max_memory';
     const limit = isTotal ? value * replicas : value;
     return Limits.shape[name].safeParse(limit).success ? [[name, limit]] : [];

@@ -36,7 +36,10 @@ export function explainLimitInText(text: string, limits: LabLimits | undefined):
   return sentences.length === 0 ? text : `${text}. ${sentences.join(' ')}`;
 }
 
-/** A message that is too large has no error code, because the client library refuses it. */
+/**
+ * Returns the limits that can have caused an error. `max_payload` is recognised by the error's text: the client library
+ * refuses such a message itself, so there is no server code.
+ */
 function causesOf({ details, message, cause }: JetlabError): readonly LimitName[] {
   const { serverCode } = details as { serverCode?: number };
   if (serverCode !== undefined) return CAUSES[serverCode] ?? [];

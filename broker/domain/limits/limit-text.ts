@@ -29,7 +29,8 @@ export const LIMIT_FIELDS: Record<LimitName, LimitField> = {
     about: 'The largest max_bytes of a stream in memory.',
     range: [1, Infinity],
   },
-  // Requests of the JetStream API need a few KiB. A server does not start with a value above its max_pending.
+  // The range starts at 4 KiB, because JetStream API requests need a few KiB. It ends at the server's max_pending,
+  // because a server does not start with a larger value.
   max_payload: { unit: 'bytes', about: 'The largest message. 1 MiB unless set.', range: [4 * 1024, 64 * 1024 ** 2] },
   sync_interval: {
     unit: 'interval',

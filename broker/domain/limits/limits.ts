@@ -40,6 +40,6 @@ export const LimitOrigin = z.discriminatedUnion('from', [
 ]);
 export type LimitOrigin = z.infer<typeof LimitOrigin>;
 
-/** The limits of a lab, and where each was set. Those of the account apply to LAB, but not on edges. */
+/** The limits of a lab, and where each was set. Account limits apply to the account LAB, except on edges. */
 export const LabLimits = z.object({ values: Limits, origins: z.partialRecord(LimitName, LimitOrigin) });
 export type LabLimits = z.infer<typeof LabLimits>;

@@ -65,8 +65,9 @@ export function losesData({ outcome }: PlannedGroup): boolean {
 }
 
 /**
- * Describes how a change would cost data or replicas of a stream or consumer outside `ownStreams`; `null` if it would
- * not.
+ * Describes the first stream or consumer outside `ownStreams` that would lose data or replicas in the change; `null` if
+ * there is none.
+ *
  * @public for optional features
  */
 export function describeHarm({ groups }: MemberPlan, ownStreams: readonly string[]): string | null {
@@ -92,7 +93,7 @@ export function formatResult({ meta, groups }: MemberResult): string {
   ].join(' ');
 }
 
-/** The verdict on the messages of a load, and its longest gap. */
+/** Says whether the stream lost messages of the load generator, and how long its longest gap without acks was. */
 export function formatLoadVerdict(verdict: LoadVerdict): string {
   const { stream, acked, missing, unchecked } = verdict;
   const all = `${unchecked === 0 ? '' : 'last '}${acked.toLocaleString('en-US')} messages that were acked to the load`;
@@ -102,7 +103,7 @@ export function formatLoadVerdict(verdict: LoadVerdict): string {
   return `${lost}${rest} ${formatGap(verdict)}`;
 }
 
-/** The id of the notice that Jetlab stopped during this change. */
+/** The id of the notice which tells the user that Jetlab exited in the middle of this change. */
 export function interruptedNoticeId(change: MemberChange): string {
   return `interrupted-${formatChange(change)}`;
 }
@@ -116,6 +117,6 @@ function formatGap({ longestGapMs, isWaiting }: LoadVerdict): string {
 function formatContents({ messages, bytes }: PlannedGroup): string {
   if (messages === null) return 'all its messages';
   const size = bytes === null ? '' : `, ${formatBytes(bytes)}`;
-  // Clients may publish more before the user confirms.
+  // The text says "so far", because clients may publish more before the user confirms.
   return `all its messages (${messages.toLocaleString('en-US')} so far${size})`;
 }

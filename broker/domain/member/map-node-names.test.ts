@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { LabSnapshot } from '#domain/lab/lab.ts';
 import { mapNodeNames } from './map-node-names.ts';
 
-/** n1 and n3 were replaced: n7 has the first address, and n5 the third. */
+/** A lab in which n1 and n3 were replaced: n7 now has the client port of n1, and n5 that of n3. */
 const lab = {
   changed: { founded: 3, lastNumber: 7 },
   nodes: Object.entries({ n2: 4223, n5: 4224, n7: 4222 }).map(([name, client]) => ({ name, ports: { client } })),

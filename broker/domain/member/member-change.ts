@@ -4,7 +4,7 @@ import { NodeName } from '#domain/lab/node.ts';
 
 const since = z.number().describe('milliseconds since the epoch');
 
-/** A change of the cluster's nodes, or of the place of its replicas and leaders. */
+/** A change that adds or removes nodes of the cluster, or moves replicas or leaders between them. */
 export const MemberChange = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('add') }),
   z.object({ kind: z.literal('evacuate'), node: NodeName }),
@@ -50,9 +50,9 @@ export const PlannedGroup = GroupName.extend({
   /** The members before the change. */
   members: z.array(NodeName),
   from: NodeName.nullable(),
-  /** The nodes among which the servers choose. */
+  /** The nodes that can get the replica or the leadership. If there are several, the servers choose. */
   candidates: z.array(NodeName),
-  /** `null` for a consumer, and if no running node knows. */
+  /** The number of messages in the stream; `null` for a consumer, or if no running node knows it. */
   messages: z.number().nullable(),
   bytes: z.number().nullable(),
 });
@@ -83,7 +83,7 @@ export const MemberPlan = z.object({
   change: MemberChange,
   /** The node that joins in an `add` or a `replace`. */
   newNode: NodeName.nullable(),
-  /** Whether the node of the change is down, paused or cut off, so that nothing can be copied from it. */
+  /** Whether the node that gives up its replicas is down, paused or cut off, so that nothing can be copied from it. */
   isGone: z.boolean(),
   nodesAfter: z.array(NodeName),
   /** Only the groups that the change affects. */
@@ -108,7 +108,7 @@ export const MemberStep = PlannedStep.extend({
 });
 export type MemberStep = z.infer<typeof MemberStep>;
 
-/** The server's own step of a move: `cluster.desired.status`, from nats-server 2.15. */
+/** The stage of a replica move, as nats-server 2.15 and later report it in `cluster.desired.status`. */
 export const ServerStatus = z.object({ type: z.string(), description: z.string() });
 export type ServerStatus = z.infer<typeof ServerStatus>;
 
@@ -122,7 +122,7 @@ export const ReplicaMove = GroupName.extend({
   status: ServerStatus.nullable(),
   /** Every status that Jetlab has seen, oldest first. It polls, so it can miss a short one. */
   statuses: z.array(ServerStatus.extend({ at: since })),
-  /** For a stream: the messages that `to` has, and those of the leader. */
+  /** The progress of a stream's move: `messages` is the count on the node `to`, and `of` the count on the leader. */
   copied: z.object({ messages: z.number(), of: z.number() }).nullable(),
 });
 export type ReplicaMove = z.infer<typeof ReplicaMove>;
@@ -153,16 +153,22 @@ export const LoadVerdict = z.object({
   stream: z.string(),
   /** How many acked messages the verdict covers: all that the load published, except `unchecked`. */
   acked: z.number().int(),
-  /** How many of them the stream does not have at their sequence; `null` if Jetlab could not check. */
+  /** How many of the `acked` messages are not in the stream at their sequence; `null` if Jetlab could not check. */
   missing: z.number().int().nullable(),
   /**
    * How many older acked messages were left out: a limit or a purge may have deleted them, or they were too many to read.
    * Absent in old recordings, whose verdict is about the newest 10,000.
    */
   unchecked: z.number().int().exactOptional(),
-  /** The whole length of the longest gap that overlaps the change; 0 if none was longer than 250 ms. */
+  /**
+   * The longest time without an ack that overlaps the change, including any part before the change began; 0 if none was
+   * longer than 250 ms.
+   */
   longestGapMs: z.number(),
-  /** Whether the load still waited for an ack, so that the last gap became longer. */
+  /**
+   * Whether the load generator was still waiting for an ack when this verdict was made. If so, the real gap may be
+   * longer than `longestGapMs`.
+   */
   isWaiting: z.boolean().exactOptional(),
 });
 export type LoadVerdict = z.infer<typeof LoadVerdict>;
@@ -174,7 +180,7 @@ export const MemberOperation = z.object({
   state: z.enum(['running', 'done', 'failed']),
   startedAt: since,
   endedAt: since.nullable(),
-  /** All steps of the plan, from the start. */
+  /** All steps of the plan, including those that have not begun. */
   steps: z.array(MemberStep),
   moves: z.array(ReplicaMove),
   /** `null` while the change runs. */

@@ -29,7 +29,8 @@ export function planDeparture(survey: Survey, departure: Departure): PlannedGrou
     .flatMap((group) => {
       const candidates = candidatesFor(group, survey, departure);
       const outcome = outcomeOf(group, survey, departure, candidates.length > 0);
-      // The servers delete an ephemeral consumer with its node, and its client creates it again.
+      // Do not report an ephemeral consumer as lost: the servers delete it with its node, and its client creates it
+      // again.
       if ((outcome === 'lost' || outcome === 'at-risk') && !group.isDurable) return [];
       return [planned(group, outcome, node, candidates)];
     });
@@ -46,9 +47,9 @@ export function planFilling(survey: Survey, recipient: Recipient): PlannedGroup[
 }
 
 /**
- * Plans the fewest leader changes that balance the leaders. They are balanced when no group's leader leads at least two
- * more groups than one of that group's followers does. Streams and consumers are balanced separately, and only in the
- * lab's own account.
+ * Plans leader changes until the leaders are balanced, that is, until no leadership can move to a node that leads at
+ * least two groups fewer. Streams and consumers are balanced separately, and only leaders in the lab's own account
+ * move.
  */
 export function planBalance(survey: Survey): PlannedGroup[] {
   return (['stream', 'consumer'] as const).flatMap((kind) => {
@@ -93,7 +94,7 @@ export function describeAbsentTargets(survey: Survey, groups: readonly PlannedGr
   return [...new Set(notes)];
 }
 
-/** The id of a stream, or of the stream of a consumer. */
+/** Returns the group id of a stream. For a consumer, returns that of its stream. */
 export function streamIdOf({ account, stream }: Pick<SurveyedGroup, 'account' | 'stream'>): string {
   return groupName(account, stream, null).id;
 }
@@ -128,7 +129,7 @@ function candidatesFor(group: SurveyedGroup, survey: Survey, departure: Departur
     const free = recipients.filter((recipient) => fits(group, recipient)).map((recipient) => recipient.node);
     return [...new Set([...arriving.filter((name) => name !== group.leader), ...free.filter(isFree)])];
   }
-  // A consumer lives on members of its stream.
+  // A consumer's candidates are the present and future members of its stream, because it can live only on those.
   const stream = survey.groups.get(streamIdOf(group));
   if (stream === undefined) return [];
   const added = candidatesFor(stream, survey, departure);

@@ -9,7 +9,9 @@ export const steps = {
     command: `nats-server -c ${node}.conf`,
   }),
 
-  /** For a node that is paused or cut off: it must not come back while its replicas are given to others. */
+  /**
+   * Kills a node that is paused or cut off, so that it cannot come back while its replicas are given to other nodes.
+   */
   fence: (node: NodeName): PlannedStep => ({
     ...plain('stop', `Kill ${node}, so that it cannot come back in the middle`),
     id: 'fence',
@@ -32,7 +34,10 @@ export const steps = {
     command: 'nats stream report',
   }),
 
-  /** Needed before a removal, because a meta leader that removes itself never answers the request. */
+  /**
+   * Makes the node step down if it is the meta leader. This comes before its removal, because a meta leader that
+   * removes itself never answers the request.
+   */
   handOver: (node: NodeName): PlannedStep => ({
     ...plain('step-down', `If ${node} is the meta leader, ask it to step down`),
     ...stepDownMeta(),

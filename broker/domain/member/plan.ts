@@ -29,7 +29,7 @@ export interface PlanInput {
   states: Readonly<Record<NodeName, NodeState>>;
   /** Includes the groups that exist only on an unresponsive node, as far as Jetlab knows them. */
   survey: Survey;
-  /** The oldest nats-server that runs. */
+  /** The oldest nats-server version among the running nodes. */
   version: string;
   /** The id of the lab's account for applications. */
   account: string;

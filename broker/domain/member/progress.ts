@@ -18,8 +18,8 @@ export function movesOf(groups: readonly PlannedGroup[]): ReplicaMove[] {
 }
 
 /**
- * Updates a move from the newest survey. A move is done when the group has a leader and its new members, the servers
- * report no move, and the new member has everything that the leader had at the survey before.
+ * Updates a move from the newest survey of the nodes. The move is done when the group has a leader and its new members,
+ * the servers no longer report a move, and the new member has everything that the leader had at the previous survey.
  */
 export function advance(
   move: ReplicaMove,
@@ -70,7 +70,7 @@ export function resultOf(
     meta: { leader: now.meta.leader, members: now.meta.members },
     groups: groups.flatMap(({ id, kind, account, stream, consumer, replicas, outcome }) => {
       const group = now.groups.get(id);
-      // A consumer that nobody reports was deleted by its client.
+      // Leave out a consumer that no node reports: its client has deleted it.
       if (group === undefined && kind === 'consumer' && outcome !== 'lost') return [];
       const lastSequence = { before: lastSequenceOf(before.groups.get(id)), after: lastSequenceOf(group) };
       const wentBack = (lastSequence.after ?? Infinity) < (lastSequence.before ?? 0);
@@ -93,7 +93,8 @@ function wantedSize({ members, from }: PlannedGroup): number {
 function hasCaughtUp(node: NodeName, group: SurveyedGroup, before: Survey): boolean {
   if (node === group.leader || !group.members.includes(node)) return true;
   if (!group.copies.has(node)) return false;
-  // Under load a follower is rarely current at the moment of a poll, so a stream is judged by its sequences.
+  // Only a consumer is judged by the `current` flag. For a stream the sequences are compared, because under load a
+  // follower is rarely current at the moment of a poll.
   if (group.kind === 'consumer') return group.current.includes(node);
   const target = lastSequenceOf(before.groups.get(group.id)) ?? lastSequenceOf(group) ?? 0;
   return (group.copies.get(node)?.last_seq ?? 0) >= target;

@@ -22,7 +22,7 @@ export function removeServer(node: string): Repeatable {
   };
 }
 
-/** Moves one replica of a stream. The target is chosen by its tag, which every node of the lab has. */
+/** Moves one replica of a stream. `to` is selected by its server tag `node:…`, which every node of the lab has. */
 export function moveReplica(account: string, stream: string, from: NodeName, to?: NodeName): Repeatable {
   const body = { server: from, ...(to !== undefined && { tags: [`node:${to}`] }) };
   return asRequest({ subject: apiSubjects.moveStream(account, stream), body, account: 'system' });
@@ -52,7 +52,7 @@ export function stepDownTo(
   };
 }
 
-/** For requests that have no command of their own in the `nats` tool. */
+/** Pairs a request with a plain `nats request` command, for requests that have no command of their own in that tool. */
 function asRequest(request: MemberRequest): Repeatable {
   return { request, command: `nats request ${posixWord(request.subject)} ${posixWord(JSON.stringify(request.body))}` };
 }

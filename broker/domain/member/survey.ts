@@ -21,14 +21,14 @@ export interface SurveyedGroup extends GroupName {
   isDurable: boolean;
   /** The tags that its placement demands. */
   tags: readonly string[];
-  /** Only a connected node counts as the leader. */
+  /** `null` unless the leader is one of the `connected` nodes of the survey. */
   leader: NodeName | null;
   members: NodeName[];
   /** The followers that the leader reports as current. */
   current: NodeName[];
   /** The move that the servers are making. Only from nats-server 2.15. */
   desired: { members: NodeName[]; status: ServerStatus | null } | null;
-  /** The nodes that report the group, each with what it has stored of a stream. */
+  /** The nodes that report the group, each with the state of its replica of the stream; `null` for a consumer. */
   copies: ReadonlyMap<NodeName, StreamDetail['state'] | null>;
 }
 
@@ -45,7 +45,7 @@ export interface Survey {
 export interface SurveyOptions {
   /** How many nodes the cluster has. */
   size: number;
-  /** How many nodes are about to start, and count for the majority already. */
+  /** How many nodes are about to start. They already count towards the majority that `connected` requires. */
   starting: number;
   /** The id of the lab's account for applications. */
   account: string;
@@ -56,7 +56,10 @@ export interface SurveyOptions {
   nameOf(peer: string): NodeName | undefined;
 }
 
-/** The name of a stream, or with `consumer` of one of its consumers. `account` is `null` for the lab's own. */
+/**
+ * Builds the `GroupName` of a stream or, if `consumer` is given, of that consumer. `account` is `null` for the lab's
+ * account for applications.
+ */
 export function groupName(account: string | null, stream: string, consumer: string | null): GroupName {
   const id = consumer === null ? streamGroupId(stream) : consumerGroupId(stream, consumer);
   const label = consumer === null ? stream : `${stream} / ${consumer}`;

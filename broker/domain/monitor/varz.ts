@@ -4,7 +4,7 @@ import { count, flag, orNull, text, textOrNull } from './lenient.ts';
 /** Where a listener is open. The port is 0 if it is off. */
 const Address = z.object({ host: text, port: count });
 
-/** `/varz`: the server itself. Byte counts are bytes, `cpu` is percent of one core. */
+/** `/varz`: general state of the server. Sizes such as `mem` are in bytes, and `cpu` is in percent of one core. */
 export const Varz = z.object({
   server_id: text,
   server_name: text,

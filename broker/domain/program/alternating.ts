@@ -3,12 +3,13 @@ import type { Message } from './messages.ts';
 import type { PublishPattern } from './verdict.ts';
 
 /**
- * How often a program must switch to a subject for it to count. A subject that is used only at startup cannot be hit by
- * a later fault.
+ * How often a program must switch to a subject for that subject to count as alternating. This excludes subjects that
+ * are used only at startup, which a later fault cannot hit.
  */
 const MIN_TURNS = 3;
 /**
- * The smallest share of a program's messages that a subject must have. A fault would wait too long for a rarer subject.
+ * The smallest share of a program's messages that an alternating subject must have. On a rarer subject, a fault would
+ * wait too long for a message to hit.
  */
 const MIN_SHARE = 1 / 8;
 

@@ -9,7 +9,7 @@ export const HandlerAnswer = z.object({
   subject: z.string(),
   /** 1 for the first delivery. */
   delivery: z.number(),
-  /** `null` while there is none. */
+  /** `null` until the handler has answered. */
   answer: z.enum(['ack', 'nak', 'term']).nullable(),
   /** The delay that a nak asks for, which can be 0. `null` for any other answer. */
   delayMs: z.number().nullable(),

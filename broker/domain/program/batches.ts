@@ -16,7 +16,8 @@ export function resolveBatches(sent: readonly Sent[]): Sent[] {
     if (attempt.answer === 'refused') return attempt;
     const commit = commits.get(batch.id);
     const open = { ...attempt, reply: attempt.reply ?? batch.id, answer: null, answeredAt: null, sequence: null };
-    // A fast batch that allows gaps is committed without the messages that were lost.
+    // The outcome stays open without a commit, and for a publish that a fault dropped: a fast batch that allows gaps is
+    // committed without it.
     if (commit === undefined || attempt.trip === 'program.lose-publish') return open;
     // A fast batch can be stored up to the point of an error, so a failed commit leaves this publish's outcome open.
     if (!batch.isAtomic && !isSettled(commit)) return open;

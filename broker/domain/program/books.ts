@@ -16,8 +16,8 @@ import type { Work } from './verdict.ts';
 /** The shortest time that Jetlab waits for the result of an input that is already acked. */
 const MIN_RESULT_WAIT_MS = 2_000;
 /**
- * If results are matched to inputs only by their order, this share of the inputs that no fault hit must have the same
- * number of results.
+ * If results are matched to inputs only by their order, the matches count only if at least this share of the inputs
+ * that no fault hit have the same number of results.
  */
 const MIN_REGULAR_SHARE = 0.9;
 
@@ -37,7 +37,7 @@ export interface Entry {
 /** A stream in which a worker stores results. */
 export interface Output {
   stream: string;
-  /** The fewest and the most results that an untouched input has there. */
+  /** The fewest and the most results in this stream for an input that no fault has hit. */
   min: number;
   max: number;
   /** Whether every input is expected to have a result in this stream. */
@@ -173,7 +173,7 @@ export function workOf({ program, stream, consumer, needsAcks, entries, outputs 
       last.repliedAt === null ? [] : Math.max(last.repliedAt, matches[0]?.attempt.at ?? 0) - last.at,
     )
     .toSorted((a, b) => a - b);
-  // A redelivery can come after the period in which its ack was lost.
+  // Count redeliveries after the judged period too, because an ack that was lost in the period causes one later.
   const countAgain = (some: Entry[]) =>
     some.reduce((sum, { arrived }) => sum + arrived.slice(1).filter(({ at }) => at >= evidence.from).length, 0);
   const isEarly = ({ delivery, attempt }: ResultMatch) =>

@@ -51,20 +51,25 @@ export const Question = z.object({
    * judged differently.
    */
   killedAt: z.number().optional(),
-  /** The times of earlier and later kills. */
+  /** The times of all kills, including those before and after `killedAt`. */
   kills: z.array(z.number()).max(1_000).optional(),
   /** When the programs were started again. A message that equals one of an earlier run is not a retry. */
   starts: z.array(z.number()).max(1_000).optional(),
-  /** When Jetlab stalled one of two instances. Only then are leases judged. */
+  /**
+   * When Jetlab stalled one of two instances of the program. Overwritten leases are looked for only after this time.
+   */
   stalledAt: z.number().optional(),
-  /** The periods of calls that failed. The caller knows of the failure, so a publish that failed then is not lost. */
+  /**
+   * The start and end of each call to the program that failed. A publish that failed during such a call does not count
+   * as lost, because the caller knows of the failure.
+   */
   failedCalls: z
     .array(z.object({ from: z.number(), to: z.number() }))
     .max(10_000)
     .optional(),
   /**
-   * Whether the programs get their work from calls, all of whose failures are in `failedCalls`. A killed publisher must
-   * then send the message of each successful call after its restart.
+   * Whether the programs get their work from callers, and `failedCalls` lists every call that failed. If so, a killed
+   * publisher must still send the message of each successful call after its restart.
    */
   hasCallers: z.boolean().optional(),
   /** The start of the traffic from which the programs' usual behaviour is learned. By default 5 s before the period. */

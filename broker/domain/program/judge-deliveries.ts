@@ -31,7 +31,7 @@ export function judgeDeliveries(all: Deliveries[], evidence: Evidence, tally: Ta
     for (const deliveries of judged.filter(isOwn)) judgeAck(deliveries, { ...evidence, consumer, acks }, tally);
     for (const missed of missedOf(own, consumer, evidence)) {
       if (keysOf(missed).some((key) => arrived.has(key))) continue;
-      // A watcher needs only the newest value of a key.
+      // Skip a missed KV write if a newer write of the same key has arrived: a watcher needs only the newest value.
       if ((newestOfKey.get(`${missed.program} ${missed.subject}`) ?? 0) > missed.sequence) continue;
       if (evidence.now - Math.max(missed.at, to) < evidence.patienceMs) tally.open++;
       else tally.add('never-delivered-again', missed, formatMissed(consumer));
@@ -41,8 +41,9 @@ export function judgeDeliveries(all: Deliveries[], evidence: Evidence, tally: Ta
 }
 
 /**
- * Returns placeholders for the consumers without acks that no longer exist. A client replaces an ordered consumer when
- * it misses a message, and the new consumer must deliver that message.
+ * Returns a placeholder for each consumer that no longer exists and never got an ack, so that its deliveries are still
+ * judged. These are ordered consumers: a client replaces one when it misses a message, and the new consumer must
+ * deliver that message.
  */
 function replacedConsumers(all: Deliveries[], { consumers, unread }: Evidence): ConsumerReading[] {
   if (unread.length > 0) return [];

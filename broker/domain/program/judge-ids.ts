@@ -63,7 +63,7 @@ export function judgeIds(messages: readonly Message[], { results }: Books, evide
       const dropped = tries.find(({ answer }) => answer === 'duplicate');
       if (tries.some(({ answer }) => answer === 'stored') || isSuperseded(attempt)) continue;
       if (dropped === undefined) {
-        // This id was acked for another message, so no other check notices that this result was never stored.
+        // Report a missing result here. The other checks miss it, because another message with the same id was acked.
         const entry = input === null ? undefined : results.get(attempt)?.at(-1)?.entry;
         const isMissing = entry?.isFinished === true && entry.matches.every((match) => !isSettled(match.attempt));
         if (isMissing && evidence.now - (tries.at(-1)?.at ?? 0) < evidence.patienceMs) tally.open++;

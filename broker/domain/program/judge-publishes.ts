@@ -155,10 +155,10 @@ function judgeUnsettled(
   if (last.reply === null && isStored) return;
   const work = result?.match.by === 'guess' ? undefined : result;
   if (work ? isReplaced(work.match, work.entry, work.book) && !isStored : isOverwritten(last, e)) return;
-  // The input will be redelivered, and `judgeWork` judges what the program does then.
+  // Skip the result of an unfinished input: the input will be redelivered, and `judgeWork` judges what happens then.
   if (work && !work.entry.isFinished) return;
-  // The key write is stored, but the worker waited in vain for its ack and then finished the input. No retry will
-  // follow, so there is nothing to wait for.
+  // Stop waiting for a retry if the key write is stored and the worker, without getting its ack, has finished the
+  // input.
   if (isStored && isKeyWrite(last) && (work?.entry.last.repliedAt ?? 0) > last.at + TIMELY_MS) return;
   const killedAt = killAfter(last.at, e);
   const wasKilled = killedAt !== null && killedAt - last.at < e.patienceMs;
@@ -166,8 +166,8 @@ function judgeUnsettled(
   // input, and for a service that has reported success to its caller.
   const mustSurviveKill = wasKilled && result === undefined && e.called.has(last.program);
   if (wasKilled && !mustSurviveKill && (isStored || result === undefined)) return;
-  // A kill makes the running call fail, which excuses that call's publishes. The retry of an earlier, successful call's
-  // message can fall into the failed call by chance, so the time of the first attempt is used.
+  // A publish that failed during a failed call is no mistake. After a kill, the first attempt decides which call it
+  // belongs to, because the retry of an earlier, successful call's message can fall into the failed call by chance.
   const calledAt = mustSurviveKill ? message.first.at : last.at;
   if (e.failedCalls?.some((call) => isInPeriod(calledAt, call)) && result === undefined) return;
   if (mustSurviveKill && mayBeSentAgain(message, killedAt, e))

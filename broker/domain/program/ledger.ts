@@ -20,8 +20,9 @@ export interface Observed {
   /** The hash of the payload without its time stamps; `null` if messages came too fast to read their payloads. */
   gist: number | null;
   /**
-   * Hashes of the words in subject, id and payload that can identify a piece of work, such as an order number. Those of
-   * long words are positive. Those of short words, which can be equal by chance, are negative. `null` as for `gist`.
+   * Hashes of the words in the subject, id and payload that can identify a piece of work, such as an order number. Long
+   * words have positive hashes. Short words, which can be equal by chance, have negative ones. `null` if messages came
+   * too fast to read their payloads.
    */
   marks: number[] | null;
   /** The fault that hit the message or its ack. */

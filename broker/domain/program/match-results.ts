@@ -4,8 +4,8 @@ import { isKeyWrite, isSettled, shapeOf, TIMELY_MS, wasFine, type Sent, type Del
 import type { Message } from './messages.ts';
 
 /**
- * Limits the cost of matching results to inputs by order. Beyond it, a busy program with many inputs in progress gets
- * no matches.
+ * The most comparisons for matching results to inputs by order. If a busy program with many inputs in progress needs
+ * more, it gets no matches by order.
  */
 const MAX_COMPARISONS = 500_000;
 /**
@@ -124,9 +124,9 @@ function tiesOf(named: readonly ResultMatch[][]): ResultMatch[] {
 }
 
 /**
- * Keeps one consumer for each publish. The same id passes through all stages of a pipeline, so several consumers can
- * match. Chooses the stream that usually delivers last before the publish, and then the consumer whose acks are closest
- * in time.
+ * Keeps only the matches of one consumer for each publish. Several consumers can match, because the same id passes
+ * through all stages of a pipeline. Prefers the stream whose deliveries are closest in time to the publishes, and
+ * within that stream the consumer whose acks are closest, both by the median.
  */
 function closestOf(byConsumer: ResultMatch[][]): ResultMatch[] {
   const median = (matches: ResultMatch[], timeOf: (delivery: Delivery) => number) =>
@@ -200,7 +200,8 @@ function tieByOrder(inputs: readonly Deliveries[], publishes: readonly Publish[]
     else if (next === undefined) continue;
     else {
       match = { ...publish, input: next.input, delivery: next.delivery, by: isCertain ? 'order' : 'guess' };
-      // The retry of a failed write is a message of its own, so the input still waits for its result.
+      // A failed key write is not counted as a result, because the input still waits for the retry, which is a new
+      // message.
       if (before?.delivery !== next.delivery && !isFailedWrite(attempt)) next.results++;
     }
     served.add(match.input);

@@ -195,7 +195,7 @@ function assignSequences(
     for (const attempt of message.attempts) {
       if (attempt.sequence !== null) sequences.add(attempt.sequence);
       if (attempt.sequence !== null && attempt.answer === 'stored') message.copies.set(attempt, attempt.sequence);
-      // The ack of a batch does not name the sequence of each message.
+      // Look up the sequence in the stream if the publish got no ack, or only a batch's ack, which does not name it.
       const isUnplaced = attempt.answer === null || (attempt.answer === 'stored' && attempt.sequence === null);
       // A publish that the link dropped cannot be in the stream.
       if (!isUnplaced || attempt.trip === 'program.lose-publish') continue;

@@ -34,7 +34,7 @@ export const Program = z.object({
   /** The name that the client library reports: `nats.js`, `python3`, `go`. */
   language: z.string().nullable(),
   version: z.string().nullable(),
-  /** One entry for each open connection. */
+  /** The node of each open connection. */
   nodes: z.array(z.string()),
   /** When the program's newest connection was opened. */
   connectedAt: z.number(),

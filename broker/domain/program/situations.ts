@@ -11,7 +11,7 @@ export interface SituationAim {
   /** The consumer that the program receives messages from. */
   consumer?: string | undefined;
   stream: string;
-  /** The node that the program is connected to, and all nodes. */
+  /** `node` is the node that the program is connected to, and `nodes` lists all nodes. */
   node: NodeAim;
   nodes: readonly string[];
 }

@@ -102,7 +102,7 @@ export const DoneInput = z.object({
   id: z.string().nullable(),
   /** `null` for a message that the program has published. */
   consumer: z.string().nullable(),
-  /** How often it reached the program. */
+  /** How many times the message was delivered to the program. */
   deliveries: z.number(),
 });
 export type DoneInput = z.infer<typeof DoneInput>;

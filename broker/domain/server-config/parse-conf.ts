@@ -4,7 +4,7 @@ interface Span {
   end: number;
 }
 
-/** A value of nats-server.conf. Numbers, sizes and durations are texts. */
+/** A parsed value of nats-server.conf. Numbers, sizes and durations have the kind `text`. */
 export type ConfNode =
   | (Span & { kind: 'text'; value: string })
   | (Span & { kind: 'flag'; value: boolean })

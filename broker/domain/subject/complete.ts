@@ -11,9 +11,10 @@ export interface KnownTokens {
 const NOTHING_KNOWN: KnownTokens = { accepts: () => true, goOn: (_, begun) => (begun === '' ? 'unknown' : [begun]) };
 
 /**
- * Completes the typed text to literal subjects that match a planned subject or a pattern. Empty if there are none, or
- * if the text is already complete. Placeholders get a value; the first placeholder with known values gives one result
- * for each value. Stops at an unknown token: `orders.>` gives `orders.`, and so does `orders.*.paid`.
+ * Completes the typed text to the literal subjects that match `subject`, a pattern or a subject with placeholders.
+ * Returns none if nothing matches or the text is already complete. The first placeholder with several known values
+ * gives one result per value. Completion stops at a token without a known value: `orders.>` and `orders.*.paid` both
+ * give `orders.`.
  */
 export function completeSubject(typed: string, subject: string, known: KnownTokens = NOTHING_KNOWN): string[] {
   const wanted = tokensOf(subject);

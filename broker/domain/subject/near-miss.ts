@@ -8,7 +8,7 @@ export interface NearMiss {
    * - `more`: the subject is longer than the pattern.
    */
   why: 'differs' | 'missing' | 'more';
-  /** How many tokens are equal before the mismatch. */
+  /** How many tokens match before the mismatch. */
   agreed: number;
 }
 

@@ -46,8 +46,8 @@ function copied({ filter_subject: filter, subject_transforms: transforms }: Stre
 }
 
 /**
- * The subjects after a transform from `source` to `destination`. `which` says whether subjects that do not match
- * `source` are kept. An empty `destination` renames nothing.
+ * Returns the subjects after a transform from `source` to `destination`. Subjects that do not match `source` are
+ * dropped if `which` is `only`, and kept otherwise. An empty `destination` renames nothing.
  */
 function renamed(subjects: string[], source: string, destination: string, which: 'only' | 'and others'): string[] {
   const concerned = subjects.filter((subject) => subjectsCollide(subject, source));

@@ -56,7 +56,7 @@ describe('Jetlab and a running server agree', () => {
       expect([subject, a, receives]).toEqual([subject, a, subjectMatches(subject, a)]);
       expect(subscription.getReceived() > 0).toBe(subjectMatches(subject, a));
       subscription.unsubscribe();
-      // Uses its own first token, to avoid subjects of the server.
+      // The prefix `x.` keeps a pattern such as `>` from overlapping with the server's own subjects.
       await manager.streams.add({ name: 'A', subjects: [`x.${a}`], storage: 'memory' });
       const second = manager.streams.add({ name: 'B', subjects: [`x.${b}`], storage: 'memory' });
       if (subjectsCollide(a, b)) await expect(second, `${a} ${b}`).rejects.toMatchObject({ code: 10065 });
@@ -170,7 +170,7 @@ describe('Jetlab and a running server agree', () => {
             if (error) refused.resolve(true);
           },
         });
-        // The refusal comes before the answer to the second ping.
+        // Flush twice: if the server refuses the subscription, its error arrives before the second PONG.
         await connection.flush();
         await connection.flush();
         refused.resolve(false);

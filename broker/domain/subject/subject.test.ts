@@ -17,7 +17,9 @@ const pattern = fc
   .map(([tokens, tail]) => (tail ? [...tokens.slice(0, 3), '>'] : tokens).join('.'));
 const literal = fc.array(fc.constantFrom('a', 'b', 'a*'), { minLength: 1, maxLength: 4 }).map((t) => t.join('.'));
 
-/** Every literal subject of up to five tokens with the generated letters and one more. */
+/**
+ * Every literal subject of up to five tokens, built from the generators' literal tokens and one that they never use.
+ */
 const universe = (() => {
   const letters = ['a', 'b', 'a*', 'other'];
   let level = [...letters];
@@ -29,7 +31,7 @@ const universe = (() => {
   return all;
 })();
 
-/** The rule from the documentation, as a regular expression. */
+/** A reference implementation of subject matching: the rule from the NATS documentation as a regular expression. */
 function naiveMatch(subject: string, of: string): boolean {
   const source = of
     .split('.')

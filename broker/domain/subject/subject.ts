@@ -83,7 +83,7 @@ export function subjectMatches(literal: string, pattern: string): boolean {
  */
 export function subjectsCollide(a: string, b: string): boolean {
   if (a === b) return true;
-  // Most pairs of a large design differ in their first letter, and need not be split.
+  // Return early if the first letters differ, which saves splitting most pairs of subjects in a large design.
   if (a[0] !== b[0] && !/^[*>]/.test(a) && !/^[*>]/.test(b)) return false;
   const tokensA = a.split('.');
   const tokensB = b.split('.');

@@ -7,7 +7,7 @@ export type Token =
 
 const PLACEHOLDER = /^\{([^{}.\s]+)\}$/;
 
-/** A placeholder must be a whole token: `pre-{region}` is a literal. */
+/** Classifies one token. A placeholder must be the whole token: `pre-{region}` is a literal. */
 export function tokenOf(text: string): Token {
   if (text === '*') return { is: 'any', text };
   if (text === '>') return { is: 'tail', text };

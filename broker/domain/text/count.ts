@@ -13,7 +13,7 @@ export function formatCountOf(value: number, singular: string, many = `${singula
   return `${formatCount(value)} ${value === 1 ? singular : many}`;
 }
 
-/** In percent: 0.4 -> "0.4%", 21.3 -> "21%". A small share never becomes 0. */
+/** Formats a percentage: 0.4 -> "0.4%", 21.3 -> "21%". Values below 0.95 keep one decimal place. */
 export function formatPercent(value: number | null): string {
   if (value === null || !Number.isFinite(value)) return UNKNOWN;
   if (value > 0 && value < 0.05) return '<0.1%';

@@ -6,8 +6,8 @@ const json = JSON as unknown as {
 };
 
 /**
- * Finds numbers that a double would write differently: more than 15 digits, zeros at the end of a fraction, powers of
- * ten.
+ * Matches JSON with a number whose spelling may change when it is parsed and written again: more than 15 digits,
+ * trailing zeros in a fraction, an exponent, or -0.
  */
 const MAY_CHANGE = /[\d.]{16}|\.\d*0(?!\d)|\d[eE]|-0/;
 

@@ -6,8 +6,8 @@ import { ANY_FILE, requireFileSize } from './file-limit.ts';
 export type Decoder = new (encoding: string, options: { fatal: boolean }) => { decode(bytes: Uint8Array): string };
 
 /**
- * The text of a user's file: UTF-8, or UTF-16, which Windows PowerShell writes for `>`. Removes a byte order mark.
- * Refuses other bytes, because the text would be wrong.
+ * Decodes a user's file as UTF-8, or as UTF-16, which Windows PowerShell writes when output is redirected with `>`.
+ * Removes a byte order mark. Throws for any other encoding, because the text would be wrong.
  *
  * @param name of the file, for the error
  * @throws JetlabError `file-too-large`, `file-not-text`

@@ -4,7 +4,10 @@ import { earlyVotes, type NodeGroups } from './early-votes.ts';
 const NODES = ['n1', 'n2', 'n3'];
 type State = Partial<NodeGroups['groups'][string]>;
 
-/** Three connected nodes with one group of three. `null` is a node that does not run. */
+/**
+ * Builds the reports of three nodes that share one Raft group. A node whose state is `null` does not run, and the nodes
+ * in `cutOff` reach no other node.
+ */
 function lab(states: Record<string, State | null>, cutOff: readonly string[] = []): NodeGroups[] {
   const running = NODES.filter((node) => states[node] !== null);
   return running.map((node) => ({

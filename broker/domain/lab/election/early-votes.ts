@@ -2,10 +2,10 @@ import type { NodeName } from '../node.ts';
 import { quorumOf } from '../topology.ts';
 
 /**
- * A member that knows no leader waits 4 to 9 s before it requests votes. It waits only 0.1 to 0.8 s if a candidate with
- * an older log requests its vote in a new term: it refuses, and begins an election of its own (`server/raft.go`,
- * processVoteRequest). So a vote request that no member can grant gives a group its leader early, by a normal election
- * among its members.
+ * Finds the leaderless Raft groups whose election Jetlab can start early. A member that knows no leader normally waits
+ * 4 to 9 s before it requests votes. But if a candidate with an older log requests its vote in a new term, it refuses
+ * and starts its own election within 0.1 to 0.8 s (`server/raft.go`, processVoteRequest). So Jetlab sends a vote
+ * request that no member can grant, and the members then hold a normal election.
  */
 
 /** The reply subject of Jetlab's vote requests. The votes that arrive on it are never counted. */

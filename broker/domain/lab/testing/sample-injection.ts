@@ -2,7 +2,9 @@ import type { FaultRecipe, Injection } from '../fault.ts';
 
 let nextId = 1;
 
-/** A fault for tests: by default an active and proved cut of n1–n3 by the window. */
+/**
+ * Builds an `Injection` for tests. By default it is an active, proved cut between n1 and n3, started from the window.
+ */
 export function sampleInjection(recipe: FaultRecipe, over: Partial<Injection> = {}): Injection {
   return {
     id: `f${nextId++}`,
@@ -23,5 +25,5 @@ export function sampleInjection(recipe: FaultRecipe, over: Partial<Injection> = 
   };
 }
 
-/** The link n2 -> n3 in the form of a recipe. */
+/** The link from n2 to n3, as the `link` field of a fault recipe. */
 export const n2n3 = { from: { by: 'node', node: 'n2' }, to: { by: 'node', node: 'n3' } } as const;

@@ -1,11 +1,5 @@
 import { z } from 'zod';
 
-/**
- * The configuration of a stream: all 38 fields of nats-server 2.15 with their wire names and units (durations in
- * nanoseconds, sizes in bytes, -1 for no limit). Keeps unknown fields, because an update replaces the whole
- * configuration. A missing field means the server's default value (`withStreamDefaults`). Any number is allowed here;
- * `checkStreamConfig` checks the values.
- */
 export const Retention = z.enum(['limits', 'interest', 'workqueue']);
 export type Retention = z.infer<typeof Retention>;
 
@@ -43,6 +37,12 @@ export const StreamSource = z.looseObject({
 });
 export type StreamSource = z.infer<typeof StreamSource>;
 
+/**
+ * The configuration of a stream: all 38 fields of nats-server 2.15 with their wire names and units (durations in
+ * nanoseconds, sizes in bytes, -1 for no limit). Keeps unknown fields, because an update replaces the whole
+ * configuration. A missing field means the server's default value (`withStreamDefaults`). Any number is allowed here;
+ * `checkStreamConfig` checks the values.
+ */
 export const StreamConfig = z.looseObject({
   name: z.string(),
   description: z.string().optional(),

@@ -10,7 +10,9 @@ export function fnv1a(text: string): number {
   return hash >>> 0;
 }
 
-/** The partition of a key. Joins the tokens without a separator. With 0 buckets, the partition is 0. */
+/**
+ * Returns the partition of a key, which is its tokens joined without a separator. With 0 buckets, the partition is 0.
+ */
 export function partitionOf(key: string, buckets: number): number {
   const count = buckets >>> 0;
   return count === 0 ? 0 : fnv1a(key) % count;

@@ -29,8 +29,8 @@ export type ParsedTransform =
 
 /**
  * Parses a transform like the server (NewSubjectTransform), and refuses the transforms that the server refuses (with
- * 10155 or 10156 for a stream). An empty source means `>`. Like the server, accepts an index below 1 and uses the first
- * token.
+ * 10155 or 10156 for a stream). An empty source means `>`. As in the server, a wildcard index below 1 is accepted and
+ * selects the subject's first token.
  */
 export function parseTransform(from: string, destination: string): ParsedTransform {
   const source = from === '' ? '>' : from;
