@@ -26,8 +26,8 @@ export interface ClusterOptions {
    */
   elections?: 'server' | 'quick' | undefined;
   /**
-   * A folder that keeps the logs of the servers, in a new folder for each cluster. By default they are deleted at the
-   * end with everything else.
+   * Keeps the servers' logs in this folder, in a new subfolder for each cluster. By default the logs are deleted with
+   * everything else when the cluster closes.
    */
   keepLogs?: string | undefined;
   /**
@@ -64,7 +64,7 @@ export interface ClusterNode {
  */
 export type Connections = 'nodes' | 'clients' | 'all';
 
-/** How slow connections become. Give at least one value. */
+/** The delay and the bandwidth limit that `slow` applies. Give at least one value. */
 export interface Slowness {
   /** Delay in each direction, in milliseconds, from 1 to 10,000. A round trip takes twice as long. */
   latencyMs?: number | undefined;
@@ -218,7 +218,7 @@ export interface Watch {
   stop(): void;
 }
 
-/** What the servers report after a change of the members. */
+/** What the servers report after nodes were added, removed or replaced, or after replicas or leaders were moved. */
 export interface Members {
   /** The node that has joined; `null` if none has. */
   newNode: string | null;
@@ -228,7 +228,7 @@ export interface Members {
   groups: {
     stream: string;
     consumer: string | null;
-    /** How many members it should have. It has fewer if no node could take a replica. */
+    /** The configured number of replicas. `members` has fewer if no node could take a replica. */
     replicas: number;
     members: string[];
     leader: string | null;
@@ -304,7 +304,7 @@ export interface Cluster extends AsyncDisposable {
   addNode(): Promise<Members>;
   /** Moves the replicas of a node to other nodes while clients work. The node stays in the cluster. */
   evacuate(node: string): Promise<Members>;
-  /** Takes a node out of the cluster for good. Its address then leads to another node. */
+  /** Removes a node from the cluster permanently. Clients that use its address then reach another node. */
   removeNode(node: string, options?: Loss): Promise<Members>;
   /**
    * Puts a new node in the place of a dead or running one. It takes over the replicas and the address.
@@ -362,7 +362,10 @@ export interface Cluster extends AsyncDisposable {
    */
   waitFor<T>(condition: () => T | Promise<T>, patience?: Patience): Promise<NonNullable<Exclude<T, false>>>;
 
-  /** The log of one server or of all, oldest line first, for a failed test. Also works after the cluster has closed. */
+  /**
+   * The log of one node, or of all nodes, oldest line first. Use it to examine a failed test; it also works after the
+   * cluster has closed.
+   */
   logs(node?: string): Promise<string>;
   /** Stops the servers and deletes their data. `await using` does it for you. */
   close(): Promise<void>;

@@ -6,7 +6,7 @@ import { startCluster } from './index.ts';
 
 const server = testServerProgram().path;
 
-/** Creates a stream at the first attempt, and returns the number of its replicas. */
+/** Creates a stream with three replicas, without retrying, and returns the `num_replicas` that the server confirms. */
 async function addStream(url: string, name: string): Promise<number> {
   const connection = await connect({ servers: url, reconnect: false });
   try {

@@ -60,7 +60,10 @@ export const startCluster: typeof api.startCluster = (options = {}) =>
     }
   });
 
-/** Only a warning, because programs may pass an object that also holds options of their own. */
+/**
+ * Prints a warning about unknown options. They are no error, because programs may pass an object that also holds
+ * options of their own.
+ */
 function warnOfUnknown(options: api.ClusterOptions): void {
   const unknown = Object.keys(options).filter((name) => !OPTIONS.includes(name));
   if (unknown.length > 0)

@@ -111,13 +111,17 @@ export async function openParts(options: RunOptions): Promise<Parts> {
   }
 }
 
-/** The lines for every server: the project's, then the test's. */
+/** The extra configuration lines for every server: first the project's, then those of the option `config`. */
 function additionsOf({ config, project }: RunOptions): string {
   const own = project?.settings.config;
   return own ? `${own.text}\n${config}` : config;
 }
 
-/** @throws ClusterError `option-invalid` for the first mistake in the lines of the project or the test */
+/**
+ * Checks the server configuration lines from the project and from the option `config`.
+ *
+ * @throws ClusterError `option-invalid` for the first mistake
+ */
 export async function requireValidConfig(
   cluster: Cluster,
   { config, program, project, listeners }: RunOptions,

@@ -119,7 +119,10 @@ export class ProjectProcess {
   }
 }
 
-/** The set-up needs a newer Node than this library does. On Node 20, the launcher's script finds or fetches one. */
+/**
+ * Returns the Node executable for the set-up process, which needs Node 22 or later. On an older Node, the launcher's
+ * `script` finds or downloads one.
+ */
 async function nodeForSetUp(script: string): Promise<string> {
   if (Number.parseInt(process.versions.node) >= 22) return process.execPath;
   try {

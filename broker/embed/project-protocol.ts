@@ -19,7 +19,7 @@ export interface ProjectSettings {
   nodes: 1 | 3 | 5;
   /** The wanted version of nats-server; `null` for the default. */
   version: string | null;
-  /** The lines for every server, and the name of their file. */
+  /** Extra configuration lines for every server, and the name of the file that they come from. */
   config: { file: string; text: string } | null;
   websocket: Listeners['websocket'];
   account: AccountExtras;

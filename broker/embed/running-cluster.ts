@@ -30,7 +30,10 @@ export class RunningCluster implements api.Cluster {
   readonly #parts: Parts;
   readonly #waits: ClusterWaits;
   readonly #members: RunningMembers;
-  /** Runs `heal`, `reset` and changes of the members in turn, because a cluster has only one start at a time. */
+  /**
+   * Runs `heal`, `reset` and changes of the members one after the other, because the `Cluster` cannot run two starts at
+   * once.
+   */
   readonly #repairs = new SerialQueue();
   /** What the servers had logged when the cluster ended. */
   #lastLogs: Promise<ClusterLogs> | null = null;
@@ -255,7 +258,7 @@ export class RunningCluster implements api.Cluster {
     context.close();
     cluster.close();
     await host.close();
-    // Needed only if the broker host was killed, because its servers are then still running.
+    // Stops servers that are still running, which happens only if the broker host was killed.
     await endLeftovers(runFile);
     // The logs are complete now, because the broker host has written their last lines.
     this.#lastLogs = readLogs(this.#parts.dir);

@@ -4,7 +4,10 @@ import { expect, test } from 'vitest';
 import { forAllTests } from '../testing/for-all-tests.ts';
 import { UserProject } from './testing/open-user-project.ts';
 
-/** `jetlab/cluster` for Go and Python. Each has its tests in its own language. */
+/**
+ * This file runs the test suites of the Go and Python versions of `jetlab/cluster`, which are written in those
+ * languages.
+ */
 const project = forAllTests(() => UserProject.open());
 const JETLAB = [process.execPath, join(import.meta.dirname, '../../out/main/cli.js')].join(' ');
 

@@ -10,13 +10,16 @@ import { forAllTests } from '../testing/for-all-tests.ts';
 import { until } from '../testing/index.ts';
 import { UserProject } from './testing/open-user-project.ts';
 
-/** The built library as another project sees it. */
+/** A simulated user's project, in which the built library is installed. */
 const project = forAllTests(() => UserProject.open());
 
 const START = 'const cluster = await startCluster({ nodes: 1 }); console.log(cluster.urls[0]);';
 const ESM = "import { startCluster } from 'jetlab/cluster';";
 
-/** Runs a program of the user. Returns the ports of the clusters that it has started. */
+/**
+ * Saves `text` as the script `name` and starts it. Waits until it has printed `lines` cluster URLs, and returns the
+ * process and the ports of these URLs.
+ */
 async function run(name: string, text: string, lines = 1): Promise<{ child: ChildProcess; ports: number[] }> {
   await project.save(name, text);
   const { dir: cwd, env } = project;

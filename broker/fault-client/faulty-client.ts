@@ -33,7 +33,10 @@ export interface FaultyClient {
   leave(): Promise<void>;
 }
 
-/** Resolves when the client pulls messages. Rejects, and ends the process, if it cannot. */
+/**
+ * Starts a faulty client in its own process, and resolves once it is receiving from its consumer. If the client cannot
+ * start, ends the process and rejects.
+ */
 export async function openFaultyClient(
   entry: string,
   endpoint: ClientEndpoint,

@@ -25,12 +25,12 @@ const sequence = count.nullable();
 const Report = z.object({
   /** Deliveries, including redeliveries. */
   taken: count,
-  /** Deliveries without an answer. */
+  /** Messages that the client holds now, without an ack or a nak. */
   held: count,
   /** Deliveries of messages that this client had received before. */
   again: count,
   acked: count,
-  /** The lowest and the highest sequence among the messages without an ack. */
+  /** The lowest and the highest sequence among the messages that the client did not ack at once. */
   lowest: sequence,
   highest: sequence,
   /** When the first message without an ack arrived, in milliseconds since the epoch. */
@@ -57,7 +57,7 @@ export type Wrong =
   | { does: 'silent' }
   /** Naks each message. */
   | { does: 'nak' }
-  /** Acks each message after this time. */
+  /** Acks each message `workMs` after it arrives. */
   | { does: 'slow'; workMs: number }
   /** Reports when it holds `holding` messages, or when no more arrive. Then Jetlab kills the client. */
   | { does: 'crash'; holding: number }

@@ -26,7 +26,7 @@ async function consumer(name: string, more: object = {}): Promise<{ stream: stri
   return { stream: STREAM, consumer: name };
 }
 
-/** A correct client. Runs until every message has an ack. */
+/** Consumes and acks like a correct client, until every message of the consumer has an ack. */
 async function workOff(name: string): Promise<void> {
   const worker = await jetstream(connection).consumers.get(STREAM, name);
   const messages = await worker.consume({ expires: 2_000 });

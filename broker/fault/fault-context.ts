@@ -89,8 +89,8 @@ export interface FaultContext {
    */
   openClient(plan: ClientPlan): Promise<FaultyClient>;
   /**
-   * Deletes a poison message, but only if its `Jetlab-Fault` header equals `mark`. `false` if the stream does not allow
-   * it, or no server answers.
+   * Deletes a poison message, but only if its `Jetlab-Fault` header equals `mark`. Returns whether the message is gone:
+   * `false` if the stream does not allow the deletion.
    */
   removeMarked(stream: string, sequence: number, mark: string): Promise<boolean>;
 }

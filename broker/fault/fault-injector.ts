@@ -25,8 +25,8 @@ export interface InjectOptions {
    */
   boundMs?: number | null | undefined;
   /**
-   * Whether the fault may change the stored data of a second node while the first has not recovered (`touch`), or is
-   * refused.
+   * What to do if the fault would change a node's stored data while another node has not recovered from such a change:
+   * `touch` goes ahead, `refuse` throws `second-replica`.
    */
   secondReplica?: 'refuse' | 'touch' | undefined;
   /** Called with the nodes and links that the fault would hit, before anything changes. Throw to refuse the fault. */
@@ -209,7 +209,7 @@ export class FaultInjector {
       const hadLinks = target.links.length > 0;
       const gone = target.links.filter((link) => !nodesOf([link]).every(isThere));
       this.#links.forget(gone.map(({ id }) => id));
-      // The fault's own functions hold this object, so it is changed in place.
+      // Changes `target` in place, because the fault's `prove` and `heal` functions refer to this same object.
       target.links = target.links.filter((link) => !gone.includes(link));
       target.nodes = target.nodes.filter(isThere);
       if (hadLinks ? target.links.length > 0 : target.nodes.length > 0) continue;

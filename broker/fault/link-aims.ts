@@ -8,8 +8,7 @@ import type { ProbeDirection } from './probe/route-probe.ts';
 import type { Roles } from './roles.ts';
 
 /**
- * A link that a fault acts on. `forward` says which direction of the proxy leads away from the node that the fault
- * names.
+ * A link that a fault acts on. `forward` is the direction of the proxy (`up` or `down`) that leads from `from` to `to`.
  */
 export type AimedLink =
   | { kind: 'route'; id: string; from: NodeName; to: NodeName; forward: Direction }

@@ -56,8 +56,8 @@ function composeFlow(effects: readonly LinkEffect[], direction: Direction): Flow
 }
 
 /**
- * Whether the effect `later` completely replaces `earlier`. Only delays and limits replace each other; two cuts both
- * stay active.
+ * Whether the effect `later` completely replaces `earlier`: it is of the same kind, and covers all directions of
+ * `earlier`. Cuts and holds are never replaced; both faults stay active.
  */
 export function isReplacedBy(earlier: LinkEffect, later: LinkEffect): boolean {
   if (earlier.does !== later.does || earlier.does === 'cut' || earlier.does === 'hold') return false;

@@ -153,7 +153,10 @@ describe('clear all', () => {
   });
 });
 
-/** Groups may still have elections because of the earlier tests. */
+/**
+ * Waits until the group has a leader and a follower, and returns the leader. Earlier tests may have left an election
+ * running.
+ */
 function leaderOf(id: string): Promise<string> {
   return until(`${id} has a leader and a follower`, async () => {
     const group = (await bench.context.groups()).find((item) => item.id === id);

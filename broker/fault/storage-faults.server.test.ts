@@ -72,7 +72,7 @@ test('refuses to damage an unknown stream and lists the known ones', async () =>
   const touched = bench.injector.touchedDisks;
 
   const recipe: FaultRecipe = { kind: 'storage.damage', aim: node('n3'), stream: 'NOPE', how: 'flip', seed: 1 };
-  // n1 may still be behind after the test before.
+  // `touch` avoids a `second-replica` refusal, because n1 may still be behind after the previous test.
   const damage = bench.inject(recipe, { secondReplica: 'touch' });
 
   await expect(damage).rejects.toMatchObject({ code: 'stream-not-on-node', details: { known: ['ORDERS'] } });
@@ -102,7 +102,7 @@ test('refuses a roll-back without a copy', async () => {
   await bench.lab.cluster.stopNode('n2', 'app');
   await bench.context.changeStore('n2', (store) => store.dropCopy());
 
-  // The other nodes may still be behind after the test before.
+  // `touch` avoids a `second-replica` refusal, because the other nodes may still be behind after the previous test.
   const rollBack = bench.inject({ kind: 'storage.roll-back', aims: [node('n2')] }, { secondReplica: 'touch' });
 
   await expect(rollBack).rejects.toMatchObject({ code: 'no-disk-copy' });

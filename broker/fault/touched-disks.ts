@@ -20,7 +20,8 @@ export class TouchedDisks {
   }
 
   /**
-   * Marks the nodes as changed. Returns a function that removes the marks if the fault did not begin.
+   * Records that the stored data of these nodes is being changed. Returns a function that undoes the record, for the
+   * case that the fault does not begin.
    *
    * @throws JetlabError `second-replica`
    */

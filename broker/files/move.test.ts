@@ -18,7 +18,7 @@ test('replaces a file, which only its owner may read, and leaves no draft', () =
   }
 });
 
-// The superuser may rename in any folder.
+// Skipped for root, whose renames succeed even in a read-only folder.
 test.skipIf(process.platform === 'win32' || process.getuid?.() === 0)('tries again while a rename is refused', () => {
   const dir = mkdtempSync(join(tmpdir(), 'jetlab-files-'));
   const closed = join(dir, 'closed');

@@ -39,7 +39,10 @@ export function readLimited(file: string | number, limit: FileLimit, name = Stri
   }
 }
 
-/** Waits for at least one byte. Returns 0 at the end. */
+/**
+ * Reads into the buffer, blocking until at least one byte comes. Returns the number of bytes, or 0 at the end of the
+ * input.
+ */
 function readSome(descriptor: number, into: Buffer): number {
   for (;;) {
     try {

@@ -53,8 +53,8 @@ function writeParts(path: string, parts: readonly (string | Uint8Array)[], { fla
   const descriptor = openSync(path, flags, mode);
   try {
     for (const part of parts) writeFileSync(descriptor, part);
-    // Some file systems report a full disk only at fsync. Only a new file is synced, because a device may not support
-    // it.
+    // Syncs, because some file systems report a full disk only at fsync. Only a newly created file is synced: an
+    // existing path may be a device that does not support fsync.
     if (flags === 'wx') fsyncSync(descriptor);
   } finally {
     closeSync(descriptor);

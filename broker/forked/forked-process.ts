@@ -18,7 +18,7 @@ export function forkNode(entry: string, args: readonly string[], options: ForkOp
 
 export interface ForkedProcessOptions {
   entry: string;
-  /** `advanced` for messages with typed arrays. */
+  /** How IPC messages are encoded. Messages with typed arrays need `advanced`. */
   serialization?: 'json' | 'advanced';
   onMessage(message: unknown): void;
   /**
@@ -63,7 +63,9 @@ export class ForkedProcess<Outgoing extends object> {
     return this.#hasEnded;
   }
 
-  /** Does nothing after the channel has closed: `onEnd` reports that. */
+  /**
+   * Sends a message to the child. Does nothing if the IPC channel has closed, because `onEnd` reports the child's exit.
+   */
   send(message: Outgoing): void {
     if (this.#child.connected) this.#child.send(message, () => undefined);
   }

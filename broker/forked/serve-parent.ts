@@ -18,7 +18,10 @@ export function serveParent(what: string, take: (message: unknown) => Promise<vo
   process.on('SIGHUP', () => undefined);
 }
 
-/** Sends nothing after the channel has closed, because this process is about to end. */
+/**
+ * Sends a message to the parent. Does nothing if the IPC channel has closed, because this process is then about to
+ * exit.
+ */
 export function sendToParent(message: object): void {
   if (process.connected) process.send?.(message);
 }

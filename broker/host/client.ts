@@ -34,7 +34,11 @@ export interface BrokerHost {
   readonly pid: number;
   /** Access to the user's programs that are connected through the client links. */
   readonly programs: ProgramClient;
-  /** @throws JetlabError `port-in-use` with the program that uses the port; then none of these links is open. */
+  /**
+   * Opens all of these links, or none if one fails.
+   *
+   * @throws JetlabError `port-in-use`, which names the program that uses the port
+   */
   openLinks(specs: LinkSpec[]): Promise<void>;
   /** Closes these links, or all. */
   closeLinks(links?: string[]): Promise<void>;

@@ -23,7 +23,7 @@ afterEach(async () => {
   await rm(dir, { recursive: true, force: true });
 });
 
-/** A server without a broker host, as after a crash, and its entry in a run file. */
+/** Starts a server without a broker host, like one that a crash left behind. Returns its entry for the run file. */
 async function startOrphan(): Promise<RunningServer> {
   const block = await findTestBlock(['n1']);
   const ports = block.nodes['n1'];
@@ -43,7 +43,7 @@ async function startOrphan(): Promise<RunningServer> {
   return { node: 'n1', pid, startTime, serverId, monitorPort: ports.monitor, program, configPath };
 }
 
-/** The run file of a broker host and an app that have ended. */
+/** Writes a run file that lists the server, and whose broker host and parent process have already exited. */
 async function writeRun(server: RunningServer): Promise<void> {
   const gone = spawn(process.execPath, ['-e', ''], { stdio: 'ignore' });
   await once(gone, 'exit');

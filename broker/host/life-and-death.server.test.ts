@@ -104,7 +104,8 @@ test.skipIf(process.platform === 'win32')(
   async () => {
     const lab = await startTestCluster({ dir });
     const pids = lab.nodes.map((node) => lab.pid(node));
-    // Paused first: a running server would exit at its next log line, because its output pipe is closed.
+    // Pauses the servers so that they outlive the broker host. A running server would exit at its next log line,
+    // because its output pipe is then closed.
     for (const pid of pids) process.kill(pid, 'SIGSTOP');
     process.kill(lab.host.pid, 'SIGKILL');
     await waitUntilGone([lab.host.pid]);

@@ -6,8 +6,8 @@ const BATCH_MS = 100;
 const MAX_WAITING = 5_000;
 
 /**
- * Sends log lines to one reader in batches. Waits until the last batch has left this process. So a slow reader loses
- * lines, which are counted, but does not use up memory.
+ * Sends log lines to one reader in batches, each only after the previous one has left this process. For a slow reader,
+ * the oldest waiting lines are dropped and counted, so that memory stays bounded.
  */
 export class LogFollower {
   readonly nodes: ReadonlySet<string>;

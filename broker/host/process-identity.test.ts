@@ -5,7 +5,7 @@ import { identifyProcess } from './process-identity.ts';
 
 test('a running process has one start time, a program and a command line', async () => {
   const child = spawn(process.execPath, ['-e', 'console.log(); setInterval(() => {}, 1000)', 'a (word) b']);
-  // Linux shows the command line a moment after the spawn.
+  // Waits for the child's first output, because Linux shows its command line only a moment after the spawn.
   await once(child.stdout, 'data');
   const pid = child.pid ?? 0;
 

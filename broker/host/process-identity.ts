@@ -52,7 +52,10 @@ function linkTarget(path: string): string | null {
   }
 }
 
-/** For macOS and other systems with the ps of BSD. `lstart` has 24 characters in the C locale. Not tested on macOS. */
+/**
+ * Identifies a process with BSD `ps`, for macOS and similar systems. `lstart` has 24 characters in the C locale. Not
+ * tested on macOS.
+ */
 async function identifyWithPs(pid: number): Promise<ProcessIdentity | null> {
   try {
     const env = { ...process.env, LC_ALL: 'C' };

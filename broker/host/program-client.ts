@@ -14,8 +14,8 @@ export class ProgramClient {
   }
 
   /**
-   * Makes the client links parse and record the traffic of programs. Returns a function that ends this request;
-   * recording stops when all callers have ended theirs.
+   * Makes the client links parse and record the traffic of programs. Returns a function that ends this caller's watch;
+   * recording stops when no watch is left.
    */
   async watch(): Promise<() => void> {
     this.#watchers++;

@@ -22,7 +22,7 @@ export class RequestHandler {
     this.#owned = owned;
   }
 
-  /** The value for the answer; `null` for requests without a result. */
+  /** Carries out a request, and returns its result; `null` for a request that has none. */
   async handle(request: Request): Promise<unknown> {
     const { servers, links } = this.#owned;
     switch (request.do) {

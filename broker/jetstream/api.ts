@@ -23,7 +23,7 @@ type Success = { success: boolean };
 type StreamFilter = { subject?: string; offset?: number };
 type StepDown = { placement?: { preferred: string } };
 type ConsumerRequest = { stream_name: string; config: object; action?: string };
-/** Headers and data are in base64. */
+/** A stored message as the API returns it. `hdrs` and `data` are in base64. */
 type WireMessage = { subject: string; seq: number; time: string; hdrs?: string; data?: string };
 
 /**
@@ -98,7 +98,7 @@ export class JetStreamApi<Context = void> {
     return this.#ask<Pick<StreamInfo, 'config' | 'state'>>(apiSubjects.snapshotStream(stream), body, context);
   }
 
-  /** Starts a restore. The answer names the subject that takes the archive. */
+  /** Starts a restore. The response names the subject to which the caller sends the snapshot's archive. */
   restoreStream(stream: string, body: object, context: Context) {
     return this.#ask<{ deliver_subject?: string }>(apiSubjects.restoreStream(stream), body, context);
   }
@@ -147,7 +147,10 @@ export class JetStreamApi<Context = void> {
     return this.#ask<ConsumerInfo>(apiSubjects.createConsumer(stream, consumer), body, context);
   }
 
-  /** Like `createConsumer`, with the filter in the subject, as permissions for one filter require. */
+  /**
+   * Like `createConsumer`, but appends the filter to the API subject. A user who may create consumers only for a
+   * certain filter needs this form.
+   */
   createFilteredConsumer(
     consumer: { name: string; filter: string | undefined },
     body: ConsumerRequest,
@@ -171,7 +174,7 @@ export class JetStreamApi<Context = void> {
     );
   }
 
-  /** Moves a consumer to a sequence. */
+  /** Resets a consumer's delivery position, to the stream sequence `seq` if one is given. */
   resetConsumer(stream: string, consumer: string, body: { seq?: number }, context: Context) {
     return this.#ask<ConsumerInfo & { reset_seq?: number }>(apiSubjects.resetConsumer(stream, consumer), body, context);
   }

@@ -6,7 +6,10 @@ import { JetStreamApi } from './api.ts';
 
 const ANSWER_MS = 5_000;
 
-/** Connects to a server's own port for the time of `work`. An open connection would keep a test process from exiting. */
+/**
+ * Connects directly to a server's port, runs `work`, and closes the connection, because an open one would keep a test
+ * process from exiting.
+ */
 export async function onServer<T>(
   port: number,
   login: Login,

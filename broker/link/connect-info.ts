@@ -9,7 +9,10 @@ const MQTT_CONNECT = 0x10;
 
 const UNKNOWN = { name: null, lang: null, version: null };
 const word = z.string().min(1).nullable().catch(null);
-/** The CONNECT line also has the client's secrets, so only these fields are kept. */
+/**
+ * The fields of CONNECT that the link keeps. All others are dropped, because CONNECT also carries the client's
+ * credentials.
+ */
 const Connect = z.object({ name: word, lang: word, version: word }).catch(UNKNOWN);
 
 /** What a client reports about itself in CONNECT. For an encrypted connection nothing is known. */
@@ -18,7 +21,10 @@ export interface ConnectInfo extends z.infer<typeof Connect> {
   opaque: 'tls' | 'websocket' | 'mqtt' | null;
 }
 
-/** Reads only the first line of a client, without holding it back. Calls at most one of the listeners. */
+/**
+ * Parses a client's first line, without delaying its bytes. Calls `on.client` for a CONNECT or a TLS handshake,
+ * `on.wrongProtocol` for another protocol, and otherwise neither.
+ */
 export function readConnectInfo(
   socket: Socket,
   on: { client(connectInfo: ConnectInfo): void; wrongProtocol(reason: string): void },
@@ -46,7 +52,9 @@ export function clientIn(options: unknown): ConnectInfo {
   return { ...Connect.parse(options), opaque: null };
 }
 
-/** Names the mistake if these first bytes of a client on a NATS port belong to another protocol. */
+/**
+ * Returns an explanation for the user if the first bytes on a NATS port are MQTT, WebSocket or HTTP; otherwise `null`.
+ */
 export function wrongProtocol(bytes: Buffer): string | null {
   const protocol = bytes[0] === MQTT_CONNECT ? 'MQTT' : bytes.toString('latin1', 0, 4) === 'GET ' ? 'WebSocket' : null;
   if (protocol === null) return null;

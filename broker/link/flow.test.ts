@@ -19,7 +19,9 @@ const slicing =
     takeAll: () => [],
   });
 
-/** Passes on each chunk one turn of the event loop later. It is full when it has more than one. */
+/**
+ * A stage that passes on each chunk one turn of the event loop later. It is full while it holds more than one chunk.
+ */
 const late: MakeStage = (out) => {
   let held: Buffer[] = [];
   let ended = false;
@@ -57,7 +59,7 @@ async function openFlow(stages: MakeStage[]) {
   const right = await TcpTarget.listen();
   const sender = await dial(left.port);
   const receiver = await dial(right.port);
-  // The flow reads this socket, not the test.
+  // Removes the test's data listeners, because the flow must read this socket.
   const source = (await left.peer()).socket.removeAllListeners('data');
   const sink = (await right.peer()).socket;
   let bytes = 0;

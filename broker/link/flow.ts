@@ -110,7 +110,7 @@ export class Flow {
     this.#adjust();
   }
 
-  /** Stops timers and listeners. The connection owns the sockets. */
+  /** Stops the flow's timers and listeners. Leaves the sockets open, because the `Connection` owns them. */
   close(): void {
     this.#closed = true;
     for (const stage of this.#stages) stage.takeAll();
@@ -130,7 +130,10 @@ export class Flow {
     return this.#tap?.at === 'sink' ? this.#tap.stage : this.#exit;
   }
 
-  /** Takes bytes of the source. The caller uses it for bytes that it read before the flow existed. */
+  /**
+   * Feeds bytes of the source into the flow. The `Connection` also calls it, for bytes that it read before the flow
+   * existed.
+   */
   readonly push = (chunk: Buffer): void => {
     this.#input.push(chunk);
     if (!this.#closed && this.#isFull()) this.#source.pause();

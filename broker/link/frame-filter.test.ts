@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import { FrameFilter, type FrameAction } from './frame-filter.ts';
 
-/** Payloads that look like the protocol must not mislead it. */
+/** Payloads, including one that looks like a protocol line, which the filter must not mistake for a frame. */
 const payload = fc.oneof(fc.string(), fc.constant('\r\nPUB drop 2\r\nno\r\n'), fc.constant('größe\n'));
 const frame = fc.oneof(
   fc.constant('PING\r\n'),
@@ -61,7 +61,8 @@ test('keeps every frame whole while it is switched on and off, gets frames put i
       }
       const rest = Buffer.concat([...filter.takeAll(), ...pieces.slice(used)]);
 
-      // A two-byte character can be split between the bytes that have passed and the rest.
+      // Skips cases in which a two-byte character is split between the passed bytes and the rest, because the test
+      // compares text.
       fc.pre(!passed().includes('\uFFFD'));
       const parts = (passed() + rest.toString()).split('PONG\r\n');
       expect(parts.join('')).toBe(frames.join(''));

@@ -1,7 +1,7 @@
 import { FrameReader, type Frame } from './frame-reader.ts';
 import type { Sink, Stage } from './stage.ts';
 
-/** Bytes that may wait behind a frame that is held. */
+/** The most bytes that may queue up while a frame is held. Beyond this, the stage is full. */
 const HELD_LIMIT = 1024 ** 2;
 
 /**
@@ -13,7 +13,11 @@ export type FrameAction = 'pass' | 'drop' | number;
 export interface FrameHandler {
   /** Whether frames may be dropped or held now. If not, bytes are passed on before they are parsed. */
   isFiltering(): boolean;
-  /** @param canChange `false` if the frame, or a part of it, has passed already */
+  /**
+   * Chooses what happens to a frame.
+   *
+   * @param canChange `false` if the frame, or a part of it, has passed already
+   */
   decide(frame: Frame, canChange: boolean): FrameAction;
 }
 

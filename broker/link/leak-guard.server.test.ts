@@ -4,15 +4,18 @@ import { startTestCluster, until, type TestCluster } from '../testing/index.ts';
 import { throughout } from '../testing/throughout.ts';
 import type { LinkMode } from './index.ts';
 
-/** Longer than any retry: servers try to connect each second, and they exchange addresses after each new route. */
+/**
+ * How long the test watches for a route that bypasses the links. It outlasts the servers' retries: they try to connect
+ * each second, and exchange addresses after each new route.
+ */
 const WATCH_MS = 10_000;
 
 const FULL_MESH = { n1: ['n2', 'n3'], n2: ['n1', 'n3'], n3: ['n1', 'n2'] };
 const WITHOUT_N3 = { n1: ['n2'], n2: ['n1'], n3: [] };
 
 /**
- * `cluster.advertise` with an unused port is not a documented feature. If a version of nats-server bypasses the links,
- * this test shows it.
+ * The lab keeps routes on its links by setting `cluster.advertise` to an unused port, which is not a documented
+ * feature. This test fails if a version of nats-server bypasses the links.
  */
 test.each([
   ['reset', { at: 'reset' }],

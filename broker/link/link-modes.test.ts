@@ -143,7 +143,10 @@ test('the last mode applies when the mode changes several times at once', async 
   await (await target.peer()).waitFor('hello');
 });
 
-/** Proves that enough time has passed for a byte to arrive: another connection to the target made a round trip. */
+/**
+ * Makes three round trips to the target through another link. After that, any byte that the link under test has passed
+ * on has had time to arrive.
+ */
 async function laterRoundTrip(target: TcpTarget): Promise<void> {
   const index = target.peers.length;
   await using link = await openTestLink({ targetPort: target.port });

@@ -173,7 +173,7 @@ describe('bandwidth', () => {
     pair.server.socket.write(Buffer.alloc(1 << 20, 'x'));
     await pair.dialer.waitForLength(1 << 20);
 
-    // With the bandwidth of the other direction this would take a quarter of an hour.
+    // If the limit of `up` also applied to `down`, this transfer would take a quarter of an hour.
     expect(performance.now() - startedAt).toBeLessThan(20_000);
   });
 
@@ -200,7 +200,7 @@ test('passes data in slices of the given size at the given interval', async () =
 
   await expectWithinFifth(19 * 20, () => transfer(pair.dialer, pair.server, 200));
 
-  // On a busy machine, one read can contain two pieces.
+  // Allows multiples of the piece size, because on a busy machine one read can contain several pieces.
   expect(seen.every((length) => length % 10 === 0)).toBe(true);
   expect(seen.filter((length) => length === 10).length).toBeGreaterThan(seen.length / 2);
 });
@@ -302,12 +302,18 @@ async function openPairBeside(pair: Pair): Promise<Pair> {
   return beside;
 }
 
-/** The measured time has the wanted length, within 20 %. Too early is always an error. */
+/**
+ * Expects that `measure` returns `expectedMs`, within 20 %. A result that is too long is measured again, but one that
+ * is too short fails the test.
+ */
 async function expectWithinFifth(expectedMs: number, measure: () => Promise<number>): Promise<void> {
   for (const ms of await expectOnceBelow(expectedMs * 1.2, measure)) expect(ms).toBeGreaterThan(expectedMs * 0.8);
 }
 
-/** A busy machine can make everything late, so the best result within 30 s counts. */
+/**
+ * Repeats `measure` for up to 30 s until a result is below `limitMs`, because a busy machine can make any single one
+ * late. Returns all results.
+ */
 async function expectOnceBelow(limitMs: number, measure: () => Promise<number>): Promise<number[]> {
   const tries: number[] = [];
   const until = performance.now() + 30_000;

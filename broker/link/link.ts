@@ -80,7 +80,9 @@ export class Link {
   }
 
   /**
-   * Listens in mode `pass`. Throws `port-in-use` with the program that uses the port.
+   * Opens a link, which starts to listen in mode `pass`.
+   *
+   * @throws JetlabError `port-in-use`, which names the program that uses the port
    */
   static async open(spec: LinkSpec, options: LinkOptions = {}): Promise<Link> {
     const timeouts = spec.kind === 'client' ? CLIENT_TIMEOUTS : ROUTE_TIMEOUTS;
@@ -142,7 +144,8 @@ export class Link {
   }
 
   /**
-   * Returns what this link's NATS clients publish during the next `forMs` milliseconds. At other times this costs nothing.
+   * Returns what this link's NATS clients publish during the next `forMs` milliseconds. The link counts publishes only
+   * during such a call.
    */
   async observePublishes(forMs: number): Promise<ObservedPublish[]> {
     const log = new PublishLog(this.#spec.id);

@@ -1,7 +1,7 @@
 import type { Connection } from './connection.ts';
 import { FrameReader, type Frame } from './frame-reader.ts';
 
-/** The maximum number of subjects for each connection. */
+/** At most this many different subjects are counted for each connection. */
 const MAX_SUBJECTS = 500;
 
 /** What one connection has published to a subject. */

@@ -7,7 +7,7 @@ const PIECE_MS = 5;
 
 interface Waiting {
   turn: () => void;
-  /** How many bytes this connection waits for. The end of a message needs less than a full piece. */
+  /** How many bytes this connection waits for. It can be less than a full piece, at the end of a message. */
   bytes: number;
 }
 
@@ -34,7 +34,10 @@ export class TokenBucket {
     this.#tokens = this.#burst;
   }
 
-  /** Takes at most `wanted` bytes. Returns 0 if there are not enough, or if other connections are waiting. */
+  /**
+   * Takes tokens for at most `wanted` bytes, and returns how many bytes may pass. Returns 0 if the bucket has too few,
+   * or if other connections are waiting and it is not the caller's turn.
+   */
   take(wanted: number): number {
     const others = this.#line.length > 0;
     if (others && !this.#hasTurn) return 0;

@@ -28,7 +28,8 @@ export interface LoadRunOptions {
 }
 
 /**
- * One run of the load generator. It connects the classes that do no I/O to the clock and to the NATS client.
+ * One run of the load generator. It drives `Pacer`, `Outbox` and `AckGaps`, which do no I/O, with a real clock and the
+ * NATS client.
  *
  * - Every 2 to 10 ms, the `Pacer` says how many messages are due. They are added to the `Outbox` and published.
  * - Each response goes to the `Outbox`. An ack also goes to `AckGaps` and to the `LatencyWindow`.

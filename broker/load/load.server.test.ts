@@ -56,11 +56,15 @@ async function addStream(cluster: TestCluster, config: { name: string; num_repli
   return { jsm, leader: info.cluster?.leader ?? 'n1' };
 }
 
-/** The sequences of the run's message ids in the stream, each once. */
+/**
+ * Reads the stream, and returns the message number from the `Nats-Msg-Id` of each message of this run. A message that
+ * was stored twice appears twice.
+ */
 async function storedIds(cluster: TestCluster, jsm: JetStreamManager, runId: string): Promise<number[]> {
   const { state } = await jsm.streams.info('ORDERS');
   const client = jetstream(await cluster.connect());
-  // Only the meta leader can create a consumer, and its group may still have an election when the stream has a leader.
+  // Retries, because only the meta leader can create a consumer, and the meta group may still be electing one after the
+  // stream has a leader.
   const consumer = await until('ORDERS can be read', () => client.consumers.get('ORDERS'));
   const ids: number[] = [];
   for await (const message of await consumer.consume({ max_messages: 5_000 })) {
@@ -108,8 +112,8 @@ test('a killed stream leader causes a gap until the election, and no message is 
   await until('acks on the chosen node', () => load.figures().acked > 200 && load.figures().node === other);
 
   await cluster.kill(leader);
-  // Picks the gap that the election caused. An election never begins within 3 s, and a busy machine causes shorter gaps
-  // too.
+  // Picks the gap that the election caused by its length, because a busy machine causes short gaps too. The election
+  // begins more than 3 s after the kill.
   const ofElection = ({ gap }: { gap: AckGap }) => gap.lengthMs > 3_000;
   const { gap } = await until('the gap to close', () =>
     load.gaps.find((reported) => reported.change === 'closed' && ofElection(reported)),
@@ -143,7 +147,8 @@ test('the load client moves to another node when its node freezes', async () => 
   await cluster.cluster.pauseNode(other, null);
   await until('another node', () => ![null, other].includes(load.figures().node));
   await until('the gap to close', () => load.gaps.some((g) => g.change === 'closed'));
-  // Stop first: a node that resumes can start an election, which outlasts the time that `stop` waits for acks.
+  // Stops the load before resuming the node. A resumed node can start an election, which would last longer than `stop`
+  // waits for acks.
   const { figures } = await load.handle.stop();
   await cluster.cluster.resumeNode(other, null);
 

@@ -7,7 +7,7 @@ export interface RetryPolicy {
    * once.
    */
   attemptMs: number;
-  /** How long to retry a message before its outcome is indeterminate. */
+  /** How long a message is retried in total. After that, it ends as `failed` or `indeterminate`. */
   timeoutMs: number;
   retries: 'until-acked' | 'never';
 }

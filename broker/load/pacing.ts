@@ -1,6 +1,6 @@
 /**
- * After a stall, the load generator sends the messages that became due in at most this many milliseconds, and skips the
- * older ones.
+ * After a stall, the load generator catches up on at most this many milliseconds' worth of messages, and skips the
+ * rest.
  */
 const CATCH_UP_MS = 250;
 
@@ -24,8 +24,8 @@ export class Pacer {
   }
 
   /**
-   * Takes the messages that are due at `now` (milliseconds), at most `max`. The others stay due, up to the burst
-   * limit.
+   * Returns how many messages are due at `now` (milliseconds), at most `max`, and counts them as sent. Those beyond
+   * `max` stay due, up to the burst limit.
    */
   take(now: number, max: number): number {
     const elapsed = Math.max(0, now - this.#last);

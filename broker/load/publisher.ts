@@ -64,7 +64,7 @@ export class Publisher {
     this.#options = options;
   }
 
-  /** Resolves with the first connection, without a time limit. */
+  /** Opens a publisher. Resolves once it is connected, and waits for that without a time limit. */
   static async open(options: PublisherOptions, events: PublisherEvents): Promise<Publisher> {
     const connection = await connectWithRetry(options.name, options.urls, options.login);
     const publisher = new Publisher(connection, options);

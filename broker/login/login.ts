@@ -16,7 +16,10 @@ export interface Login {
   /** The secret key. Without `jwt` it is an NKey login; with `jwt`, the two are the user's credentials. */
   seed?: string;
   jwt?: string;
-  /** Texts of PEM files. `null` connects without encryption unless the server asks for it. */
+  /**
+   * The TLS settings; `ca`, `cert` and `key` are the contents of PEM files. `null` connects without encryption unless
+   * the server asks for it.
+   */
   tls?: { ca?: string; cert?: string; key?: string; handshakeFirst?: boolean } | null;
   inboxPrefix?: string;
   /** Where the JetStream API is, if not at `$JS.API`: `$JS.hub.API` for the domain "hub". */

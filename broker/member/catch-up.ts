@@ -6,7 +6,7 @@ import type { Survey } from '#domain/member/survey.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import type { ChangeRun } from './change-run.ts';
 
-/** How long a move may make no progress. */
+/** The change fails if its replica moves make no progress for this long. */
 const STALL_MS = 60_000;
 /**
  * How long to wait for a group whose outcome the plan cannot predict, such as one without a majority. The servers need
@@ -15,7 +15,7 @@ const STALL_MS = 60_000;
 const UNSURE_MS = 20_000;
 
 /**
- * Follows the replicas of a change until they have arrived.
+ * Tracks the replica moves of a member change until they are done, and returns a summary sentence.
  *
  * @throws JetlabError `member-change-failed` if a move stalls, or if a node that it needs is down
  */

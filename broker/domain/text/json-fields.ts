@@ -10,7 +10,7 @@ export interface FieldDifference {
 
 type Container = Record<string, unknown> | readonly unknown[];
 
-/** Reads JSON without changing a number. `undefined` if the text is not an object or a list. */
+/** Parses JSON and keeps every digit of its numbers. `undefined` if the text is not a JSON object or list. */
 export function readDocument(text: string): Container | undefined {
   try {
     const value = parseExactJson(text, 'digits');

@@ -7,7 +7,10 @@ export function nearestName(name: string, known: readonly string[]): string | nu
   return near.toSorted((a, b) => a.edits - b.edits)[0]?.other ?? null;
 }
 
-/** How many letters must be added, removed, changed or swapped with their neighbour. */
+/**
+ * The edit distance: how many letters must be added, removed, changed or swapped with their neighbour to turn `a` into
+ * `b`. `Infinity` if the lengths differ by more than 2.
+ */
 function editsBetween(a: string, b: string): number {
   if (Math.abs(a.length - b.length) > 2) return Infinity;
   const rows = [Array.from({ length: b.length + 1 }, (_, j) => j)];

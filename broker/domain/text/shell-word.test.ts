@@ -10,7 +10,8 @@ test.each([
   ["it's", String.raw`'it'\''s'`, `"it's"`],
   [String.raw`C:\My Lab`, String.raw`'C:\My Lab'`, String.raw`"C:\My Lab"`],
   ['', "''", '""'],
-  // Between double quotes, PowerShell and sh would read a variable, or miss the end.
+  // These get single quotes on Windows too. In double quotes, `$KV` would be read as a variable, and the final
+  // backslash would escape the closing quote.
   ['$KV.fleet.>', "'$KV.fleet.>'", "'$KV.fleet.>'"],
   ['C:\\My Lab\\', "'C:\\My Lab\\'", "'C:\\My Lab\\'"],
 ])('%j is %s for sh and %s on Windows', (text, posix, windows) => {

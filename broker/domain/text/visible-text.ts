@@ -1,7 +1,10 @@
 /** A part of a text that is safe to show, or one character that would hide, reorder or control the text around it. */
 export type TextPart = { kind: 'text'; text: string } | { kind: 'hidden'; text: string; label: string; name: string };
 
-/** Splits untrusted text for display, because names, subjects, headers and payloads can contain hidden characters. */
+/**
+ * Splits untrusted text into ordinary parts and hidden characters, so that a screen can show a label for each hidden
+ * one. Names, subjects, headers and payloads can all contain them.
+ */
 export function visibleParts(text: string): TextPart[] {
   const parts: TextPart[] = [];
   let from = 0;

@@ -14,7 +14,7 @@ import {
 } from 'yaml';
 
 type YamlOptions = Omit<ParseOptions & SchemaOptions, 'uniqueKeys' | 'prettyErrors'> & {
-  /** The value by which duplicate keys of a map are detected; by default the key's own value. */
+  /** Returns the value by which a key is compared to find duplicates in a map. By default, the key's parsed value. */
   keyOf?: (key: Scalar) => unknown;
 };
 
@@ -29,7 +29,7 @@ const MAX_CHARACTERS = 16_000_000;
  * and 60,000 take minutes. This file finds them with a set instead, in linear time.
  */
 
-/** The document of a YAML or JSON text. Its errors are in the order of the text. */
+/** Parses a YAML or JSON text into a document, whose `errors` are sorted by their position in the text. */
 export function parseYaml(text: string, { keyOf, ...options }: YamlOptions = {}): Document.Parsed {
   if (text.length > MAX_CHARACTERS) return tooLong();
   const document = parseDocument(text, { ...options, uniqueKeys: false, prettyErrors: false });
@@ -48,7 +48,7 @@ export function parseYamlDocuments(text: string, { keyOf, ...options }: YamlOpti
 
 /**
  * Returns a function that finds a value's offset in the text by the value's path. For a missing value, that function
- * returns the offset where the value should be.
+ * returns the offset of the deepest ancestor that exists.
  */
 export function offsetsIn(document: Document): (path: readonly PropertyKey[]) => number {
   const entries = new Map<unknown, Map<string, unknown>>();

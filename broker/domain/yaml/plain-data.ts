@@ -29,8 +29,9 @@ export function readPlainData(
 }
 
 /**
- * Limits for the number of unusual scalars that are passed to the full YAML parser one by one. Each such call costs as
- * much as reading several ordinary lines. Above these limits it is faster to let the full parser read the whole text.
+ * How many unusual scalars may be passed to the full YAML parser one by one: `MAX_ODD`, plus one per `LETTERS_PER_ODD`
+ * characters of the text. Each such call is slow, so with more of them it is faster to let the full parser read the
+ * whole text.
  */
 const LETTERS_PER_ODD = 100;
 const MAX_ODD = 1_000;

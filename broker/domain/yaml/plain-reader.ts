@@ -30,8 +30,8 @@ export abstract class PlainReader {
   /** The offset at which the last parsed flow value (a list or map in brackets, or a scalar in one) ends. */
   #flowEnd = 0;
   /**
-   * Caches the first colon at or after a position. Otherwise the search from each line could run to a colon far below
-   * it.
+   * Caches the last search for a colon: where it began, and the colon that it found. Without the cache, each line that
+   * has no colon would scan the text again, up to a colon that may be far below.
    */
   #searched = { from: 0, colon: -2 };
   /**
@@ -266,7 +266,8 @@ export abstract class PlainReader {
       if (!this.isLast(close + 1)) this.giveUp();
       return this.quoted(this.#unquoted(from, close), from);
     }
-    // A plain scalar can continue on a deeper line. Only the full YAML parser supports that.
+    // Reads only this line. If the scalar continues on a deeper line, the caller notices the indentation and leaves it
+    // to the full YAML parser.
     const value = this.plain(from, this.end);
     if (value === undefined) this.giveUp();
     return value;

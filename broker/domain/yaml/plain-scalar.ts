@@ -1,4 +1,4 @@
-/** The scalars of YAML 1.2 (core schema) that are written on one line without quotes. */
+/** Patterns for the numbers of YAML 1.2 (core schema). */
 
 const NUMBER = /^[-+]?(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][-+]?\d+)?$/;
 const OTHER_NUMBER = /^(?:0o[0-7]+|0x[\da-fA-F]+)$/;

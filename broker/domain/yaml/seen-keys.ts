@@ -20,8 +20,8 @@ export class SeenKeys {
   }
 
   /**
-   * Inserts the key at this index, unless the list is full or cannot take the key. Returns whether the key was
-   * inserted.
+   * Inserts the key at this index and returns `true`. Returns `false` if the list is full, or if the key is already
+   * known or is `__proto__`.
    */
   add(key: string, index: number): boolean {
     if (this.keys.length === MAX_KEYS || key === '__proto__' || this.keys.includes(key)) return false;

@@ -69,7 +69,7 @@ export class Evidence {
     return indexes[this.rowOf(publisher[row]!, idNumber[row]!)] ?? -1;
   }
 
-  /** Whether the message at this index is the one that the operation's ack is about. */
+  /** Whether the stored message at `index` is the one that was acked to the operation in `row`. */
   isAckedBy(stored: Stored, index: number, row: number): boolean {
     const { operations } = this.history;
     if (stored.publisher[index] !== operations.publisher[row]) return false;

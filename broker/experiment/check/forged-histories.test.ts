@@ -45,7 +45,10 @@ const after = Math.max(...messagesOf(valid.replicas[0]!.stored).map((message) =>
 const added = (message: object, places?: number[]) =>
   withStored(valid, (messages) => [...messages, { ...messageOf(last), sequence: after, ...message }], places);
 
-/** Two neighbouring messages of the async publisher, each sent once, on one connection, at the same time. */
+/**
+ * Two consecutive acked messages of the async publisher that were in flight together on one connection, and were each
+ * sent once.
+ */
 const pair = acked
   .filter((row) => operations.publisher[row] === 1 && operations.attempts[row] === 1)
   .flatMap((row, i, all) => {
@@ -57,11 +60,11 @@ const pair = acked
 interface Forgery {
   name: string;
   history: History;
-  /** The invariants that are violated, and no others. */
+  /** The ids of exactly those invariants that the verdict must report as violated. */
   violated: string[];
-  /** `fail` unless given. */
+  /** The expected verdict; `fail` by default. */
   word?: VerdictWord;
-  /** The messages that the first violated invariant names. */
+  /** Text that must appear among the named violations of the first violated invariant. */
   names: string;
 }
 
@@ -298,7 +301,7 @@ describe('the check of a forged history', () => {
     const { word, figures } = check(valid);
 
     expect(word).toBe('pass');
-    // The history has at least one of every kind, so that each can be forged.
+    // The forgeries need acked, refused and indeterminate publishes, so the valid history must have some of each.
     expect(Math.min(figures.acked, figures.refused, figures.indeterminate)).toBeGreaterThan(1);
   });
 
@@ -314,7 +317,7 @@ describe('the check of a forged history', () => {
   test('is tested for every invariant', () => {
     const forged = new Set(forgeries.flatMap(({ violated }) => violated));
     const never = INVARIANTS.map(({ id }) => id).filter((id) => !forged.has(id));
-    // If a run or its reading was stopped early, the result is unknown, not violated.
+    // These two are never violated: if the run or the reading of the stream was stopped early, they report `unknown`.
     expect(never).toEqual(['played', 'read-back']);
   });
 

@@ -92,7 +92,7 @@ function poison(affected: Affected): Behaviour {
   };
 }
 
-/** Holds messages until it has enough, then crashes without acking them. Acks messages that arrive after the crash. */
+/** Holds `holding` messages, then crashes without acking them. Acks the messages that arrive after the crash. */
 function crash(holding: number, affected: Affected): Behaviour {
   let isOver = false;
   return {

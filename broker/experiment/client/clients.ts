@@ -196,7 +196,7 @@ function urlsFor(
 ): string[] {
   const own = servers.filter((server) => server.node === job.node);
   if (job.stays && own.length > 0) return own.map(({ url }) => url);
-  // An edge has its own JetStream, so it is no fallback for the other servers.
+  // Leaves edges out of the fallback servers, because an edge has its own JetStream.
   const others = servers.filter((server) => server.node !== job.node && server.isEdge !== true);
   const turned = others.map((_, i) => others[(i + job.index) % others.length]!);
   return [...own, ...turned].map(({ url }) => url);

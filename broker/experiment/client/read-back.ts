@@ -23,7 +23,8 @@ export interface ReadBackOptions {
 const WINDOW = 256;
 const ANSWER_MS = 3_000;
 /**
- * A busy server responds late, or not at all. So requests are repeated until there has been no response for this long.
+ * Unanswered requests are sent again, because a busy server responds late or not at all. The reading gives up after
+ * this long without any response.
  */
 const SILENCE_MS = 12_000;
 const LEADER_MS = 20_000;
@@ -79,7 +80,7 @@ async function infoOf({ connection, stream }: ReadBackOptions): Promise<Info> {
   return { leader: cluster?.leader ?? null, first: state.first_seq, last: state.last_seq };
 }
 
-/** Makes the node leader. Returns what the stream contains then. */
+/** Makes the node the stream's leader, and returns the stream's first and last sequence at that time. */
 async function lead(options: ReadBackOptions, node: NodeName): Promise<Info> {
   const deadline = performance.now() + LEADER_MS;
   let seen = 'no leader was seen';
@@ -103,7 +104,10 @@ async function lead(options: ReadBackOptions, node: NodeName): Promise<Info> {
   throw new Error(`${node} did not become leader: ${seen}`);
 }
 
-/** Asks the leader to hand over to the node. A server before 2.11 refuses that, and then chooses its successor itself. */
+/**
+ * Asks the leader to step down in favour of `node`. A server before 2.11 refuses a preferred node, so the request is
+ * then repeated without one.
+ */
 async function stepDown({ connection, stream }: ReadBackOptions, node: NodeName): Promise<void> {
   try {
     await api.streamStepDown(stream, connection, { placement: { preferred: node } });

@@ -16,8 +16,8 @@ export class Words {
   }
 
   /**
-   * Returns the number of a text, and adds the text if it is new. The columns have 16 bits, so after 65,536 different
-   * texts all new ones become "other".
+   * Returns the index of a text, and adds the text if it is new. The columns have 16 bits, so once the table has 65,535
+   * texts, all new ones become "other".
    */
   numberOf(text: string): number {
     const known = this.#numbers.get(text);

@@ -46,7 +46,7 @@ export interface StreamUnderTest {
 
 export interface PublisherInfo {
   readonly name: string;
-  /** `sync`: one message at a time. `async`: up to the size of its window. */
+  /** `sync` waits for each ack before it publishes again. `async` has several messages in flight, up to its window. */
   readonly mode: 'sync' | 'async';
   /**
    * The longest time without an ack that is allowed for this publisher. With `null`, the experiment's general limit
@@ -113,10 +113,10 @@ export interface AssertionRecord {
 
 /** The time limits of the experiment. `null` means no limit. */
 export interface Limits {
-  /** The longest time in which a publisher's messages waited and no ack came. */
+  /** The longest allowed time in which a publisher's messages wait and no ack comes. */
   readonly publishGapMs: number | null;
-  /** The longest time from the start of a fault until acks arrive again. */
+  /** The longest allowed time from the start of a fault until acks arrive again. */
   readonly recoveryMs: number | null;
-  /** The longest time from the end of the last fault until every replica is up to date. */
+  /** The longest allowed time from the end of the last fault until every replica is up to date. */
   readonly wholeAgainMs: number | null;
 }

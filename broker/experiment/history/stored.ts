@@ -7,7 +7,9 @@ export const NO_PUBLISHER = 0xffff;
 export interface Stored {
   readonly length: number;
   readonly sequence: Float64Array;
-  /** The publisher from the header `Jetlab-Op`; `NO_PUBLISHER` without one. */
+  /**
+   * The publisher's index, from the header `Jetlab-Op` or else from `Nats-Msg-Id`; `NO_PUBLISHER` if neither names one.
+   */
   readonly publisher: Uint16Array;
   readonly number: Uint32Array;
   /** The number from the message's `Nats-Msg-Id`; `NO_ID` if it has none. */

@@ -2,8 +2,8 @@ import { z } from 'zod';
 import type { Numbers } from '../history/column.ts';
 
 /**
- * A column as JSON: a list of numbers, or one number if all rows have the same. `null` means NaN, which JSON does not
- * have.
+ * A column of the history as JSON: a list of numbers, or `{ all, length }` if all rows have the same value. `null`
+ * stands for NaN, which JSON does not have.
  */
 export const ColumnJson = z.union([
   z.array(z.number().nullable()),

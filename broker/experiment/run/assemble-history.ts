@@ -9,7 +9,7 @@ import { holdersOf, type ReplicaReports } from './replica-reports.ts';
 type Seen = Omit<History, 'stream' | 'publishers' | 'subjects' | 'consumers' | 'limits'>;
 
 /**
- * The history of a run: recorded facts and the limits from the file.
+ * Builds the history of a run from what was recorded and from the experiment's file.
  *
  * @param own what each node reported about its own data before the reading began
  */

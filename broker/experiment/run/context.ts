@@ -8,7 +8,7 @@ import type { ClientServer } from '../client/protocol.ts';
 
 /** What an experiment needs from the running lab. */
 export interface ExperimentContext {
-  /** The present nodes. Steps can change them. */
+  /** The lab's current nodes. The experiment's steps can add and remove nodes. */
   readonly nodes: readonly NodeName[];
   /** Where clients connect to the nodes: the client links. */
   readonly servers: readonly ClientServer[];
@@ -60,6 +60,10 @@ export interface FaultPort {
 interface MemberPort {
   /** The node that has a role now. @throws JetlabError */
   nodeOf(aim: NodeAim): Promise<NodeName>;
-  /** Changes the lab's members, unless a stream other than this one would lose data or replicas. @throws JetlabError */
+  /**
+   * Changes the lab's members. Refuses if any stream other than `stream` would lose data or replicas.
+   *
+   * @throws JetlabError
+   */
   make(change: MemberChange, stream: string): Promise<MemberOperation>;
 }

@@ -16,7 +16,10 @@ const PROOF_MS = 60_000;
 /** How long a run waits for the recovery from the last fault. */
 const HEALED_MS = 35_000;
 
-/** Clears the remaining faults and waits for the replicas. After this the cluster is healthy. */
+/**
+ * Clears the remaining faults, and waits until the replicas are up to date and the recovery from each fault is checked.
+ * Each wait has a time limit.
+ */
 export async function makeWhole(run: RunState): Promise<void> {
   const { tracker, file } = run.o;
   tracker.finish('Clear faults, wait until every replica is up to date');
@@ -28,7 +31,10 @@ export async function makeWhole(run: RunState): Promise<void> {
   tracker.finished(run.watch.wholeness.evidence);
 }
 
-/** Ends the load: no message is in flight, and the consumers have nothing left to process. */
+/**
+ * Stops the publishers, waits until the replicas are up to date and the consumers are idle, and then stops the
+ * consumers.
+ */
 export async function stopLoad(run: RunState): Promise<void> {
   const { tracker, file } = run.o;
   tracker.finish('Stop load');

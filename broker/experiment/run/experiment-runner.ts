@@ -37,8 +37,8 @@ export class ExperimentRunner {
   }
 
   /**
-   * Resolves with the history and the verdict. Rejects if the run could not be done; its faults are cleared in this
-   * case too.
+   * Resolves with the history, and reports the verdict to the tracker. Rejects if the experiment could not be run; its
+   * faults are cleared in this case too.
    */
   async run(): Promise<History> {
     const { tracker, context, file, runId } = this.#options;
@@ -104,7 +104,10 @@ export class ExperimentRunner {
     }
   }
 
-  /** Waits until the stream has a leader, because the steps may aim at a role such as "the leader". */
+  /**
+   * Waits until the stream has a leader and every replica is up to date, because the steps may aim at a role such as
+   * "the leader".
+   */
   async #awaitLeader(): Promise<void> {
     const { watch } = this.#run;
     const seen = await this.#run.until(() => ({ holds: watch.wholeness.isWhole, evidence: '' }), WHOLE_MS);

@@ -83,8 +83,9 @@ async function run(
 }
 
 /**
- * Another client that is independent of the run. Publishes one message after the other and records the acks. Returns
- * the longest time between two acks, and the longest delay of this process.
+ * Publishes one message after the other with a client that is independent of the run, to cross-check the run's
+ * measurements. Returns the longest time between two acks (`gapMs`), and how late this process's timers fired at worst
+ * (`lateMs`).
  */
 async function probe(signal: AbortSignal): Promise<{ gapMs: number; lateMs: number }> {
   const connection = await bench.faults.lab.connect();

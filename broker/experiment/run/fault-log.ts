@@ -24,10 +24,13 @@ export class FaultLog {
   readonly #entries = new Map<string, Entry>();
   /** Maps each injection id to the fault's id in the experiment's file. */
   readonly #ids = new Map<string, string>();
-  /** Changes of injections that are not known yet: a fault can be proved and over before its injection call returns. */
+  /**
+   * Updates of injections whose id is not registered yet: a fault can be proved and over before its `inject` call
+   * returns.
+   */
   readonly #early = new Map<string, Injection>();
 
-  /** @param startedAt start of the run in milliseconds since the epoch, the unit of injections */
+  /** @param startedAt start of the run in milliseconds since the epoch, used to convert the times of injections */
   constructor(startedAt: number) {
     this.#startedAt = startedAt;
   }
@@ -74,7 +77,10 @@ export class FaultLog {
     this.#early.clear();
   }
 
-  /** Receives the changes of all injections, and ignores injections that do not belong to this run. */
+  /**
+   * Updates a fault's record from its injection. An update of an unknown injection is kept in `#early`, in case it
+   * turns out to belong to this run.
+   */
   changed(injection: Injection): void {
     const entry = this.#entries.get(this.#ids.get(injection.id) ?? '');
     if (!entry) return void this.#early.set(injection.id, injection);
@@ -133,7 +139,7 @@ export class FaultLog {
     if (entry && entry.endedAt === null) entry.endedAt = at;
   }
 
-  /** Whether Jetlab still waits for the proof of the fault or of the recovery. */
+  /** Whether any fault still waits for the proof of its effect or of its recovery. */
   get isPending(): boolean {
     return [...this.#entries.values()].some(({ proof, healed }) =>
       [proof, healed].some((proof) => proof?.state === 'pending'),

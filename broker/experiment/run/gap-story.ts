@@ -20,7 +20,10 @@ export interface StoryOf {
   sleeps: readonly { from: number; until: number }[];
 }
 
-/** Servers and clients share one clock, but their timestamps can still differ by this much. */
+/**
+ * An event up to this long before a gap still counts as inside it, because the timestamps of servers and clients can
+ * differ even on one clock.
+ */
 const NEAR_MS = 250;
 
 /**

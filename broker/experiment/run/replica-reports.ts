@@ -54,8 +54,9 @@ function agreed(votes: readonly { node: NodeName; names: string | null }[], repl
 }
 
 /**
- * Whether every replica has what the leader had in the earlier poll, by the replica's own count. Does not use `current`
- * and `lag`: a server can report `current` and lag 0 for a replica that lacks half of its messages.
+ * Whether every replica, by its own message count and last sequence in `now`, has reached what the leader had in
+ * `earlier`. Does not use `current` and `lag`: a server can report `current` and lag 0 for a replica that lacks half of
+ * its messages.
  */
 export function wholeness(
   earlier: ReplicaReports,

@@ -120,7 +120,11 @@ export class RunState {
     await this.while(() => (this.#status?.at ?? 0) < at, STATUS_TIMEOUT_MS);
   }
 
-  /** @throws if the clients cannot continue */
+  /**
+   * Waits for `ms`, or more briefly once the run is stopped.
+   *
+   * @throws if the clients cannot continue
+   */
   async sleep(ms: number): Promise<void> {
     const { signal } = this.o;
     const failed = this.clients?.failed ?? new Promise<never>(() => undefined);
@@ -153,7 +157,7 @@ export class RunState {
     };
   }
 
-  /** Records the first poll after the last fault in which every replica is up to date. */
+  /** Call this when every replica is up to date. Sets `wholeAgainAt` at the first call after all faults have ended. */
   noteWhole(): void {
     const { records } = this.faults;
     const isHealed = records.length > 0 && records.every(({ endedAt }) => endedAt !== null);

@@ -3,7 +3,10 @@ import type { Operations } from '../history/operations.ts';
 import type { Stored, StoredMessage } from '../history/stored.ts';
 import { replicaOf } from './model-history.ts';
 
-/** Changes one operation. Values are as in the columns. */
+/**
+ * Returns a copy of the history in which the operation in `row` has other values. `change` holds the raw numbers of the
+ * columns.
+ */
 export function withOperation(
   history: History,
   row: number,

@@ -4,7 +4,10 @@ import type { StoredMessage } from '../history/stored.ts';
 
 const ACK_WAIT_MS = 500;
 
-/** A correct consumer: redelivers only messages without an ack, and its ack floor only rises. */
+/**
+ * Simulates a correct consumer of these messages: only messages without an ack are redelivered, and the ack floor never
+ * falls.
+ */
 export function consume(
   stored: readonly StoredMessage[],
   random: () => number,

@@ -17,7 +17,10 @@ export interface ModelPlan {
   lostAnswers: number;
 }
 
-/** The history of a run on a correct stream. The same plan gives the same history. Tests add errors later. */
+/**
+ * Simulates a run on a correct stream, and returns its history. The same plan gives the same history. Tests add errors
+ * to it with forge.ts.
+ */
 export function modelHistory(plan: ModelPlan): History {
   const random = seededRandom(plan.seed);
   const queue = new EventQueue();

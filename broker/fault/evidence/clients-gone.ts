@@ -49,7 +49,8 @@ function isWithOthers({ report }: FaultyClient, now: ConsumerReading): Proof {
 }
 
 /**
- * Reads the consumer info again. If the consumer or stream was deleted in the meantime, there is nothing left to check.
+ * Reads the consumer info again, and returns what `judge` makes of it. If the consumer or its stream was deleted in the
+ * meantime, the result is `proved`, because there is nothing left to check.
  */
 async function readAgain(
   context: FaultContext,

@@ -5,7 +5,10 @@ import type { FaultContext } from '../fault-context.ts';
 import type { Proof } from '../fault.ts';
 import { pollUntilProved, proved, unproved } from './poll-until.ts';
 
-/** Reads the consumer info from its leader until the check succeeds, as long as the client is running. */
+/**
+ * Polls the consumer info from its leader until `check` proves the fault. Each poll counts as unproved while the client
+ * has received no message, or after it has failed.
+ */
 export function proveOnConsumer(options: {
   context: FaultContext;
   client: FaultyClient;
@@ -32,7 +35,10 @@ export function proveOnConsumer(options: {
   });
 }
 
-/** Proves that the server redelivered messages without an ack, by the server's own count. */
+/**
+ * Proves from the consumer's `num_redelivered` that the server redelivered messages that the client did not ack in
+ * time.
+ */
 export function deliveredAgain(
   { report }: FaultyClient,
   before: ConsumerReading,

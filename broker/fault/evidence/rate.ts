@@ -77,7 +77,7 @@ async function measureRate(options: Parameters<typeof proveRate>[0]): Promise<nu
   return ((to.bytes - from.bytes) / (to.at - from.at)) * 1_000;
 }
 
-/** How many bytes have passed since the links were opened. */
+/** The total bytes that have passed these hops since their links were opened. */
 export async function countBytes(
   context: FaultContext,
   hops: readonly { link: string; direction: Direction }[],

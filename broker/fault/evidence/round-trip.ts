@@ -1,7 +1,7 @@
 import type { Proof } from '../fault.ts';
 import { pollUntilProved, proved, unproved } from './poll-until.ts';
 
-/** Allowed difference between the measured and the wanted delay, as a share. */
+/** How far a measured delay may differ from the wanted one: 20 %. */
 export const TOLERANCE = 0.2;
 const SAMPLES = 5;
 /** The time limit for sampling, so that slow round trips give fewer samples. */
@@ -25,10 +25,8 @@ export async function measureRoundTrip(probe: Measurable, withinMs: number, samp
 }
 
 /**
- * Proves that the round trip has the wanted length, within 20 %. Measures again for a while before it gives up, because
- * a busy machine is sometimes late.
- *
- * @param expectedMs the time before the fault, plus the time that the fault adds
+ * Proves that a round trip takes `beforeMs` (its time before the fault) plus `addedMs` (the fault's delay), within 20
+ * %. Measures again for a while before it gives up, because a busy machine is sometimes late.
  */
 export function proveRoundTrip(options: {
   name: string;

@@ -46,8 +46,8 @@ export async function sitesAreJoined(context: FaultContext, links: readonly Site
 }
 
 /**
- * Names the two ends of the links for the evidence. An end can be less than a whole site, because a split can close
- * only some of the links between two sites.
+ * Returns the phrase that names the links in the evidence: "between east and west". It begins with "over the closed
+ * links" if the fault closed only some of the links between the two ends, as a split can.
  */
 function whereOf({ sites }: FaultContext, links: readonly SiteLinkAim[]): string {
   const [from = '', to = ''] = [links[0]?.from, links[0]?.to];

@@ -61,7 +61,10 @@ async function routeIsThere(context: FaultContext, link: Extract<AimedLink, { ki
   return proved(`${link.from} and ${link.to} both list their route in /routez${trip}.`);
 }
 
-/** The last round trip that the node measured, in milliseconds. `null` without a route to the other node. */
+/**
+ * The round trip to `other` that the node `at` reports in /routez, in milliseconds. `null` if it has no such route or
+ * does not answer.
+ */
 async function roundTripOf(context: FaultContext, at: NodeName, other: NodeName): Promise<number | 'unknown' | null> {
   try {
     const { routes } = await context.ask(at).routez();

@@ -6,11 +6,13 @@ import type { FaultContext } from '../fault-context.ts';
 import { defineFault, type RecipeOf } from '../fault.ts';
 import { onConsumer, startClient } from './on-consumer.ts';
 
-/** Time for the client to process the messages before the poison message. */
+/**
+ * Time limit for the proof. It is long, because the client must first process the messages ahead of the poison message.
+ */
 const TIMEOUT_MS = 45_000;
 const FAULT = 'A poison message';
 
-/** One message that always fails. The client acks all others, as an application would. */
+/** Publishes one message that a client always naks. The client acks all others, as an application would. */
 export const consumerPoison = defineFault({
   kind: 'consumer.poison',
   undo: 'heals',

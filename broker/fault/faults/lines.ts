@@ -120,14 +120,15 @@ async function routeLine(context: FaultContext, link: RouteLink): Promise<Line> 
   return { from, to, probe: await context.probeRoute(from, to), hops: () => Promise.resolve(hops) };
 }
 
-/** Returns a line for test messages between two nodes whose connections pass these proxies, if there are such nodes. */
+/** Opens a line between two sites. For its ends it prefers nodes whose current connections pass these links. */
 async function siteLine(context: FaultContext, links: readonly SiteLinkAim[]): Promise<Line> {
   const dialers = [...new Set(links.map(({ dialer }) => dialer))];
   const used = (await Promise.all(dialers.map((node) => dialledLinks(context, node)))).flat();
   const carriers = links.filter(({ id }) => used.some((link) => link.id === id));
   const [first = links[0]] = carriers;
   if (first === undefined) throw new Error('no links between sites');
-  // Over gateways, only the dialer of a connection sends messages through it.
+  // Picks the dialers as the senders, because over gateways only the node that opened a connection sends messages
+  // through it.
   const a = carriers.find(({ forward }) => forward === 'up')?.dialer ?? endOf(first, 'forward');
   const b = carriers.find(({ forward }) => forward === 'down')?.dialer ?? endOf(first, 'backward');
   const hops = async () => ({ forward: await hopFrom(context, a, b), backward: await hopFrom(context, b, a) });

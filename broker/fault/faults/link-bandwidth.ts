@@ -8,8 +8,8 @@ import { onLinks, putOnLinks } from './on-links.ts';
 import { proveRates } from './prove-rates.ts';
 
 /**
- * Limits the bytes per second. Further bytes wait in the link, then in the sender. Between two sites, all connections
- * share the limit, because they simulate one physical line.
+ * Limits a link's bytes per second. Excess bytes wait in the link, and then in the sender. Between two sites, all
+ * connections share the limit, because they simulate one physical line.
  */
 export const linkBandwidth = defineFault({
   kind: 'link.bandwidth',

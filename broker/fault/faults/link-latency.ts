@@ -10,7 +10,7 @@ import { onLinks, putOnLinks } from './on-links.ts';
 const DIAL_MS = 1_000;
 const BASE_MS = 1_000;
 
-/** Delays all data. */
+/** Delays the data on a link by `ms`, plus or minus `jitterMs`, in one direction or both. */
 export const linkLatency = defineFault({
   kind: 'link.latency',
   undo: 'heals',

@@ -59,7 +59,7 @@ export async function startClient(
     heal: () => client.leave(),
     healed: () => clientIsGone(context, client, before),
   } satisfies Partial<AppliedFault>;
-  /** Reads the proof from the consumer's leader while the client is running. */
+  /** Creates a `prove` function, which polls the consumer info until `check` succeeds. */
   const proveBy =
     (check: (now: ConsumerReading) => Proof, timeoutMs = TIMEOUT_MS): AppliedFault['prove'] =>
     (signal) =>

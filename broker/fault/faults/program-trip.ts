@@ -9,7 +9,7 @@ const POLL_MS = 25;
 
 /**
  * Defines one kind of trip. The program's client link applies it to the program's next messages, and reports each one.
- * The fault is over when it has hit the requested number.
+ * The fault is over when it has hit the requested number of messages.
  */
 export function programTrip(kind: TripKind): Fault {
   return defineFault({

@@ -55,7 +55,7 @@ export const storageLimit = defineFault({
             return limit === maxFileBytes ? proved(reported) : unproved(reported);
           },
         }),
-      // A stopped node gets the default limit at its next start.
+      // Restarts the node only if it is running. A stopped node gets the default limit at its next start.
       heal: async () => {
         context.limitStore(node, null);
         if (!isDown(context, node)) await context.node(node).restart(by);

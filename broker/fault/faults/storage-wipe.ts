@@ -3,7 +3,10 @@ import { proved, unproved } from '../evidence/poll-until.ts';
 import { defineFault } from '../fault.ts';
 import { areReady, onlyNode, onNodes } from './on-nodes.ts';
 
-/** Deletes all stored data of the node. Ends when the node is ready again, with the data of the other replicas. */
+/**
+ * Deletes all stored data of a stopped node. The fault ends when the node is ready again; the node then gets its data
+ * back from the other replicas.
+ */
 export const storageWipe = defineFault({
   kind: 'storage.wipe',
   undo: 'one-way',

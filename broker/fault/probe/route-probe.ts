@@ -8,7 +8,7 @@ const DIAL_MS = 1_000;
 const INTEREST_MS = 2_000;
 const ASK_EVERY_MS = 25;
 
-/** `forward` is from a to b. */
+/** `forward` is from the probe's first server (a) to its second (b). */
 export type ProbeDirection = 'forward' | 'backward';
 
 /**

@@ -14,7 +14,7 @@ export class FaultCluster implements AsyncDisposable {
   readonly lab: TestCluster;
   readonly context: ClusterContext;
   readonly injector: FaultInjector;
-  /** All reported changes, oldest first. */
+  /** Every update of an injection that the injector has reported, oldest first. */
   readonly reported: Injection[] = [];
   loadNode: NodeName | null = null;
   #account: Promise<NatsConnection> | null = null;

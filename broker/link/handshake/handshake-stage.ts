@@ -2,14 +2,17 @@ import type { ConnectInfo } from '../connect-info.ts';
 import type { MakeStage } from '../stage.ts';
 import type { Handshake, Refused } from './handshake.ts';
 
-/** The most bytes that are held. A handshake with cookies or a JWT has a few kB. */
+/**
+ * A client that sends more than this without logging in is refused. A handshake with cookies or a JWT has only a few
+ * kB.
+ */
 const MAX_BYTES = 256 * 1024;
 const TOO_LONG: Refused = { reason: 'It sent 256 kB and did not log in.', answer: Buffer.alloc(0) };
 
 export interface HandshakeEvents {
   /** Called before the bytes with the client's CONNECT pass. */
   admitted(client: ConnectInfo): void;
-  /** From now on no byte passes. The caller must close the connection. */
+  /** Called when the client is refused. No more bytes pass, and the listener must close the connection. */
   refused(refused: Refused): void;
 }
 

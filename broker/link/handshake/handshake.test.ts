@@ -8,7 +8,10 @@ import { CHECKED_ORIGIN } from './handshake.ts';
 
 const ADMISSION = { origins: ['localhost'], logins: [{ user: 'ann', password: 'sécret' }] };
 
-/** Sends the bytes of a client from the network in pieces, and returns what the link made of them. */
+/**
+ * Sends these bytes in pieces through the handshake filter, as a client from the network. Returns the bytes that
+ * passed, and the admitted client or the reason for its refusal.
+ */
 function send(protocol: ClientProtocol, bytes: Buffer, cuts: number[] = []) {
   const seen = { passed: '', client: null as ConnectInfo | null, reason: null as string | null };
   const { up } = filtersFor({ protocol, address: '10.0.0.1' }, ADMISSION, {

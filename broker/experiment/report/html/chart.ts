@@ -12,7 +12,7 @@ export interface Chart {
   height: number;
   /** Values of the grid lines, smallest first, with their labels. */
   grid: readonly { value: number; label: string }[];
-  /** `log` needs a first grid line above 0. */
+  /** With `log`, the lowest value in `grid` must be above 0. */
   scale: 'linear' | 'log';
   lines: readonly { values: readonly { at: number; value: number | null }[]; variant: 'first' | 'second' | 'area' }[];
   bands: readonly Band[];
@@ -149,7 +149,10 @@ function round(value: number): number {
   return Math.round(value * 10) / 10;
 }
 
-/** Returns the grid lines of the latency chart: three decades around the measured values. */
+/**
+ * Returns the grid lines of the latency chart: at least three powers of ten, from 0.1 or 1 ms up to the highest
+ * measured latency or above.
+ */
 export function latencyGrid(samples: readonly Sample[]): Chart['grid'] {
   const measured = samples.flatMap(({ p50Ms, p99Ms }) => [p50Ms, p99Ms].filter((value) => value !== null));
   const lowest = Math.floor(Math.log10(Math.max(0.1, Math.min(1, ...measured))));
