@@ -32,8 +32,8 @@ export class BrowserFallback {
   }
 
   /**
-   * Call this for each state change of a window's page. On a failure it opens the browser, unless the user already has
-   * a tab for the same failure.
+   * Call this for each state change of a window's page. On a failure it opens the browser, unless a tab was already
+   * opened for this window, or because Electron did not get ready in time.
    */
   onPageState(window: BrowserWindow, state: PageState): void {
     this.#explanations.get(window)?.abort();

@@ -2,7 +2,7 @@ import { spawn } from 'node:child_process';
 import { app, dialog } from 'electron';
 import { ownAppImage } from '#platform/workspace/app-image.ts';
 
-/** After this time the app exits anyway. The broker host then stops the servers by itself. */
+/** How long to wait for the lab to close. Then the app exits anyway, and the broker host stops the servers. */
 const QUIT_TIMEOUT_MS = 15_000;
 
 interface Life {

@@ -19,7 +19,10 @@ export function isTrouble({ phase, faults }: LabSummary): boolean {
   return faults > 0 || phase === 'degraded' || phase === 'no-quorum' || phase === 'failed';
 }
 
-/** Summarises in one line the health problems that the user was notified of; empty if there are none. */
+/**
+ * Returns one line about the health problems that the user was notified of: the cause of a single problem, or the
+ * number of several. Returns no line if there are none.
+ */
 export function formatFinding(reported: readonly { cause: string; cluster: string | null }[]): string[] {
   const [first] = reported;
   if (first === undefined) return [];

@@ -22,7 +22,7 @@ export interface LaunchOptions {
   windowTimeoutMs: number;
   rendererDir: string;
   preload: string;
-  /** Files and links that this start opens. */
+  /** The files and links among the launch arguments, which the app opens at its start. */
   opened: string[];
   /** The arguments for relaunching with the same options, without the files and links to open. */
   again: string[];

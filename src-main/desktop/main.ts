@@ -32,11 +32,11 @@ prepareProcess();
 process.stderr.on('error', () => undefined);
 const options = readLaunchOptions(process.argv, process.env, import.meta.url);
 
-/** The app id of electron-builder.yml. */
+/** Must match `appId` in electron-builder.yml. */
 const APP_ID = 'io.jetlab.desktop';
 /** Files and links to open as soon as there is a window. */
 const openedEarly = [...options.opened];
-/** Brings the app to the front, with these files and links. */
+/** Brings the app to the front and opens these files and links. Until there is a window, it only queues them. */
 let show = (opened: readonly string[]): void => void openedEarly.push(...opened);
 
 registerAppScheme();

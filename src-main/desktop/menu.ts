@@ -15,8 +15,8 @@ export function installMenu({ act, close }: MenuOptions): void {
   const isMac = process.platform === 'darwin';
   const press = (label: string, keyCode: string, modifiers: ('control' | 'meta')[]): MenuItemConstructorOptions => ({
     label,
-    // On macOS a key without modifiers gets no accelerator. The system ignores `registerAccelerator`, and would take
-    // the key away from text fields.
+    // On macOS a key without modifiers gets no accelerator. macOS ignores `registerAccelerator: false`, so the menu
+    // would take the key away from text fields.
     ...(modifiers.length === 0 && isMac
       ? {}
       : { accelerator: [...modifiers.map(() => 'CmdOrCtrl'), keyCode].join('+') }),

@@ -41,7 +41,7 @@ export class PageWatchdog {
     contents.on('render-process-gone', (_event, { reason }) => {
       if (reason !== 'clean-exit') this.#lose('crashed', reason);
     });
-    // Chromium sends this only after it has waited for many seconds itself.
+    // Fail at once, because Chromium sends `unresponsive` only after it has already waited for many seconds.
     contents.on('unresponsive', () => this.#set({ at: 'failed', failure: 'unresponsive' }));
     contents.on('responsive', () => this.#expectPage());
     window.once('closed', () => clearInterval(this.#poll));

@@ -14,7 +14,8 @@ const COPY = 'clipboard-sanitized-write';
 export function denyPermissions(session: Session): void {
   session.setPermissionRequestHandler((_contents, permission, decide) => decide(permission === COPY));
   session.setPermissionCheckHandler((_contents, permission, origin, { isDirectory }) => {
-    // Chromium asks before each use of the file. To write to it, a page must be allowed to read it, too.
+    // Chromium runs this check before each use of a file that the user has chosen. Allow reading as well as writing,
+    // because a page can write only to a file that it may read.
     return permission === COPY || (permission === 'fileSystem' && isDirectory !== true && isAppPage(origin));
   });
   session.setDevicePermissionHandler(() => false);

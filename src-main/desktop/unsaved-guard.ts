@@ -53,7 +53,7 @@ export class UnsavedGuard {
     else this.#unsaved.set(window, work);
   }
 
-  /** Whether the window may load a page. Asks if that would lose something. */
+  /** Whether the window may reload or load another page. Asks the user first if unsaved work would be lost. */
   async confirmLoad(window: BrowserWindow): Promise<boolean> {
     const lost = this.#unsaved.get(window)?.filter(({ survivesReload }) => !survivesReload) ?? [];
     return lost.length === 0 || this.#ask(window, lost, 'Discard and continue');

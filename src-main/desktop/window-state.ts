@@ -13,14 +13,17 @@ export type WindowState = z.infer<typeof WindowState>;
 
 const FIRST: WindowState = { width: 1440, height: 900, maximized: false };
 
-/** The last position of the window. The default size if there is none, or if no screen shows that position any more. */
+/**
+ * Reads the window's last position and size. Returns the default size if none is saved, or if the saved position is on
+ * no current screen.
+ */
 export function readWindowState(file: string): WindowState {
   const kept = WindowState.safeParse(readJson(file));
   if (!kept.success) return FIRST;
   return isOnSomeScreen(kept.data) ? kept.data : { ...FIRST, maximized: kept.data.maximized };
 }
 
-/** Ignores errors, because losing the position of a window is harmless. */
+/** Saves the window's position and size. Ignores errors, because losing them is harmless. */
 export function writeWindowState(file: string, state: WindowState): void {
   try {
     writeFileSync(file, JSON.stringify(state));

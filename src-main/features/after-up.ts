@@ -8,7 +8,7 @@ import { setUpProject } from './project/cli/set-up-project.ts';
 /** The checks that features run before `jetlab up` starts a lab. If one throws, nothing is started. */
 export const BEFORE_UP: readonly ((cli: Cli) => Promise<void>)[] = [checkProject];
 
-/** What features try after a server has not started. `jetlab up` starts once more if one returns `true`. */
+/** The repairs that features try after a server has failed to start. If one returns `true`, `jetlab up` tries again. */
 export const AFTER_FAILED_UP: readonly ((cli: Cli) => Promise<boolean>)[] = [renewServerSettings];
 
 /** The hooks that features run when `jetlab up` has a ready lab. */

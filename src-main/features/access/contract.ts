@@ -36,7 +36,7 @@ export const access = {
 
 /** The contract for the auth callout, which `access.write` turns on. */
 export const callout = {
-  /** What the user's service needs; `null` while the callout is off. */
+  /** What the user's auth callout service needs to connect and to sign its answers; `null` while the callout is off. */
   'access.callout': command({ effect: 'read', input: z.null(), output: CalloutHelp.nullable() }),
   /** The latest logins that were refused while the callout was on, newest first. */
   'access.refusals': topic({ past: 'none', params: z.null(), value: z.array(RefusedLogin) }),

@@ -36,7 +36,7 @@ export function accessCommand(access: Command, cli: () => Cli): void {
     const done = await lab.host.call('access.write', next);
     cli().out.answer(done, () => formatDone(done));
   };
-  /** Like `write`, for a change that can restart the lab. */
+  /** Like `write`, but first asks the user for confirmation if the change restarts the lab. */
   const writeConfirmed = async (lab: Lab, next: Access, confirm: string | undefined): Promise<void> => {
     const stops = stopsForLogins(await presentAccess(lab), next);
     if (stops !== null) await confirmStop(lab, cli(), { cause: 'This restarts the lab', stops }, confirm);

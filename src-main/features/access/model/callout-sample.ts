@@ -1,13 +1,16 @@
 import { LAB_ACCOUNT } from '#domain/access/access.ts';
 import type { CalloutHelp } from './callout.ts';
 
-/** The usual name of the sample's file. */
+/** The default file name of the sample auth callout service. */
 export const SAMPLE_FILE = 'auth-service.mjs';
 
 const text = (value: unknown): string => JSON.stringify(value);
 const read = (path: string): string => `readFileSync(${text(path)})`;
 
-/** A callout service for Node that runs as it is. It holds no secret of the lab, but reads them from their files. */
+/**
+ * Generates the source of a ready-to-run auth callout service for Node. The source contains no secrets of the lab: it
+ * reads them from their files.
+ */
 export function calloutSample(help: CalloutHelp): string {
   const { login, operator, issuerFile, xkey } = help;
   const lab = help.accounts.find(({ name }) => name === LAB_ACCOUNT)?.id;

@@ -10,7 +10,7 @@ export const CalloutHelp = z.object({
   passwordFile: z.string().nullable(),
   /** The public key whose signature the servers accept. */
   issuer: z.string(),
-  /** The seed of the issuer; `null` if the key is the user's own. */
+  /** The path of the file with the issuer's seed; `null` if the user has supplied their own issuer key. */
   issuerFile: z.string().nullable(),
   xkey: z.string().nullable(),
   /** The accounts into which the service can put a client. `id` is the name, or the public key in operator mode. */
@@ -35,7 +35,10 @@ export const RefusedLogin = z.object({
   client: z.string().nullable(),
   cause: z.enum(['no-service', 'no-answer', 'denied', 'bad-answer', 'not-asked']),
   reason: z.string(),
-  /** Whether `reason` has a text of the service that Jetlab could not mask, because it could not read the request. */
+  /**
+   * Whether `reason` quotes the service's error text unmasked, so that it may contain the client's password. This
+   * happens when Jetlab could not read the login request.
+   */
   mayHaveSecret: z.boolean(),
 });
 export type RefusedLogin = z.infer<typeof RefusedLogin>;
@@ -45,7 +48,7 @@ export function formatRefusedClient({ user, client }: Pick<RefusedLogin, 'user' 
   return `${user ?? 'a client'}${client === null ? '' : ` (${client})`}`;
 }
 
-/** The facts that a service needs, as terms and values. */
+/** Returns the settings that an auth callout service needs, as rows of label and value for display. */
 export function calloutFacts(help: CalloutHelp): [term: string, value: string][] {
   const { login, operator } = help;
   const rows: [string, string | null | undefined][] = [

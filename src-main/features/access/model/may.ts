@@ -33,7 +33,10 @@ export function rulesFor(role: PlannedRole, subject: string): AccessAnswer['rule
   };
 }
 
-/** The permissions that this user lacks to run the sample programs of the connection help; `null` if none. */
+/**
+ * Returns a sentence that names the permissions this user lacks to run the sample programs of the connection help;
+ * `null` if the user has them all.
+ */
 export function lacksForPrograms(role: PlannedRole): string | null {
   const refused = (what: 'publish' | 'subscribe', ...subjects: string[]): string[] => {
     const found = subjects.filter((subject) => rulesFor(role, subject)[what]?.allowed === false);

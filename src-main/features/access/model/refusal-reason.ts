@@ -2,11 +2,14 @@ import type { RefusedLogin } from './callout.ts';
 
 /** What the servers report about one refused login. */
 export interface RefusalFacts {
-  /** The reason in the event of the service's account: empty after a timeout, `null` if there was no such event. */
+  /**
+   * The reason from the auth error event in the callout service's account. Empty if the service did not answer in time;
+   * `null` if there was no such event.
+   */
   calloutReason: string | null;
   /** Whether a service is subscribed to the requests; `null` if unknown. */
   isServed: boolean | null;
-  /** Whether the client had been in an account of the lab. */
+  /** Whether the client was already logged in to an account of the lab when the server rejected it. */
   wasLoggedIn: boolean;
   isOperator: boolean;
   /** Whether the server is an edge. */
@@ -37,7 +40,10 @@ export function reasonOfRefusal(facts: RefusalFacts): Pick<RefusedLogin, 'cause'
   };
 }
 
-/** The reason that may be stored and exported. It lacks the service's text if Jetlab could not mask it. */
+/**
+ * Returns the refusal's reason in a form that is safe to store and export. The service's error text is left out if
+ * Jetlab could not mask the secrets in it.
+ */
 export function storedReason({ cause, reason, mayHaveSecret }: RefusedLogin): string {
   if (!mayHaveSecret) return reason;
   const what = cause === 'denied' ? 'The service refused it' : 'The server did not accept the answer of the service';

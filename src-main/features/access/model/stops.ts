@@ -4,8 +4,9 @@ import { formatCallout } from '#domain/access/callout.ts';
 type Logins = Pick<Access, 'mode' | 'encryption' | 'callout'>;
 
 /**
- * How a change of logins stops the lab. `all`: every server restarts. `move`: the streams also move, because an operator
- * gives the accounts other names. `null`: the servers reload it.
+ * Returns how a change of the login settings interrupts the lab. `all`: every server restarts. `move`: the streams must
+ * also be moved, because accounts have other names in operator mode. `null`: the servers reload the change without a
+ * restart.
  */
 export function stopsForLogins(before: Logins, next: Logins): 'all' | 'move' | null {
   if (before.mode !== next.mode) return [before.mode, next.mode].includes('operator') ? 'move' : 'all';

@@ -22,7 +22,7 @@ beforeAll(async () => {
 const ANN = { name: 'ann', password: "s3cr'et", publish: { deny: ['orders.secret'] } };
 const BOB = { name: 'bob', login: 'nkey' };
 
-/** Two accounts. SHOP gets the orders of LAB under another name. */
+/** Builds login settings with two accounts, LAB and SHOP. SHOP imports LAB's order messages under another subject. */
 function accessOf(mode: Access['mode'], encryption: Access['encryption'], ann: Partial<AccessUser> = {}): Access {
   return Access.parse({
     mode,
@@ -94,7 +94,7 @@ test('answers what a user may do by the rules and by the server, and nobody rece
   expect(open).toMatchObject({ rules: { publish: { allowed: true } }, server: { publish: true, subscribe: true } });
   expect((await lab.call('stream.get', { name: 'ORDERS' })).state.last_seq).toBe(before);
 
-  // The process of the load logs in with the same account.
+  // The load generator runs in its own process, and must be able to log in too.
   await lab.call('load.start', load);
   const status = lab.topic('load.status', null);
   await until('acks', () => 'figures' in status.value && status.value.figures.acked > 0);

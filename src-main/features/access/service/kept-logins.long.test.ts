@@ -51,7 +51,7 @@ test('the streams of every account move to servers with an operator', async () =
   const before = await lab.connect(['n1'], { user: 'eve', pass: 'eve' });
   await (await jetstreamManager(before)).streams.add({ name: 'SALES', subjects: ['sales'], num_replicas: 3 });
   await jetstream(before).publish('sales', 'one');
-  // The screens show the account LAB only.
+  // The stream list covers only the account LAB, so SHOP's stream is not in it.
   expect(lab.topic('stream.list', null).value).toEqual([]);
 
   await lab.call('access.write', { ...access, mode: 'operator' });

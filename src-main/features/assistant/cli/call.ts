@@ -82,7 +82,7 @@ export class Call implements AsyncDisposable {
     }
   }
 
-  /** Adds an action that has no event of its own to the timeline. */
+  /** Records an action on the timeline. Use it for actions that cause no timeline event by themselves. */
   async note(kind: InputOf<'assistant.note'>['kind'], title: string, text: string): Promise<void> {
     const { host } = await this.lab();
     await host.call('assistant.note', { kind, title: shortened(title, 100), text: shortened(text, 1_000) });

@@ -22,7 +22,10 @@ export interface Request {
   mayRepeat?: true;
 }
 
-/** Ends a call with a question. The client asks the user, and repeats the call with the answer. */
+/**
+ * Thrown to end a tool call with a consent question. The MCP client asks the user, and repeats the call with the
+ * answer.
+ */
 export class Question extends Error {
   readonly asked: InputRequiredResult;
 

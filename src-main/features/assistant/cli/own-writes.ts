@@ -43,8 +43,9 @@ export async function trackWrites(
 }
 
 /**
- * Asks the stream's leader, because the list of streams can be behind. `null` if the stream is no longer the
- * assistant's or does not answer. New messages then count as the user's, who is at worst asked once more than necessary.
+ * Reads a stream that the assistant created from its leader, because the list of streams can be out of date. Returns
+ * `null` if the stream is no longer the assistant's or does not answer. Its new messages then count as the user's,
+ * which at worst causes one needless consent question.
  */
 async function readOwnStream(call: Call, name: string) {
   const { host } = await call.lab();

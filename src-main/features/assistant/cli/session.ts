@@ -121,7 +121,10 @@ export class Session implements AsyncDisposable {
     });
   }
 
-  /** Starts work that outlasts a tool call, on a connection of its own. The host ends the work with the session. */
+  /**
+   * Starts work that outlasts a tool call, on its own connection to the host. That connection closes when the session
+   * ends, and the host then stops the work.
+   */
   keep(start: (host: Lab['host']) => Promise<unknown>): Promise<void> {
     return new Promise((resolve, reject) => {
       withOwnedWork(this.cli, async ({ host, lost }) => {

@@ -85,7 +85,7 @@ export function permanentBucketChanges<Draft extends BucketDraft>(
   });
 }
 
-/** Returns the description of the stream field that stores a bucket option. */
+/** Returns the definition (`StreamField`) of the stream field that stores a bucket option. */
 export function streamFieldOf<Draft extends BucketDraft>(
   kind: BucketKind<Draft>,
   name: OptionName<Draft>,

@@ -9,7 +9,7 @@ import { checkBucket } from './check-bucket.ts';
 import { kvKind } from './kv-kind.ts';
 import { objectKind } from './object-kind.ts';
 
-/** Mostly the first value, so that many drafts have no error. */
+/** Generates `usual` three times out of five, else one of `others`, so that many generated drafts are valid. */
 const mostly = <const T>(usual: T, ...others: NoInfer<T>[]): fc.Arbitrary<T> =>
   fc.oneof({ weight: 3, arbitrary: fc.constant(usual) }, { weight: 2, arbitrary: fc.constantFrom(...others) });
 
@@ -24,7 +24,7 @@ const places = [
   { cluster: 'east', tags: [] },
 ];
 
-/** Options of the bucket `fleet`, some of them wrong. */
+/** Generates random options for the key-value bucket `fleet`, including invalid ones. */
 const kvDrafts: fc.Arbitrary<KvBucketDraft> = fc.record(
   {
     bucket: fc.constant('fleet'),
@@ -60,7 +60,7 @@ const kvDrafts: fc.Arbitrary<KvBucketDraft> = fc.record(
   { noNullPrototype: true },
 );
 
-/** Options of the bucket `assets`, some of them wrong. */
+/** Generates random options for the object store `assets`, including invalid ones. */
 const objectDrafts: fc.Arbitrary<ObjectBucketDraft> = fc.record(
   {
     bucket: fc.constant('assets'),

@@ -11,7 +11,7 @@ export interface BucketNodes {
   nodes: string[];
   /** Whether the stream has no leader, so that the figures come from a replica or are the last known ones. */
   stale: boolean;
-  /** Set if no server has reported the bucket's figures, which are 0 then. */
+  /** Set if no server has reported the bucket's figures. They are then all 0. */
   untold?: true | undefined;
 }
 

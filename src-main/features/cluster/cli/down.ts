@@ -32,7 +32,7 @@ export async function shutDown(cli: Cli): Promise<Named[]> {
     const host = readRunFile(workspaceFiles(cli.workspaceDir).runFile)?.pid;
     const servers = nodes.flatMap(({ name, state }) => ({ what: name, pid: pidOf(state) }));
     const all = [...servers, { what: 'the host', pid: host ?? null }].filter(hasPid);
-    // The host may exit before its response arrives.
+    // Treat a lost connection as success, because the host may exit before its response arrives.
     await Promise.race([lab.host.call('lab.shutdown', null), lab.lost]).catch((error: unknown) => {
       if (!(error instanceof JetlabError) || error.code !== 'host-disconnected') throw error;
     });

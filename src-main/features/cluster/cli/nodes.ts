@@ -45,7 +45,7 @@ async function printState(lab: Lab, cli: Cli, verb: string, node: string): Promi
 export function wipeLines(wiped: WipePreview, style: Style): string[] {
   const lines = [`Wiped ${wiped.node}: deleted ${formatBytes(wiped.bytes)} in ${formatCountOf(wiped.files, 'file')}.`];
   for (const { name, messages, keptBy } of wiped.streams) {
-    // The message count can be from some seconds before the node stopped.
+    // Say "at the last poll", because the message count can date from a few seconds before the node stopped.
     const held =
       messages === null
         ? name

@@ -17,7 +17,7 @@ test('a lab of two regions and an edge: its streams, logins and addresses, and a
   const east = 'regions: [{ name: east, nodes: 1 }, { name: west, nodes: 1 }]\nedges: [shop]';
   expect(await resize(east)).toMatchObject({ code: 0 });
 
-  // A meta leader in the west region must not place new streams in the west.
+  // Move the meta leader to the west region, to check that new streams are still placed in the east.
   await lab.run('stepdown', 'meta', '--prefer', 'n2');
   await lab.run('stream', 'add', 'ORDERS', '--subjects', 'orders.>');
   const copies = () => lab.json<RegionCopy[]>('recovery', 'list');

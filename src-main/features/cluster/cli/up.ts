@@ -54,7 +54,8 @@ export function upCommand(up: Command, cli: () => Cli): void {
 }
 
 /**
- * A workspace that is given by name has no project. Say so, because a user in a project's folder would not expect that.
+ * Tells the user if the `jetlab.yaml` of the current folder is ignored because `--workspace` or JETLAB_WORKSPACE names
+ * the lab.
  */
 function remarkOnUnusedProject({ project, out }: Cli): void {
   const file = project === null && !out.isJson ? findProject(process.cwd()) : null;

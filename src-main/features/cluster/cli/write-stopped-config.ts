@@ -5,10 +5,10 @@ import { isJetlabError } from '#domain/errors.ts';
 import { invalidLines } from '../model/invalid-lines.ts';
 
 /**
- * Replaces the user's configuration lines of a lab that does not run, because its present lines may be what keeps it
- * from starting. Without a host, nats-server sees the lines only at the next start.
+ * Replaces the user's configuration lines while the lab is not running, because the current lines may be what keeps it
+ * from starting. If no host runs, it writes them to the workspace, and nats-server checks them only at the next start.
  *
- * @returns whether the lab had other lines
+ * @returns whether the lines have changed
  * @throws JetlabError `invalid-config`
  */
 export async function writeStoppedConfig(cli: Cli, text: string): Promise<boolean> {

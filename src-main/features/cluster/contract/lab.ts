@@ -33,7 +33,10 @@ export const lab = {
     input: z.object({ text: z.string().max(100_000) }),
     output: z.object({
       how: z.enum(['reloaded', 'restarted']),
-      /** Names the ports that other machines can reach, and the variables and files that are read; `null` if none. */
+      /**
+       * A warning about the ports that the lines open to other machines, and the environment variables and files that
+       * they read; `null` if there are none.
+       */
       exposed: z.string().nullable(),
     }),
   }),

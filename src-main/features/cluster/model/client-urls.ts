@@ -2,8 +2,8 @@ import type { LabSite } from '#domain/lab/lab-shape.ts';
 import type { LabSnapshot } from '#domain/lab/lab.ts';
 
 /**
- * Returns the URLs at which applications connect to a site, one for each node, by port. `site` defaults to the first
- * region.
+ * Returns the URLs at which applications connect to a site, one for each node, sorted by port. `site` defaults to the
+ * first region.
  */
 export function clientUrls(lab: LabSnapshot, site: LabSite | undefined = lab.sites?.[0]): string[] {
   const nodes = lab.nodes.filter(({ name }) => site === undefined || site.nodes.includes(name));

@@ -6,8 +6,9 @@ import type { RaftLog, RaftPeerLog } from '#domain/lab/raft.ts';
 import { raftLogOf } from './raft-log.ts';
 
 /**
- * Recorded answers of three nats-server 2.15.1: ORDERS (R3) with 200 messages, and SOLO (R1). n3 was the leader of
- * ORDERS and was killed, n2 was elected, 50 more messages were stored, and n3 was started again. Without fields that `NodeView` does not have.
+ * The stages of a recording from three nats-server 2.15.1 nodes, with the streams ORDERS (R3, 200 messages) and SOLO
+ * (R1). n3 led ORDERS and was killed, n2 was elected, 50 more messages were stored, and n3 was started again. The
+ * recording keeps only the fields of `NodeView`.
  */
 type Look = 'healthy' | 'leaderKilled' | 'elected' | 'rejoined';
 const looks = JSON.parse(readFileSync(new URL('./testdata/raft-log-looks.json', import.meta.url), 'utf8')) as Record<

@@ -10,8 +10,8 @@ const sites = sitesOf(shape);
 const block = portBlock(4222, nodesOf(shape), sites);
 
 /**
- * Describes the connections between sites, for a lab in which each server reports the named connection, or none for
- * `null`.
+ * Runs `describeJoins` on made-up reports. `dialled` maps each responding node to the link over which it reaches
+ * another site, or to `null` if it has no such connection.
  */
 function look(dialled: Record<string, string | null>, modes: Record<string, LinkMode> = {}): JoinSnapshot[] {
   const word = (link: string | null) =>

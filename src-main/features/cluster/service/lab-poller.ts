@@ -240,9 +240,9 @@ export class LabPoller {
   }
 
   /**
-   * Sets the order of the nodes that Jetlab sends requests to: the meta leader first, and never first a node that is
-   * paused or recovering. A new stream is placed in the region of the node that receives the request. So the nodes of
-   * the first region rank before a leader in another region, as long as they can reach that region.
+   * Sets the order in which Jetlab tries the nodes for its requests: the meta leader, then the other ready nodes. If
+   * the leader is outside the first region, the nodes of the first region that can reach it come before it, because a
+   * new stream is placed in the region of the node that receives the request.
    */
   #preferNodes(): void {
     const ready = this.#status.nodes.filter((node) => this.#status.state(node).at === 'ready');
@@ -339,7 +339,8 @@ function sameRoutes(a: ReadonlyMap<string, unknown> | null, b: ReadonlyMap<strin
 }
 
 /**
- * Returns a string for detecting changes of the groups. It changes with any property of a group except its counters.
+ * Returns a string that changes whenever a group appears, disappears, or changes its leader, term, quorum or the roles
+ * of its members.
  */
 function keyOf(groups: readonly RaftGroup[]): string {
   return groups

@@ -38,7 +38,7 @@ export class LabRun implements TargetSession {
   /** The session with each edge's own JetStream, by the name of the edge. */
   readonly edges: ReadonlyMap<string, AccountSession>;
   readonly pollers = new Map<NodeName, NodePoller>();
-  /** The servers of the regions. It is another array after a node has joined or left. */
+  /** The servers of the regions. The array is replaced when a node joins or leaves. */
   servers: readonly Server[];
   readonly pace = LOCAL_PACE;
   /** Jetlab's own logins. The password of the system account never leaves this process. */

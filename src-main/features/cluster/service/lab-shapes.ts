@@ -15,12 +15,18 @@ export class LabShapes {
     this.#status = status;
   }
 
-  /** The shape of the data in one kind of storage. The persistent data keeps its nodes while ephemeral ones change. */
+  /**
+   * Returns the shape that the lab has with this kind of storage. The two can differ, because nodes that join or leave
+   * an ephemeral lab do not affect the persistent data.
+   */
   of(persistence: Persistence): LabShape {
     return (persistence === 'persistent' ? this.setAside : undefined) ?? this.#status.shape;
   }
 
-  /** The shape of the persistent data, if the lab is ephemeral and its members have changed since. */
+  /**
+   * The shape to restore when the lab returns to persistent storage. Set only if nodes have joined or left since the
+   * lab became ephemeral.
+   */
   get setAside(): LabShape | undefined {
     return this.#setup.read('persistent-size')?.size;
   }
@@ -29,7 +35,7 @@ export class LabShapes {
    * Sets the shape for the next start. Call it only while the lab is off, and only if the data that the nodes have
    * stored fits the new shape.
    *
-   * @param setAside the earlier value of `setAside`, to return to it
+   * @param setAside a saved value of the getter `setAside`, to restore together with the shape
    */
   use(shape: LabShape, setAside?: LabShape): void {
     this.#store(shape, setAside);

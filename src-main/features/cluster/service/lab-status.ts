@@ -157,7 +157,7 @@ export class LabStatus {
     return promise.finally(stop);
   }
 
-  /** Publishes the changes at the end of the current event loop turn, because several often come together. */
+  /** Publishes the changes in a microtask, so that several changes in a row cause only one update. */
   publish(urgency: Urgency = 'now'): void {
     if (this.#publishing === null) queueMicrotask(() => this.#notify());
     if (this.#publishing !== 'now') this.#publishing = urgency;

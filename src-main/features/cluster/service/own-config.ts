@@ -46,7 +46,8 @@ export class OwnConfig {
   }
 
   /**
-   * Refuses a start by an assistant if the lines read the environment, which would then be the assistant's.
+   * Refuses to let an assistant start the lab if the user's lines read environment variables, because their values
+   * would then come from the assistant's environment.
    *
    * @throws JetlabError `not-allowed`
    */

@@ -10,7 +10,7 @@ const nodes = ['n1', 'n2', 'n3'];
 const ready: NodeState = { at: 'ready', since: 1, pid: 1 };
 const paused: NodeState = { at: 'paused', since: 1, pid: 1, by: 'app' };
 
-/** A node's report about the meta group, if it believes that `leader` leads in `term`, and about its streams. */
+/** Builds the poll response of a node that sees `leader` as the meta leader in `term`, and that leads `streams`. */
 function assets(
   node: string,
   leader: string | null,
@@ -123,7 +123,7 @@ test('trusts the advisory of an election more than older answers of the monitor 
   raft.derive();
   expect(meta(raft)).toMatchObject({ leader: 'n2', term: 5 });
 
-  // From now on, the answers of the monitor ports count again.
+  // The reports have now confirmed the election, so later reports override the advisory.
   for (const node of nodes) raft.setAssets(node, assets(node, 'n3', 6, { askedAt: now + 30 }));
   raft.derive();
   expect(meta(raft)).toMatchObject({ leader: 'n3', term: 6 });

@@ -31,7 +31,7 @@ export class RaftTracker {
   readonly #jsz = new Map<NodeName, Jsz>();
   readonly #askedAt = new Map<NodeName, number>();
   readonly #elected = new Map<string, Elected>();
-  /** When a node last became ready. Earlier reports say nothing about the current routes. */
+  /** When the most recent node became ready. Routes in reports from before that time are ignored. */
   #joinedAt = 0;
   #memory: RaftMemory = NO_RAFT_MEMORY;
   #groups: RaftGroup[] = [];

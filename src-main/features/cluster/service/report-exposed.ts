@@ -11,7 +11,7 @@ import { notifyExposed, notifyOutsideReads } from './notice-texts.ts';
  * @returns the text of the notices; `null` if there are none
  */
 export async function reportExposed(run: LabRun, status: LabStatus): Promise<string | null> {
-  // Only the user's additions can expose a port: Jetlab's own configuration listens on loopback only.
+  // Ask the nodes only if the user has added lines, because Jetlab's own configuration listens only on loopback.
   const nodes = run.cluster.additions === '' ? [] : status.allNodes;
   const answers = await Promise.all(
     nodes.map(async (node) =>

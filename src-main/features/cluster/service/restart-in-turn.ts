@@ -36,6 +36,7 @@ export async function restartInTurn(lab: LabService, change: ConfigChange, befor
     const advice = 'The servers have their former configuration again.';
     throw natsError('invalid-config', { field: null, reason, advice });
   }
-  // Jetlab's own connection to a single server is not back yet when that server is ready.
+  // If every node has restarted, wait for the API: Jetlab's own connection may not be back yet when the last node is
+  // ready, as with a single server.
   if (changed.length === lab.status.allNodes.length) await untilApiAnswers(lab.run.account, lab.run.over.signal);
 }

@@ -31,8 +31,8 @@ test.skipIf('absent' in old)(
       message: `allow_msg_ttl needs nats-server 2.11.0. This server has ${release} and ignores it.`,
     });
 
-    // A server of version 2.10 sometimes does not catch up with a leader of a newer version until it restarts
-    // (docs/limits.md).
+    // Repeat the restart until it succeeds. A 2.10 server sometimes catches up with a leader of a newer version only
+    // after another restart (docs/limits.md).
     const startAgain = async () => {
       await lab.call('lab.stop', null);
       await lab.call('lab.start', null);

@@ -28,7 +28,7 @@ const client = forAllTests(() => jetstream(connection));
 let dir: string;
 
 beforeAll(async () => {
-  // A folder with access to the installed packages, like the folder of an application.
+  // Create a folder in which the generated programs can import the installed packages, as in an application.
   dir = await mkdtemp(join(tmpdir(), 'jetlab-programs-'));
   await symlink(join(root, 'node_modules'), join(dir, 'node_modules'), 'junction');
   await writeFile(join(dir, 'package.json'), '{ "type": "module" }');

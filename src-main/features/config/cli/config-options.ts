@@ -28,7 +28,7 @@ const ARGUMENTS: Partial<Record<FieldUnit, string>> = {
   metadata: '<name=value...>',
 };
 
-/** Explains the arguments below the help of a command with these options. */
+/** The text below a command's help that explains how to write durations, sizes and times. */
 export const ARGUMENT_HELP = `
 A duration has a unit: 90s, 24h, 30d. So does a size: 500MB, 1GiB. A time is RFC 3339: 2026-12-01T08:00:00Z.`;
 
@@ -104,7 +104,7 @@ function optionOf(field: Field, argument: string, preset: unknown): Option {
   if (field.unit === 'switch') {
     return preset === true ? new Option(`--no-${flag}`, `turn this off: ${doc}`) : new Option(`--${flag}`, doc);
   }
-  // A consumer can have 0 replicas, which means the same number as its stream.
+  // Allow 0 replicas only if there is no preset, as for a consumer, where 0 means as many as its stream has.
   const replicas = field.name === 'num_replicas' ? integer(preset === undefined ? 0 : 1, 5) : null;
   const option = new Option(`--${flag} ${argument}`, doc).argParser(replicas ?? parserOf(field));
   if (field.choices) option.choices(field.choices.map(({ value }) => value));

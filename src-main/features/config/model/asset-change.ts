@@ -11,7 +11,7 @@ export const AssetChange = z.object({
   /** `ORDERS`, or `ORDERS/billing` for a consumer. */
   name: z.string(),
   does: z.enum(['create', 'update', 'delete']),
-  /** The values as people write them: `7 d`, `1 GiB`. */
+  /** The changed fields, with their old and new values formatted for display: `7 d`, `1 GiB`. */
   fields: z.array(z.object({ field: z.string(), from: z.string(), to: z.string() })),
   /** The reasons why the server would refuse the change. */
   refused: z.array(z.string()),
@@ -74,7 +74,10 @@ export const SyncSource = z.object({
   streams: z.array(z.looseObject({ name: z.string() })),
   /** The assets and fields that earlier versions of the design declared. */
   earlier: Declared,
-  /** The `undone.until` of the last plan. `earlier` already accounts for the syncs that were undone until then. */
+  /**
+   * The time up to which `earlier` already includes the assets of undone syncs. Pass `undone.until` of the last
+   * `SyncPlan`.
+   */
   undoneUntil: z.number().default(0),
 });
 export type SyncSource = z.infer<typeof SyncSource>;
@@ -87,7 +90,10 @@ export type SyncSource = z.infer<typeof SyncSource>;
 export const SyncPlan = z.object({
   changes: z.array(AssetChange),
   declared: Declared,
-  /** The assets that an undo has restored from earlier versions of the design, and the time of the newest undo. */
+  /**
+   * The assets and fields declared by the syncs that were undone after `SyncSource.undoneUntil`, and the time of the
+   * newest undo.
+   */
   undone: z.object({ declared: Declared, until: z.number() }),
   /** The streams of the design that did not answer, so that Jetlab could not compare them. */
   silent: z.array(z.string()),
@@ -106,7 +112,7 @@ export const SyncResult = z.object({
   failures: z.array(z.object({ id: z.string(), reason: z.string() })),
   /** Whether a failed sync has left changes behind that could not be undone. */
   isPartial: z.boolean(),
-  /** How to get back the messages that updates have deleted, as sentences. */
+  /** Sentences that tell the user how to restore the messages that the sync's updates have deleted. */
   remarks: z.array(z.string()),
 });
 export type SyncResult = z.infer<typeof SyncResult>;
@@ -120,5 +126,5 @@ export function idOf({ kind, name }: Pick<AssetChange, 'kind' | 'name'>): string
   return `${kind}:${name}`;
 }
 
-/** The id of the notice about an interrupted sync. The set-up that finishes the work dismisses it. */
+/** The id of the notice about an interrupted sync. It is dismissed when a later project set-up leaves nothing to do. */
 export const INTERRUPTED_SYNC = 'interrupted-sync';

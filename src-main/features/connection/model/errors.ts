@@ -65,7 +65,7 @@ const catalogue = {
     message: `The login of ${d.connection} is not in the system account, so it may not ask $SYS.REQ.SERVER.PING.`,
     help: 'Choose a connection whose login is in the system account of the same servers. Their owner has one.',
   }),
-  /** `secret` is what Jetlab asks for: password, token, NKey seed or credentials. */
+  /** `secret` names the kind of secret that is missing: password, token, NKey seed or credentials. */
   'secret-needed': (d: { connection: string; secret: string }) => ({
     message: `Jetlab does not have the ${d.secret} of ${d.connection}.`,
     help: `Enter the ${d.secret} to connect. The command line asks for it only in a terminal. That of the Windows package cannot ask: enter it once in the window, and the keychain keeps it for both.`,

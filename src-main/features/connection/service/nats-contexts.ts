@@ -93,7 +93,11 @@ export function listContexts(env: Record<string, string | undefined>, home: stri
   }
 }
 
-/** @param name the name of the text's source, for the error message */
+/**
+ * Parses the JSON text of a `nats` CLI context. An unreadable text gives a `problem` instead of an exception.
+ *
+ * @param name the name of the text's source, for the error message
+ */
 export function parseContext(text: string, name: string): Pick<ContextFile, 'fields' | 'problem'> {
   if (text.trim() === '') return unreadable(`${name} is empty.`);
   const checked = formatJson(text);

@@ -48,7 +48,7 @@ export class RegistryFile {
   change(changes: [ConnectionId, RegistryEntry | null][]): void {
     const before = this.#raw();
     mkdirSync(dirname(this.#path), { recursive: true });
-    // Keep the broken file, so that the user can repair it.
+    // If the file is broken, rename it instead of overwriting it, so that the user can repair it.
     if (before === null) renameSync(this.#path, `${this.#path}.broken`);
     const after = new Map(Object.entries(before ?? {}));
     for (const [id, entry] of changes) {

@@ -9,7 +9,7 @@ import { openDatabase } from '#platform/workspace/database.ts';
 import { HistoryStore } from '#platform/workspace/history-store.ts';
 import type { RemoteTarget } from './remote-target.ts';
 
-/** A list older than this is stale. */
+/** The history treats the servers as stopped if their last complete list of streams is older than this. */
 const FRESH_MS = 90_000;
 /** The name of a made-up node to which the history attributes the reports of all stream leaders of a remote account. */
 const ANSWERER = 'leaders';

@@ -18,7 +18,7 @@ test('a context of the nats command line shows its streams, messages and keys, a
   });
   const shop = lab.core.hostFor('app', 'context/shop');
   const allow = { id: 'context/shop' as ConnectionId, mayChange: true };
-  // Only servers on this machine may be changed from the start.
+  // Forbid changes first, because servers on this machine are writable by default.
   await lab.call('connection.setMayChange', { ...allow, mayChange: false, confirm: '' });
 
   const state = await valueOf(shop, 'site.state', null, (value) => value.kind === 'remote' && value.at === 'open');
@@ -99,7 +99,7 @@ test('a user who may read one stream sees that one, and the subject that is deni
     problem: { code: 'not-permitted', details: { subject: '$JS.API.STREAM.LIST' } },
   });
 
-  // Each new message proves that Jetlab has polled again.
+  // Wait for two more polls, each visible as a new message count, to check that no denied request is repeated.
   for (const count of [1, 2]) {
     await jetstream(root).publish('orders');
     await valueOf(shop, 'stream.list', null, ([orders]) => orders?.messages === count);

@@ -106,7 +106,7 @@ export class RemoteTarget implements Target {
     this.#ends.unshift(end);
   }
 
-  /** Updates the connection after the user has renamed it or allowed changes. */
+  /** Publishes the connection's new settings in `state`, after the user has renamed it or allowed changes. */
   isNow(connection: Connection): void {
     this.#notify({ connection });
   }

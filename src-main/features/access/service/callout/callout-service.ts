@@ -15,7 +15,7 @@ import { tooOldForCallout } from './check-callout.ts';
 import { isServed, RefusalWatch, type Refusal } from './refusal-watch.ts';
 
 const MAX_REFUSALS = 50;
-/** An equal refusal within this time of the last one is counted as a repeat. */
+/** A refusal with the same user, client and reason as an earlier one counts as a repeat within this time. */
 const REPEAT_MS = 60_000;
 
 interface CalloutServiceOptions {
@@ -51,8 +51,8 @@ export class CalloutService {
   }
 
   /**
-   * Starts to listen for refused logins, until the lab stops or its nodes change. That is enough, because turning the
-   * callout on or off restarts the lab.
+   * Listens for refused logins if the callout is on, replacing the previous listener. It is called at each start of the
+   * lab and when the nodes change. That is enough, because turning the callout on or off restarts the lab.
    */
   #listen(): void {
     const { run, status } = this.#options.lab;
@@ -80,8 +80,8 @@ export class CalloutService {
   }
 
   /**
-   * Turns the callout off if the servers are too old for it. They would not start, and a terminal cannot change a lab
-   * that does not start.
+   * Turns the callout off if the servers are too old for it. Otherwise they would not start, and the user could not
+   * turn it off from the command line, which needs a running lab.
    */
   #turnOffIfTooOld(): void {
     const { lab, workspace } = this.#options;

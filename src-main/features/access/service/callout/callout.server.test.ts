@@ -63,7 +63,7 @@ test.each(['users', 'operator'] as const)(
     const help = await helpOf(lab);
     const sentinel = help.operator && { authenticator: credsAuthenticator(readFileSync(help.operator.sentinelFile)) };
 
-    // Jetlab and the lab's own users need no service.
+    // Jetlab and the lab's own users can log in although no callout service runs yet.
     expect(help.isServed).toBe(false);
     await lab.call('stream.create', { name: 'A', subjects: ['a'], num_replicas: 3 });
     expect((await lab.call('access.ask', { user: 'ann', subject: 'a' })).server).toMatchObject({ publish: true });
@@ -83,7 +83,7 @@ test.each(['users', 'operator'] as const)(
     expect(await refusalOf(lab, 'token', { token: 'secret-token', ...sentinel })).toMatchObject({ cause: 'denied' });
     if (mode === 'operator') expect(await refusalOf(lab, 'bare', ALICE)).toMatchObject({ cause: 'not-asked' });
 
-    // Users change without a restart, and a client of the service gets back in.
+    // Adding a user only reloads the servers. Afterwards alice, who logs in through the service, can publish again.
     expect((await lab.call('access.write', accessOf({ mode }, ['ann', 'bob']))).how).toBe('reloaded');
     await until('alice publishes again', () => alice.request('a', 'again').catch(() => null));
 

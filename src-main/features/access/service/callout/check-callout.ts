@@ -4,7 +4,10 @@ import { compareVersions } from '#domain/config/config-field.ts';
 import type { JetlabError } from '#domain/errors.ts';
 import { natsError } from '#domain/nats-errors.ts';
 
-/** Without an operator, an older server cannot exempt the lab's own users from a callout (`allowed_accounts`). */
+/**
+ * The first server version with `allowed_accounts`. Outside operator mode, the lab needs that option to exempt its own
+ * users from the callout.
+ */
 const SINCE = '2.11.0';
 
 /**

@@ -18,7 +18,7 @@ import { maskQuoted, readSecrets } from './login-secrets.ts';
  * wait for the second.
  */
 const PAIR_MS = 400;
-/** Older servers report a client's token as its user. */
+/** The first server version that hides tokens in its events. Older servers report a client's token as its user name. */
 const HIDES_TOKENS_SINCE = '2.11.4';
 const MAX_TEXT = 300;
 /** Matches the requests to the service. The wildcard distinguishes Jetlab's subscription from that of a service. */
@@ -123,7 +123,8 @@ export class RefusalWatch {
     if (this.#run.over.signal.aborted) return;
     const { server, client } = event;
     const mayBeToken = !client.jwt && compareVersions(server.ver, HIDES_TOKENS_SINCE) < 0;
-    // In operator mode, all clients of the service share one credentials file, whose key the servers report.
+    // In operator mode, all clients of the service share one credentials file. The servers report that file's key as
+    // the user, which identifies nobody, so leave it out.
     const isShared = isOperator && client.user === userId(access, SENTINEL_USER);
     const user = mayBeToken || isShared || client.user === '[REDACTED]' ? null : safeText(client.user);
     this.#onRefusal({

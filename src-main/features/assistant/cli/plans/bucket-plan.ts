@@ -5,7 +5,7 @@ import { wireValues } from '../../model/plain-config.ts';
 import type { Call } from '../call.ts';
 import { BUCKET_FIELDS, reviewOf, serversOf, type Plan } from './plan.ts';
 
-/** Lowering one of these limits deletes data. */
+/** The bucket options that can delete data when they are lowered. */
 const LIMITS = ['history', 'ttl', 'maxBytes', 'replicas'] as const;
 
 export async function bucketPlan({ name: bucket, ...fields }: { name: string }, call: Call): Promise<Plan> {

@@ -75,7 +75,7 @@ export async function consumerPlan({ stream, name, pause_for: pauseMs, ...fields
     });
   const until = pauseMs ? new Date(Date.now() + pauseMs).toISOString() : undefined;
   return {
-    // The name includes the stream, because the messages that a change deletes belong to the stream.
+    // Include the stream in the name, so that `configure` can check whether others have added to that stream.
     name: `${stream}/${name}`,
     isNew: now === null,
     isOwn,

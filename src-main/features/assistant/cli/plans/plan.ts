@@ -33,8 +33,8 @@ export const BUCKET_FIELDS: Fields = [
 ];
 
 /**
- * Whether the server accepts a configuration with a fix: the fix must change no immutable field, and cause no new
- * error.
+ * Returns a function that tests whether the server would accept a suggested fix (a patch) to `config`. The fix must
+ * change no immutable field, and cause no new error.
  *
  * @param stored the server's configuration when the fix is tried; `undefined` if there is none yet
  */

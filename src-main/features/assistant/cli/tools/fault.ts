@@ -82,8 +82,8 @@ export const fault = tool({
     await using _ = input.measure === undefined ? null : await trackWrites(call, Infinity);
     await using load = input.measure === undefined ? null : await startLoad(lab, input.measure);
     // The host itself ends most faults after `input.for`, but never restarts a killed node, so this session clears the
-    // fault too. Unless the fault runs in the background, add time for its proof, so that the node stays down until
-    // then.
+    // fault too. Unless the fault runs in the background, allow extra time, so that it is not cleared before its proof
+    // arrives.
     const clearAfterMs = input.background ? input.for : Math.min(input.for + TIMEOUT_MS, LONGEST_BOUND_MS);
     const set = await call.session.setFault(
       { recipe, boundMs: input.for, confirm: await confirmOf(recipe, lab) },

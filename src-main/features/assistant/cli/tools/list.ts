@@ -9,7 +9,7 @@ import { badInput, tool } from '../tool.ts';
 
 /** One row of a list. Its `name` can be passed to other tools. */
 type Row = { name: string } & Record<string, unknown>;
-/** The rows, and the reason if the list is incomplete. */
+/** The rows of a list. If the list is incomplete, `partOnly` says why. */
 type Listed = Row[] | { rows: Row[]; partOnly: string | undefined };
 
 const MAX_SUBJECTS = 10_000;

@@ -26,7 +26,10 @@ const Part = {
     .describe('where in the payload to begin'),
 };
 
-/** A part of a payload as text: unpacked, and decoded if it is MessagePack, CBOR or Protobuf. */
+/**
+ * Returns `chars` characters of a payload as text, after the first `skip`. The payload is decompressed first, and
+ * decoded if it is MessagePack, CBOR or Protobuf.
+ */
 export async function dataOf({ host }: Lab, source: PayloadSource, { chars, skip } = { chars: USUAL_CHARS, skip: 0 }) {
   const input = { source, form: 'auto', packing: 'auto', indent: 0, type: null, maxChars: skip + chars } as const;
   const { text, form, packing, isCut, size, problem } = await host.call('payload.decode', input);

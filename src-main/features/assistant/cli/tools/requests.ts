@@ -15,7 +15,10 @@ interface Sent {
   };
 }
 
-/** The commands of the project's mocks. The assistant works without that feature, so they are not in its contract. */
+/**
+ * The part of the host's API that belongs to the feature `mock`. It is declared here, because the assistant must also
+ * work without that feature.
+ */
 interface MockHost {
   call(name: 'mock.start' | 'mock.stop', input: object): Promise<unknown>;
   watch<Value>(name: 'mock.files' | 'mock.running', params: null, onValue: (value: Value) => void): () => void;

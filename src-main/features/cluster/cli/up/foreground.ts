@@ -20,8 +20,8 @@ export async function upInForeground(
   temporary: { firstPort: number | null; inputClosed: Promise<void> } | null = null,
 ): Promise<void> {
   const interrupted = Promise.race([cli.interrupt.requested(), ...(temporary ? [temporary.inputClosed] : [])]);
-  // Only `up --detach` starts this process with an IPC channel. Nothing reads the output of a detached process after
-  // the start.
+  // Only `up --detach` starts this process with an IPC channel. A detached process prints no events, because nothing
+  // reads its output after the start.
   const isDetached = process.send !== undefined;
   const firstPort = temporary?.firstPort ?? Number(process.env['JETLAB_FIRST_PORT']);
   const running = await startHost({

@@ -74,8 +74,8 @@ test('with quick elections, Jetlab asks for the successor of a killed leader', a
   const isAsked = async (): Promise<boolean> =>
     (await Promise.all(ready.nodes.map((node) => asked(node).catch(() => false)))).includes(true);
 
-  // On a busy machine, the servers can elect a successor before Jetlab requests one. In that case, kill the next
-  // leader.
+  // On a busy machine, the servers can elect a new leader before Jetlab triggers an election. In that case, kill the
+  // new leader and try again.
   for (let isDone = false; !isDone;) {
     const killed = await leader();
     await act('kill', killed);

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { completeServerOptions } from './complete.ts';
 
-/** `|` is the caret. */
+/** Returns the option names that are offered as completions. `|` in the text marks the caret. */
 function offered(text: string): string[] | null {
   const found = completeServerOptions(text.replace('|', ''), text.indexOf('|'));
   return found && found.options.map(({ name }) => name);

@@ -26,7 +26,7 @@ test('nats-server knows every option that the editor offers, and Jetlab sets non
   const { stderr } = spawnSync(testServerProgram().path, ['-t', '-c', file], { encoding: 'utf8' });
   await rm(dir, { recursive: true });
 
-  // The certificates do not exist. Everything else is valid.
+  // Ignore errors about the sample certificate files, which do not exist. There must be no other errors.
   const reported = stderr.split('\n').filter((line) => line !== '' && !/\.pem|no such file/.test(line));
   expect(reported).toEqual([]);
   expect(checkAdditions(text)).toBeNull();

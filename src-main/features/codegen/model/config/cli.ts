@@ -64,15 +64,15 @@ function addFile(input: CodeInput, file: string, connectOptions: readonly string
 function optionsOf(input: CodeInput): Option[] | null {
   const names = input.kind === 'stream' ? [input.name] : [input.stream, input.config.durable_name ?? ''];
   if (!names.every((name) => name !== '' && isPlain(name))) return null;
-  // The `nats` CLI always sets `ack_policy` and `max_deliver` itself, so some combinations cannot be written as
-  // options.
+  // Options cannot express two kinds of consumer: one with ack policy `none` and a `max_deliver`, because the `nats`
+  // CLI then sets that field itself, and a push consumer with replay policy `original`.
   if (input.kind === 'consumer') {
     const { ack_policy, max_deliver, deliver_subject, replay_policy } = input.config;
     if ((ack_policy ?? 'none') === 'none' && (max_deliver ?? 0) > 0) return null;
     if (deliver_subject && replay_policy === 'original') return null;
   }
   const rows = input.kind === 'stream' ? STREAM : CONSUMER;
-  // The `nats` CLI turns direct reads on unless an option turns them off.
+  // The `nats` CLI turns `allow_direct` on by default, so a stream without it needs an explicit option.
   const values = valuesOf(input, input.kind === 'stream' ? { allow_direct: true } : {});
   const options = values.map((value) => optionsFor(value, rows));
   return options.includes(null) ? null : (options as Option[][]).flat();

@@ -35,7 +35,7 @@ export interface Dialect {
   object(type: string, members: string[]): string;
   /** Maps a field to the name of its type in the library. Lists only the types that do not have the default name. */
   types?: Readonly<Record<string, string>>;
-  /** How to write the object or objects of a field. With several results, the field is written once for each. */
+  /** Combines the written objects of a field, for example into one list. The field is assigned once for each result. */
   objects?(field: string, items: string[]): string[];
   /** Converts a wire name to the language's usual spelling. */
   spell(field: string): string;
@@ -81,9 +81,10 @@ interface Unset {
 }
 
 /**
- * Generates the assignments that set one field.
+ * Generates the assignments that set one field. If the tool cannot set the field, adds it to `unset` instead.
  *
- * @param name the name of the field; `path` is its path in the configuration
+ * @param name the wire name of the field
+ * @param path the field's path in the configuration
  */
 function assignments(
   owner: Owner,

@@ -170,7 +170,7 @@ function plain(value: unknown): unknown {
   return Object.fromEntries(kept) as object;
 }
 
-/** A missing source of a transform means every subject. */
+/** Fills in the server's defaults, and `>` for a missing `src` of a subject transform or republish. */
 const stream_ = (config: StreamConfig): object => {
   const { subject_transform, republish, ...complete } = withStreamDefaults(config);
   return {

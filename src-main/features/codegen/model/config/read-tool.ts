@@ -24,7 +24,7 @@ interface ToolField {
   words?: Record<string, string>;
   default?: unknown;
   required?: boolean;
-  /** Marks a field that belongs to a group of alternatives. Exactly one field of the group must be set. */
+  /** Marks the fields that say where a consumer starts, such as `deliver_all`. Exactly one of them must be set. */
   begins?: boolean;
   fields?: Readonly<Record<string, ToolField>>;
 }
@@ -156,7 +156,7 @@ function wireOf(name: string, value: unknown, field: ToolField, problems: string
     case 'seconds-list':
       return (value as unknown[]).map((item) => Number(item) * 1e9);
     case 'duration':
-      // For durations, as for sizes, -1 means no limit.
+      // The tool's -1 means no limit, which is 0 in a duration of the wire format.
       return typeof value === 'string' ? (text === '-1' ? 0 : parsed(() => parseDuration(text))) : undefined;
     case 'durations':
       return (value as unknown[]).map((item) => parsed(() => parseDuration(String(item))));

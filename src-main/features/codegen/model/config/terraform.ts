@@ -69,8 +69,8 @@ const dialect: Dialect = {
 };
 
 /**
- * The provider's default values. The provider requires a deliver policy, so the code always sets one. The code also
- * sets `allow_rollup_hdrs` where the server would turn it on by itself.
+ * The provider's default values. `deliver_policy` has none, so the code always sets it. `allow_rollup_hdrs` is listed
+ * as off, so the code also sets it where the server would turn it on by itself.
  */
 const DEFAULTS = {
   stream: { allow_direct: true, duplicate_window: 120e9, allow_rollup_hdrs: false, allow_msg_ttl: false },

@@ -11,7 +11,7 @@ export const LoginHelp = z.object({
   user: z.string().nullable(),
   /** The value for NATS_PASSWORD. Only set for the lab. */
   password: z.string().nullable(),
-  /** Programs take a token from the variable NATS_TOKEN. */
+  /** Whether the login is a token. Programs read it from the variable NATS_TOKEN. */
   hasToken: z.boolean(),
   creds: path,
   nkey: path,
@@ -39,7 +39,7 @@ export const Destination = z.object({
   login: LoginHelp,
   /** The `nats` CLI context that has these servers and this login. */
   context: z.string().optional(),
-  /** The context with the login of the system account; `null` if that login is not a context. */
+  /** The `nats` CLI context that logs in to the system account; `null` if that login is a connection made in Jetlab. */
   systemContext: z.string().nullable().optional(),
   domain: z.string().optional(),
   apiPrefix: z.string().optional(),

@@ -29,7 +29,8 @@ export async function copyConsumers(
     const { opt_start_seq: _seq, opt_start_time: _time, num_replicas: _replicas, ...rest } = config;
     const isFixed = config.deliver_policy === 'by_start_sequence' || config.deliver_policy === 'by_start_time';
     const fitted = { ...rest, ...(isFixed && { deliver_policy: 'all' as const }) };
-    // A consumer that began late has no ack floor before its first ack, but it has passed the earlier messages.
+    // Without pending acks, use the last delivered sequence instead of the ack floor. A consumer that starts in the
+    // middle of the stream has no ack floor before its first ack, although it has skipped the earlier messages.
     const { stream_seq: ackFloor } = position.num_ack_pending === 0 ? position.delivered : position.ack_floor;
     try {
       await createConsumer(lab, name, fitted);
@@ -48,7 +49,7 @@ export async function restorePositions(
   consumers: readonly CopiedConsumer[],
   lab: AccountSession,
 ): Promise<void> {
-  // A work queue has only messages that are not acked yet.
+  // A work queue holds only unacked messages, so its consumers already start at the right position.
   if (stream.retention === 'workqueue') return;
   const isCopyOfOthers = Boolean(stream.mirror) || (stream.sources ?? []).length > 0;
   for (const { config, ackFloor, floorInLab } of consumers.filter((consumer) => consumer.ackFloor > 0)) {
@@ -63,7 +64,8 @@ export async function restorePositions(
     try {
       await lab.api.resetConsumer(stream.name, name, { seq }, context);
     } catch (error) {
-      // Old servers cannot reset a consumer, and no server resets one that delivers only new or last messages.
+      // The reset fails on old servers, and for a consumer that delivers only new or last messages. Create the consumer
+      // again with a start sequence instead, except on an interest stream, where deleting it could drop messages.
       if (stream.retention === 'interest') {
         report(`begins at the first message. ${toErrorData(error, 'copy.start').message}`);
         continue;

@@ -137,7 +137,7 @@ test.each([
   await manager.streams.add({ name: stream, subjects: [`${stream}.*`] });
   const publish = (kind: string, at: number) => jetstream(connection).publish(`${stream}.${kind}`, `${kind}${at}`);
   for (let at = 1; at <= 20; at += 1) {
-    // Times in a plan have millisecond precision, so the eighth message must be in a new millisecond.
+    // Pause so that message 8 gets a later millisecond than message 7. The copy below uses its time as `until`.
     if (at === 8) await delay(2);
     await publish(at % 5 === 0 ? 'rare' : 'often', at);
   }
@@ -240,7 +240,7 @@ test('a whole account: buckets, mirrors and sources work in the lab, within the 
   expect(job.streams.reduce((sum, stream) => sum + stream.copied, 0)).toBeLessThanOrEqual(40);
   const { entry } = await lab.call('kv.get', { bucket: 'colours', key: 'grass' });
   expect(Buffer.from(entry?.value ?? '', 'base64').toString()).toBe('green');
-  // The lab's copy fills itself through its sources, from the copied origin streams.
+  // The lab's stream ALL also receives the messages of the copied streams EU and US, which are its sources.
   const origins = (of['EU']?.copied ?? 0) + (of['US']?.copied ?? 0);
   await until('the sources in the lab', async () => {
     const { state } = await lab.call('stream.get', { name: 'ALL' });

@@ -27,8 +27,8 @@ export function maskOf(masks: readonly string[]): Mask {
       // Pass an empty payload unchanged, such as the marker of a deleted key.
       if (paths.length === 0 || data.length === 0) return data;
       const text = Buffer.from(data).toString('utf8');
-      // JSONPath filters compare plain numbers, but the copy must keep the exact digits of the numbers that are not
-      // masked.
+      // Parse the payload twice. JSONPath filters need plain numbers (`root`), but the copy must keep the exact digits
+      // of the numbers that are not masked (`exact`).
       let root: Root;
       let exact: unknown;
       try {

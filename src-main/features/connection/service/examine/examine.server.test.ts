@@ -39,7 +39,7 @@ function unseen(): never {
   throw new Error('no server was examined');
 }
 
-/** The paths of a certificate and its key, for the configuration of a server. */
+/** Writes a certificate and its key to files, and returns the `cert_file` and `key_file` options that name them. */
 function filesOf(name: string, { cert, key }: Certificate): string {
   writeFileSync(join(dir, `${name}.pem`), cert);
   writeFileSync(join(dir, `${name}.key`), key);

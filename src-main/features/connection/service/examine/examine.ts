@@ -29,7 +29,7 @@ interface Options {
 
 /**
  * Tests a connection step by step, and finds the cause of a failure, for which the client library mostly reports only
- * "timeout". The steps name, port, greeting, encryption, certificate and login use raw sockets. The steps JetStream and
+ * "timeout". The steps name, port, protocol, encryption, certificate and login use raw sockets. The steps JetStream and
  * permissions then connect with the client library, as Jetlab does.
  *
  * The login is sent only after the certificate is verified, and never in clear text if the user asked for TLS.
@@ -75,7 +75,7 @@ async function examineServer(address: string, login: Login, options: Options): P
   return { url: endpoint.url, steps: steps.all, problem, server, tookMs: Math.round(performance.now() - began) };
 }
 
-/** Runs the steps before the login: greeting, encryption and certificate. */
+/** Runs the steps before the login: protocol (the NATS greeting), encryption and certificate. */
 async function greet(
   open: RawConnection,
   probe: Probe,

@@ -61,7 +61,7 @@ export class Probe implements Disposable {
     }
   }
 
-  /** Reads from a stream, which is destroyed when the probe is disposed. */
+  /** Wraps a stream in a `RawConnection`, and destroys the stream when the probe is disposed. */
   track(stream: RawConnection['stream']): RawConnection {
     const connection = new RawConnection(stream);
     this.#connections.push(connection);

@@ -50,7 +50,7 @@ export class RawConnection {
     });
   }
 
-  /** Stops reading, and hands the stream over to TLS. */
+  /** Stops reading, and returns the stream so that TLS or a WebSocket can take it over. */
   release(): Duplex {
     this.stream.off('data', this.#onData);
     return this.stream;
