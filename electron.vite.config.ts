@@ -7,12 +7,12 @@ import { inlineContractNames } from './scripts/inline-contract-names.ts';
 import { recordBuild, withImports } from './scripts/launch/build-record.ts';
 
 /**
- * electron-vite makes paths relative, for pages that are opened as files. Every host of Jetlab serves them at the root of an
- * origin, and a screen may lie deeper than one level: a reload there would look for `/streams/assets/…`.
+ * Keeps asset paths absolute. electron-vite makes them relative, for pages that are opened as files, but then a reload
+ * of a nested screen would look for `/streams/assets/…`.
  */
 const pagesAtRoot = { name: 'jetlab:pages-at-root', config: () => ({ base: '/' }) };
 
-/** The types of `jetlab/cluster` lie beside it. */
+/** Writes the type declarations of `jetlab/cluster` next to its built file. */
 const clusterTypes = {
   name: 'jetlab:cluster-types',
   generateBundle(this: { emitFile(file: { type: 'asset'; fileName: string; source: string }): void }) {
@@ -34,8 +34,8 @@ const builtSqlite: Plugin = {
 };
 
 /**
- * An `import` of a module of Node evaluates each of its exports, also lazy ones such as `http.WebSocket` and `process.stdin`.
- * `getBuiltinModule` does not. docs/developing.md says what this and the two chunks below save.
+ * Rewrites imports of Node's own modules to `getBuiltinModule`, because an `import` evaluates every export, even lazy
+ * ones such as `http.WebSocket`. docs/developing.md says how much time this and `loadedAlways` save.
  */
 const lazyBuiltins: Plugin = {
   name: 'jetlab:lazy-builtins',
@@ -60,7 +60,9 @@ const loadedAlways = (name: string, part: RegExp) => ({
   },
 });
 
-/** The page of a class is small, and must not load the window's code. */
+/**
+ * Matches the modules of class.html, the learners' page. They stay out of the `window` chunk to keep that page small.
+ */
 const ON_CLASS_PAGE = /\/teaching\/class\/|tokens\.css|main\.tsx|modulepreload|\.html/;
 
 const record = recordBuild(import.meta.dirname);
@@ -70,7 +72,7 @@ const node20 = resolve('broker/embed/node-20.ts');
 /** The licences of everything that a build bundles. */
 const license = { fileName: 'licenses.md' };
 
-/** Vite's own list has no fonts. */
+/** Adds the licences of the fonts to the build, because Vite's licenses.md leaves them out. */
 const fontLicenses: Plugin = {
   name: 'jetlab:font-licenses',
   generateBundle() {
@@ -82,23 +84,22 @@ const fontLicenses: Plugin = {
 };
 
 /**
- * The three builds of Jetlab. The main build has one entry for each process that can be started:
- * Electron's main process, the web host, the command line, the broker host, the load generator, the clients of an experiment and the client of a
- * fault, for each worker thread, and for the launcher of an installed copy.
+ * The three builds of Jetlab: main, preload and renderer. The main build has an entry for each process and worker
+ * thread that can be started, for the launcher of an installed copy, and for `jetlab/cluster`.
  */
 export default defineConfig({
   main: {
     // The URL where a released build looks for updates; see src-main/features/settings/service/release-notice.ts.
     define: { 'process.env.JETLAB_RELEASES': JSON.stringify(process.env['JETLAB_RELEASES'] ?? '') },
     plugins: [clusterTypes, builtSqlite, lazyBuiltins, record.begin],
-    // The Node build of fflate declares `require`, which collides with electron-vite's declaration.
+    // Uses fflate's browser build. Its Node build declares `require`, which collides with electron-vite's declaration.
     resolve: { alias: { fflate: 'fflate/browser' } },
     build: {
       outDir: 'out/main',
       // The oldest Node that runs a command or `jetlab/cluster`.
       target: 'node20.19',
       license,
-      // The native addons. npm leaves the keyring out where it does not run.
+      // The native addons are not bundled. The keyring is optional: npm does not install it on unsupported systems.
       externalizeDeps: { include: ['@napi-rs/keyring', 'better-sqlite3'] },
       rolldownOptions: {
         input: {

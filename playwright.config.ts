@@ -5,15 +5,15 @@ import { findChromium } from './scripts/chromium.ts';
 import { findElectron } from './scripts/launch/electron-program.ts';
 
 /**
- * The user's tasks, against the built app. `npm test -- e2e` fetches the browser and builds first.
- * Each spec runs for the web host. `npm test -- desktop` runs them for the desktop app when Electron's program is there;
- * without it, a few specs for the built desktop app with a stand-in for Electron (e2e/desktop).
+ * End-to-end tests of the built app. `npm test -- e2e` fetches the browser, builds, and runs them on the web host. `npm
+ * test -- desktop` runs them in Electron. If Electron is not installed, it runs only e2e/specs/desktop, with a stand-in
+ * for Electron (e2e/desktop).
  */
 const browser = findChromium();
 // Each test starts Jetlab, so a compile cache pays off.
 process.env['NODE_COMPILE_CACHE'] ??= join(import.meta.dirname, 'node_modules/.cache/compiled');
 const hasElectron = findElectron(import.meta.dirname) !== null;
-/** The tag of the tests in `npm test`: each main capability once. */
+/** The tag of the tests that a plain `npm test` runs. They cover each main capability once. */
 const EVERYDAY = /@everyday/;
 const DESKTOP = '**/specs/desktop/*.spec.ts';
 /** These specs scan every screen in both themes, and open every dialog by keyboard. */
@@ -27,7 +27,7 @@ export default defineConfig({
   testDir: 'e2e/specs',
   // Playwright empties this folder at its start, so the reports of the other suites are outside it.
   outputDir: 'test-results/e2e',
-  // Each test has a lab and ports of its own, and mostly waits for it.
+  // More workers than cores, because each test has its own lab and ports, and mostly waits for the lab.
   workers: 1 + Math.max(2, availableParallelism()),
   fullyParallel: true,
   forbidOnly: process.env['CI'] !== undefined,

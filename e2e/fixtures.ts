@@ -17,7 +17,7 @@ interface Fixtures {
   lab: Lab;
   /** A window on a starting lab, in the web host or the desktop app. */
   app: App;
-  /** Starts the desktop app on the fresh workspace, or on the workspace after an earlier end. */
+  /** Starts the desktop app on the workspace of `lab`. A test can call it again after the app has quit. */
   startApp: (options?: { env?: Record<string, string>; args?: string[] }) => Promise<DesktopApp>;
 }
 

@@ -14,7 +14,10 @@ interface Check {
 }
 
 const root = join(import.meta.dirname, '..');
-/** `src-main` includes `broker`, and `scripts` includes `e2e`: each check also covers all that its files import. */
+/**
+ * The folders to type-check. `broker` and `e2e` are not listed, because the checks of `src-main` and `scripts` cover
+ * them.
+ */
 const TYPED = ['src-main', 'scripts', 'src-renderer', 'broker/domain', 'src-main/preload'];
 
 /** The checks to run, the slowest first. */

@@ -21,7 +21,7 @@ const SERVICE_PACKAGES = 'npm:{ajv,better-sqlite3,fflate,json-p3,papaparse,proto
 const REACT = 'npm:{react,react-dom,react-aria-components,zustand,@tanstack/*}';
 const WINDOW = [...PURE, ...CONTRACTS, REACT, 'src-renderer/{host,state,ui,actions,styles}/**'];
 
-/** The first row that matches a file decides. */
+/** Files that match `files` may import what matches `may`. The first row that matches a file applies to it. */
 export const IMPORT_RULES: readonly { files: string[]; may: string[] }[] = [
   { files: ['broker/domain/**'], may: ['npm:{zod,yaml}'] },
   { files: ['broker/**'], may: ['npm:zod', ...NODE] },

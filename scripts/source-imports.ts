@@ -12,7 +12,7 @@ export function importsOf(root: string, file: string): string[] {
   const specifiers = [
     ...staticImports.map(({ moduleRequest }) => moduleRequest.value),
     ...staticExports.flatMap(({ entries }) => entries.flatMap(({ moduleRequest }) => moduleRequest?.value ?? [])),
-    // A specifier that is computed at run time cannot be checked.
+    // Skips a dynamic import whose specifier is computed at run time, because it cannot be checked.
     ...dynamicImports.flatMap(({ moduleRequest: { start, end } }) => LITERAL.exec(text.slice(start, end))?.[1] ?? []),
   ];
   return specifiers.map((specifier) => resolveImport(file, specifier));

@@ -176,7 +176,7 @@ async function passes(copy: string): Promise<boolean> {
       'unit tests that load a list',
       tool('vitest', 'related', '--run', '--project=unit', '--project=window', '--reporter=dot', ...LISTS),
     ],
-    // This test builds the app first.
+    // No separate build step is needed, because this test builds the app first.
     [
       'build, start and end of a lab',
       tool('vitest', 'run', '--project', 'cli', 'cli.server', '-t', 'runs a detached lab'),

@@ -13,7 +13,9 @@ import { pollUntil } from '../wait/index.ts';
 import type { MemberLab } from './member-lab.ts';
 import { readSurvey } from './read-survey.ts';
 
-/** An election after a crash takes 4 to 9 s, and the same time again after a split vote. */
+/**
+ * How long to wait for a meta leader. An election after a crash takes 4 to 9 s, and as long again after a split vote.
+ */
 const ELECTION_MS = 30_000;
 const POLL_MS = 100;
 
@@ -25,7 +27,7 @@ export interface RunOptions {
   onProgress?: ((operation: MemberOperation) => void) | undefined;
 }
 
-/** The state of one change of members, and what all of its steps use. */
+/** One running change of the cluster's members: its progress, and the helpers that its steps share. */
 export class ChangeRun {
   readonly lab: MemberLab;
   readonly options: RunOptions;
@@ -139,7 +141,7 @@ export class ChangeRun {
     const start = this.#operation.steps.find(({ kind }) => kind === 'start');
     if (newNode === null || start?.state === 'waiting') return;
     const state = this.lab.cluster.states()[newNode];
-    // Jetlab restarts a crashed node by itself, unless it has given up.
+    // The change fails only if the new node stays down: it is stopped, or it crashed and Jetlab will not restart it.
     if (state?.at !== 'stopped' && !(state?.at === 'crashed' && state.retryAt === null)) return;
     const isPending = change.kind === 'replace' && this.lab.cluster.layout.nodes.includes(change.node);
     throw this.failure(

@@ -49,7 +49,7 @@ async function addMember({ lab, plan: { change }, options }: ChangeRun, node: No
   await lab.prepare?.(node, replacing);
   await cluster.useMembers(members, options.by);
   try {
-    // A lab that was resized or restored can have had a node of this name.
+    // Deletes any old data, because a lab that was resized or restored can have had a node of this name.
     await cluster.wipeNode(node);
     lab.keep(members);
   } catch (error) {

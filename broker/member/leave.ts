@@ -21,7 +21,7 @@ export async function fence({ lab: { cluster }, options: { by } }: ChangeRun, no
   return `${node} has no process.`;
 }
 
-/** Makes another node the meta leader. `null` if the node does not lead. */
+/** Moves the meta leadership from `node` to another node. Returns `null` if `node` is not the meta leader. */
 export async function handOver(run: ChangeRun, node: NodeName): Promise<string | null> {
   let { leader } = (await run.led()).meta;
   if (leader !== node) return null;
@@ -34,14 +34,15 @@ export async function handOver(run: ChangeRun, node: NodeName): Promise<string |
 }
 
 /**
- * Removes a node from the meta group, and reads the group's members to confirm it. The response is not reliable: it can
- * be missing although the node was removed.
+ * Removes a node from the meta group, and reads the group's members to confirm it, because the meta leader may remove
+ * the node without responding.
  */
 export async function takeOut(run: ChangeRun, node: NodeName): Promise<string> {
   const { lab } = run;
   const isOut = ({ meta }: Survey): boolean => meta.leader !== null && !meta.members.includes(node);
   const { request } = removeServer(node);
-  // A meta leader that has restarted since the node went down knows it only by its id.
+  // The same request with the node's peer id. A meta leader that has restarted since the node went down no longer knows
+  // the node's name.
   const byId = { ...request, body: { ...request.body, peer_id: peerIdOf(node) } };
   await run.placingLeader();
   let survey: Survey = await run.led();

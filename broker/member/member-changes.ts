@@ -16,7 +16,9 @@ import type { MemberLab } from './member-lab.ts';
 import { readPlanInput, readSurvey } from './read-survey.ts';
 
 const STEP_DOWN_MS = 5_000;
-/** How often a node is evacuated again because clients have put new streams on it meanwhile. */
+/**
+ * The maximum number of extra evacuations of a node, which move the streams that clients have created on it meanwhile.
+ */
 const MAX_ROUNDS = 3;
 
 export interface ChangeOptions extends RunOptions {

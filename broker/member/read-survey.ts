@@ -53,8 +53,8 @@ export async function readPlanInput(lab: MemberLab, change: MemberChange): Promi
 }
 
 /**
- * The groups of an unresponsive node that no other node reports: those on its disk, and those that were last seen on
- * it. They have no message count, because Jetlab's last count misses the messages that were acked after it.
+ * Returns the Raft groups that only the unresponsive `node` has: those on its disk or last seen on it that no other
+ * node reports. They have no message count, because messages may have been acked since Jetlab last counted.
  */
 async function groupsOnlyOn(node: NodeName, lab: MemberLab, survey: Survey): Promise<SurveyedGroup[]> {
   const { cluster } = lab;
@@ -69,7 +69,7 @@ async function groupsOnlyOn(node: NodeName, lab: MemberLab, survey: Survey): Pro
   const existing = await streamNames(lab, survey);
   return stored.flatMap(({ account, stream, consumer, replicas }): SurveyedGroup[] => {
     const name = groupName(account, stream, consumer);
-    // The node's disk still has the streams that were deleted after it went down.
+    // Leaves out the streams and consumers that were deleted after the node went down. Its disk still has them.
     const isDeleted =
       (account === null && existing?.includes(stream) === false) ||
       (consumer !== null && replicas !== 1 && survey.groups.has(groupName(account, stream, null).id));
@@ -89,7 +89,7 @@ async function streamNames({ cluster }: MemberLab, { meta }: Survey): Promise<st
   return names.length === page?.total ? names : null;
 }
 
-/** A paused node is not asked, because it would accept the request and never answer. */
+/** Calls `ask` for each running node. Skips paused nodes, which would accept the request and never answer. */
 async function askRunning<T>(lab: MemberLab, ask: (monitor: NodeMonitor) => Promise<T>): Promise<T[]> {
   const { sites, block } = lab.cluster.layout;
   const running = regionNodes(sites).filter((node) => isRunning(lab, node));

@@ -2,7 +2,7 @@ import type { NodeName } from '#domain/lab/node.ts';
 import type { MemberChange } from '#domain/member/member-change.ts';
 
 /**
- * Gives a cluster a number of nodes again: adds nodes, or evacuates and removes the newest ones.
+ * Brings a cluster back to `size` nodes: adds nodes, or evacuates and removes the newest ones.
  *
  * @param cluster its `nodes` are ordered by number, and its `make` must refuse a change that loses data
  */

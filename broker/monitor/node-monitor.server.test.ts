@@ -86,7 +86,7 @@ test('reports a frozen node as silent, and reads it again when it resumes', asyn
   const monitor = new NodeMonitor({ node: 'n2', monitorPort: lab.ports('n2').monitor, timeoutMs: 200 });
   await lab.cluster.pauseNode('n2', null);
 
-  // The signal takes a moment to reach every thread.
+  // Polls until a request fails, because the pause signal takes a moment to reach every thread of the server.
   const silence = await until('no answer', () =>
     monitor.varz().then(
       () => null,

@@ -31,7 +31,7 @@ const MAX_CONNECTIONS = 65_536;
  */
 const MAX_SUBSCRIPTIONS = 1_000_000;
 
-/** The answer of a server without a cluster to `/raftz`, with the status 404. */
+/** The body of the 404 response with which a server that is in no cluster answers `/raftz`. */
 const NO_RAFT = 'No Raft nodes registered';
 
 const JSZ_PATH: Record<JszDetail, string> = {
@@ -168,7 +168,7 @@ export class NodeMonitor {
     this.#http.close();
   }
 
-  /** @param nothing the body of a 404 response that means that the result is empty */
+  /** @param nothing a 404 response with this body counts as an empty result, not as an error */
   async #read<T extends z.ZodType>(path: string, schema: T, nothing?: string): Promise<z.output<T>> {
     const answer = await this.#http.get(path, this.#timeoutMs);
     if (answer.status === 404 && answer.body.trim() === nothing) return schema.parse({});

@@ -8,7 +8,7 @@ export function networkAddresses(): { name: string; address: string }[] {
   );
 }
 
-/** Whether a port can be opened on this address now. */
+/** Whether this computer can listen on the address now: it is `ALL_ADDRESSES` or one of `networkAddresses`. */
 export function hasAddress(wanted: string): boolean {
   return wanted === ALL_ADDRESSES || networkAddresses().some(({ address }) => address === wanted);
 }

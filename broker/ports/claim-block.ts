@@ -35,7 +35,7 @@ export async function claimFreeBlock(
   sites?: readonly LabSite[],
   protocols: readonly ClientProtocol[] = [],
 ): Promise<ClaimedBlock> {
-  // One cluster fits into one range. Several sites span two, and WebSocket or MQTT three.
+  // The ports of one cluster fit into one range. Several sites need two ranges, and WebSocket or MQTT needs three.
   const ranges = Math.ceil(Math.max(...portsOf(portBlock(0, nodes, sites), protocols)) / RANGE);
   for (let i = 0; i < TRIES; i += 1) {
     const first = LAST_RANGE - RANGE * (ranges === 1 ? Math.floor(Math.random() * 2) : ranges - 1);

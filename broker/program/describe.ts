@@ -10,9 +10,9 @@ export type Described = Pick<Sent, 'subject' | 'size' | 'id' | 'print' | 'gist' 
 const FAST_ROLES = ['member', 'member', 'commit', 'end'] as const;
 
 /**
- * Extracts the fields of a message that are recorded: no payload, only hashes.
+ * Extracts the fields of a message that are recorded. The payload itself is not kept, only hashes of it.
  *
- * @param withMarks whether there is time to search the payload for words
+ * @param withMarks whether to compute `gist` and `marks` too, which is skipped under load to save time
  */
 export function describe(frame: Frame, subject: string, withMarks: boolean): Described {
   const { bytes, headersAt, payloadAt, payloadEnd, reply } = frame;

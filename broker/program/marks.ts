@@ -3,7 +3,7 @@ import { hashOf } from './hash.ts';
 
 /** Only the beginning of a longer payload is searched for words. */
 const MAX_READ_BYTES = 16_384;
-/** A word of this length is unlikely to be in two messages by chance. */
+/** Shorter words can be in two messages by chance, so their marks are made negative to tell them apart. */
 const LONG_WORD = 6;
 /** A word without a digit counts as an id from this length on. */
 const RANDOM_WORD = 16;
@@ -14,8 +14,8 @@ const TIME_STAMP =
 const WORD = /[a-z\d]+(?:[-_][a-z\d]+)*/gi;
 
 /**
- * Returns the hashes by which a message is matched to a piece of work: one of its payload without time stamps (`gist`),
- * and one of each word that can be an id (`marks`). See `Observed`.
+ * Returns the hashes by which related messages, such as an input and its result, are matched: one of the payload
+ * without time stamps (`gist`), and one of each word that can be an id (`marks`). See `Observed`.
  */
 export function marksOf(
   { subject, id, print }: { subject: string; id: string | null; print: number },

@@ -10,8 +10,8 @@ import type { SetTrip } from './trips.ts';
 const MAX_NAMES = 20;
 
 /**
- * How many payloads are searched for words: in a burst, and in each second. The limit keeps the cost of watching low for
- * a program under load.
+ * The rate limit for searching payloads for words that can be ids (marks). It keeps the cost of watching low for a
+ * program under load.
  */
 const MARKED = { burst: 2_000, perSecond: 500 };
 
@@ -238,7 +238,7 @@ export class ProgramStats {
     for (const item of changes.length === 0 ? sent : [...sent, ...changes].toSorted((a, b) => a.at - b.at)) {
       if (!('what' in item)) {
         if (isTroubled(item, now)) this.#gaps.trouble(item.at, 'publishes');
-        // A response that finally arrives ends the period without acks that its delay had begun.
+        // A publish that got its response ends the open gap, even if its own late response opened that gap.
         if (this.#gaps.isOpen && isSettled(item)) this.#gaps.progress(item.answeredAt ?? now);
       } else if (item.what === 'broken') this.#gaps.trouble(item.at, 'broken');
       else if (item.what === 'connected') this.#gaps.connected(item.at);

@@ -13,7 +13,7 @@ import type { Client, Cluster } from '../embed/api.d.ts';
 import { startCluster } from '../embed/index.ts';
 import { startTestCluster, testServerProgram, until } from '../testing/index.ts';
 
-/** Long enough for a busy machine. Where a test knows that no answer comes, it does not wait for this. */
+/** The timeout for responses, long enough for a busy machine. A test that expects no response does not wait for it. */
 const ANSWER_MS = 60_000;
 const SITUATIONS = Number(process.env['JETLAB_SITUATIONS'] ?? 12);
 
@@ -49,7 +49,7 @@ async function storedIn(name: string): Promise<string[]> {
   return Promise.all(sequences.map(async (seq) => (await manager.streams.getMessage(name, { seq }))?.string() ?? ''));
 }
 
-/** Publishes, and does not wait for an answer that will not come. */
+/** Publishes, and resolves with `acked SEQ` or the error text. Never rejects, so a test need not await a lost ack. */
 function send(js: JetStreamClient, subject: string, body: string, msgID?: string): Promise<string> {
   return js.publish(subject, body, msgID === undefined ? {} : { msgID }).then(
     ({ seq }) => `acked ${seq}`,

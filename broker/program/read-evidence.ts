@@ -96,7 +96,7 @@ export async function readEvidence(
   return evidence;
 }
 
-/** Returns `null` if the server reports that the message or consumer does not exist. */
+/** Sends a JetStream API request and parses the response. Returns `null` if the message or consumer does not exist. */
 async function ask<T>(
   connection: NatsConnection,
   subject: string,

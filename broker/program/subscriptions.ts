@@ -18,7 +18,7 @@ export class Subscriptions {
   readonly #sids = new Map<string, string>();
   /** The reply subjects of the program's pending API requests about consumers. */
   readonly #asked = new Map<string, true>();
-  /** The push consumers that the program has asked about, by the subject that they deliver to. */
+  /** The push consumers that API responses to the program have described, by their deliver subject. */
   readonly #pushes = new Map<string, { stream: string; name: string }>();
   /** The reply subjects of the requests that the program has not answered. */
   readonly #requests = new Map<string, true>();
@@ -47,7 +47,7 @@ export class Subscriptions {
     return this.#sids.get(reply ?? '') ?? this.#sids.get(inboxOf(reply ?? '')) ?? this.#sids.get(`${batch?.id}.>`);
   }
 
-  /** Notes a request of the program to the JetStream API. */
+  /** Remembers the reply subject of an API request about a consumer, so that `received` recognizes the response. */
   asks(subject: string, reply: string | null): void {
     if (reply !== null && asksForConsumer(subject)) remember(this.#asked, reply, true);
   }

@@ -20,7 +20,7 @@ export class Tap {
   /** One function for each ack that is being delayed. Calling it sends the ack. */
   readonly #late = new Set<() => void>();
   #down: FrameFilter | null = null;
-  /** The delivery that is being held. */
+  /** The delivery that a trip is holding back from the program. */
   #slow: { frame: Frame; taken: Delivery; by: SetTrip } | null = null;
 
   constructor(stats: ProgramStats, connection: Connection, number: number) {
@@ -54,7 +54,7 @@ export class Tap {
       this.#subscriptions.asks(subject, frame.reply);
     }
     const own = this.#subscriptions.replies(subject) ? null : ownSubjectOf(subject);
-    // The ping of a fast batch only asks for a flow ack.
+    // The ping of a fast batch (reply subject `….4.$FI`) is not recorded as a publish: it only asks for a flow ack.
     return own === null || frame.reply?.endsWith('.4.$FI') ? 'pass' : this.#publish(frame, own, trips);
   }
 
@@ -66,7 +66,7 @@ export class Tap {
   }
 
   #publish(frame: Frame, subject: string, trips: readonly SetTrip[]): FrameAction {
-    // The messages in the middle of a fast batch have reply subjects, but get no answers of their own.
+    // Expects no response for a message in the middle of a fast batch (`….1.$FI`), although it has a reply subject.
     const reply = frame.reply?.endsWith('.1.$FI') ? null : frame.reply;
     const sent = this.#stats.published(this.#number, describe(frame, subject, this.#stats.mayMark()), reply);
     if (trips.length === 0) return 'pass';
@@ -93,7 +93,7 @@ export class Tap {
     const sent = this.#stats.waitingFor(subject);
     if (sent === undefined) return this.#other(frame);
     const reported = answerIn(frame);
-    // A flow ack of a fast batch can come before the ack of its commit, on the same subject.
+    // Keeps waiting for the ack of a fast batch's commit, because a flow ack can arrive first on the same subject.
     if (reported.answer === 'service' && sent.batch !== null && sent.batch.role !== 'member') {
       this.#stats.keepWaiting(sent);
       return 'pass';

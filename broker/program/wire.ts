@@ -68,8 +68,8 @@ export function nakDelayIn({ bytes, payloadAt, payloadEnd }: Frame): number {
 }
 
 /**
- * The subject under which a publish can be stored; `null` for requests to the servers and for replies. A client that
- * names a JetStream domain writes keys through the API prefix of that domain.
+ * Returns the subject under which a stream would store a publish; `null` for requests to the servers and for replies.
+ * Strips the API prefix that a client with a JetStream domain puts before KV and object store subjects.
  */
 export function ownSubjectOf(subject: string): string | null {
   if (subject.startsWith('$JS.')) return /^\$JS\.(?:[^.]+\.)?API\.(\$(?:KV|O)\..+)$/.exec(subject)?.[1] ?? null;

@@ -92,7 +92,7 @@ test('does not ask again for a file that the server does not have', async () => 
   expect(requests).toBe(1);
 });
 
-/** Sends a part, and closes the connection as soon as the file has some of it. */
+/** Sends the first part of the content, and breaks the connection as soon as the download has written to `file`. */
 function breakOnceStored(response: ServerResponse, file: string): void {
   response.write(content.subarray(0, 50_000));
   const timer = setInterval(() => {

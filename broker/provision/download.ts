@@ -105,7 +105,7 @@ async function fetchRest(wanted: Omit<Download, 'attempts' | 'stallMs'>, stallMs
   }
 }
 
-/** Aborts if `beat` is not called for a while. */
+/** Aborts `signal` if `beat` is not called for `stallMs`. */
 class StallGuard {
   readonly #controller = new AbortController();
   readonly #timer: NodeJS.Timeout;

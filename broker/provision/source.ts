@@ -23,7 +23,10 @@ export interface ProvisionContext {
   onProgress(progress: Progress): void;
 }
 
-/** `absent` says in a few words what Jetlab tried and why it failed; null when there was nothing to try. */
+/**
+ * The result of searching one source. `absent` says briefly what was tried and why it failed; `null` if there was
+ * nothing to try.
+ */
 export type Lookup = { found: ServerProgram } | { absent: string | null };
 
 /**

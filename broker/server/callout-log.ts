@@ -4,9 +4,9 @@ const SERVICE_ERROR = /^(\[\d+\] .*?\[WRN\] Auth callout service returned an err
 const LINE_START = /^\[\d+\] \d{4}\//;
 
 /**
- * Returns a filter for the lines of one server that removes the error text of an auth callout service. The text can
- * quote a client's password or token, and log files are sent with bug reports. The filter returns `null` for the
- * further lines of such a text.
+ * Returns a filter for one server's log lines that removes the error text of an auth callout service. That text can
+ * quote a client's password or token, and log files are sent with bug reports. If the text spans several lines, the
+ * filter returns `null` for all but the first.
  */
 export function calloutTextFilter(): (line: string) => string | null {
   let isInText = false;

@@ -1,6 +1,6 @@
 import type { LogLevel } from '#domain/lab/node.ts';
 
-/** One line of nats-server's output, without its node. `at` is milliseconds since the epoch. */
+/** One parsed line of nats-server's output. `at` is milliseconds since the epoch. */
 export interface ParsedLine {
   at: number;
   level: LogLevel;

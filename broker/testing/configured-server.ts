@@ -35,9 +35,9 @@ export class ConfiguredServer implements AsyncDisposable {
   }
 
   /**
-   * Adds `text` to a configuration with listening addresses and a JetStream store in a temporary folder.
+   * Starts a server. Its configuration is `text`, plus listening addresses and a JetStream store in a temporary folder.
    *
-   * @param options.jetstream more lines for JetStream
+   * @param options.jetstream more settings for the `jetstream` block
    */
   static async start(
     text: string,

@@ -20,7 +20,7 @@ import { until } from './until.ts';
 export interface TestClusterOptions {
   /** Three nodes by default. */
   servers?: LabShape;
-  /** The lab's folder. A given folder is kept; without one, a new folder is created and deleted at the end. */
+  /** The lab's folder, which is kept after the test. By default, a temporary folder is used and then deleted. */
   dir?: string;
   timings?: Partial<ClusterTimings>;
   /** `false` does not start the servers. */

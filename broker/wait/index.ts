@@ -1,6 +1,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
 
-/** How long and how often to try. There is always one attempt, and one more when the time is over. */
+/**
+ * How long and how often to poll. The first attempt is always made, and the last one can come just after the timeout.
+ */
 export interface Polling {
   timeoutMs: number;
   everyMs: number;

@@ -35,7 +35,7 @@ test('orders that always fail become dead letters, also while the leader is kill
   stop.abort();
   await working;
 
-  // The reader can be placed on any replica, so all of them have to be up to date.
+  // Waits until all replicas are up to date, because the consumer that reads the stream can be placed on any of them.
   await cluster.heal();
   await cluster.waitFor('DEAD');
   const dead: string[] = [];

@@ -34,12 +34,15 @@ export async function workOrBury(
   }
 }
 
-/** First the copy, then the end of the original: after a crash between them, the next worker does both again. */
+/**
+ * Copies the message to the stream of dead letters, then terminates the original. In this order a crash between the two
+ * steps loses nothing: the next worker does both again.
+ */
 async function bury(publisher: Publisher, message: JsMsg, reason: string): Promise<void> {
   const { stream, streamSequence, deliveryCount } = message.info;
   const deadHeaders = headers();
   for (const name of message.headers?.keys() ?? []) {
-    // These are instructions for the first stream.
+    // Leaves out the `Nats-` headers, because they are instructions for the original stream.
     if (!name.startsWith('Nats-')) deadHeaders.set(name, message.headers?.get(name) ?? '');
   }
   deadHeaders.set('Dead-Letter-Reason', reason.replaceAll(/\s+/g, ' '));

@@ -12,7 +12,7 @@ test('every order is stored exactly once while the leader is killed', { timeout:
   const publisher = new Publisher(connection);
   const ids = Array.from({ length: 1_000 }, (_, i) => `order-${i}`);
 
-  // Ten at a time, as an application would have several requests at work.
+  // Publishes ten messages at a time, like an application that handles several requests at once.
   const waiting = [...ids];
   const work = async (): Promise<void> => {
     for (let id = waiting.shift(); id !== undefined; id = waiting.shift()) {
@@ -24,7 +24,7 @@ test('every order is stored exactly once while the leader is killed', { timeout:
   await cluster.kill(await cluster.leaderOf('ORDERS'));
   await published;
 
-  // The reader can be placed on any replica, so all of them have to be up to date.
+  // Waits until all replicas are up to date, because the consumer that reads the stream can be placed on any of them.
   await cluster.heal();
   await cluster.waitFor('ORDERS');
   const stored: string[] = [];

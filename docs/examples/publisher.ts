@@ -2,7 +2,10 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { jetstream, JetStreamApiError, type JetStreamClient, type PubAck } from '@nats-io/jetstream';
 import type { MsgHdrs, NatsConnection } from '@nats-io/transport-node';
 
-/** Shorter than `duplicate_window` of the stream (2 minutes by default), in which the stream knows an id. */
+/**
+ * How long to retry. Shorter than the stream's `duplicate_window` (2 minutes by default), so that no retry is stored
+ * twice.
+ */
 const GIVE_UP_MS = 90_000;
 
 /**

@@ -28,7 +28,7 @@ export type Main = typeof Electron & Pick<typeof import('./electron.ts'), 'seen'
 export interface DesktopApp {
   /** The window with this position among those that were opened; waits for it. */
   window(index?: number): Promise<Page>;
-  /** Runs a function in the main process. It can use Electron and its second argument, nothing of the test. */
+  /** Runs a function in the main process. The function is sent as text, so it can use only its two arguments. */
   evaluate<R, A = null>(run: (electron: Main, arg: A) => R | Promise<R>, arg?: A): Promise<R>;
   /** The app's output, including the errors that it showed. */
   readonly output: string;
@@ -82,7 +82,7 @@ async function startElectron(executablePath: string, { workspace, env, args = []
       return opened[index] as Page;
     },
     evaluate: (run, arg) => electron.evaluate(run as never, (arg ?? null) as never),
-    // The app may already have exited.
+    // Ignores errors, because the app may already have exited.
     quit: async () => {
       await electron.evaluate(() => void process.emit('SIGTERM')).catch(() => undefined);
       await electron.close().catch(() => undefined);
@@ -201,7 +201,7 @@ class StandIn implements DesktopApp {
       const asked = request.url().replace(ORIGIN, 'jetlab://app');
       const question = (id: number): ToApp => ({ t: 'request', id, window, url: asked, isNavigation });
       const answer = await this.#ask<Extract<FromApp, { t: 'page' }>>(question).catch(() => null);
-      // A page may still load something while the app ends.
+      // Aborts the request if the app gave no answer, which happens when a page still loads while the app exits.
       if (answer === null) return route.abort();
       if (isNavigation) this.#notify({ t: 'navigated', window });
       return route.fulfill({ status: answer.status, headers: answer.headers, body: Buffer.from(answer.body) });
@@ -252,7 +252,7 @@ interface PageWithPreload {
   fromMainProcess?: (frames: unknown[][]) => void;
 }
 
-/** The built preload script with the two objects that Electron gives it. */
+/** Wraps the built preload script with fakes of `contextBridge` and `ipcRenderer`, so that it runs in a normal page. */
 function preloaded(script: string): string {
   return `(() => {
     const listeners = new Set();

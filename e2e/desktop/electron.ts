@@ -40,14 +40,14 @@ const windows: StandInWindow[] = [];
 const withheld = withheldIn(process.env);
 const released = Promise.withResolvers<void>();
 
-/** Releases a withheld `ready` or `answer` late, as on a slow machine. */
+/** Lets a withheld `ready` or `answer` go ahead, so that a test can simulate a slow machine. */
 export const release = (): void => released.resolve();
 
 function emitUnlessWithheld(emitter: EventEmitter | undefined, name: Withheld, ...args: unknown[]): void {
   if (!withheld.has(name)) emitter?.emit(name, {}, ...args);
 }
 
-/** Names the folder `resources` of a packed app. With it, the app counts as packaged. */
+/** The `resources` folder of a packed app. If it is set, the app counts as packaged. */
 const resourcesPath = process.env['STAND_IN_RESOURCES'];
 if (resourcesPath !== undefined) Object.assign(process, { resourcesPath });
 
@@ -85,7 +85,7 @@ class StandInApp extends EventEmitter implements Pick<Electron.App, UsedOfApp> {
   getVersion = (): string => '0.0.0';
   whenReady = (): Promise<void> => (withheld.has('ready') ? released.promise : Promise.resolve());
   setPath = (name: string, path: string): void => void (seen.paths[name] = path);
-  /** False also when the folder cannot be written, as in Electron. */
+  /** Returns false if the `userData` folder cannot be created, as Electron does. Takes no real lock. */
   requestSingleInstanceLock = (_data?: Record<string, unknown>): boolean => {
     try {
       mkdirSync(seen.paths['userData'] ?? '', { recursive: true });
@@ -370,7 +370,7 @@ process.on('message', (message: ToApp) => void answer(message));
 // The test process has disconnected: quit as on a signal.
 process.on('disconnect', endAsBySignal);
 
-/** Quits without a confirmation dialog. Early in its start, the app has no signal listener yet. */
+/** Quits as SIGTERM does, without a confirmation dialog. Calls `app.quit()` if the app has no signal listener yet. */
 function endAsBySignal(): void {
   if (!process.emit('SIGTERM')) app.quit();
 }

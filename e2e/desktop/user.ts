@@ -1,6 +1,6 @@
 import type { DesktopApp } from './desktop-app.ts';
 
-/** Answers the next questions of the app with the button of this name. */
+/** Makes all later message boxes of the app answer with the button of this name. */
 export async function answer(desktop: DesktopApp, button: string, remember = false): Promise<void> {
   await desktop.evaluate(
     ({ dialog }, [name, checkboxChecked]) => {
@@ -14,7 +14,7 @@ export async function answer(desktop: DesktopApp, button: string, remember = fal
   );
 }
 
-/** The last confirmation dialog that the app showed. */
+/** The detail text of the last message box that `answer` has answered; empty if there was none. */
 export const asked = (desktop: DesktopApp) => desktop.evaluate(() => (globalThis as { asked?: string }).asked ?? '');
 
 /** Closes the window as its title bar button does. */

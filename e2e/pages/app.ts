@@ -20,7 +20,7 @@ export type Screen =
   | 'Connect'
   | 'Settings';
 
-/** The window: everything around the present screen. */
+/** The page object for the whole window: navigation, palette, timeline, and the page objects of the screens. */
 export class App {
   readonly page: Page;
   readonly cluster: ClusterPage;

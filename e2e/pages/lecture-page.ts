@@ -24,7 +24,7 @@ export class LecturePage {
 
   async begin(title: string): Promise<void> {
     await this.#page.getByRole('button', { name: `Present ${title}` }).click();
-    // A refused step shows up as a notification.
+    // Also reads the notifications, so that the failure shows the reason if Jetlab refuses to begin the lecture.
     const reported = this.#page.getByRole('region', { name: 'Notifications' });
     await expect.poll(async () => (await this.panel.isVisible()) || (await reported.innerText())).toBe(true);
   }

@@ -16,7 +16,7 @@ export class MessagesPage {
     return this.page.getByRole('region', { name: 'Selected message' });
   }
 
-  /** The line of a sequence, as the list shows it: `50,000`. */
+  /** The row of the message with this sequence. Write `seq` as the list shows it: `50,000`. */
   line(seq: string): Locator {
     return this.list.getByRole('row', { name: new RegExp(`^${seq}\\b`) });
   }

@@ -15,10 +15,7 @@ export class Timeline {
       .or(this.region.getByRole('listitem').filter({ hasText: words }));
   }
 
-  /**
-   * Selects the latest event that matches, with the keyboard. While no event is selected, the window shows the newest
-   * one.
-   */
+  /** Uses the keyboard to select the latest event that matches. */
   async choose(words: RegExp): Promise<void> {
     await expect(this.event(words)).not.toHaveCount(0);
     const list = this.region.getByRole('listbox', { name: 'Events on the timeline' });

@@ -11,8 +11,8 @@ export interface BareCluster extends AsyncDisposable {
 }
 
 /**
- * Starts three servers in a fresh folder on `base`.. (clients), `base + 10`.. (routes) and `base + 20`.. (monitoring).
- * The same limits and ping settings as the lab's configuration, so that only the links differ.
+ * Starts three servers in a fresh folder. Their client ports begin at `base`, route ports at `base + 10`, and monitor
+ * ports at `base + 20`. They have the lab's limits and ping settings, so only the lab's links make a difference.
  */
 export async function startBareCluster(program: string, base: number): Promise<BareCluster> {
   const dir = await mkdtemp(join(tmpdir(), 'jetlab-bare-'));

@@ -12,7 +12,10 @@ const ENTRY = join(import.meta.dirname, 'checker-process.ts');
 const PUBLISHERS = 10;
 const FLOORS = 100;
 
-/** Checks the history of a run with a killed leader and three replicas. Each round has its own process. */
+/**
+ * Measures the time and memory that checking an experiment's history takes. The history is a generated run with three
+ * replicas and a killed leader. Each round has its own process.
+ */
 export async function checker({ rounds, operations }: { rounds: number; operations: number }): Promise<object> {
   const messages = operations / PUBLISHERS;
   const publisher: ModelPlan['publishers'][number] = { messages, everyMs: 1, window: 2_000, ids: 'own' };

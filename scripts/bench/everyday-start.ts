@@ -12,9 +12,9 @@ const STREAMS = Array.from({ length: 20 }, (_, i) => `S${i + 1}`);
 const MESSAGE_BYTES = 100_000;
 
 /**
- * Measures a start with stored data, 20 streams of three replicas: until a window shows the streams, until the lab is
- * ready, and until every stream takes messages. Alternates with a start without a window, and with a bare cluster that
- * has as much data: with normal elections, with quick ones, and in two regions.
+ * Measures the start of a lab that stores 20 streams of three replicas: until a window shows the streams, until the lab
+ * is ready, and until every stream takes messages. For comparison, also measures a start without a window, and restarts
+ * of bare clusters with as much data: with normal elections, with quick ones, and in two regions.
  */
 export async function everydayStart(options: { rounds: number; megabytes: number }): Promise<object> {
   const window: number[] = [];

@@ -71,8 +71,8 @@ const MESSAGES = 200;
 const ACK_WAIT_MS = 1_000;
 
 /**
- * Time from the start of a fault to its proof, by kind, and from its end to the recovery. A measured rate or round trip
- * takes as long as its measurement.
+ * Measures, for each kind of fault, the time from its start to its proof, and from its end to the recovery. A proof
+ * that measures a rate or a round trip includes the time of that measurement.
  */
 export async function faultProof({ rounds }: { rounds: number }): Promise<object> {
   await using bench = await FaultCluster.open();

@@ -142,7 +142,8 @@ function madeUpLab({ streams, consumers, isBusy }: Shape, clock: () => number): 
       },
     ],
   };
-  // Two copies, because each answer of a server is a new object.
+  // Polls alternate between two copies, so that consecutive answers are different objects, as those of a real server
+  // are.
   const copies = [Jsz.parse(raw), Jsz.parse(raw)] as const;
   const ids = copies[0].account_details.flatMap((account) =>
     account.stream_detail.flatMap(({ name, consumer_detail }) => [

@@ -15,7 +15,7 @@ interface ImportOptions {
   rounds: number;
   keys: number;
   channels: number;
-  /** The size of the text after which the host should release its memory. */
+  /** The size of the NDJSON import that tests whether the host releases its memory afterwards. */
   megabytes: number;
 }
 

@@ -203,7 +203,7 @@ async function watchChanges(app: NatsConnection, page: Page, seconds: number): P
   };
 }
 
-/** Returns the milliseconds from pressing End until the last row is visible. */
+/** Scrolls the list of keys to its end, and returns the milliseconds until the second animation frame after that. */
 async function scrollMs(page: Page): Promise<number> {
   await page.getByRole('tree').focus();
   return page.evaluate(async () => {

@@ -71,7 +71,7 @@ export async function makeStreams(
   );
 }
 
-/** Opens both lists again and waits until they are complete. */
+/** Subscribes to the lists of streams and of consumers, and returns the milliseconds until each is complete. */
 async function listed(lab: TestCore, options: { streams: number; consumers: number }) {
   const startedAt = performance.now();
   const whenWhole = <T>(watch: (notify: (list: T[]) => void) => () => void, count: number): Promise<number> => {

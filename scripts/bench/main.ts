@@ -117,7 +117,7 @@ await fetchServerProgram().catch((error: unknown) => {
   console.error(explainFetchFailure(error));
   process.exit(1);
 });
-// Labs and test clusters run from the build.
+// Builds first, because the measured labs and test clusters run the built app.
 await ensureBuilt(join(import.meta.dirname, '../..'));
 
 const report = {

@@ -73,7 +73,10 @@ async function bareIn(app: NatsConnection, source: string): Promise<number> {
   return (performance.now() - startedAt) / 1_000;
 }
 
-/** The official client also checks the digest. The data is not kept. */
+/**
+ * Downloads the object with the official client, which also checks its digest, and returns the seconds. Discards the
+ * data.
+ */
 async function bareOut(app: NatsConnection): Promise<number> {
   const store = await new Objm(app).open(BUCKET);
   const startedAt = performance.now();

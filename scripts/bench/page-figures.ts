@@ -14,7 +14,9 @@ export async function countFrames(page: Page): Promise<void> {
   });
 }
 
-/** Frames a second over the whole time and in the worst whole second; the longest frame. */
+/**
+ * Returns the frame rate since `countFrames`, as the mean and for the worst whole second, and the longest frame's time.
+ */
 export async function framesOf(page: Page): Promise<{ mean: number; worstSecond: number; longestMs: number }> {
   return page.evaluate(() => {
     const { frameTimes: times } = window as unknown as { frameTimes: number[] };

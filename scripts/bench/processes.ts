@@ -9,7 +9,7 @@ export interface ProcessFigures {
   command: string;
 }
 
-/** Every process of this machine, from `ps`. Like the bench, only for POSIX. */
+/** Lists every process of this machine with `ps`, so it works only on POSIX systems. */
 export function listProcesses(): ProcessFigures[] {
   const listing = execFileSync('ps', ['-eo', 'pid=,ppid=,cputimes=,rss=,args='], { encoding: 'utf8', maxBuffer: 16e6 });
   return listing.split('\n').flatMap((line) => {

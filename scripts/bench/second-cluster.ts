@@ -9,9 +9,9 @@ import { median, spread } from './statistics.ts';
 const BUILT = pathToFileURL(join(import.meta.dirname, '../../out/main/cluster.js')).href;
 
 /**
- * Measures the start of a second cluster, from `startCluster` to the first ack of three replicas, alternating with the
- * same three servers started by a bare script. Then the same from `reset()`, and from a leader kill to the next ack, with normal and with
- * quick elections.
+ * Measures the time from `startCluster` to the first ack of a stream with three replicas, while another cluster runs.
+ * The baseline is three servers started by a bare script. Also measures the time to the next ack after `reset()`, and
+ * after a leader kill with normal and with quick elections.
  */
 export async function secondCluster({ rounds }: { rounds: number }): Promise<object> {
   const { startCluster } = (await import(BUILT)) as typeof library;

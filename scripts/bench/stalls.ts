@@ -17,7 +17,7 @@ const PROBE_EVERY_MS = 5;
 const DWELL_MS = 700;
 /** The maximum number of links that the tour follows to screens with the same parent, such as the lessons. */
 const MAX_SIBLINGS = 10;
-/** Screens that are opened by rows and buttons. The tour finds all others by their links. */
+/** Screens that no link leads to, only a row or a button. The tour finds all other screens by following links. */
 const UNLINKED = [
   '/streams/S1/messages',
   '/streams/S1/consumers/c1',

@@ -4,8 +4,8 @@ import { firstReplicatedAck } from './first-ack.ts';
 import { median, spread } from './statistics.ts';
 
 /**
- * Spawn → meta leader → first ack of three replicas, in alternating rounds: the lab against the same three servers started by
- * a bare script. Both clocks start when the first server is spawned.
+ * Measures the time from spawning the first server to the first ack of a stream with three replicas. Rounds alternate
+ * between the lab and the same three servers started by a bare script.
  */
 export async function startup({ rounds }: { rounds: number }): Promise<object> {
   const program = testServerProgram().path;

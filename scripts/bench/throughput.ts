@@ -11,8 +11,9 @@ const WINDOW = 1_000;
 const PAYLOAD = new Uint8Array(128);
 
 /**
- * Publishing to a stream of three replicas through Jetlab's proxies (routes and client) against the same servers with direct
- * routes and direct clients, in alternating rounds. Not a benchmark of nats-server: both share this machine with the client.
+ * Compares publishing to a stream of three replicas through Jetlab's links (routes and client) with publishing over
+ * direct connections, in alternating rounds. This is no benchmark of nats-server, because the servers share this
+ * machine with the client.
  */
 export async function throughput({ rounds }: { rounds: number }): Promise<object> {
   const program = testServerProgram().path;

@@ -29,11 +29,11 @@ const RECORD = 'out/sources.json';
 const COMMAND_LINE = 'src-main/cli/main.ts';
 const COMMAND_TABLE = 'src-main/features/commands.ts';
 /**
- * The dynamic imports of this file are not followed. They are needed only for `--context`, for which bin/jetlab.mjs
- * never takes the fast path.
+ * The dynamic imports of this file are left out of clients.txt. Only `--context` needs them, and with that option
+ * bin/jetlab.mjs does not use clients.txt.
  */
 const LAB = 'src-main/cli/lab.ts';
-/** A command that can load this package needs the slow path, because Node 20 crashes on it. */
+/** A command that can load this package is left out of clients.txt, because the package crashes Node 20. */
 const DATABASE = 'better-sqlite3';
 
 /** Whether there is a complete build of the current sources. Tests, Markdown files and dotfiles are not sources. */

@@ -58,7 +58,7 @@ async function open(root: string, args: string[]): Promise<number | null> {
   return null;
 }
 
-/** The first build takes seconds, so nats-server is fetched meanwhile. */
+/** Builds the checkout if needed. The first build takes seconds, so nats-server is fetched at the same time. */
 async function prepareCheckout(root: string): Promise<void> {
   if (existsSync(join(root, 'out'))) return ensureBuilt(root);
   const { resolveServerProgram } = await import('#broker/provision/index.ts');

@@ -36,7 +36,7 @@ export async function newerNode(cache = cacheDir(process.env), machine: Machine 
       step.clear();
       return refuse(`npm cannot fetch one (${reasonIn(output)}). Install Node 24, or try again with a connection`);
     }
-    // Another process may have installed it first.
+    // A failed rename is fine if another process has installed this Node first.
     await rename(draft, folder).catch((error: unknown) => {
       if (!existsSync(program)) throw error;
     });

@@ -13,8 +13,8 @@ const root = join(import.meta.dirname, '../..');
 const NOT_INSTALLED = 127;
 
 /**
- * Writes a fake program. It unsets two variables, as Electron's fuse does, and then runs `code` as Jetlab's command
- * line would.
+ * Writes a shell script in place of Electron's program. It unsets `NODE_OPTIONS` and `NODE_EXTRA_CA_CERTS`, as an
+ * Electron fuse does, and then runs `code` after the same preparation as Jetlab's command line.
  */
 function writeProgram(path: string, code: string): void {
   const prepare = JSON.stringify(join(root, 'src-main/platform/workspace/prepare-process.ts'));

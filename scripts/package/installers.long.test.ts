@@ -142,7 +142,7 @@ test('the container image has the libraries and kills a leader', { timeout: MINU
   expect(output).toMatch(/^pass\./m);
 });
 
-/** A Debian with nothing but apt, and `ip` for a network of its own. */
+/** Creates a minimal Debian system in a folder, and returns its path. It has only apt, and `ip` to turn on loopback. */
 async function newSystem(suite: string): Promise<string> {
   const system = join(work, suite);
   await run('mmdebstrap', '--variant=apt', '--include=iproute2', suite, system);

@@ -12,7 +12,7 @@ import { archivedIn, pack, packFolder, runByNode } from './testing/stand-in.ts';
 /* Packs for Linux with a stand-in for Electron. Checks the layout, the main process, the page in Chromium and the command line. */
 const root = join(import.meta.dirname, '../..');
 const run = promisify(execFile);
-/** Only the variables that are needed to find Chromium. The variable that names the tests' nats-server is left out. */
+/** The environment variables that are needed to find Chromium. `JETLAB_NATS_SERVER` is left out on purpose. */
 const BROWSER = { PATH: process.env['PATH'], JETLAB_CHROMIUM: findChromium()?.executablePath };
 let work: string;
 let folder: string;

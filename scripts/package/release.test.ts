@@ -61,7 +61,7 @@ describe('the release workflow', () => {
   });
 
   test('passes actionlint, with the other workflows', async ({ skip }) => {
-    // Without arguments, actionlint finds the workflows only in a Git repository.
+    // Lists the workflow files, because actionlint finds them by itself only in a Git repository.
     const workflows = globSync('.github/workflows/*.yml', { cwd: root });
     const { code, output } = await runQuietly('actionlint', workflows, { cwd: root });
 

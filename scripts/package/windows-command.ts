@@ -6,7 +6,7 @@ import { runQuietly } from '../console/run.ts';
 const SOURCE = join(import.meta.dirname, '../../resources/package/jetlab.cs');
 
 /**
- * Compiles `jetlab.exe`, the command line of the Windows package. It runs on both processors.
+ * Compiles `jetlab.exe`, the command line of the Windows package. The same file runs on x64 and arm64.
  *
  * @param compiler the C# compiler of the .NET Framework, which is a part of Windows, or one with the same options
  * @throws if the compiler is missing or fails

@@ -92,7 +92,7 @@ function failuresOf({ file, specs, suites = [] }: PlaywrightSuite): Failure[] {
   return [...own, ...suites.flatMap(failuresOf)];
 }
 
-/** The failures in a suite's report. Empty if there is no report; the tally counts that itself. */
+/** The failures in a suite's report. Empty if there is no report, which `tally.ts` itself counts as a failure. */
 export function readFailures(suite: SuiteName, file: string, root: string): Failure[] {
   try {
     const report: unknown = JSON.parse(readFileSync(file, 'utf8'));

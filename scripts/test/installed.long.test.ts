@@ -12,7 +12,10 @@ import { userPath } from './user-path.ts';
  * is this checkout's, so only committed files are installed. Run by `npm test -- package`.
  */
 const root = join(import.meta.dirname, '../..');
-/** From a git URL, npm installs all packages of the checkout and builds it, for `npm install` and again for `npm ci`. */
+/**
+ * The limit is long because, for a git URL, both `npm install` and `npm ci` install all packages of the checkout and
+ * build it.
+ */
 const TIME_LIMIT = 1_200_000;
 let work: string;
 let path: string;

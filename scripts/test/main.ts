@@ -38,7 +38,7 @@ async function prepare(suites: readonly SuiteName[]): Promise<boolean> {
   if (suites.every((suite) => suite === 'unit')) return true;
   try {
     await fetchServerProgram();
-    // The test of the packed app shows its page in Chromium.
+    // The suite `package` needs Chromium too, to show the page of the packed app.
     if (suites.some((suite) => SUITES[suite].runner === 'playwright' || suite === 'package')) await fetchChromium();
     await ensureBuilt(root);
     return true;

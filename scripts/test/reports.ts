@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { z } from 'zod';
 import { SUITES, type SuiteName } from './suites.ts';
 
-/** What one runner's report says. */
+/** The numbers of tests in the report of one suite, by result. */
 export interface Tally {
   passed: number;
   failed: number;

@@ -142,7 +142,7 @@ test('a listener is on loopback unless its host is written, and then each start 
   expect((await lab.run('up', '--detach')).out).toContain(warning);
 });
 
-// Only the superuser can make a small disk.
+// Runs only as root, who can mount a small tmpfs as the disk to fill.
 test.runIf(process.platform === 'linux' && process.getuid?.() === 0)(
   'on a full disk the host goes on, commands name the disk, and nothing is lost',
   async ({ skip }) => {
@@ -167,7 +167,7 @@ test.runIf(process.platform === 'linux' && process.getuid?.() === 0)(
     expect((await lab.json<LabSnapshot>('status')).phase).toBe('ready');
 
     let said = '';
-    // A server writes some messages only after it has acked them.
+    // Publishes until one fails. The first ones can succeed, because a server acks some messages before it writes them.
     const refused = await until('a publish fails', async () => {
       const answer = await lab.run('pub', 'a.2', 'x'.repeat(100_000));
       said += answer.out;

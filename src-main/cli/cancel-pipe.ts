@@ -3,7 +3,7 @@ import { CANCEL_BY_INPUT } from '#platform/workspace/cancel-by-input.ts';
 import type { Interrupt } from './cli.ts';
 
 /**
- * Treats the end of standard input like Ctrl C, if the parent asks for it.
+ * Treats the end of standard input like Ctrl C, if the parent process has set the variable `CANCEL_BY_INPUT`.
  *
  * @public for optional features
  */

@@ -34,7 +34,7 @@ test('runs a detached lab: up, status, stream, load during a kill, events, down'
     ASKED,
   );
   expect(stream).toMatchObject({ subjects: ['orders.>'], num_replicas: 3, max_age: 86_400e9 });
-  // No window is subscribed, so the lab polls only every few seconds.
+  // `jetlab streams` must count each new message at once, although a lab without a window polls only every few seconds.
   for (const messages of [1, 2]) {
     await lab.run('pub', 'orders.new', 'hello');
     expect(await lab.json<StreamSummary[]>('streams')).toMatchObject([{ messages }]);

@@ -35,8 +35,8 @@ export interface Cli {
   /** Whether `jetlab` has this command. It can be missing if an optional feature was left out of the build. */
   hasCommand(name: string): boolean;
   /**
-   * Builds the Commander program for other arguments, with the options of their command. The help and the completion
-   * inspect it.
+   * Builds the Commander program for another command line, so that the help and the shell completion can inspect that
+   * command's options.
    */
   programFor(args: readonly string[]): Promise<Command>;
   /** Returns a `Cli` like this one for other global options, such as another workspace. */

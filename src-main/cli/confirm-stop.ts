@@ -22,8 +22,8 @@ export const CONFIRM_STOP = [
 ] as const;
 
 /**
- * Like `confirmLoss`, before a stop of servers that empties streams in memory. Asks nothing if it empties none. Before a
- * move, also names the streams that will copy their sources again.
+ * Calls `confirmLoss` if stopping the servers would delete messages of memory streams. If `stops` is `move`, also warns
+ * about each stream that will copy its sources again.
  */
 export async function confirmStop(lab: Lab, cli: Cli, stop: Stop, confirm: string | undefined): Promise<void> {
   if (cli.context !== null) return;

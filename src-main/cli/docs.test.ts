@@ -8,7 +8,7 @@ import { OPEN_USAGE } from './help/open-usage.ts';
 import { parseError, wholeProgram } from './testing/whole-program.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
-/** The test writes everything after this line of a page. */
+/** Marks where the generated part of a documentation page begins. The test generates everything after this line. */
 const BEGIN =
   '<!-- The rest is written from the program: npx vitest run --project unit --update=true src-main/cli/docs -->';
 
@@ -19,7 +19,10 @@ const pages = globSync(
   },
 ).map((path) => ({ path: path.replaceAll('\\', '/'), text: readFileSync(join(ROOT, path), 'utf8') }));
 
-/** After a change of a command or a lint rule: `npx vitest run --project unit --update=true src-main/cli/docs`. */
+/**
+ * To update these pages after a command or lint rule has changed, run
+ * `npx vitest run --project unit --update=true src-main/cli/docs`.
+ */
 test.each([
   {
     page: 'docs/command-line.md',
@@ -51,8 +54,8 @@ test.each(pages.flatMap(({ path, text }) => commandsIn(text).map((line) => ({ pa
   async ({ line }) => {
     const error = await parseError(line);
 
-    // Text may name a command without its arguments. Errors that do not come from Commander are from the command
-    // itself.
+    // Fails only for Commander's usage errors, such as an unknown option. Missing arguments are allowed, because a page
+    // may mention a command without them.
     expect(error).not.toMatchObject({ code: expect.stringMatching(/^commander\.(?!help|missing|version)/) });
     // A command with a real name, not the placeholder NAME, is meant to be typed, so it needs its required options.
     if (/\s(?!NAME)[A-Z'"]/.test(line))
@@ -75,7 +78,7 @@ test('every source file that a documentation page names exists', () => {
   const files = globSync(patterns, { cwd: ROOT }).map((file) => `/${file.replaceAll('\\', '/')}`);
   const missing = pages.flatMap(({ path, text }) =>
     [...text.matchAll(/(?<![\w<>*/.-])[a-z][\w./-]*\.(?:tsx?|mjs)\b/g)]
-      // The tutorial tells its reader to create a file.
+      // Skips a file that the page tells its reader to create, as the tutorial does.
       .filter(([name]) => !text.includes(`Save this as \`${name}\``))
       .filter(([name]) => !files.some((file) => file.endsWith(`/${name}`)))
       .map(([name]) => `${path}: ${name}`),

@@ -5,7 +5,7 @@ import { EXIT } from './exit-codes.ts';
 import type { Lab } from './lab.ts';
 
 const HELD_MS = 10_000;
-/** How long to wait for the existing log lines from the broker host. */
+/** With `comesLater`, how long to wait for the second batch. If it does not come, the feed has no existing items. */
 const LATER_MS = 1_000;
 
 export interface Following<K extends FeedName> {

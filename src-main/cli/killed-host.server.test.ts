@@ -110,7 +110,8 @@ async function halfRestored(folder: string, ...args: string[]) {
   execFileSync('mkfifo', [path]);
   const pipe = await open(path, 'r+');
   const command = lab.start(...args);
-  // Jetlab checks the first bytes twice before the upload.
+  // Writes the first bytes two extra times, because Jetlab reads them twice from the pipe to check them before the
+  // upload.
   const start = data.subarray(0, 10);
   await pipe.writeFile(Buffer.concat([start, start, data.subarray(0, data.length * 0.8)]));
   return {

@@ -12,7 +12,7 @@ describe.skipIf(process.platform !== 'linux')('files that are too large, for Jet
     await lab.run('kv', 'add', 'keys', '--replicas', '1');
     await lab.run('kv', 'put', 'keys', 'long', 'x'.repeat(20_000));
     huge = join(lab.workspace, 'huge.ndjson');
-    // A sparse file needs no space.
+    // Extends the file to 600 MB with `truncateSync`, which makes it sparse, so it takes no disk space.
     writeFileSync(huge, '{"key":"a","value":"b"}\n');
     truncateSync(huge, 600_000_000);
   });

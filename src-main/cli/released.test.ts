@@ -4,8 +4,8 @@ import { expect, test } from 'vitest';
 import { wholeProgram } from './testing/whole-program.ts';
 
 /*
- * What people typed with an earlier release still works. The files hold the commands of each release: their
- * arguments, then their options.
+ * Command lines of earlier releases must still work. Each file `testdata/commands-N.json` maps the commands of one
+ * release to their arguments and options.
  */
 
 test.each([1, 2, 3])('has every command, argument and option of release %s', async (release) => {

@@ -62,7 +62,7 @@ export async function runCli(args: readonly string[], entryUrl: string): Promise
     made().out.error(error, command.name());
     if (NOT_FOUND.has(data.code)) await remarkOnNearName(made(), command);
     if (data.code !== 'disk-full') remarkOnFullDisk(made());
-    // A lab in the background reports the error to the process that started it.
+    // Sends the error to the parent process too, if this is a lab that was started in the background.
     process.send?.(data);
   }
 }

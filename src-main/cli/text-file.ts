@@ -14,8 +14,8 @@ export function readTextFile(path: string, limit = ANY_FILE): string {
 }
 
 /**
- * Like `readTextFile`, for a file that another program has saved, so it also accepts the encodings of Excel and Java.
- * `remark` says which encoding Jetlab assumed.
+ * Like `readTextFile`, but falls back to Windows-1252, in which Excel and Java may save files. `remark` is a warning
+ * about that guess for the user, or `null`.
  *
  * @throws JetlabError `file-unreadable`, `file-too-large`, `file-not-text`
  */

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { TestCore, testWorkspace } from './testing/test-core.ts';
 
-/** These tests need no server. */
+/** Options that point at a missing nats-server, because these tests need no running cluster. */
 const noServer = { env: { JETLAB_NATS_SERVER: join('/', 'nowhere', 'nats-server') } };
 
 test('the lab starts with the app, unless the settings say otherwise', async () => {

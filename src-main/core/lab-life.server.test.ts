@@ -62,7 +62,7 @@ test('uses the next free ports if a port is in use, and names the program that u
 test('fails to start if a port from the settings is in use, and names the port', async () => {
   const base = 4_970;
   const holder = createServer().listen(base, '127.0.0.1');
-  // If another program uses the port, the error names that program.
+  // A failure to listen is fine too: then another program already uses the port.
   await Promise.race([once(holder, 'listening'), once(holder, 'error')]);
   const place = testWorkspace();
   {
@@ -110,7 +110,8 @@ test('a later start has the groups elect at once and says so, but not while elec
     return (await until('the lab is ready', ready)).text;
   };
 
-  // On a very busy machine, the servers' own timeout can come first.
+  // Restarts until Jetlab asks for the election, because on a very busy machine the servers' own election timeout can
+  // pass first.
   await expect
     .poll(restarted, { timeout: 120_000 })
     .toMatch(/Jetlab asked (the Raft group|\d+ Raft groups) to elect a leader at once/);

@@ -15,7 +15,7 @@ import type { Platform } from './open-platform.ts';
  */
 const ALIVE_EVERY_MS = 5_000;
 
-/** The maximum number of events of one session in a file. Enough for hours of faults and elections. */
+/** The maximum number of timeline events in the file of one recording. Enough for hours of faults and elections. */
 const MAX_EVENTS_SAVED = 50_000;
 
 export type OpenedLab = ReturnType<typeof openLab>;

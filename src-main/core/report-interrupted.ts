@@ -23,7 +23,8 @@ export function reportInterrupted(journal: Journal, { lab, recorder }: OpenedLab
   const post = (entry: JournalEntry): void => {
     const { notices } = lab.status;
     const dismissed = () => entry.operation.restore === undefined && entry[Symbol.dispose]();
-    // The next replacement that succeeds dismisses the notice with this id, which is then out of date.
+    // Interrupted replacements use the fixed id `change-interrupted`, so that the next successful replacement can
+    // dismiss their outdated notice.
     const id = ofReplacements.has(entry.path) ? 'change-interrupted' : entry.operation.noticeId;
     notices.post(id ?? `interrupted-${basename(entry.path, '.json')}`, entry.notice, dismissed);
     lab.status.publish();

@@ -25,12 +25,12 @@ test.runIf(process.env['CI'] || release.isThere)(
     const manifest = release.manifest() as Manifest;
     using folder = tempFolder();
     const workspace = release.unpack(folder.path);
-    // The saved connections name servers that are not those of this test.
+    // Deletes the saved connections, because they point at servers outside this test.
     rmSync(join(workspace, 'connections.json'));
 
     await using lab = await TestCore.ready({ workspace, firstPort: await findFirstPortForSites(), startsLab: false });
 
-    // The manifest leaves out the stream that relays a renamed subject.
+    // Waits for one stream more than the manifest lists: the stream that relays a renamed subject.
     const streams = await describeStreams(lab, Object.keys(manifest.streams).length + 1, ({ state, sha256 }) => ({
       messages: state.messages,
       sha256,

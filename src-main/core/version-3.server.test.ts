@@ -9,8 +9,8 @@ import { tempFolder } from './testing/temp-folder.ts';
 import { TestCore } from './testing/test-core.ts';
 
 /*
- * The tests that need no optional feature. The rest is in version-3-optional.server.test.ts, which is deleted when a
- * feature is taken out.
+ * Tests that this Jetlab still reads the workspace and files of release 3. The tests that need optional features are in
+ * version-3-optional.server.test.ts, which is deleted when a feature is taken out.
  */
 
 const release = new EarlierRelease('compat-3');

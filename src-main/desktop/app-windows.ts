@@ -152,8 +152,8 @@ export class AppWindows implements AppOfWindow {
   }
 
   /**
-   * One audience window is enough; a second request brings it to the front. It opens at its last position, for example on
-   * a projector.
+   * Opens the audience window at its last position, for example on a projector. If it is already open, brings it to the
+   * front.
    */
   #openAudience(): void {
     if (this.#audience !== null) return bringToFront(this.#audience);

@@ -1,7 +1,4 @@
-/**
- * Jetlab refuses an archive with a larger file. The limit is much larger than any nats-server, but still safe to
- * unpack.
- */
+/** The maximum size of a file in an archive. It is much larger than any nats-server, but still safe to unpack. */
 export const MAX_ENTRY_BYTES = 256 * 1024 * 1024;
 
 /** The archive is damaged or incomplete, or does not have the file. */

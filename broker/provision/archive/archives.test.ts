@@ -67,7 +67,7 @@ function tarEntry(name: string, bytes: Buffer, type = '0'): Buffer {
   return Buffer.concat([header, bytes, Buffer.alloc((512 - (bytes.length % 512)) % 512)]);
 }
 
-/** As Go's archive/zip writes it: sizes only in the central directory, after a data descriptor. */
+/** Builds a zip as Go's archive/zip does: with data descriptors, and without sizes in the local headers. */
 function zip(files: { name: string; bytes: Buffer; method: number }[]): Buffer {
   const parts: Buffer[] = [];
   const central: Buffer[] = [];

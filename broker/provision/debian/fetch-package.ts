@@ -71,7 +71,9 @@ async function keyring(): Promise<string | null> {
   return known.find((file) => existsSync(file)) ?? null;
 }
 
-/** Reports the received bytes five times per second, because apt does not report them. */
+/**
+ * Runs `work`, and reports the bytes downloaded into `folder` five times per second, because apt reports no progress.
+ */
 async function whileGrowing<T>(
   folder: string,
   text: string,

@@ -31,7 +31,7 @@ export function cacheFor({ cacheDir, version }: Pick<ProvisionContext, 'cacheDir
   return version === undefined ? cacheDir : join(cacheDir, 'versions');
 }
 
-/** Creates a private folder on the disk of the cache for `work`, and deletes it afterwards. */
+/** Runs `work` in a new staging folder inside the cache, and deletes the folder afterwards. */
 export async function inStaging<T>(cacheDir: string, work: (dir: string) => Promise<T>): Promise<T> {
   const parent = programsDir(cacheDir);
   await mkdir(parent, { recursive: true });

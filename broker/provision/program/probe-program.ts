@@ -24,7 +24,7 @@ export async function probeProgram(path: string): Promise<string> {
   return version;
 }
 
-/** Windows has no execute permission, so there this only checks that the file is readable. */
+/** Throws unless `path` is an executable file. Windows has no execute permission, so there a readable file passes. */
 export async function checkExecutable(path: string): Promise<void> {
   try {
     const file = await stat(path);

@@ -38,8 +38,9 @@ export function officialRelease({ releases = RELEASES, stallMs = 20_000 } = {}):
 }
 
 /**
- * Downloads a release, by default the pinned one, for any machine and writes its program into `dir`. Packaging uses it for other
- * platforms.
+ * Downloads a nats-server release, by default the pinned one, and writes its program into `dir`. `machine` can differ
+ * from this computer, which packaging needs.
+ *
  * @returns the program's path
  */
 export async function fetchRelease(wanted: {

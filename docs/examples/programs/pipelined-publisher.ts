@@ -1,4 +1,5 @@
-// Right: like the careful publisher, but it does not wait for one ack before the next order. A retry can be overtaken.
+// Right: like careful-publisher.ts, but it sends the next order without waiting for the ack. So a retried order can be
+// stored after later ones.
 import { setTimeout as pause } from 'node:timers/promises';
 import { jetstream } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';

@@ -15,7 +15,7 @@ for await (const request of client.subscribe('orders.create', { queue: 'orders' 
     });
     request.respond(JSON.stringify({ accepted: true, id }));
   } catch {
-    // A leader is being elected.
+    // The publish failed, for example during a leader election, so the order is not accepted.
     request.respond(JSON.stringify({ accepted: false, id }));
   }
 }

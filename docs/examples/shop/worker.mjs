@@ -1,4 +1,4 @@
-// The worker: has each order paid, and writes that down.
+// The worker: asks the payment service to charge each order, and records the payment in a KV bucket.
 import { jetstream } from '@nats-io/jetstream';
 import { Kvm } from '@nats-io/kv';
 import { connect } from '@nats-io/transport-node';
@@ -16,7 +16,7 @@ for await (const message of await consumer.consume()) {
     await settings.put(`paid.${order.id}`, 'true');
     message.ack();
   } catch {
-    // The payment service is away, or a leader is being elected.
+    // Asks for a redelivery in 500 ms: the payment service may be down, or a leader is being elected.
     message.nak(500);
   }
 }

@@ -80,7 +80,7 @@ test('an open tab comes back after the app was killed, with a complete timeline'
   await lab.kill();
   await expect(app.page.getByText(/connection|lost/i).first()).toBeVisible();
   await lab.start();
-  // The same tab, without a reload.
+  // The open tab must reconnect to the restarted host without a reload.
   await app.ready();
 
   await expect(app.timeline.region.getByRole('option', { name: /n2 killed/ })).toHaveCount(1);

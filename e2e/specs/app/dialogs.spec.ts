@@ -133,7 +133,7 @@ test('Enter does what the main button says, and a menu closes by Esc after its o
   await page.keyboard.press('Enter');
   await expect(page.getByRole('main', { name: 'Connect' })).toBeVisible();
 
-  // Typing replaces a name that is proposed.
+  // The dialog proposes a name, and typing must replace it.
   await app.command('new design');
   await expect(page.getByRole('dialog', { name: 'New design' }).getByRole('textbox')).toBeFocused();
   await page.keyboard.type('shop');

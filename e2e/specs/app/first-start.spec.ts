@@ -9,7 +9,7 @@ import { findTestBlock } from '#broker/testing/index.ts';
 import { userPath } from '../../../scripts/test/user-path.ts';
 import { App } from '../../pages/app.ts';
 
-// The clone has only committed files.
+// This test clones the repository, so it does not see uncommitted changes.
 test('`npm start` in a clean clone needs no compiler, prints a few lines, and the first failover works', async ({
   page,
 }) => {

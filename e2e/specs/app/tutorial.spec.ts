@@ -43,7 +43,7 @@ test('the tutorial works as it is written', async ({ app, lab }) => {
   await expect(page.getByRole('status', { name: 'Your program' })).toContainText(/checkout is connected to n\d/);
   await expect.poll(() => printed).toContain('order 1: failed (jetstream is not enabled)');
 
-  // In a narrow window, panels cover the content and the nodes have little room.
+  // Continues in a narrow window, which is the harder case: panels cover the content and the nodes have little room.
   await page.setViewportSize({ width: 1100, height: 760 });
 
   await test.step('draws', async () => {

@@ -65,7 +65,7 @@ test('a user kills the leader of a stream under load and sees the election and t
   const moment = app.page.getByRole('slider', { name: 'Moment' });
   await expect(moment).toHaveAttribute('aria-valuetext', /Published [\d.]+\/s, Messages \d/);
   await moment.press('Home');
-  // The first sample can be from just before or just after the stream was created.
+  // Accepts both "–" and 0 messages, because the first sample can be from just before the stream was created.
   await expect(moment).toHaveAttribute('aria-valuetext', /Published –, Messages [–0],/);
   await app.open('Cluster');
 
@@ -78,7 +78,7 @@ test('a user kills the leader of a stream under load and sees the election and t
   // A client outside Jetlab checks that every acked message is stored.
   const nc = await connect({ servers: `127.0.0.1:${lab.firstPort}` });
   const { streams } = await jetstreamManager(nc);
-  // The last figures of the load come a moment after the click.
+  // Retries, because the final figures of the load arrive a moment after the click on "Stop load".
   await expect(async () => {
     const total = await app.cluster.load.getByText(/^[\d,]+ acked$/).textContent();
     const acked = Number(total?.replaceAll(/\D/g, ''));

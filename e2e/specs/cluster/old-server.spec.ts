@@ -65,7 +65,10 @@ test('the server of today behind a context: no screen has a raw error', async ({
   await walk(app, lab, server);
 });
 
-/** Visits these paths on an external server, and creates a stream and buckets there. */
+/**
+ * Fills an external server with test data and opens its screens. With `isLong`, also creates a stream and buckets
+ * through the window.
+ */
 async function walk(app: App, lab: Lab, server: ConfiguredServer): Promise<void> {
   const connection = await server.connect();
   const manager = await jetstreamManager(connection);

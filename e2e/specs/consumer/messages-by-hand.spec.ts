@@ -26,7 +26,7 @@ async function paste(into: Locator, text: string): Promise<void> {
 }
 
 test('a user publishes, tails, pulls and terminates messages, and resends a dead letter', async ({ app }) => {
-  // Three servers, a browser and ten accessibility checks.
+  // Needs more time, because it runs three servers, a browser and ten accessibility checks.
   test.slow();
   await app.ready();
   const client = await applicationOf(app);
@@ -107,7 +107,7 @@ test('a user publishes, tails, pulls and terminates messages, and resends a dead
   await expect(page.getByText('No dead letters')).toBeVisible();
   expect((await manager.streams.getMessage('JOBS', { last_by_subj: 'jobs.fixed' }))?.seq).toBe(22);
 
-  // A payload just below the limit of the servers, and one above it.
+  // Publishes a payload just below the servers' `max_payload`, then extends it beyond that limit.
   await page.keyboard.press('ControlOrMeta+Shift+e');
   await drawer.getByPlaceholder('orders.eu.created').fill('jobs.large');
   await drawer.getByLabel('Number of messages; leave empty to publish until you stop').fill('1');
@@ -128,7 +128,7 @@ test('exports the messages of a stream to a file and imports them again', async 
   await manager.streams.add({ name: 'JOBS', subjects: ['jobs.>'], num_replicas: 3 });
   for (const job of ['one', 'two', 'three']) await jetstream(client).publish(`jobs.${job}`, job, { timeout: 20_000 });
   const { page } = app;
-  // Playwright can read a download, but not a file that the dialog of the system saves.
+  // Removes the file picker to force a download. Playwright cannot read a file that the system's dialog saves.
   await page.evaluate(() => Object.assign(window, { showSaveFilePicker: undefined }));
 
   await app.command('export messages of JOBS');

@@ -48,7 +48,7 @@ async function openTab(page: Page, system: { addresses: string[] }): Promise<voi
 async function crash(page: Page): Promise<void> {
   const crashed = page.waitForEvent('crash');
   const session = await page.context().newCDPSession(page);
-  // The crashed page never answers this call.
+  // Not awaited, because the crashed page never answers this call.
   session.send('Page.crash').catch(() => undefined);
   await crashed;
 }

@@ -11,7 +11,10 @@ const reload = (desktop: DesktopApp) =>
     entries?.find(({ label }) => label === 'Reload')?.click();
   });
 
-/** Waits until the app has received the page's reports. Calls are handled in order, so one more call proves it. */
+/**
+ * Waits until the main process has received the page's reports of unsaved work. Calls are handled in order, so it is
+ * enough to wait for the answer to a later call, here for the settings.
+ */
 async function reportsArrived(app: App): Promise<void> {
   await app.open('Settings');
   await expect(app.page.getByRole('switch', { name: 'Start with the app' })).toBeChecked();

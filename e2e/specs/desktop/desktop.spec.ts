@@ -100,7 +100,7 @@ test('closing the last window asks if an application uses the cluster, and can k
   const app = new App(await desktop.window());
   await app.ready();
   await answer(desktop, 'Cancel');
-  // The quit shortcut asks even if nothing uses the cluster, because it is easy to press by mistake.
+  // The shortcut of "Close window" asks even if nothing uses the cluster, because it is easy to press by mistake.
   await desktop.evaluate(({ BrowserWindow, Menu }) => {
     BrowserWindow.getAllWindows()[0]?.focus();
     const entries = Menu.getApplicationMenu()?.items.flatMap((item) => item.submenu?.items ?? []);
@@ -146,7 +146,7 @@ test('closing the last window asks if an application uses the cluster, and can k
     expect(system.about.applicationVersion).toMatch(/^\d+\.\d+\.\d+ with nats-server 2\./);
   }
 
-  // The tray and a second start show the window again.
+  // Starting the app a second time opens a window again.
   await desktop.evaluate(({ app: main }) => void main.emit('second-instance', {}, [], '', { opened: [] }));
   const again = new App(await desktop.window(1));
   await again.ready();
@@ -188,7 +188,7 @@ test('the system tells of a critical finding while no window is open, a click op
   await answer(desktop, 'Show');
   await desktop.evaluate(({ seen }) => void seen.notifications[0]?.emit('failed', {}, 'not allowed'));
   expect(await asked(desktop)).toBe('');
-  // macOS has the menu also without a window.
+  // Opens a window from the menu, which on macOS exists even while no window is open.
   await desktop.evaluate(({ Menu }) => {
     const entries = Menu.getApplicationMenu()?.items.flatMap((item) => item.submenu?.items ?? []);
     entries?.find(({ label }) => label === 'New window')?.click();

@@ -27,7 +27,7 @@ limits: { publishGap: ${context.publishGap} }
 
 /** Opens the page of a report as a file. It must load nothing else and meet WCAG AA. */
 async function expectSelfContained(context: BrowserContext, path: string): Promise<void> {
-  // Chromium saves downloads without an extension, and does not open such a file as a page.
+  // Copies the download to an .html file. Chromium saves it without an extension, and would not open that as a page.
   const file = `${path}.html`;
   await copyFile(path, file);
   const page = await context.newPage();

@@ -33,7 +33,8 @@ test('a user makes a client of a consumer nak, ends the fault, and crashes anoth
 
   await app.command('crash client billing');
   await expect(ended).toContainText('JOBS/billing: a client crashed');
-  // The number depends on how many messages still wait for the ack_wait of the first client.
+  // Accepts any number of messages, because some may still be pending for the earlier fault's client until `ack_wait`
+  // ends.
   await expect(ended).toContainText(/Process \d+ ended with \d+ messages? in flight, from sequence \d+/);
   await client.close();
 });

@@ -55,7 +55,7 @@ test('the shop runs by the commands of its README, and its page survives a kille
     const address = () => /http:\/\/localhost:\d+/.exec(running.map(({ output }) => output).join())?.[0];
     await expect.poll(address).toBeDefined();
     await page.goto(address() ?? '');
-    // An order is refused while a service starts, or while a leader is elected.
+    // Retries the order, because it is refused while a service starts or a leader is elected.
     const order = () =>
       expect(async () => {
         await page.getByRole('button', { name: 'Order' }).click();

@@ -8,9 +8,7 @@ import { MessagesPage } from '../../pages/messages-page.ts';
 
 const COUNT = 30_000;
 
-/**
- * A stream of 30,000 messages, of which three near the end are deleted, and a consumer in the middle of the last page.
- */
+/** Creates a stream of 30,000 messages, deletes three near the end, and adds a consumer that has acked up to 29,985. */
 async function fill(port: number): Promise<void> {
   await using closing = new AsyncDisposableStack();
   const connection = await connect({ servers: `127.0.0.1:${port}` });
@@ -37,7 +35,7 @@ async function fill(port: number): Promise<void> {
 }
 
 test('a user browses, filters and searches a large stream', async ({ app, lab }) => {
-  // Three servers, a browser and a large stream on one machine.
+  // Needs more time, because three servers, a browser and a large stream share one machine.
   test.slow();
   await app.ready();
   await fill(lab.firstPort);

@@ -9,7 +9,7 @@ import { meetsAA } from '../../pages/meets-aa.ts';
 
 /** An election takes 4 to 9 s, and the upload waits for it. */
 const ELECTION_MS = 40_000;
-/** 90 MB to three replicas, on a machine that does other work too. */
+/** The timeout for uploading 90 MB to three replicas on a busy machine. */
 const UPLOAD_MS = 150_000;
 
 test('a user uploads, renames and restores objects, and cannot download a damaged one @everyday', async ({

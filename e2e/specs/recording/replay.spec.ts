@@ -25,7 +25,7 @@ test('a user replays a kill, and opens the recording in a workspace without a cl
   await app.cluster.kill(killed);
   await expect(app.cluster.load).toContainText(/s unavailable(?! so far)/);
 
-  // Goes to the kill from the palette. A moment later, the recording shows that the stream has no leader.
+  // Uses the palette to jump to the kill in the recording. A moment after the kill, the stream has no leader.
   const replay = app.page.getByRole('toolbar', { name: 'Replay' });
   await app.command(`${killed} killed,`);
   await expect(replay).toContainText('not live');
@@ -83,7 +83,7 @@ test('a user replays a kill, and opens the recording in a workspace without a cl
     await elsewhere.open('Streams');
     await expect(elsewhere.streams.row('ORDERS')).toHaveText(row ?? '');
 
-    // The audience sees the same as the presenter, and follows back to live.
+    // The audience window shows the presenter's replay, and leaves it when the presenter closes it.
     await elsewhere.open('Cluster');
     const [followed] = await Promise.all([page.context().waitForEvent('page'), elsewhere.command('open the audience')]);
     const audience = new App(followed);

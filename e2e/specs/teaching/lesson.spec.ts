@@ -3,7 +3,7 @@ import { meetsAA } from '../../pages/meets-aa.ts';
 
 const TITLE = 'What a stream counts';
 
-/** A learner's own lesson: three copies of a message, and what the stream counts. */
+/** A custom lesson to import. It asks how many messages a stream with three replicas counts after one publish. */
 const LESSON = `jetlab: lesson
 version: 1
 id: what-a-stream-counts

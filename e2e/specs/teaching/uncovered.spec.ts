@@ -37,7 +37,8 @@ const test = base.extend<{ host: HostSocket }>({
 });
 
 /**
- * Polls at each window size until there is no problem, because the layout needs a moment. Continues after a failure.
+ * Polls `look` at each window size until it finds no problem, because the layout needs a moment. If problems remain,
+ * the test fails but still checks the other sizes.
  */
 async function atEachSize(page: Page, where: string, look: () => Promise<string[]>): Promise<void> {
   for (const size of SIZES) {
@@ -132,7 +133,7 @@ for (const id of LECTURES) {
     }
     expect(run?.at).not.toBe('failed');
 
-    // Escape ends the spotlight, and then the lecture.
+    // Presses Escape until the lecture has ended, because the first press may only turn off the spotlight.
     if (run?.at === 'ready') {
       await expect.poll(async () => (await audience.keyboard.press('Escape'), run), { intervals: [300] }).toBeNull();
     }

@@ -47,7 +47,8 @@ export async function runByNode(folder: string): Promise<void> {
 }
 
 /**
- * A fake program with what electron-builder looks for: a sentinel, a version, the number of fuses, and their states.
+ * A fake Electron program with the fuse data that electron-builder looks for: a sentinel, a version, the number of
+ * fuses, and their states.
  */
 export function programWithFuses(): Buffer {
   const fuses = 9;

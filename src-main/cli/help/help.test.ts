@@ -37,7 +37,7 @@ test.each([
   ...EXAMPLES.filter(isBuiltIn),
   ...Array.from(program.helpInformation().matchAll(/\$ jetlab (.*)/g), ([, line = '']) => line),
 ])('the example is a complete command: jetlab %s', async (line) => {
-  // An error of another kind comes from the command itself, which has accepted its arguments.
+  // `parseError` returns an error even for a valid command. Only a `CommanderError` means that the example is wrong.
   expect(await parseError(line)).not.toBeInstanceOf(CommanderError);
 });
 

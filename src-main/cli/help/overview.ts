@@ -1,4 +1,4 @@
-/** One use of Jetlab: its everyday commands, each with a few words, and an example. */
+/** A section of `jetlab --help` for one use case: its everyday commands with short descriptions, and an example. */
 interface Use {
   title: string;
   commands: Record<string, string>;

@@ -64,10 +64,11 @@ export function suggestCommands(parent: Command, word: string): string[] {
   return (matches.find((found) => found.length > 0) ?? []).slice(0, MAX_SUGGESTIONS);
 }
 
-/** Makes the errors of a command name the command or option that was probably meant. */
+/** Adds a suggestion to a command's usage errors: the command or option that the user probably meant. */
 export function suggestOnError(command: Command): void {
   command.configureOutput({ outputError: (text, write) => write(withSuggestion(command, text)) });
-  // Commander hands any word to a default subcommand, whose error would then be "too many arguments".
+  // Reports an unknown subcommand as such. Commander would pass the word to the default subcommand, which would then
+  // fail with "too many arguments".
   command.hook('preSubcommand', (_, chosen) => {
     const [word = '-'] = command.args;
     const isNamed = [chosen.name(), ...chosen.aliases()].includes(word);

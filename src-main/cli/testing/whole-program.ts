@@ -12,7 +12,10 @@ async function programFor(args: string[], writeErr = (_text: string): void => un
   return built;
 }
 
-/** Returns what these arguments, written as in a shell, throw. Commander's own errors have a `code`. */
+/**
+ * Parses a command line, quoted as in a shell, and returns the error that it throws. A valid command throws too, but
+ * only Commander's own errors have a `code`.
+ */
 export function parseError(line: string, writeErr?: (text: string) => void): Promise<unknown> {
   const words = [...line.matchAll(/"([^"]*)"|'([^']*)'|([^\s"']+)/g)].map(([, a, b, c]) => a ?? b ?? c ?? '');
   return programFor(words, writeErr)

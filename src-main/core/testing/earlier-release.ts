@@ -104,7 +104,10 @@ function headOf(message: StoredMsg): string {
   return `${message.seq} ${message.subject} ${headers.join('&')} `;
 }
 
-/** A separate copy of Jetlab's function, so that tests notice a change of the original. */
+/**
+ * The hash in the name of a project's workspace. It is copied from Jetlab, so that tests notice if the original
+ * changes.
+ */
 function fnv1a(text: string): string {
   let hash = 0x811c9dc5n;
   for (const letter of text) hash = ((hash ^ BigInt(letter.charCodeAt(0))) * 0x01000193n) & 0xffffffffn;

@@ -53,7 +53,7 @@ export class TestCore implements AsyncDisposable {
     this.#removals = [folder.remove];
   }
 
-  /** @param options.workspace a given folder is kept after the test */
+  /** @param options.workspace a folder to use and keep; by default, a temporary folder is used and then deleted */
   static async open(options: Partial<CoreOptions> & { workspace?: string } = {}): Promise<TestCore> {
     const folder = options.workspace === undefined ? testWorkspace() : { path: options.workspace, remove: () => {} };
     const firstPort = options.firstPort ?? (await findTestBlock(['n1', 'n2', 'n3'])).base;
