@@ -30,7 +30,7 @@ export const object = {
     input: ObjectBucketDraft,
     output: z.object({ bucket: z.string() }),
   }),
-  /** Changes the fields that can change after the creation, and refuses all others. */
+  /** Updates the options of a bucket. Refuses a change to an option that is fixed once the bucket exists. */
   'object.updateBucket': command({
     effect: 'write',
     input: ObjectBucketDraft,

@@ -26,7 +26,7 @@ export const program = {
     input: z.object({ periods: z.tuple([Question], Question) }),
     output: z.array(ProgramVerdict.nullable()),
   }),
-  /** The work that the programs finished in a period. */
+  /** The messages that the programs acked in a period or, if they ack none, their publishes that a stream acked. */
   'program.inputs': command({
     effect: 'read',
     input: Question.pick({ programs: true, from: true, to: true, since: true }),
@@ -38,7 +38,7 @@ export const program = {
     input: z.object({ program: z.string() }),
     output: z.array(z.string()),
   }),
-  /** What a program has answered to each delivery since a time. */
+  /** How a program has answered each delivery since the time `from`, such as with an ack or a nak. */
   'program.answers': command({
     effect: 'read',
     input: z.object({ program: z.string(), from: z.number() }),

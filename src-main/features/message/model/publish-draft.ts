@@ -14,11 +14,11 @@ const sequence = z.number().int().min(0).nullable();
  * such as `{{n}}` (message-template.ts).
  */
 export const PublishDraft = z.object({
-  /** Spaces around a pasted subject do not count. */
+  /** Spaces around the subject are removed, because a pasted subject often has them. */
   subject: z.string().max(4_096).trim(),
   headers: z.array(z.tuple([z.string().max(1_024), z.string().max(100_000)])).max(200),
   body: z.string(),
-  /** `base64`: the body is bytes in base64, without fields. */
+  /** With `base64`, the body is binary data in base64, and template fields in it are not filled in. */
   encoding: z.enum(['text', 'base64']),
   /**
    * `jetstream` waits for the ack of a stream, `core` waits for no response, and `request` waits for the reply of a
@@ -36,7 +36,7 @@ export const PublishDraft = z.object({
     /** The subject to which the expected last sequence refers; if empty, the message's own subject. Since 2.11. */
     expectedLastSubject: z.string().max(4_096),
     expectedLastMessageId: z.string().max(1_024),
-    /** `never`, seconds, or a duration. */
+    /** The value of `Nats-TTL`: `never`, a number of seconds, or a duration. */
     ttl: z.string().max(64),
     /** `@at TIME`, `@every DURATION` or six cron fields. */
     schedule: z.string().max(256),
@@ -57,9 +57,9 @@ export interface PublishProblem {
   text: string;
 }
 
-/** Facts about the server: its limit, and its version as `[2, 15]`. */
+/** What `checkPublish` needs to know about the server: its `max_payload`, and its version, such as `[2, 15]`. */
 export const PublishCheckContext = z.object({
-  /** Bytes of one message with its headers; `null` if unknown. */
+  /** The maximum size of one message in bytes, including its headers; `null` if unknown. */
   maxPayload: z.number().nullable(),
   version: z.tuple([z.number(), z.number()]).readonly().nullable(),
 });

@@ -9,7 +9,7 @@ const StoredAck = z.object({
   duplicate: z.boolean(),
   /** The node that stored the message as the stream's leader; `null` if unknown. */
   node: NodeName.nullable(),
-  /** The counter's new value. */
+  /** The new value of the counter, if the stream is a counter stream. */
   value: z.string().nullable(),
   /** Number of messages in the atomic batch. */
   batchCount: z.number().nullable(),
@@ -32,9 +32,9 @@ export const PublishResult = z.discriminatedUnion('at', [
     headers: z.array(z.tuple([z.string(), z.string()])),
     /** The payload of the reply in Base64. */
     payload: z.string(),
-    /** The error from the headers of a service. */
+    /** The value of the reply's `Nats-Service-Error` header; `null` if it has none. */
     error: z.string().nullable(),
-    /** The stream whose ack this reply is; missing for any other reply. */
+    /** If the reply is a JetStream ack, the name of the stream that sent it. */
     ackOf: z.string().optional(),
     /** The number of further replies that arrived soon after this one; missing if Jetlab did not wait for them. */
     others: z.number().int().optional(),
@@ -52,9 +52,9 @@ export const Reply = z.object({
   tookMs: z.number(),
   headers: z.array(z.tuple([z.string(), z.string()])),
   payload: z.string().describe('Base64'),
-  /** The error from the headers of a service. */
+  /** The value of the reply's `Nats-Service-Error` header; `null` if it has none. */
   error: z.string().nullable(),
-  /** The stream whose ack this reply is; missing for any other reply. */
+  /** If the reply is a JetStream ack, the name of the stream that sent it. */
   ackOf: z.string().optional(),
 });
 export type Reply = z.infer<typeof Reply>;
@@ -69,8 +69,9 @@ export const PublishPlan = z.object({
 export type PublishPlan = z.infer<typeof PublishPlan>;
 
 /**
- * Each message counts once: `sent` = `acked` + `refused` + `indeterminate` + `inFlight`. Without acks, a message that
- * the server has received counts as acked.
+ * The progress of publishing a draft repeatedly. Each message counts once: `sent` = `acked` + `refused` +
+ * `indeterminate` + `inFlight`. Core NATS has no acks, so there a message counts as acked once the server has received
+ * it.
  */
 export const PublishRunStatus = z.discriminatedUnion('at', [
   z.object({ at: z.literal('idle') }),

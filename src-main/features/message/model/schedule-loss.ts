@@ -5,8 +5,9 @@ import { formatDuration, nanosFromWire } from '#domain/text/duration.ts';
 import type { ScheduleLoss } from './pending-schedule.ts';
 
 /*
- * The server acks a schedule like any message, and it fires only while that message is stored. These rules were measured
- * on nats-server 2.15.1; `schedules.server.test.ts` compares them with the server.
+ * Predicts whether a stream removes a schedule before it fires. A schedule is a message, and fires only while that
+ * message is stored. The rules were measured on nats-server 2.15.1; `schedules.server.test.ts` compares them with the
+ * server.
  */
 
 /** A consumer with its subject filters. Without a filter it gets every subject. */
@@ -24,11 +25,11 @@ export interface ScheduleFacts {
   /** The schedule's own `Nats-TTL` in seconds: 0 without one, -1 for `never`. */
   ttl: number;
   storedAt: number;
-  /** `null` if it is not known. */
+  /** When the schedule fires next; `null` if that is not known. */
   nextAt: number | null;
 }
 
-/** The loss of a schedule on whose subject a plain message was stored later. */
+/** The loss to report when a later plain message on the schedule's subject has ended the schedule. */
 export const OVERWRITTEN: ScheduleLoss = {
   cause: 'overwritten',
   severity: 'critical',
@@ -37,8 +38,8 @@ export const OVERWRITTEN: ScheduleLoss = {
 };
 
 /**
- * Why the stream removes a schedule before it fires, or may do so; `null` if it keeps the schedule. A certain loss comes
- * before a possible one.
+ * Returns why the stream will or may remove a schedule before it fires; `null` if it keeps the schedule. If there is
+ * both a certain and a possible loss, returns the certain one.
  */
 export function scheduleLoss(
   facts: ScheduleFacts,
@@ -91,8 +92,8 @@ function byRetention(
   }
   return {
     cause: 'acked',
-    // A consumer that gets the schedule, but not the messages that the schedule publishes, probably exists only to keep
-    // the schedule stored.
+    // Lower the severity to `info` if a consumer gets the schedule but not the messages that it publishes. Such a
+    // consumer probably exists only to keep the schedule stored.
     severity: receivers.some((consumer) => !receives(consumer, target)) ? 'info' : 'warning',
     text: `It will not fire once it is acked by ${names}: an interest stream removes what all consumers have acked.`,
     remedy,

@@ -33,7 +33,9 @@ const FIELDS: readonly CronField[] = [
   { from: 0, to: 6, names: DAYS },
 ];
 
-/** Whether the server accepts the text as `Nats-Schedule` (parseMsgSchedule, parseCron). */
+/**
+ * Whether the server accepts the text as `Nats-Schedule`. Follows `parseMsgSchedule` and `parseCron` in nats-server.
+ */
 export function isSchedule(text: string): boolean {
   if (text.startsWith('@at ')) return isTime(text.slice(4));
   if (text.startsWith('@every ')) return (goDurationMs(text.slice(7)) ?? 0) >= 1_000;

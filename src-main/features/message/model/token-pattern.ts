@@ -1,6 +1,6 @@
 import { RE2JS } from 're2js';
 
-/** Maximum length of a pattern. */
+/** The maximum length of a regular expression, in characters. */
 const MAX_LETTERS = 500;
 const KEPT = 200;
 

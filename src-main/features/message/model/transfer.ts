@@ -12,7 +12,7 @@ export const ImportReport = z.object({
   /** The most frequent subjects, at most 20. */
   subjects: z.array(z.object({ subject: z.string(), messages: z.number() })),
   distinctSubjects: z.number(),
-  /** Messages with subjects that the stream does not store. */
+  /** The number of messages whose subject the stream does not capture. */
   notTaken: z.number(),
   /** Headers that control the server, such as Nats-Rollup, and how many messages have them. */
   acting: z.array(z.object({ header: z.string(), messages: z.number() })),
@@ -27,7 +27,7 @@ export const ImportCounts = z.object({
   duplicates: z.number(),
   refused: z.number(),
   indeterminate: z.number(),
-  /** Lines that are not valid messages, or that the stream does not store. */
+  /** The number of lines that are not valid messages, or whose subject the stream does not capture. */
   skipped: z.number(),
 });
 export type ImportCounts = z.infer<typeof ImportCounts>;

@@ -1,7 +1,7 @@
 import { jsonpath } from 'json-p3';
 import { payloadJson, valuesAt } from './json-path.ts';
 
-/** Values from a JSON payload for the columns of a list, selected by JSONPath. */
+/** Reads the values for the columns of a message list from a JSON payload, one for each column's JSONPath. */
 export type ColumnReader = (data: Uint8Array) => (string | null)[];
 
 /** Larger payloads have no column values, so that the list stays fast. */

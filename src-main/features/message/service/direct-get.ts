@@ -83,7 +83,8 @@ export async function readDirectly(
       connections = others;
     }
   }
-  // A batch read skips deleted messages. `next_by_subj` makes this single read skip them too.
+  // Fall back to the leader. If the caller asked for a batch, add `next_by_subj`, so that this single read skips
+  // deleted messages as a batch read would.
   const next = options.batch === undefined ? query : { next_by_subj: '>', ...query };
   const found = await readFromLeader(servers, stream, next).catch((error: unknown) => {
     if (!isEmpty || !(error instanceof JetlabError) || !isTransient(error)) throw error;
@@ -143,7 +144,8 @@ function ask(
       }
     },
   });
-  // With this field, the client reports a denied request to the subscription, as it does for its own requests.
+  // Set `requestSubject`, so that the client library reports a permission error for the request to this subscription,
+  // as it does for its own requests.
   Object.assign(subscription, { requestSubject: apiSubjects.directGet(stream) });
   const stop = (): void => resolve({ at: 'read', pending: null });
   signal?.addEventListener('abort', stop, { once: true });

@@ -5,7 +5,7 @@ import type { StreamDetail } from '#features/stream/model/stream.ts';
 import { bestOf, holdings, type Holding, type NodeAnswer } from '#features/target/service/node-answers.ts';
 import type { ConsumerPosition, StreamFacts } from '../model/message.ts';
 
-/** Maximum number of consumer positions in a list. Others are only counted. */
+/** The maximum number of consumers whose positions `StreamFacts` lists. The rest are counted in `morePositions`. */
 const MAX_POSITIONS = 200;
 
 /**

@@ -10,7 +10,7 @@ export interface PayloadJson {
   value: JsonValue;
 }
 
-/** `null` if the payload is not JSON. */
+/** Parses a payload as JSON; `null` if it is not JSON. */
 export function payloadJson(data: Uint8Array): PayloadJson | null {
   try {
     const text = Buffer.from(data.buffer, data.byteOffset, data.length).toString('utf8');

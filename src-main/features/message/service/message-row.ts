@@ -20,7 +20,9 @@ export function messageRow(message: StoredMessage, columns: ColumnReader, withPr
 
 const strict = new TextDecoder('utf-8', { fatal: true });
 
-/** The first characters as one line; `null` if it is not text. Leaves out an incomplete character at the end. */
+/**
+ * Returns the first characters of a payload as one line, without a cut-off last character; `null` if it is not UTF-8.
+ */
 function previewOf(data: Uint8Array): string | null {
   for (let length = Math.min(data.length, PREVIEW_BYTES), tries = 0; tries < 4; tries += 1) {
     try {

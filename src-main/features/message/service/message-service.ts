@@ -199,8 +199,9 @@ export class MessageService {
       try {
         return { result: await read(reader), readFrom: reader.readFrom };
       } catch (error) {
-        // The direct read had no responders, so fall back to the leader: direct reads may be off without Jetlab
-        // knowing. The leader also reports if the stream no longer exists. A login may be allowed to ask only the leader.
+        // Fall back to the leader in two cases. `no-leader` means no responders: direct reads may have been turned off,
+        // or the stream deleted. `not-permitted` means that the login may not use direct reads, but it may be allowed
+        // to ask the leader.
         const mayAskLeader = isJetlabError(error, 'no-leader') || isJetlabError(error, 'not-permitted');
         if (!mayAskLeader || facts?.isLive === false) throw error;
       }

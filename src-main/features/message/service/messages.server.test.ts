@@ -11,7 +11,10 @@ const lab = forAllTests(() => TestCore.ready({ elections: 'quick' }));
 const connection = forAllTests(() => lab.connect(['n1', 'n2', 'n3']));
 const manager = forAllTests(() => jetstreamManager(connection));
 
-/** A stream with messages from 1 on `name.<n % 3>`, with bodies `{"n":n}`. */
+/**
+ * Creates a stream and fills it with `count` messages. Message `n` (from 1) has the subject `<name>.<n % 3>`, and its
+ * number in the JSON field `n`.
+ */
 async function stream(name: string, count: number, config: object = {}): Promise<void> {
   await manager.streams.add({ name, subjects: [`${name}.>`], allow_direct: true, num_replicas: 3, ...config });
   // Publishes without acks, which is faster, and in order, so that sequence n is message n.
@@ -84,7 +87,7 @@ test('finds the first message that was stored at a time', async () => {
   const at = await lab.call('message.locate', { stream: 'TIMED', time, filter: null });
   const after = await lab.call('message.locate', { stream: 'TIMED', time: Date.now() + 60_000, filter: null });
 
-  // Several messages can be stored in the same millisecond. The first of them is the expected one.
+  // Expect the first message at or after that time, because several can be stored in the same millisecond.
   expect(at.seq).toBe(rows.find((row) => Date.parse(row.time) >= time)?.seq);
   expect(after.seq).toBeNull();
 });
@@ -207,7 +210,7 @@ test('a search looks at every message once and counts exactly', async () => {
   const path = await search('SOUGHT', { jsonPath: { path: '$.n', equals: '5000' } });
   const filtered = await search('SOUGHT', { filter: 'SOUGHT.1', size: { min: 1, max: null } });
 
-  // 77, 770..779, 7700..7799: none of these messages was deleted.
+  // The 111 matches are messages 77, 770..779 and 7700..7799. None of them was deleted.
   expect(text).toMatchObject({ at: 'done', scanned: 11_996, found: 111, unjudged: 0 });
   expect(seqs(text.rows)).toHaveLength(111);
   expect(path).toMatchObject({ at: 'done', found: 1, rows: [{ seq: 5_000 }] });
@@ -229,7 +232,7 @@ test('continues a stopped search where it stopped', async () => {
   await until('the search is done', () => state.value?.at === 'done', { lastSeen: () => state.value });
 
   expect(['stopped', 'done']).toContain(stopped.at);
-  // 99, 199 .. 11,999, except 9,999, which was deleted.
+  // The 119 matches are messages 99, 199, ... 11,999, without the deleted 9,999.
   expect(state.value).toMatchObject({ scanned: 11_996, found: 119 });
   expect(new Set(state.value?.rows.map((row) => row.seq)).size).toBe(119);
 });
@@ -273,7 +276,7 @@ test('without a leader, reads from a replica if possible, and otherwise gives th
   });
 
   const refused = page({ stream: 'ORPHAN', seq: 11, limit: 5 });
-  // When the leader is lost, the server may continue to answer direct reads from a replica, or stop.
+  // Accept either a page or an error, because a replica without a leader may or may not keep answering direct reads.
   const reported = page({ stream: 'WIDOW', seq: 11, limit: 5 }).then(
     ({ rows, readFrom }) => ({ seqs: seqs(rows), readFrom }),
     (error: unknown) => error,

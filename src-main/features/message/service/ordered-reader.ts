@@ -96,7 +96,8 @@ export class OrderedReader {
           stream: this.#options.stream,
         });
         if (signal.aborted) return;
-        // A lab that restarts with empty storage restores its streams after its servers are back.
+        // Do not treat a missing stream as final right after a lost connection. A lab that restarts with empty storage
+        // restores its streams only after its servers are back.
         const isMissing = isJetlabError(error, 'stream-not-found') && reason !== CONNECTION_LOST;
         const isFinal = isMissing || isJetlabError(error, 'invalid-config');
         if (error.message !== finalProblem) this.#options.onProblem(error, isFinal);

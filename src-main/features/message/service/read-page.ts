@@ -9,14 +9,14 @@ export interface PageRequest {
   limit: number;
 }
 
-/** The page has every matching message with `from <= seq <= to`. */
+/** A page of messages. It has every matching message with `from <= seq <= to`. */
 export interface ReadPage {
   from: number;
   to: number;
   messages: StoredMessage[];
 }
 
-/** The state of the stream before the page was read. */
+/** The first and last sequence of the stream before the page was read. */
 export interface Bounds {
   first: number;
   last: number;

@@ -63,7 +63,8 @@ export async function storedSchedule(
   const message = await readFromLeader(account, stream, { seq: 1, next_by_subj: subject });
   if (message === null || headerOf(message, 'Nats-Schedule') === '') return null;
   const last = await readFromLeader(account, stream, { last_by_subj: subject });
-  // A message that another schedule has published on this subject does not end this one.
+  // Only a plain message ends the schedule. A message that another schedule has published here has the header
+  // `Nats-Scheduler`, and does not count as plain.
   const isPlain = last !== null && headerOf(last, 'Nats-Schedule') + headerOf(last, 'Nats-Scheduler') === '';
   return { message, isOverwritten: isPlain };
 }

@@ -16,7 +16,7 @@ interface Case {
   filters?: string[];
   ttl?: string;
   isOverwritten?: boolean;
-  /** Why it does not fire; `null` if it does. */
+  /** Why the schedule does not fire; `null` if it fires. */
   lost: ScheduleLoss['cause'] | null;
 }
 

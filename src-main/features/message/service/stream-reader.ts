@@ -53,7 +53,7 @@ export class DirectReader implements StreamReader {
   }
 }
 
-/** The nodes to try first: the leader's node has the newest state, if it responds. */
+/** Returns the nodes to ask first in a direct read: the leader, which has the newest state, and then the replicas. */
 export function firstNodes(facts: StreamFacts | null): (NodeName | null)[] {
   return facts === null ? [] : [facts.leader, ...facts.replicas];
 }

@@ -17,7 +17,7 @@ const EDGES = { ofThousand: [900, 901], redelivered: [10, 11], pending: [2_000, 
 
 interface Case {
   alert: string;
-  /** Series with their values, one a minute. */
+  /** Input series that must fire the alert, with one value per minute in promtool's notation. */
   fires: Record<string, string>;
   isSilent: Record<string, string>;
   labels: Record<string, string>;
@@ -42,7 +42,7 @@ const CASES: Case[] = [
   {
     alert: 'NatsStreamWithoutLeader',
     fires: { [`jetstream_stream_last_seq{${ofStream},stream_leader="",is_stream_leader="false"}`]: '0+0x20' },
-    // A server without a cluster.
+    // A server without a cluster names no leader either, but must not fire the alert.
     isSilent: { [`jetstream_stream_last_seq{${ofStream},stream_leader="",is_stream_leader="true"}`]: '0+0x20' },
     labels: { severity: 'critical', account: 'LAB', stream_name: 'ORDERS' },
     says: 'ORDERS has no leader, so it stores nothing.',
@@ -95,7 +95,7 @@ test('each alert has a case', () => {
   expect(CASES.map(({ alert }) => alert)).toEqual(alerts);
 });
 
-/** `promtool` comes with Prometheus. */
+/** Whether `promtool`, which comes with Prometheus, is installed. */
 const hasPromtool = spawnSync('promtool', ['--version']).status === 0;
 
 test.skipIf(!hasPromtool)('each alert fires for its cause alone, as promtool finds', () => {

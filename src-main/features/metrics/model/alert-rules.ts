@@ -7,8 +7,8 @@ import { NEAR } from '#features/health/model/share.ts';
 const OFTEN = 0.1;
 const FEW = 10;
 /**
- * The number of pending messages at which the backlog alert fires. The health check uses twice max_ack_pending, which
- * the metrics lack, so this is twice its default.
+ * The backlog alert fires above this number of pending messages. The health check uses twice the consumer's
+ * max_ack_pending; the metrics lack that setting, so this is twice its default.
  */
 const BACKLOG = 2_000;
 

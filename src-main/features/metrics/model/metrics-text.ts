@@ -12,7 +12,7 @@ export const ENDPOINTS = {
   healthz: '/healthz',
 } as const;
 
-/** The answers of one server; `null` where it gave none. */
+/** One server's response from each of the `ENDPOINTS`; `null` where it did not respond. */
 export type NodeReports = { node: string } & Record<keyof typeof ENDPOINTS, Report | null>;
 
 /**

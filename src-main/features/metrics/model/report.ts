@@ -1,4 +1,4 @@
-/** A server's report, before any validation. */
+/** The JSON response of a monitoring endpoint, such as `/varz`, before any validation. */
 export type Report = Readonly<Record<string, unknown>>;
 
 export function isReport(value: unknown): value is Report {

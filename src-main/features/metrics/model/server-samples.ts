@@ -17,7 +17,10 @@ const TIMES: readonly string[] = ['start', 'config_load_time'];
 const LEFT_OUT =
   /^(leaf|cluster_(tls_timeout|cluster_port|auth_timeout)|gateway_(port|auth_timeout|tls_timeout|connect_retries))$/;
 
-/** Every number of a report, including nested ones. Booleans, lists and most strings are left out. */
+/**
+ * Returns a sample for every number in a report, including nested ones, and for the strings in `NAMES` and `TIMES`.
+ * Skips the fields that match `LEFT_OUT`.
+ */
 export function numbersOf(endpoint: string, report: Report, labels: Labels, path: readonly string[] = []): Sample[] {
   return Object.entries(report).flatMap(([field, value]): Sample[] => {
     const here = [...path, field];
@@ -37,7 +40,7 @@ export function numbersOf(endpoint: string, report: Report, labels: Labels, path
 
 const SUMS = ['pending_bytes', 'subscriptions', 'in_msgs', 'in_bytes', 'out_msgs', 'out_bytes'];
 
-/** Sums over all client connections, without details of single clients. */
+/** Returns samples with the totals of a server's client connections, and none for single clients. */
 export function connectionSamples(connz: Report, labels: Labels): Sample[] {
   const connections = listOf(connz, 'connections');
   return [

@@ -11,7 +11,7 @@ import { TestCore } from '#core/testing/test-core.ts';
 import { metricsUrl, scrapeConfig } from '../model/address.ts';
 import { alertRules } from '../model/alert-rules.ts';
 
-/** `promtool` and `prometheus` must be installed separately. */
+/** Whether `promtool` and `prometheus` are installed. They do not come with Jetlab's dependencies. */
 const hasPrometheus = ['promtool', 'prometheus'].every((name) => spawnSync(name, ['--version']).status === 0);
 const lab = forAllTests(() => TestCore.ready({ elections: 'quick' }));
 /** A free port for the metrics: it lies in one of the lab's ranges of ten ports, of which the lab uses only three. */
@@ -129,7 +129,8 @@ describe.skipIf(!hasPrometheus)('with Prometheus', () => {
     await lab.call('node.kill', { node: 'n3' });
     await until('the alert', async () => (await ask('ALERTS{alertname="NatsServerDown",server_id="n3"}')).length === 1);
 
-    // The alert can show before a scrape has marked the other series of the node as stale.
+    // Wait for the node's other series to disappear, because the alert can fire before a scrape has marked them as
+    // stale.
     await until('n3 has no figures', async () => (await ask('gnatsd_varz_cpu{server_id="n3"}')).length === 0);
     expect(await ask('gnatsd_varz_cpu')).toHaveLength(2);
     prometheus.kill();

@@ -9,12 +9,12 @@ export interface Listener {
 
 const LOOPBACK = /^(?:127\.|\[?::1\]?$|localhost$)/i;
 
-/** Whether only this machine can reach the host. */
+/** Whether the address is a loopback address, which only this machine can reach. */
 export function isLoopback(host: string): boolean {
   return LOOPBACK.test(host);
 }
 
-/** The ports of a server that other machines can reach, by its own report. */
+/** Returns the listeners in a server's `/varz` that other machines can reach. */
 export function exposedListeners(varz: Varz): Listener[] {
   const reported = [
     { kind: 'clients', host: varz.host, port: varz.port },

@@ -5,7 +5,6 @@ import { expect, test } from 'vitest';
 import { CliLab } from '#cli/testing/run-cli.ts';
 import type { ObjectEntry } from '../model/object.ts';
 
-/** Each command is a process, which takes seconds on a busy machine. */
 test('uploads and downloads a file unchanged, and replaces an object only with --replace', async () => {
   await using lab = await CliLab.up();
   const bytes = randomBytes(900_000);

@@ -80,9 +80,9 @@ export const Transfer = z.object({
   totalChunks: z.number().nullable(),
   /** Bytes in flight, without an ack. */
   inFlight: z.number(),
-  /** Whether acks are missing. Jetlab then retries for as long as an election takes. */
+  /** Whether an ack for a chunk is missing. Jetlab then retries long enough for an election to finish. */
   waitsForQuorum: z.boolean(),
-  /** For several objects: how many are done. */
+  /** The progress in objects, if the transfer has several; otherwise `null`. */
   objects: z.object({ done: z.number(), total: z.number() }).nullable(),
   bytesPerSecond: z.number(),
   startedAt: z.number(),

@@ -12,9 +12,9 @@ export const UnusedChunks = z.object({
   objects: z.number(),
   /** The sum of the objects' sizes. */
   objectBytes: z.number(),
-  /** The number of deleted objects whose marker is stored. */
+  /** The number of meta messages that mark an object as deleted. */
   markers: z.number().optional(),
-  /** The objects of which fewer chunks are stored than were written: their number, and the first names. */
+  /** The objects with missing chunks: how many there are, and the names of the first few. */
   incomplete: z.object({ count: z.number(), names: z.array(z.string()) }).optional(),
 });
 export type UnusedChunks = z.infer<typeof UnusedChunks>;
@@ -24,7 +24,7 @@ export function describeUnusedChunks({ chunks, uploads }: Pick<UnusedChunks, 'ch
   return `${formatCountOf(chunks, 'chunk')} of ${formatCountOf(uploads, 'upload')} that ${chunks === 1 ? 'belongs' : 'belong'} to no object`;
 }
 
-/** Chunks of a bucket that was written this recently may be those of a running upload. */
+/** If a bucket's last write is more recent than this, its unused chunks may belong to a running upload. */
 export const UPLOAD_MS = 3_000;
 
 /** The advice on how to remove unused chunks. */

@@ -60,7 +60,8 @@ export async function createBucket(account: AccountSession, draft: ObjectBucketD
 }
 
 /**
- * Changes the fields that can change. Keeps all others of the stream, also those that Jetlab does not know.
+ * Updates the editable options of a bucket. The other fields of its stream configuration are kept, including those that
+ * Jetlab does not know.
  *
  * @throws JetlabError `field-not-editable`, `stream-not-found`, `invalid-config` …
  */
@@ -85,7 +86,7 @@ export async function sealBucket(account: AccountSession, bucket: string): Promi
   await account.api.updateStream(stream, { ...config, sealed: true }, context);
 }
 
-/** Returns the nodes that have a replica of the bucket, leader first. */
+/** Returns the nodes that have a replica of the bucket, leader first, and its stream's `max_msg_size` as `maxChunk`. */
 export async function replicaNodesOf(
   account: AccountSession,
   bucket: string,

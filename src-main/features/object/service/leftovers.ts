@@ -44,7 +44,8 @@ export async function findOrphans(
 
 /** Counts the chunks that belong to no object, including those of running uploads. It reads the names of all objects. */
 export async function countUnusedChunks(account: AccountSession, bucket: string): Promise<UnusedChunks> {
-  // Count first, so that an upload that ends in between is among the objects.
+  // Count the chunks before listing the objects. An upload that finishes in between is then listed as an object, and
+  // its chunks do not count as unused.
   const counts = await chunkCounts(account, bucket);
   const all = await listEntries(account, bucket, 'leader');
   const objects = all.filter(({ deleted }) => !deleted);
@@ -64,7 +65,10 @@ function lacksChunks(counts: ReadonlyMap<string, number>): (object: Entry) => bo
   return ({ entry }) => (counts.get(entry.nuid) ?? 0) < entry.chunks;
 }
 
-/** Reads the bucket again, because an object that was uploaded or deleted between two requests seems incomplete too. */
+/**
+ * Returns the suspects that still exist and lack chunks when the bucket is read again. An object that was uploaded or
+ * deleted during the first reading only seemed incomplete.
+ */
 async function confirmIncomplete(account: AccountSession, bucket: string, suspects: Entry[]): Promise<Entry[]> {
   if (suspects.length === 0) return [];
   const counts = await chunkCounts(account, bucket);

@@ -107,7 +107,8 @@ export function objectList(
             isListed = false;
             count = 0;
           }
-          // Start the list anew after a direct read of a replica, which may have sent names that no longer exist.
+          // Set `anew` also if `scan` has already sent the objects of a replica, because some of them may no longer
+          // exist.
           if (how === 'resumed') describe({ kind: 'resumed' });
           else describe({ kind: 'begin', pending, anew: how === 'anew' || scanned === 'yes' });
           if (pending === 0) listed();

@@ -2,7 +2,10 @@ import { z } from 'zod';
 import type { ObjectEntry } from '../model/object.ts';
 import { metaSubject } from './names.ts';
 
-/** The meta message of an object, as in ADR-20. Accepts variations, because other programs write it too. */
+/**
+ * The meta message of an object, as in ADR-20. Most missing or invalid fields get a default, because other clients
+ * write these messages too.
+ */
 const Meta = z.looseObject({
   name: z.string(),
   description: z.string().catch(''),

@@ -110,7 +110,7 @@ describe('the name of a deleted object can be used again', () => {
       await core.call('object.edit', { bucket, name: `old ${name}`, revision, to: name, ...kept });
     },
   };
-  /** The different ways in which an object can end, so that its name is free again. */
+  /** The ways in which an object can be removed, so that its name is free again. */
   const ends = {
     async 'deleted here'(name: string) {
       const { revision } = await put(bucket, name, Buffer.from('old'));
@@ -125,7 +125,7 @@ describe('the name of a deleted object can be used again', () => {
       await put(bucket, name, Buffer.from('old'));
       await (await new Objm(app).open(bucket)).delete(name);
     },
-    /** The marker that the server leaves for an expired message in a stream with `subject_delete_marker_ttl`. */
+    /** Simulates an expiry by publishing the marker that the server leaves with `subject_delete_marker_ttl`. */
     async 'ended by its age'(name: string) {
       const marker = headers();
       marker.set('Nats-Marker-Reason', 'MaxAge');

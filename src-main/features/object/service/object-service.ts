@@ -224,7 +224,7 @@ export class ObjectService {
         await this.#removals.sweep();
         return;
       } catch {
-        // No node is connected yet, so wait and try again.
+        // Wait and try again, because no node may be connected yet.
         await new Promise((resolve) => setTimeout(resolve, SWEEP_AGAIN_MS));
       }
     }

@@ -72,7 +72,7 @@ export class Removals {
   async #freeOld(): Promise<void> {
     for (const { id, until } of this.list.value) {
       if (until > Date.now()) continue;
-      // Without a lab or a leader this fails, and Jetlab tries again later.
+      // Ignore a failure, such as a stopped lab or a missing leader. The next poll tries again.
       await this.purge(id).catch(() => undefined);
     }
   }

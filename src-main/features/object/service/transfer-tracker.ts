@@ -4,7 +4,7 @@ import { Cell } from '#platform/rpc/cell.ts';
 import { objectError } from '../model/errors.ts';
 import type { Transfer } from '../model/object.ts';
 
-/** Number of ended transfers on the list. */
+/** How many ended transfers stay on the list. */
 const KEPT = 50;
 /** The time over which the transfer rate is computed. */
 const RATE_WINDOW_MS = 2_000;

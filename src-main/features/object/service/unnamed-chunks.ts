@@ -26,13 +26,13 @@ export class UnnamedChunks {
     return [...this.#all].flatMap(([nuid, { chunks }]) => (chunks.bucket === bucket ? [nuid] : []));
   }
 
-  /** Call this before the first chunk is sent. */
+  /** Records an upload's chunks. Call it before the first chunk is sent. */
   begin(upload: ObjectUpload): void {
     this.#all.set(upload.nuid, { chunks: upload.storedChunks, isLeft: false });
     this.#remember();
   }
 
-  /** Call this when the object's meta message has been written, or its chunks have been deleted. */
+  /** Removes the record of an upload. Call it when the meta message is written, or the chunks are deleted. */
   end(nuid: string): void {
     this.#all.delete(nuid);
     this.#remember();
@@ -54,7 +54,7 @@ export class UnnamedChunks {
   /**
    * Deletes the chunks that failed uploads have left behind, including those of an earlier host.
    *
-   * @throws the first error; all records are then kept
+   * @throws the first error; the records of the chunks that are not yet deleted are kept
    */
   async sweep(): Promise<void> {
     for (const chunks of this.#store.read('object-uploads') ?? [])

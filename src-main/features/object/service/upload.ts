@@ -106,7 +106,7 @@ export class ObjectUpload {
       rest = rest.subarray(chunkSize);
       await this.#send(chunk);
     }
-    // Copies the rest, so that a few bytes do not keep a large piece in memory.
+    // Copy the remaining bytes, because a view of them would keep the whole large buffer in memory.
     this.#rest = Buffer.from(rest);
   }
 

@@ -87,7 +87,7 @@ async function answer(question: string, { program, from, patienceMs }: Watch, la
   ]);
 }
 
-/** Refuses a program that Jetlab has not observed: its verdict would be clean, whatever it did. */
+/** Throws if Jetlab has not observed the program, because the verdict would then find no harm, whatever it did. */
 async function requireWatched(name: string, { host }: Lab): Promise<void> {
   let all: WatchedProgram[] = [];
   const listed = Promise.withResolvers<void>();

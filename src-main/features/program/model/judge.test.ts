@@ -22,7 +22,9 @@ const heard = {
   batch: null,
 };
 
-/** Without a sequence, the publish has no answer. */
+/**
+ * Builds the ledger entry of a publish that ORDERS acked with `sequence`, or that got no ack if `sequence` is `null`.
+ */
 function sent(at: number, print: number, sequence: number | null, more: Partial<Sent> = {}): Sent {
   const answer =
     sequence === null

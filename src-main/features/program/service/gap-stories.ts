@@ -10,7 +10,10 @@ import { describeGap } from '../model/format-gap.ts';
  * may still be retrying.
  */
 const READINGS_AFTER_MS = [1_000, 3_000, 5_000];
-/** Further delays while a message is not stored. A worker sends it again with its redelivery, by default after 30 s. */
+/**
+ * The delays of further readings, made only while an affected message is not stored. A worker publishes that message
+ * again when its input is redelivered, by default after 30 s.
+ */
 const LATE_READINGS_AFTER_MS = [10_000, 15_000, 15_000];
 /**
  * Messages sent up to this long before a period without acks count as affected by it, because they were still in

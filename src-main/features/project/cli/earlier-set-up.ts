@@ -12,15 +12,15 @@ const COMPOSE_FILES = ['compose.yaml', 'compose.yml', 'docker-compose.yaml', 'do
 const SERVER_FILES = ['nats-server.conf', 'nats.conf'];
 
 /**
- * Finds the file with which the folder's project has started NATS so far, such as a Compose file; `null` if there is
- * none.
+ * Looks in the folder for an existing NATS set-up: a Compose file with a NATS server, or else a server configuration.
+ * Returns its path, or `null`.
  */
 export function findEarlierSetUp(folder: string): string | null {
   const startsNats = (name: string): boolean => {
     try {
       return hasServers(composeTexts(join(folder, name)));
     } catch {
-      // The user has not named this file, so it must not stop the command.
+      // Skip a file that cannot be read. The user has not named it, so it must not stop the command.
       return false;
     }
   };

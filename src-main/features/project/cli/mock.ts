@@ -49,7 +49,7 @@ export function mockCommand(mock: Command, cli: () => Cli): void {
   );
 }
 
-/** Sends the host the text of each mock whose file has changed. */
+/** For each mock whose file has changed, sends the file's new text to the host. */
 async function reload({ host }: Lab, mocks: ReadonlyMap<string, MockText>, { out }: Cli): Promise<void> {
   for (const [id, file] of mocks) {
     try {

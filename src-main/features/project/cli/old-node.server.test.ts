@@ -25,7 +25,7 @@ test.runIf(oldNode !== undefined)(
     const opened = await onOldNode('case', 'open', file, '--no-open');
     expect(opened).toMatchObject({ code: 0, out: expect.stringContaining('Its lab runs.') });
 
-    // The environments are the last field of the example.
+    // The appended line adds an environment, because `environments` is the last field in the example's jetlab.yaml.
     appendFileSync(join(shop, 'jetlab.yaml'), '  staging: { context: staging }\n');
     const elsewhere = await onOldNode('request', 'run', '--env', 'staging');
     expect(elsewhere.err).toMatch(/connection.*staging/);

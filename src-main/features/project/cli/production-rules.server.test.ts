@@ -24,7 +24,7 @@ test('`jetlab up` follows the limits and the callout of a project, in the order 
   const refused = await jetlab('stream', 'add', 'X', '--subjects', 'x');
   expect(refused.err).toContain('The lab has the limit max_streams 1, set in jetlab.yaml.');
 
-  // The linter reports a limit from the project before it is applied to the lab.
+  // The linter checks the design against the limits in jetlab.yaml, even before they are applied to the lab.
   pull('limits: { max_streams: 2, max_bytes_required: true }', A, B);
   const lint = await jetlab('design', 'lint', 'design.yaml');
   expect(lint).toMatchObject({ code: 10, out: expect.stringContaining('A: The account requires max_bytes') });

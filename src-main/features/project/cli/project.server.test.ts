@@ -42,7 +42,7 @@ test('somebody who gets the folder of a project has its lab, its requests and it
   expect(up.out).toContain(
     'Made the stream ORDERS, the consumer ORDERS/worker, the bucket settings, 1 key of settings, the first message.',
   );
-  // The list can be slightly out of date.
+  // Poll `jetlab streams`, because its message counts can be slightly out of date.
   const hasOne = async () => /ORDERS +orders\.\*\.created +1 /.test((await jetlab('streams')).out);
   await until('the first message is in the list', hasOne, { everyMs: 500 });
 

@@ -89,7 +89,7 @@ export function requestCommand(request: Command, cli: () => Cli): void {
 /** Sends the requests, and prints the result of each. */
 async function run(paths: readonly string[], options: Flags, cli: Cli): Promise<Outcomes> {
   const { out, context, workspaceDir, project } = cli;
-  // An assistant's calls read no secret, no environment variable and no file outside the project.
+  // When an assistant runs the command, it may not read secrets, environment variables or files outside the project.
   const isAssistant = process.env['JETLAB_ACTOR'] === 'assistant';
   const known = isAssistant ? (project === null ? null : readProject(project)) : readProjectForUser(cli);
   const environment = environmentOf(known, options.env);

@@ -23,7 +23,8 @@ export async function setUpProject(cli: Cli, host: Host, options: UpOptions): Pr
   // failure.
   const read = await host.call('project.outsideReads', null);
   const readLines = read.map(formatOutsideRead);
-  // With --json these lines also go to stderr, because nothing reads the JSON output of a lab that `jetlab try` starts.
+  // Print these lines to stderr if there is no result to show them in, and also with --json, because nobody sees the
+  // JSON output when `jetlab try` starts the lab.
   if (out.isJson || result === null) for (const line of readLines) out.remark(line);
   if (result === null) return;
   out.item({ project: { ...result, read } }, (style) => setUpLines(result, readLines, style));

@@ -4,7 +4,10 @@ import { CaseAbout, CaseContents, CaseWish } from '../model/case.ts';
 
 const path = z.string().min(1).max(4_096);
 
-/** A case: the project, the data of its lab, the recording and the results of the requests, in one file. */
+/**
+ * The contract for cases. A case is one file with the project, its lab's data, the recording and the results of the
+ * requests.
+ */
 export const cases = {
   /** What `case.save` would write, and what it would do to this lab. Changes nothing. */
   'case.plan': command({

@@ -12,9 +12,9 @@ export const mock = {
     params: z.null(),
     value: z.object({ folder: z.string(), files: z.array(MockEntry) }),
   }),
-  /** Like `request.read`. */
+  /** Reads a mock file. `version` identifies its text; pass it as `base` to `mock.save`. */
   'mock.read': command({ effect: 'local', input: z.object({ path }), output: z.object({ text, version: z.string() }) }),
-  /** Like `request.save`. */
+  /** Saves a mock file. Refused if the file no longer has the version `base`, which is `null` for a new file. */
   'mock.save': command({
     effect: 'local',
     input: z.object({ path, text, base: z.string().nullable() }),

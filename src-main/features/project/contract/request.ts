@@ -12,7 +12,7 @@ export const path = z
 export const text = z.string().max(MAX_REQUEST_CHARACTERS);
 const secretName = z.string().regex(SECRET_FIELD_NAME, 'a name of letters, digits and _');
 const Problem = z.object({ line: z.number(), column: z.number(), field: z.string(), text: z.string() });
-/** The errors and warnings for a text. */
+/** The errors (`problems`) and warnings (`remarks`) for the text of a request or mock file. */
 export const Checked = z.object({ problems: z.array(Problem), remarks: z.array(Problem) });
 
 /**
@@ -48,7 +48,7 @@ export const request = {
     output: z.object({ version: z.string() }),
   }),
   'request.remove': command({ effect: 'local', input: z.object({ path }), output: z.null() }),
-  /** The errors and warnings for a text. With `path`, each `bodyFile` is checked too. */
+  /** Returns the errors and warnings for the text of a request file. With `path`, each `bodyFile` is checked too. */
   'request.check': command({
     effect: 'local',
     input: z.object({ text, path: path.optional() }),

@@ -14,7 +14,7 @@ export const ProjectListeners = z.object({
     .describe('for containers and other devices, with a login; true listens on every address of the computer'),
 });
 
-/** Converts these fields to the lab's listener settings. */
+/** Converts the listener fields of `jetlab.yaml` to the lab's listener settings. */
 export function listenersOf({ websocket, mqtt = false, network }: z.infer<typeof ProjectListeners>): Listeners {
   return {
     websocket: websocket === true ? { origins: [LOCALHOST] } : websocket || null,

@@ -17,7 +17,7 @@ const Account = z.strictObject({
     .default([]),
 });
 
-/** How clients log in. It has no field for a secret. */
+/** The `logins` section of `jetlab.yaml`: how clients log in. It has no field for a password or another secret. */
 export const ProjectLogins = z.object({
   mode: LoginMode.default('open'),
   encryption: Encryption.default('none'),

@@ -71,7 +71,7 @@ export function describeChange(change: ProjectChange): string {
   return `The lab is not as ${file} says about ${title}: ${values}.${refusal}`;
 }
 
-/** The line for a file, variable or secret from outside the project's folder. */
+/** Formats the line that tells the user that a file, variable or secret was read from outside the project's folder. */
 export function formatOutsideRead(name: string): string {
   return `Read from outside the project: ${visibleText(name)}`;
 }

@@ -162,8 +162,8 @@ test('on a read-only connection, services are found and not called', async () =>
   await lab.call('connection.setMayChange', { id: 'context/prod', mayChange: false, confirm: '' });
   const prod = lab.core.hostFor('app', 'context/prod');
 
-  // The state of every target includes the workspace, so that the commands that a window shows also work outside the
-  // project's folder.
+  // `site.state` must name the workspace for every target. A window needs it to show CLI commands that also work
+  // outside the project's folder.
   for (const host of [lab.host, prod])
     host.watch('site.state', null, ({ workspace }) => expect(workspace).toBe(lab.workspace))();
   expect((await prod.call('service.look', null)).services).toMatchObject([{ name: 'stock' }]);

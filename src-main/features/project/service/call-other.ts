@@ -6,8 +6,8 @@ interface AnyHost {
 }
 
 /**
- * Calls a command of another feature, typed with only the needed part of its result. Rejects if that feature is
- * missing.
+ * Calls a command of another feature by name. `Answer` declares the part of the result that the caller needs, and is
+ * not checked. Rejects if that feature is missing.
  */
 export async function callOther<Answer>(host: Host, name: string, input: unknown): Promise<Answer> {
   return (await (host as AnyHost).call(name, input)) as Answer;

@@ -36,8 +36,8 @@ const SERVICES_MS = 2_500;
 export const project: Feature = (services) => {
   const { project: file, workspace, router, lab, metrics, ends } = services;
   const { root } = workspace.files;
-  // Clear the list of files outside the project that the host may read. A command grants that permission only to the
-  // host that was running then.
+  // Clear the list of files outside the project that the host may read, because that permission lasts only until the
+  // host restarts.
   setAllowedFiles(root, []);
   linkDesign(root);
   let setUps = 0;

@@ -10,8 +10,8 @@ export function topFields(text: string): ReadonlyMap<string, unknown> | null {
 }
 
 /**
- * Whether a YAML text says that it is of this kind, in its field `jetlab`. A text that cannot be parsed is searched for
- * that field, so that its errors are reported.
+ * Whether a YAML text has the top-level field `jetlab: <kind>`. A text that cannot be parsed counts if it contains
+ * these words anywhere, so that its errors are reported later.
  */
 export function isOfKind(kind: 'request' | 'mock', text: string): boolean {
   if (!new RegExp(String.raw`jetlab["']?\s*:\s*["']?${kind}\b`, 'i').test(text)) return false;

@@ -19,8 +19,8 @@ export interface FilesOfKind {
 }
 
 /**
- * Sorts the YAML files of a folder into those of the kind and the others. A file that looks like a request or a mock
- * but lacks the line `jetlab:` counts as of the kind, so that reading it reports the missing line.
+ * Splits the YAML files of a folder into requests or mocks (depending on `kind`) and other files. A file that looks
+ * like one but lacks the line `jetlab:` is included, so that parsing it reports the missing line.
  *
  * @throws JetlabError `file-unreadable`, `file-too-large`, `file-not-text`
  */
@@ -49,7 +49,10 @@ export function requestFilesAt(path: string): FilesOfKind {
   return files;
 }
 
-/** The text of a file that is of the kind, or is meant to be; `null` for any other file. */
+/**
+ * Returns the text of a request or mock file (depending on `kind`), even if it lacks the line `jetlab:`; `null` for any
+ * other file.
+ */
 export function textOfKind(kind: keyof typeof SIGNS, path: string): string | null {
   return readTextIf(path, (text) => isOfKind(kind, text)) ?? undeclaredText(kind, path);
 }

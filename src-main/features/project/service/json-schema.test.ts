@@ -8,7 +8,10 @@ import { RequestSequence, SingleRequest } from '../model/request/request-file.ts
 
 const FOLDER = join(import.meta.dirname, '../../../../resources/schemas');
 
-/** For editors. After a change: `npx vitest run --project unit -u src-main/features/project/service/json-schema`. */
+/**
+ * The published JSON Schemas, which editors use, are the snapshots of this test. To update them, run `npx vitest run
+ * --project unit -u src-main/features/project/service/json-schema`.
+ */
 test.each([
   ['project', ProjectFile],
   ['request', z.union([RequestSequence, SingleRequest])],

@@ -1,9 +1,9 @@
 import type { ReadYaml } from '#platform/workspace/files/yaml/read-yaml-file.ts';
 
 /**
- * Adds the field's name to each problem, because a line can have several fields, and cannot point to one that is
- * missing. If the file is of another kind, keeps only the problem with the field `jetlab`, because all other problems
- * follow from it.
+ * Puts the field's name into the text of each problem, because a line number alone is ambiguous for a missing field or
+ * a line with several. If the field `jetlab` is wrong or missing, keeps only that problem, because the others follow
+ * from it.
  */
 export function nameFields<T>(kind: 'project' | 'request' | 'mock', read: ReadYaml<T>): ReadYaml<T> {
   if (read.file !== null) return read;

@@ -17,8 +17,8 @@ export function projectOf(workspace: string): Project | null {
 }
 
 /**
- * Returns the project's path for its requests, mocks or design; `null` if the project sets none, or if the path leads
- * out of the project's folder.
+ * Returns the project's path for its requests, mocks or design; `null` if the project sets none, or if the path is
+ * outside the project's folder and the user has not allowed it.
  */
 export function pathOf(workspace: string, what: 'requests' | 'mocks' | 'design'): string | null {
   const project = projectOf(workspace);

@@ -37,7 +37,7 @@ export class ByteSlabs {
     return this.#slabs.get(slab)?.subarray(offset, offset + length) ?? new Uint8Array();
   }
 
-  /** Frees all slabs before this one. */
+  /** Frees all slabs with a number below `slab`. */
   release(slab: number): void {
     for (; this.#oldest < slab; this.#oldest++) {
       const freed = this.#slabs.get(this.#oldest);

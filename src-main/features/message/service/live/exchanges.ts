@@ -3,7 +3,7 @@ import { payloadHead } from './payload-head.ts';
 
 /** How many requests to remember, with or without a reply. */
 const MAX_EXCHANGES = 2_000;
-/** After this time a request counts as one without a reply. A later reply still counts. */
+/** After this time without a reply, a request counts as `silent`. If a reply still arrives, it counts as `answered`. */
 const SILENT_AFTER_MS = 30_000;
 
 export interface Seen {

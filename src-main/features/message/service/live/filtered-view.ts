@@ -92,9 +92,7 @@ export class FilteredView {
     this.#timer = upTo < this.#ring.end ? setImmediate(() => this.#poll()) : null;
   }
 
-  /**
-   * Removes the rows whose messages have left the ring buffer. Shortens the array only rarely, because that copies it.
-   */
+  /** Removes the rows whose messages have left the ring buffer. */
   #forget(): void {
     let gone = 0;
     while ((this.#ordinals[gone] ?? Infinity) < this.#ring.first) gone++;
@@ -114,7 +112,7 @@ function matcherOf({ subject, text }: LiveFilter): (message: Arrival) => boolean
   return (message) => (subject === null || subjectMatches(message.subject, subject)) && hasText(message);
 }
 
-/** Searches ASCII text without regard to case, and other text byte by byte. */
+/** Returns a test for whether a message's subject or payload contains `text`. Ignores case only if `text` is ASCII. */
 function containing(text: string): (message: Arrival) => boolean {
   if (text === '') return () => true;
   if (!ASCII.test(text)) {

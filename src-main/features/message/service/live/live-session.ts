@@ -243,7 +243,10 @@ export class LiveSession {
     return opening;
   }
 
-  /** Records the times without a connection. The client library subscribes again by itself. */
+  /**
+   * Records each period without a connection as an outage. After a reconnect, the client library resubscribes by
+   * itself.
+   */
   async #follow(connection: NatsConnection): Promise<void> {
     for await (const status of connection.status()) {
       const open = this.#outages.find((outage) => outage.endedAt === null);

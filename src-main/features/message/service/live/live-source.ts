@@ -29,7 +29,10 @@ export interface OpenSource {
   stop(): void;
 }
 
-/** Opens a source. `onProblem` gets a refusal as a text, and `null` when the problem is over. */
+/**
+ * Starts receiving the messages of a source. `onProblem` is called with the text of a problem, such as a refused
+ * subscription, and with `null` when the problem is over.
+ */
 export function openSource(
   servers: LiveServers,
   spec: SourceSpec,

@@ -23,7 +23,8 @@ const core = (subject: string, queue: { group: string; members: number } | null 
 async function open(sources: LiveSource[], watchReplies = false) {
   const { id } = await lab.call('live.open', { sources, watchReplies });
   const status = lab.topic('live.status', { id });
-  // On another node, messages can arrive before the server knows the session's subscriptions.
+  // Reconnect the publisher to the session's node. Another node could get messages before it knows the session's
+  // subscriptions.
   const node = await until('the session is connected', () => status.value?.node);
   await app.close();
   app = await lab.connect([node]);
@@ -241,7 +242,8 @@ test('while the meta group elects, a new stream and a tail wait for its leader',
 test('a tail goes on without a gap when the node of its consumer dies', async () => {
   const manager = await jetstreamManager(app);
   await until('the stream is there', () => manager.streams.add({ name: 'KEPT', subjects: ['kept'], num_replicas: 3 }));
-  // The test before has just started a node. Without its replica, the kill would leave no quorum.
+  // Wait for all replicas, because the previous test has just restarted a node. Without that node's replica, the kill
+  // below would leave no quorum.
   await until('all replicas are current', async () => {
     const { cluster } = await manager.streams.info('KEPT');
     return cluster?.replicas?.filter(({ current }) => current).length === 2;

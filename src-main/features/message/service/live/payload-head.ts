@@ -23,7 +23,7 @@ function lastCharacterEnd(bytes: Uint8Array): number {
   return bytes.length;
 }
 
-/** Control characters, except tab and line ends. Text does not have them. */
+/** Whether the byte is a control character other than tab, LF and CR. A payload with one is not treated as text. */
 function isControl(byte: number): boolean {
   return byte < 0x20 && byte !== 0x09 && byte !== 0x0a && byte !== 0x0d;
 }

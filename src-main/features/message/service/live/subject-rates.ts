@@ -47,7 +47,7 @@ export class SubjectRates {
     return subject;
   }
 
-  /** Call this once per second. */
+  /** Recomputes the rates from the messages since the last call. Call it once per second. */
   tick(now: number): void {
     const seconds = (now - this.#before.at) / 1_000;
     if (seconds <= 0) return;

@@ -9,7 +9,7 @@ import { NO_SHAPES, writeProtobuf } from './formats/protobuf.ts';
 /** Size limit for guessing binary formats. Larger payloads are shown as bytes until the user chooses a format. */
 const MAX_TRIED_BYTES = 4_194_304;
 
-/** Guesses the format of the bytes, and returns the reason as a sentence, which always says that it is a guess. */
+/** Guesses the format of a payload. `guess` is a sentence that tells the user why this format was chosen. */
 export function guessForm(bytes: Uint8Array): { form: PayloadForm; guess: string } {
   if (bytes.length === 0) return { form: 'text', guess: 'The payload is empty.' };
   const text = utf8(bytes);
@@ -52,7 +52,7 @@ function fits(bytes: Uint8Array, write: (bytes: Uint8Array, out: ValueSink) => v
 }
 
 /**
- * Control characters that text does not have: all except tab, line ends, form feed and escape (colours of terminals).
+ * Whether the text has control characters other than tab, line ends, form feed and escape (used for terminal colours).
  */
 function hasControls(text: string): boolean {
   for (let i = 0; i < text.length; i += 1) {

@@ -21,7 +21,8 @@ interface Waiting {
 }
 
 /**
- * Decodes payloads up to this size directly, in much less than a millisecond per kilobyte. Larger ones use the thread.
+ * Uncompressed payloads up to this size are decoded on the main thread, which takes much less than a millisecond per
+ * kilobyte. All others go to the worker thread.
  */
 const AT_ONCE_BYTES = 16_384;
 const TIMEOUT_MS = 10_000;

@@ -132,7 +132,7 @@ export class PayloadService {
   }
 }
 
-/** Fills in the template fields of a text, always with the same values. */
+/** Fills in the template fields of a text as for the first message, with a fixed value in place of random ones. */
 function filledIn(text: string): string {
   return parseTemplate(text).render({ index: 0, now: Date.now(), random: () => 0.5 });
 }

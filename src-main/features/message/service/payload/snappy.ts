@@ -8,7 +8,7 @@ const STREAM_MARK = [0xff, 0x06, 0x00, 0x00, 0x73, 0x4e, 0x61, 0x50, 0x70, 0x59]
 const PACKED = 0x00;
 const PLAIN = 0x01;
 
-/** Whether the bytes have the framing format. */
+/** Whether the bytes begin like snappy's framing format. */
 export function isFramedSnappy(bytes: Uint8Array): boolean {
   return STREAM_MARK.every((byte, i) => bytes[i] === byte);
 }

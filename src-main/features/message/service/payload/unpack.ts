@@ -13,7 +13,8 @@ export interface Unpacked {
 }
 
 /**
- * Recognises the compression from the first bytes. Raw snappy blocks have no mark, so the user must choose that format.
+ * Recognises the compression from the first bytes. A raw snappy block has no magic bytes, so it is not recognised, and
+ * the user must choose that format.
  */
 export function packingOf(bytes: Uint8Array): Packing {
   const starts = (...head: number[]): boolean => head.every((byte, i) => bytes[i] === byte);

@@ -19,14 +19,14 @@ export async function checkAfterAck(
     const isOther = ttl !== undefined && ttl !== headers?.get('Nats-TTL');
     return isOther ? { ...result, ack: { ...result.ack, ttl } } : result;
   } catch {
-    // The ack is still valid if the check fails.
+    // Return the result unchanged, because the ack is valid even if the lookup fails.
     return result;
   }
 }
 
 /**
- * Whether the retention of the stream explains a message that cannot be read. On a full disk, the server also answers
- * "no message found" for a message that it has acked and still counts.
+ * Whether interest or work-queue retention can have deleted an acked message that was not found. "No message found"
+ * alone does not prove that: on a full disk, the server also says it of a message that it still counts.
  */
 async function isConsumed(account: AccountSession, stream: string, seq: number): Promise<boolean> {
   const { config, state } = await account.api.streamInfo(stream, { request: `the state of ${stream}`, stream });

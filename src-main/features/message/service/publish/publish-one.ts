@@ -21,7 +21,7 @@ export interface PublishTo {
   /** Why the stream that captures the subject did not respond; `null` if no known stream captures it. */
   whySilent(subject: string): JetlabError | null;
   nodeOf(connection: NatsConnection): NodeName | null;
-  /** Extends a refusal with the lab limit that causes it. */
+  /** If a limit of the lab has caused the refusal, returns the error with that limit named. */
   explain(refusal: JetlabError): JetlabError;
 }
 

@@ -19,7 +19,7 @@ const CORE_WINDOW = 4_000;
  */
 const MAX_BYTES_IN_FLIGHT = 8_000_000;
 const MAX_ERRORS = 20;
-/** The size limit for the plan in a status, because windows get the plan with every status update. */
+/** A longer body is left out of the plan in the status, because windows get the plan with every status update. */
 const MAX_SHOWN_CHARACTERS = 1_000_000;
 
 type Running = Exclude<PublishRunStatus, { at: 'idle' }>;

@@ -242,7 +242,7 @@ test('lists a stream whose only node is stopped, and refuses messages for it wit
     () => streams.value.find((item) => item.name === 'SOLO')?.leader === null,
   );
   const offline = { code: 'stream-offline', details: { stream: 'SOLO', down: [leader] } };
-  // The connection may have to move to another server first.
+  // Retry the publish, because the connection may first have to move to another server.
   const refused = await until('the message is refused', async () => {
     const result = await send({ subject: 'solo' });
     return result.at === 'refused' && result;
@@ -259,7 +259,8 @@ test('lists a stream whose only node is stopped, and refuses messages for it wit
 });
 
 test('accepts messages up to the present max_payload of the server, and names both sizes above it', async () => {
-  // The test before this one restarts a node, so PUB may still be electing a leader or catching up.
+  // Use a new stream instead of PUB. The previous test restarts a node, so PUB may still be electing a leader or
+  // catching up.
   const config = { ...newStreamConfig('event-log'), name: 'LARGE', subjects: ['large'], num_replicas: 1 };
   await lab.call('stream.create', config);
   const body = (bytes: number) => ({ subject: 'large', body: 'x'.repeat(bytes), timeoutMs: 30_000 });

@@ -66,7 +66,7 @@ function timeCondition({ from, to }: NonNullable<SearchQuery['time']>): Conditio
 function textCondition({ value, isCaseSensitive }: NonNullable<SearchQuery['text']>): Condition {
   const bytes = Buffer.from(value);
   if (isCaseSensitive) return ({ data }) => yes(buffer(data).includes(bytes));
-  // ASCII text is compared byte by byte. Other text must be decoded.
+  // For an ASCII search text, read the payload as Latin-1, one character per byte. For any other, decode it as UTF-8.
   const isAscii = bytes.length === value.length;
   const wanted = value.toLowerCase();
   const encoding = isAscii ? 'latin1' : 'utf8';
@@ -102,7 +102,10 @@ function pathCondition({ path, equals }: NonNullable<SearchQuery['jsonPath']>): 
   };
 }
 
-/** Returns the JSON values that a typed value matches. It can be text or JSON: `42` finds both 42 and "42". */
+/**
+ * Returns the JSON values that the user's input matches: the input as a string and, if it is valid JSON, as that value.
+ * So `42` finds both 42 and "42".
+ */
 function wantedValues(typed: string): ReadonlySet<string> {
   const values = new Set([JSON.stringify(typed)]);
   try {

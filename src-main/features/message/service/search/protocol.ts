@@ -20,7 +20,7 @@ export interface SearchTask {
   to: number;
   /** The fraction of sequences that have a stored message. The search uses it to choose the size of its ranges. */
   density: number;
-  /** Maximum number of rows. Other matches are only counted. */
+  /** The maximum number of matches to return as rows. Further matches are only counted. */
   maxRows: number;
   allowDirect: boolean;
 }

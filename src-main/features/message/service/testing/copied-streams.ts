@@ -14,7 +14,7 @@ const KEYS = 12;
 const OBJECT_BYTES = 300_000;
 const LANES = 5;
 
-/** The messages that the leader has, read with the official client. */
+/** A message as the leader has it, read with the official client. Jetlab's reads are compared with these. */
 interface Truth {
   seq: number;
   subject: string;

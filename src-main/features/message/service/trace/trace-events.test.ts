@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { inPathOrder, parseTraceEvent } from './trace-events.ts';
 
-/** In the form that nats-server sends (server/msgtrace.go). */
+/** A trace event in the form that nats-server sends (server/msgtrace.go). */
 const sent = {
   server: { name: 'n1', host: '127.0.0.1', id: 'X', ver: '2.15.1' },
   request: { header: { 'Nats-Trace-Dest': ['_INBOX.x'], 'Nats-Trace-Hop': ['1'] }, msgsize: 120 },

@@ -24,7 +24,8 @@ const stored = async () => (await (await jetstreamManager(app)).streams.info('TR
 
 test('traces a message to its stream and listeners without storing it', async () => {
   app.subscribe('traced.*');
-  // The message may be published on another node, which learns about the subscription a little later.
+  // Repeat the trace until it shows the subscriber. The message may be published on another node, which learns about
+  // the subscription a little later.
   const report = await until('the listener is on the path', async () => {
     const traced = await lab.call('trace.publish', { draft, isOnlyTraced: true });
     const isHeard = (step: TraceStep) => step.at === 'out' && step.to === 'client' && step.subscription === 'traced.*';

@@ -18,7 +18,8 @@ export interface FileLines {
 const strict = new TextDecoder('utf-8', { fatal: true });
 
 /**
- * The lines of a file in order, some hundred at a time, with limited memory. UTF-8, or UTF-16 as written by PowerShell.
+ * Yields the lines of a file in order, in batches of a few hundred, so that memory use stays limited. Reads UTF-8, and
+ * UTF-16 as PowerShell writes it.
  */
 export async function* readLines(path: string, signal: AbortSignal): AsyncGenerator<FileLines> {
   let line = 0;

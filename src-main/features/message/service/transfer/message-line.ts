@@ -100,7 +100,7 @@ function pairsOf(headers: z.infer<typeof Headers>): (readonly [string, string])[
   return Object.entries(headers).flatMap(([name, values]) => [values].flat().map((value) => [name, value] as const));
 }
 
-/** The headers of a stored message: `NATS/1.0`, then a line for each. `null` if it is anything else. */
+/** Parses a base64 header block: `NATS/1.0`, then a line for each header. Returns `null` if it is not such a block. */
 function storedHeaders(base64: string): (readonly [string, string])[] | null {
   const [version = '', ...lines] = Buffer.from(base64, 'base64').toString('utf8').split('\r\n');
   if (!version.startsWith('NATS/1.0')) return null;
@@ -120,7 +120,7 @@ export function writeCsv({ seq, time, subject, headers, data }: LineMessage): st
   return [...cells, ...payload].map(csvCell).join(',');
 }
 
-/** Whether the line is the first one of an export as CSV, with or without the column `encoding`. */
+/** Whether the line is the header row of a CSV export, with or without the column `encoding`. */
 export function isCsvHead(line: string): boolean {
   return [line.trim(), `${line.trim()},encoding`].includes(CSV_HEAD);
 }

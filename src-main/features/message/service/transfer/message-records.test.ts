@@ -9,7 +9,7 @@ import { readMessages } from './message-records.ts';
 const dir = mkdtempSync(join(tmpdir(), 'jetlab-records-'));
 afterAll(() => rmSync(dir, { recursive: true, force: true }));
 
-/** Each message as its line and its value, or the problem. */
+/** Reads `text` as an import file. Returns each message's line number with its parsed JSON, or with its problem. */
 async function read(text: string): Promise<(readonly [number, unknown])[]> {
   const path = join(dir, 'messages');
   writeFileSync(path, text);

@@ -8,7 +8,7 @@ import type { DirectQuery, StoredMessage } from '../stored-message.ts';
 
 const BATCH = 1_000;
 const BATCH_BYTES = 8 * 1024 * 1024;
-/** Parallel requests to the leader, if each message needs one. */
+/** How many requests to send to the leader in parallel when direct reads are not available. */
 const LANES = 32;
 const SILENCE_MS = 20_000;
 

@@ -48,7 +48,7 @@ export class TransferService {
     this.#target = options.target;
     this.#publish = options.publish;
     this.#dir = options.dir;
-    // Delete the files left by the previous host process. Only its jobs referred to them, and those jobs ended with it.
+    // Delete the files left by the previous host process. Nothing refers to them, because its jobs ended with it.
     rmSync(options.dir, { recursive: true, force: true });
     options.target.beforeStop(() => this.#close());
     this.served = serve(transferPart, {

@@ -75,7 +75,9 @@ function fillIn(text: string, variables: ReadonlyMap<string, string>): string {
   });
 }
 
-/** The flags of a service's nats-server by their names without dashes. A flag without a value has an empty one. */
+/**
+ * Returns the nats-server flags of a service, keyed by name without the dashes. A flag without a value maps to `''`.
+ */
 export function flagsOf({ entrypoint, command }: Service): Map<string, string> {
   const words = serverArguments(
     [entrypoint, command].flatMap((own) => (typeof own === 'string' ? split(own) : (own ?? []))),
@@ -84,7 +86,8 @@ export function flagsOf({ entrypoint, command }: Service): Map<string, string> {
   for (let word = words.shift(); word !== undefined; word = words.shift()) {
     const [, name, value] = /^--?([\w-]+)(?:=(.*))?$/s.exec(word) ?? [];
     if (name === undefined) continue;
-    // A secret that begins with a dash must not be read, and then printed, as a flag.
+    // Always take the word after `--pass` or `--auth` as the value. Otherwise a secret that begins with a dash would be
+    // read as a flag, and printed.
     const takesNext = /^(?:pass|auth)$/.test(name) || words[0]?.startsWith('-') === false;
     flags.set(name, value ?? (takesNext ? words.shift() : undefined) ?? '');
   }
@@ -112,7 +115,10 @@ function split(line: string): string[] {
   );
 }
 
-/** The port on this computer for a port of the container, as it is written; `null` if it is not published. */
+/**
+ * Returns the port on this computer to which a container port is published, as the Compose file writes it; `null` if it
+ * is not published.
+ */
 export function publishedPort({ ports, network_mode: mode }: Service, port: string): string | null {
   if (mode === 'host') return port;
   for (const own of ports) {

@@ -1,6 +1,6 @@
 import { LOCALHOST } from '#domain/lab/listeners.ts';
 
-/** A user of an earlier set-up, in the form of `logins.users`. */
+/** A user imported from a Compose file or a server configuration, in the form of `logins.users` in jetlab.yaml. */
 export interface TakenUser {
   name: string;
   publish?: object;
@@ -17,7 +17,7 @@ export interface TakenSetUp {
   config: string[];
   /** The blocks of the server configuration that become listeners of the lab. */
   listeners?: ('websocket' | 'mqtt')[];
-  /** The pages that may connect by WebSocket, besides those on localhost. */
+  /** The origins of web pages that may connect by WebSocket, besides localhost. */
   origins?: string[];
   /** `lab.limits`, with the values as the file writes them. */
   limits?: Record<string, string>;
@@ -28,7 +28,7 @@ export interface TakenSetUp {
 }
 
 export const NOTHING_TAKEN: TakenSetUp = { nodes: 3, config: [], users: [], needsLogin: false, left: [] };
-/** The file into which `jetlab init` writes the lines for every server. */
+/** The file into which `jetlab init` writes the imported server settings (`TakenSetUp.config`). */
 export const CONFIG_FILE = 'jetlab-server.conf';
 
 /** Uses a client port as the lab's first port. If the port is not usable, reports the reason through `leave`. */

@@ -3,9 +3,11 @@ import { flagsOf, publishedPort, servicesOf, type ComposeTexts, type Service } f
 import { firstPort, type TakenSetUp } from './first-project.ts';
 import type { ServerSetUp } from './from-server-conf.ts';
 
-/** The official image, also from another registry, with its tag. */
+/** Matches the official NATS image, from any registry, and captures its tag. */
 const NATS_IMAGE = /^(?:.*\/)?nats(?::([^@]*))?(?:@.*)?$/;
-/** The flags for settings that every lab makes itself: JetStream, monitoring, ports, names and routes. */
+/**
+ * Matches the flags that are not imported, because the lab has its own JetStream, monitoring, ports, names and routes.
+ */
 const OWN_FLAGS = /^(?:js|jetstream|sd|store_dir|m|http_port|p|port|n|name|server_name|cluster|cluster_name|routes)$/;
 /** Where the official images read their configuration. */
 const USUAL_CONFIGS = ['/etc/nats/nats-server.conf', '/nats-server.conf'];

@@ -4,7 +4,7 @@ import { parseConf, resolved, type ConfBlock, type ConfNode } from '#domain/serv
 import { fileError } from '#domain/text/file-errors.ts';
 import type { TakenSetUp, TakenUser } from './first-project.ts';
 
-/** Options that mean the same for every node of a lab, and name no file, port or secret. */
+/** The options that are imported unchanged: they mean the same for every node, and name no file, port or secret. */
 const PLAIN_OPTIONS = new Set([
   'max_payload',
   'max_pending',

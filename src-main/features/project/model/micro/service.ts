@@ -67,7 +67,7 @@ export function endpointKey({ name, subject }: { name: string; subject: string }
   return `${name} ${subject}`;
 }
 
-/** Returns the figures of each endpoint, summed over all instances of the service. */
+/** Returns the figures of each endpoint, summed over the running instances of the service. */
 export function totalsOf({ instances }: ServiceView): ServiceInstance['endpoints'] {
   const all = new Map<string, ServiceInstance['endpoints'][number]>();
   for (const endpoint of instances.filter(({ isGone }) => !isGone).flatMap(({ endpoints }) => endpoints)) {

@@ -35,7 +35,7 @@ function headerOf({ headers }: AskedMock, wanted: string): string | undefined {
   return Object.entries(headers).find(([name]) => name.toLowerCase() === wanted.toLowerCase())?.[1];
 }
 
-/** The most fields of one request that become variables. More would be of no use, and filling them in takes time. */
+/** The maximum number of a request's body fields that become variables, so that a huge body does not slow the mock. */
 const MAX_FIELDS = 2_000;
 
 /**

@@ -6,7 +6,7 @@ export const MockCall = z.object({
   subject: z.string(),
   /** The beginning of the body. */
   body: z.string(),
-  /** What the mock did: "answered", "refused with 503", "silent", "nothing fits". */
+  /** What the mock did, such as "answered", "refused with 503", "silent" or "no answer fits". */
   did: z.string(),
 });
 export type MockCall = z.infer<typeof MockCall>;
@@ -16,7 +16,7 @@ export const MockEntry = z.object({
   /** The path of the file within the folder of mocks, such as `payments.yaml`. */
   path: z.string(),
   name: z.string(),
-  /** `null` if the file has a mistake. */
+  /** The subject on which the mock answers; `null` if the file has a mistake. */
   subject: z.string().nullable(),
   problem: z.string().nullable(),
   /** Identifies the text of the file. */

@@ -7,10 +7,13 @@ import { isExactNumber, parseExactJson } from '#domain/text/exact-json.ts';
  */
 export type Json = string | number | boolean | null | Json[] | { [key: string]: Json };
 
-/** Any value of a YAML file. `z.json()` would copy an exact number as if it were an ordinary object. */
+/**
+ * Accepts any value of a YAML file unchanged. `z.json()` is not used, because it would copy an exact number (see
+ * `Json`) as if it were an ordinary object.
+ */
 export const JsonValue = z.unknown() as z.ZodType<Json>;
 
-/** The value of a JSON text, with the digits of its numbers, or else the text itself. */
+/** Parses a text as JSON, keeping the exact digits of its numbers. Returns the text itself if it is not JSON. */
 export function jsonOr(text: string): Json {
   try {
     return parseExactJson(text, 'digits') as Json;

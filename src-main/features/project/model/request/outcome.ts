@@ -12,8 +12,8 @@ export const RequestCheck = z.object({
   /** What Jetlab saw, or why it did not look. */
   found: z.string().nullable(),
   /**
-   * `found` means that the expectation failed, `ruled-out` that it held. Stored runs of older versions lack this field,
-   * and their `text` is the expectation.
+   * The value `'found'` means that the expectation failed, and `'ruled-out'` that it held. Runs stored by older
+   * versions lack this field, and their `text` states the expectation instead of the outcome.
    */
   result: z.enum(['found', 'ruled-out', 'not-checked']).optional(),
 });
@@ -28,7 +28,7 @@ export const held = (text: string, seen: string): RequestCheck => checkOf(ruledO
 export const failed = (text: string, seen: string): RequestCheck => checkOf(found(text, { seen }));
 export const unchecked = (text: string, because: string): RequestCheck => checkOf(notChecked(text, because));
 
-/** The result of a comparison, with one sentence for each way in which it can end. */
+/** Builds the result of an expectation, with the first sentence if it held and the second if it failed. */
 export function judged(isMet: boolean, [yes, no]: readonly [held: string, failed: string], seen: string): RequestCheck {
   return isMet ? held(yes, seen) : failed(no, seen);
 }
@@ -60,7 +60,8 @@ export const RequestOutcome = z.object({
 export type RequestOutcome = z.infer<typeof RequestOutcome>;
 
 /**
- * Formats a check as one line. The words alone show whether it failed, because JUnit reports and cases have no icons.
+ * Formats a check as one line whose wording shows whether it failed, because JUnit reports and case files have no
+ * icons.
  */
 export function describeCheck({ text, isMet, found: seen, result }: RequestCheck): string {
   if (isMet && result !== 'not-checked') return text;

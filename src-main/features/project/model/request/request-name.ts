@@ -1,6 +1,8 @@
 const MAX_NAME_LENGTH = 1_000;
 
-/** Why a new request cannot have this path below the folder of requests, as a sentence; `null` if it can. */
+/**
+ * Checks the path of a new request, relative to the folder of requests. Returns the problem as a sentence, or `null`.
+ */
 export function checkRequestName(path: string): string | null {
   const parts = path.split('/');
   if (path.startsWith('/') || parts.includes('..'))

@@ -1,7 +1,7 @@
 /** The name of a secret, or of an environment variable. */
 export const SECRET_FIELD_NAME = /^[A-Za-z_]\w{0,99}$/;
 
-/** The names after `secret.` or `env.` in the fields of a text, each once. */
+/** Returns each distinct NAME of the `{{secret.NAME}}` or `{{env.NAME}}` fields in a text, depending on `of`. */
 export function fieldNamesIn(text: string, of: 'secret' | 'env'): string[] {
   const fields = text.matchAll(new RegExp(String.raw`\{\{\s*${of}\.([^{}\s]+)\s*\}\}`, 'g'));
   return [...new Set([...fields].map(([, name = '']) => name))];

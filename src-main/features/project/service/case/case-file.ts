@@ -109,7 +109,7 @@ export function readCase(path: string, only?: 'about'): { about: CaseAbout; file
   };
   const tooLarge = pastLimits(size, 0);
   if (tooLarge !== null) throw refusal(tooLarge);
-  // Refuses a large file of another kind without reading it.
+  // Check the ZIP signature first, so that a large file of another kind is refused without reading all of it.
   if (readHead(path).toString('latin1', 0, 2) !== ZIP_SIGNATURE) throw refusal(NO_CASE);
   let files: Map<string, Uint8Array>;
   let reported: unknown;

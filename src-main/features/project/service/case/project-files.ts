@@ -92,7 +92,7 @@ function whyNotPackable(folder: string, path: string): string | null {
 
 /** Matches `name: value`, `"name": "value"` or `name=value`, and captures the name and the beginning of the value. */
 const ASSIGNED = /(?<![\w.-])([\w.-]{1,80})["']?[ \t]*[:=](?=[ \t]*([^,]{0,60}))/g;
-/** Values that are not secrets: empty, an object, a boolean, a field, or a masked value. */
+/** Matches values that are not secrets: empty, an object or list, a boolean, null, 0, a `{{…}}` field or `"***"`. */
 const NO_SECRET = /^(?:\s*$|""|''|[{[]|"\*\*\*"|(?:true|false|null|0)\b(?![.\w]))|\{\{/;
 const PRIVATE =
   /BEGIN [A-Z ]*(?:PRIVATE KEY|NKEY SEED)|\bS[UAO][A-Z2-7]{56}\b|:\/\/[^\s/:@\p{Cc}\uFFFD]{1,100}:[^\s/@{\p{Cc}]{1,100}@/gu;

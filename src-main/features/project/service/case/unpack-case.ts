@@ -71,8 +71,8 @@ export function unpackCase(
 }
 
 /**
- * Throws if there is not enough room for the case, before anything is written. A later failure would leave a new lab
- * without its data.
+ * Throws if the disk has too little free space for the case. This is checked before anything is written, because a
+ * later failure would leave a new lab without its data.
  */
 function requireCapacity(root: string, files: ReadonlyMap<string, Uint8Array>, hasState: boolean): void {
   const dataBytes = [...files].reduce(

@@ -22,7 +22,7 @@ export class LiveMock {
   #file: MockFile;
   #disconnect: (() => Promise<void>) | null = null;
   #isEnded = false;
-  /** Changes run one after the other, so that two versions never answer at once. */
+  /** Runs the mock's starts, reloads and stops one at a time, so that two versions of it never answer at once. */
   #queue: Promise<unknown> = Promise.resolve();
 
   /** @throws JetlabError `project-file-invalid` */

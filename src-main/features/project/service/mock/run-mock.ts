@@ -74,13 +74,16 @@ export async function runMock(
   return async () => void (await running.stop());
 }
 
-/** What the mock did with a request, and the refusal that it sent. */
+/** What the mock did with a request, and the error that it replied with, if any. */
 interface Answered {
   did: string;
   error?: string;
 }
 
-/** Shared by all mocks, because a burst of requests for large generated answers would block the host. */
+/**
+ * Spreads the answers of all mocks over event loop turns, because a burst of requests for large generated answers would
+ * otherwise block the host.
+ */
 const responses = new TurnQueue();
 
 /** Sends the mock's answer to one request. */

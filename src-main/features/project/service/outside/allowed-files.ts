@@ -11,7 +11,7 @@ import { nameIn } from '../request/request-files.ts';
  */
 const AllowedFiles = z.record(z.string(), z.string());
 
-/** The file that lists the paths outside the project that a command has shown to the user and allowed. */
+/** Returns the path of the file that lists what the host may read outside the project's folder. */
 export function allowedFilesPath(workspace: string): string {
   return join(workspace, 'allowed-files.json');
 }

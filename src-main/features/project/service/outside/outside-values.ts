@@ -7,8 +7,8 @@ import { versionOf } from '../request/request-files.ts';
 /** The placeholder that replaces the actual value in `OutsideValue.body`. */
 export const VALUE_MARK = 'OUTSIDE-VALUE';
 /**
- * The most subjects that are recorded for one value. With a generated token in the subject, the list would grow without
- * end.
+ * The maximum number of subjects recorded for one value. Without it, subjects with a generated token would make the
+ * list grow forever.
  */
 const MAX_SUBJECTS = 50;
 

@@ -10,7 +10,7 @@ import { OutsideValues, type OutsideValue } from './outside-values.ts';
 export class SetUpAccess {
   /** The outside files, variables and secrets that were read, named as they are shown to the user. */
   readonly read = new Set<string>();
-  /** A sentence for each step that was left out. */
+  /** A sentence for each step of the set-up that was skipped because it lacked permission. */
   readonly skipped: string[] = [];
   readonly values: OutsideValues;
   readonly #guard: FolderGuard;

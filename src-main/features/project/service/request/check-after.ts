@@ -14,7 +14,7 @@ export interface Positions {
   streams: number[];
   /** How many messages each consumer has delivered or has pending. */
   consumers: number[];
-  /** Whether each key that must not exist afterwards has a value now. */
+  /** For each expected key: whether it is expected to be absent after the step, but exists before it. */
   keys: boolean[];
 }
 
@@ -37,7 +37,7 @@ export async function checksAfter(host: Host, expect: Expectation, before: Posit
   const { stored, keys, consumers, eventually } = expect;
   const once = (check: () => Promise<RequestCheck>) =>
     pollUntil(check, ({ isMet }) => isMet, { timeoutMs: eventually, everyMs: POLL_MS });
-  // An expectation that nothing happens must be polled until the time is over.
+  // For an expectation that nothing happens, keep polling until it fails or the time is over.
   const throughout = (check: () => Promise<RequestCheck>) =>
     pollUntil(check, ({ isMet }) => !isMet, { timeoutMs: eventually, everyMs: POLL_MS });
   return Promise.all([

@@ -30,7 +30,10 @@ export async function schemaChecks(host: Host, subject: string, base64: string):
   return [judged(verdict.problems.length === 0, texts, verdict.problems.join('; ') || 'no wrong field')];
 }
 
-/** Encodes a body that is written as fields, if its subject has a Protobuf type. Bodies are base64. */
+/**
+ * Encodes the body as Protobuf if the step writes it as an object or list, and its subject has a Protobuf type. The
+ * given and the returned body are base64.
+ */
 export async function encoded(host: Host, step: RequestStep, subject: string, body: string) {
   const json = Buffer.from(body, 'base64').toString('utf8');
   const isFields = hasParts(step.body) && json.length <= LARGE_BYTES;

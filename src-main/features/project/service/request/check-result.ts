@@ -65,7 +65,10 @@ function arrivalCheck(how: Asked['how'], expect: Expected, result: PublishResult
 
 const isCode = (text: string): boolean => /^\d+$/.test(text);
 
-/** Whether an expected reason fits a refusal: a number must be the server's error code, a text a part of the message. */
+/**
+ * Whether a refusal has the expected reason. A numeric reason must equal the server's error code; any other must be
+ * part of the error message.
+ */
 function isReason(expected: string, { message, details }: Extract<PublishResult, { at: 'refused' }>['error']): boolean {
   if (!isCode(expected)) return message.includes(expected);
   return message.includes(`(${expected})`) || String(details['serverCode']) === expected;

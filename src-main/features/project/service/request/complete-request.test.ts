@@ -17,7 +17,7 @@ const FIELDS = [
   field('to.zip'),
 ];
 
-/** `|` marks the cursor. */
+/** Returns the labels of the completions at the cursor, which `|` marks in the text. */
 async function labelsAt(marked: string): Promise<string[]> {
   const { options } = await completeRequest(marked.replace('|', ''), marked.indexOf('|'), {
     subjects: (typed) => Promise.resolve([{ subject: `${typed}create`, from: 'shop' }]),

@@ -26,7 +26,7 @@ interface Shape {
 
 let file: Shape | null = null;
 
-/** The fields of both forms of a request file. */
+/** Returns the JSON Schema properties of a request file, merged from `SingleRequest` and `RequestSequence`. */
 function fileShape(): Shape {
   const shapeOf = (schema: z.ZodType): Shape => z.toJSONSchema(schema, { io: 'input' }) as Shape;
   return (file ??= { properties: { ...shapeOf(SingleRequest).properties, ...shapeOf(RequestSequence).properties } });

@@ -30,9 +30,9 @@ const NOT_LOADED: Files = { folder: '', files: [], environments: [], change: 0 }
 
 interface RequestServiceOptions {
   workspace: string;
-  /** The folder for data that belongs only to these servers. */
+  /** The folder for this target's own data, such as its request history. */
   root: string;
-  /** The host of the servers that receive the messages. */
+  /** The host API for the target that the requests are sent to. */
   host: Host;
   schemas(): SchemaRegistry;
   /** The subjects on which services and mocks answer. */
@@ -165,8 +165,8 @@ export class RequestService {
   async #adoptTemplates(): Promise<{ files: string[] }> {
     const files = templateFiles(await templatesFor(this.#host, this.#workspace)).flatMap(({ path, text, body }) => {
       if (existsSync(this.#folder.at(path))) return [];
-      // Write the body file before the request file. If this is interrupted, a second attempt skips every request whose
-      // file already exists.
+      // Write the body file first. A second attempt skips every template whose request file exists, so an interruption
+      // in the other order would lose the body.
       if (body !== null) this.#folder.write(`${path}.body`, body);
       this.#folder.save(path, text, null);
       return [path];

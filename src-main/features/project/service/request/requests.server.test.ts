@@ -75,7 +75,7 @@ steps:
 /** The user chooses the keys of these maps freely, so a changed key does not count as a misspelling. */
 const OWN_KEYS = new Set(['body', 'headers', 'keep']);
 
-/** Each text that differs from the request in one misspelt field or one changed expected value. */
+/** Returns variants of a request's text, each with one misspelt field name or one changed expected value. */
 function mutantsOf(text: string): string[] {
   const document: Document = parseDocument(text);
   const mutants: string[] = [];

@@ -85,7 +85,8 @@ async function runStep(
     // Skips the schema check for a step that expects a refusal, which may send an invalid body on purpose.
     if (!expect?.refused && expect?.error === undefined)
       outcome.checks.push(...(await schemaChecks(options.host, subject, draft.body)));
-    // A template field whose value comes from the answer is left unfilled at this point.
+    // Fill in the expectations as far as possible, to read the positions before sending. Template fields whose values
+    // come from the reply stay unfilled for now.
     const early = expect && filled(new Filler({ ...variables, ...kept }, sources), afterOf(expect));
     const before = expect && (await positionsOf(options.host, { ...expect, ...early }));
     recordOutsideValues(draft, options);
@@ -155,7 +156,7 @@ function afterOf({ stored, keys, consumers }: Expectation) {
 const BODIES = new Set(['answer', 'body', 'value']);
 
 function filled<T extends object>(filler: Filler, values: T): T {
-  // Only a body keeps the type of a variable. Names, keys and reasons are texts, also if the variable is a number.
+  // Only in the `BODIES` fields does a variable keep its type. Everywhere else it becomes text, even if it is a number.
   const fill = (value: unknown, name: string): unknown => {
     if (BODIES.has(name)) return filler.value(value as Json);
     if (typeof value === 'string') return value === ANY ? value : filler.text(value);

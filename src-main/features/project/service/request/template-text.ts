@@ -11,7 +11,7 @@ import { MAX_REQUEST_CHARACTERS } from '../../model/request/request-file.ts';
 export function templateFiles(
   templates: readonly SavedTemplate[],
 ): { path: string; text: string; body: Buffer | null }[] {
-  // File names must differ by more than letter case, which some file systems ignore.
+  // The file names in use, in lower case, because some file systems ignore letter case.
   const taken = new Set<string>();
   return templates.map(({ name, draft }) => {
     const word = name.replaceAll(/[^\p{L}\p{N}_-]+/gu, '-').slice(0, 60) || 'template';

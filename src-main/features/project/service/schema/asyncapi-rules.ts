@@ -29,7 +29,7 @@ export function asyncApiRules(from: string, document: unknown): JsonSchemas {
       .map(found)
       .flatMap((message) => (Array.isArray(message['oneOf']) ? message['oneOf'].map(found) : [message]));
     const schemas = messages.map((message) => {
-      // Since 3.0, a payload can name its format itself.
+      // Since AsyncAPI 3.0, `payload` can have its own `schemaFormat` and `schema`. Otherwise use those of the message.
       const { schemaFormat = message['schemaFormat'], schema = message['payload'] } = wrapped(
         found(message['payload']),
       );

@@ -28,7 +28,7 @@ export interface ProjectSchemas {
   rules: SchemaRule[];
   /** Every file that was looked for. */
   files: string[];
-  /** The files that the guard has refused. */
+  /** The files that were not read, because they are outside the project's folder and not allowed. */
   refused: string[];
   /** Sentences about files that cannot be used. */
   problems: string[];

@@ -51,7 +51,7 @@ export async function setUpAssets(context: SetUpContext, buckets: readonly Wante
       }),
     );
     const admitted = new Map([...open].filter(([, change]) => run.admits(change)));
-    // If a stream is not created, its consumers are postponed too.
+    // If this run does not create a missing stream, leave out the changes to its consumers too.
     const isLacking = (id: string): boolean => open.get(id)?.does === 'create' && !admitted.has(id);
     for (const id of admitted.keys()) if (isLacking(streamOf(id))) admitted.delete(id);
     for (const id of await apply(context, source, admitted)) open.delete(id);
@@ -95,7 +95,7 @@ async function apply(context: SetUpContext, source: SyncSource, changes: Changes
     }
     if (isPartial || changes.size === chosen.length)
       throw projectError('set-up-stopped', { reason: failures.map(({ reason }) => reason).join('; ') });
-    // A stream that the rollback has changed or restored may be electing a leader.
+    // Wait for leaders before the next attempt. The failed sync was rolled back, so a stream may be electing one.
     await planWithLeaders(context, source);
   }
   return [];

@@ -62,5 +62,5 @@ export class ByteReader {
   }
 }
 
-/** The bytes do not have the expected format. The message is a sentence without its full stop. */
+/** Thrown if bytes do not have the expected format. The error message is a sentence without its full stop. */
 export class Malformed extends Error {}

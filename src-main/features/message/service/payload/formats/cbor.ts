@@ -17,8 +17,9 @@ export function writeCbor(bytes: Uint8Array, out: ValueSink): void {
 }
 
 /**
- * @param tags the text to write before the value, such as `1(` for each CBOR tag; a simple value also writes the
- * closing parentheses
+ * Reads one CBOR data item, whose first byte is `head`, and writes it to `out`.
+ *
+ * @param tags the opening text of the CBOR tags around the item, such as `1(`; their parentheses are closed after it
  */
 function readValue(reader: ByteReader, out: ValueSink, level: number, head: number, tags: string): void {
   if (level > MAX_LEVELS) throw new Malformed(`it has more than ${MAX_LEVELS} levels`);

@@ -24,7 +24,7 @@ export interface FieldShape {
 
 export interface ProtobufShapes {
   messages: Record<string, MessageShape>;
-  /** Names of values by number. */
+  /** For each enum, the names of its values by their numbers. */
   enums: Record<string, Record<number, string>>;
 }
 
@@ -142,7 +142,7 @@ function writeField(
 ): void {
   if (known === undefined) return writeGuess(field, out, level);
   if (field.kind !== kindOf(known, shapes)) {
-    // The value does not fit the type, so it is shown without the type.
+    // The wire type differs from that of the declared field, so write the value as if its type were unknown.
     return writeGuess(field, out, level);
   }
   const message = known.of === null ? undefined : own(shapes.messages, known.of);

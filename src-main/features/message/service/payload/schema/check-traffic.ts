@@ -12,7 +12,10 @@ const NOTIFY_MS = 100;
 /** Validation may take this share of the host's time. Further messages are counted as unchecked. */
 const MAX_SHARE = 0.5;
 
-/** Counts the messages that do not match their schema, while the cell has a subscriber. */
+/**
+ * Returns a cell that, while it has a subscriber, validates the live messages on all subjects with a schema, and counts
+ * those that do not match.
+ */
 export function trafficCheck(target: Target, registry: SchemaRegistry): Cell<TrafficCheck> {
   // Only the first rule of each pattern is used.
   const rules = [...new Map(registry.rules.toReversed().map((rule) => [rule.pattern, rule])).values()].toReversed();

@@ -32,7 +32,7 @@ const TIMED = new Script('run()');
 
 /**
  * Returns a validator for a payload. It returns no problems if the payload matches any of the schemas, and otherwise
- * the problems against the closest schema.
+ * the problems for the schema that has the fewest.
  *
  * @throws Error if a schema cannot be used, either at once or later from the validator
  */
@@ -88,7 +88,7 @@ function inTime(validate: ValidateFunction): (value: unknown) => boolean {
   };
 }
 
-/** Removes the schema's dialect, so that Ajv reads drafts 4 and 6 like draft 7, which it supports. */
+/** Removes `$schema`, `id` and `$async` from a schema, so that Ajv reads the unsupported drafts 4 and 6 as draft 7. */
 function withoutDialect(schema: unknown): object {
   if (typeof schema === 'boolean') return schema ? {} : { not: {} };
   if (typeof schema !== 'object' || schema === null) throw new Error('it is not a JSON Schema');

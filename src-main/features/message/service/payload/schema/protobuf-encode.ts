@@ -65,7 +65,7 @@ export function encodeProtobuf(value: unknown, type: string, shapes: ProtobufSha
       problems.push(`${path} must be of the type ${field.type}`);
   }
 
-  /** Returns `false` if the type cannot hold the value. */
+  /** Writes a value of a scalar type. Returns `false` if the type cannot hold the value. */
   function writeScalar(scalar: string, text: string): boolean {
     if (scalar === 'string') writer.string(text);
     else if (scalar === 'bytes' && /^[\w+/-]*={0,2}$/.test(text)) writer.bytes(Buffer.from(text, 'base64'));
@@ -88,7 +88,7 @@ function fitsInteger(type: string, text: string): boolean {
 }
 
 const isDecimal = (text: string): boolean => text.trim() !== '' && Number.isFinite(Number(text));
-/** Protobuf's JSON form accepts `order_id` and `orderId` for the same field. */
+/** Converts `order_id` to `orderId`. Protobuf's JSON form accepts both names for the same field. */
 const camelCase = (name: string): string => name.replaceAll(/_(\w)/g, (_, letter: string) => letter.toUpperCase());
 
 function isRecord(value: unknown): value is Record<string, unknown> {

@@ -19,7 +19,7 @@ export type SchemaRule = { pattern: string; from: string } & (
 export type SchemaSource = () => readonly SchemaRule[];
 
 const MAX_PROBLEMS = 10;
-/** The size limit for validation, which blocks the host. */
+/** Larger payloads are not validated, because validation blocks the host. */
 const MAX_BYTES = 8_388_608;
 /** The size limit for validating the rows of a list. It is lower because a list checks hundreds of messages at once. */
 const MAX_BYTES_IN_LISTS = 262_144;
