@@ -25,7 +25,10 @@ export function placeholderAccepts(placeholder: Placeholder, token: string): boo
   return value >= (placeholder.min ?? -Infinity) && value <= (placeholder.max ?? Infinity);
 }
 
-/** How many values there are: the given number, or one from the type. `null` if unknown. */
+/**
+ * Returns how many different values the placeholder has: its `distinct`, or else the size of its enum or integer range.
+ * `null` if unknown.
+ */
 export function distinctOf(placeholder: Placeholder): number | null {
   if (placeholder.distinct !== undefined) return placeholder.distinct;
   if (placeholder.type === 'enum') return placeholder.values?.length ?? null;

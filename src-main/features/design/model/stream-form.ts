@@ -11,15 +11,20 @@ import { PLANNED_SERVERS, readPlannedStream, streamErrors, streamProblems, type 
 
 type Patch = Readonly<Record<string, unknown>>;
 
-/** How a planned stream is edited: as a stream, or as the bucket that it stores. */
+/**
+ * Describes the form that edits a planned stream: as a plain stream, or as the KV bucket or object store that it backs.
+ */
 export interface StreamForm {
   noun: 'stream' | 'bucket' | 'object store';
-  /** The part of the stream's name that is not shown. */
+  /** The prefix of the stream's name that the form hides, such as `KV_`. */
   prefix: string;
   fields: readonly ConfigField<string, string>[];
   /** Names of the fields that are always shown. */
   first: readonly string[];
-  /** Names of the fields that every bucket sets for its clients. They are shown only on request. */
+  /**
+   * Names of the stream fields that every new bucket sets. The form shows them only on request, even if they differ
+   * from a stream's defaults.
+   */
   implied: readonly string[];
   check(stream: PlannedStream, others: readonly PlannedStream[]): Wrong[];
   /** Adds the fields that must change together with those of a patch. */

@@ -50,7 +50,9 @@ export class Applier {
     this.log = options.log;
   }
 
-  /** Runs applies one at a time, so that the cluster does not change between a plan and its apply. */
+  /**
+   * Runs applies one at a time, so that no other apply changes the cluster between planning the steps and running them.
+   */
   inTurn<T>(apply: () => Promise<T>): Promise<T> {
     const result = this.#last.then(apply);
     this.#last = result.catch(() => undefined);

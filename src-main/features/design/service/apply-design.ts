@@ -20,10 +20,9 @@ export interface ApplyParts extends RequestParts {
 const INTERRUPTED = designError('apply-interrupted', {}).toData();
 
 /**
- * Runs the steps in order, and saves data before a step deletes it. If a step fails, undoes the earlier ones, last
- * first. If the server would refuse any step, does nothing. The outcome is `half` (partly applied) if a step could
- * not be undone. Returns a report with the details, and in `kept` the data saved before
- * each step.
+ * Runs the steps in order, and saves data before a step deletes it. If the server would refuse any step, does nothing.
+ * If a step fails, undoes the earlier ones, last first; the outcome is `half` (partly applied) if one of them cannot be
+ * undone. Returns the report, and in `kept` the data saved before each step.
  */
 export async function applySteps(
   parts: ApplyParts,
@@ -61,7 +60,7 @@ export async function applySteps(
   return ended('applied');
 }
 
-/** A step without its requests. */
+/** Converts a step to a `DesignStep` for reports, by dropping `request`, `undo` and `question`. */
 export function withoutRequests({
   request: _request,
   undo: _undo,

@@ -32,7 +32,7 @@ test('restores deleted streams and consumers with messages and positions if an a
     expect(await message?.ackAck()).toBe(true);
   }
 
-  // OLD overlaps with NEW, and the server refuses a max_age of 5 ms.
+  // NEW overlaps with OLD, so OLD is deleted first. WRONG then fails, because the server refuses a max_age of 5 ms.
   const plan = `
 version: 1
 name: plan
@@ -94,7 +94,7 @@ ${more}`;
   const application = await core.connect();
   const js = jetstream(application);
 
-  // The server refuses more backoff values than deliveries.
+  // This consumer makes the apply fail: the server refuses more `backoff` values than `max_deliver`.
   const refused =
     '  - { stream: JOBS, durable_name: b-refused, ack_policy: explicit, max_deliver: 1, backoff: [1s, 2s] }';
   const report = await host.call('design.apply', { design: { text: text(', filter_subject: jobs.a', refused) } });

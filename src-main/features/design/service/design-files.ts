@@ -11,12 +11,12 @@ import type { DesignFile, TextEdit } from '../model/design.ts';
 import { designError } from '../model/errors.ts';
 
 /**
- * Designs as YAML files of the workspace, and the design in the folder of its project. Writes a temporary file first and
- * then renames it, so that a crash never leaves half of a text.
+ * Reads and writes the YAML files of designs: those in the workspace, and the one in the project's folder. A save
+ * writes a temporary file and then renames it, so that a crash never leaves a half-written file.
  */
 export class DesignFiles {
   readonly #dir: string;
-  /** The partly received texts of saves that take several calls, by file. */
+  /** The text received so far for each save that is split over several calls, by design id. */
   readonly #coming = new Map<string, { base: string | null; text: string }>();
   /** The cache of `list`, so that it reads only files that have changed. */
   readonly #listed = new Map<string, DesignFile>();

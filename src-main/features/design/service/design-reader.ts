@@ -16,7 +16,7 @@ export class DesignReader {
     this.#workerEntry = workerEntry;
   }
 
-  /** Returns the problems of a text that is not valid, and does not throw for them. */
+  /** Parses a design. For an invalid text it returns the problems instead of throwing. */
   async parse(text: string): Promise<ParsedText> {
     return isQuickToParse(text) ? parseDesign(text) : parseInThread(this.#workerEntry, text);
   }

@@ -159,7 +159,7 @@ export class DesignService {
     if (this.#simulation.isRunning) throw designError('simulation-running', {});
     if (!planned.subjects.some((subject) => (subject.rate ?? 0) > 0))
       throw designError('design-idle', { id: planned.name });
-    // Read `target.run` first, because it throws the error that the lab is not running.
+    // Read `target.run` before `clientUrls()`, so that a stopped lab is reported by the error that this getter throws.
     const { over, logins } = this.#options.target.run;
     const servers = this.#options.clientUrls();
     const connection = await connect({

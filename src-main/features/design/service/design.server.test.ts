@@ -29,7 +29,8 @@ test('applies, compares, simulates, discovers and changes a design on a real clu
   expect(after.differences.filter((difference) => difference.state !== 'same')).toEqual([]);
   expect((await host.call('design.apply', { design })).outcome).toBe('nothing-to-do');
 
-  // The mapping redirects messages with the old subject. The user of the role may publish only on its own subjects.
+  // Check that the mapping renames messages on the old subject, and that the user `checkout` may publish only on its
+  // own subjects.
   const traffic = core.topic('design.traffic', { id: 'orders' });
   const application = await core.connect();
   const asCheckout = await core.connect(['n1'], { user: 'checkout', pass: 'checkout' });

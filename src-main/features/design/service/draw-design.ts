@@ -9,7 +9,11 @@ import { printChanged } from '../model/text/keep-lines.ts';
 import { parseDesign } from '../model/text/parse.ts';
 import type { DesignFiles } from './design-files.ts';
 
-/** Applies gestures to a design's file, and keeps its other lines. @throws JetlabError `not-allowed` with the refusal */
+/**
+ * Applies canvas gestures to a design's file. Lines of the file that they do not affect stay unchanged.
+ *
+ * @throws JetlabError `not-allowed` if the text has errors or a gesture is refused
+ */
 export function drawDesign(files: DesignFiles, id: string, gestures: readonly NamedGesture[]): null {
   const { text, version } = files.read(id);
   const { design, locate } = parseDesign(text);
@@ -33,7 +37,7 @@ export function drawDesign(files: DesignFiles, id: string, gestures: readonly Na
   return null;
 }
 
-/** The lines of a design, and its loss-critical subjects. */
+/** Returns the lines on a design's canvas, and its loss-critical subjects. */
 export function drawingOf(design: Design): { lines: Line[]; critical: string[] } {
   return {
     lines: linesOf(systemOf(design)),

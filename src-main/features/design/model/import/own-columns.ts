@@ -37,7 +37,7 @@ const COUNTED = /^(?:\w+ )?(?:msgs?|messages|events|records|rate|volume|throughp
  * Matches the unit at the end of a column title: `Retention (days)`, `Messages per day`, `Size in KB`, `retention.ms`.
  */
 const UNIT = /\s*(?:[([](?:.*[/ ])?(\w+)[)\]]|(?:\/\s*|\b(?:per|in)\s+|[._](?=ms$))(\w+))$/;
-/** A number of messages without a period of its own: `12k`, `~12000`, `1.2E+04`, `500 msgs`. */
+/** Matches a message count that names no period of time: `12k`, `~12000`, `1.2E+04`, `500 msgs`. */
 const COUNT =
   /^(?:[~≈<>]|[a-z. ]+ )?\s*[\d.,\s]+(?:e[+-]?\d+)?\s*[km]?\s*\+?\s*(?:msgs?|messages?|events?|records?|requests?)?$/i;
 const YES = /^(?:yes|y|true|x|✓|✔|✅|1|high|critical|must|(?:at[- ]least|exactly)[- ]once)$/i;
@@ -81,7 +81,8 @@ export function ownColumn(title: string, cells: readonly string[], chosen: strin
 }
 
 /**
- * Whether the numbers use points to separate thousands, as in German and Spanish: `180.000` and `5.400.000`, or `12,5`.
+ * Whether the numbers use points to separate thousands, as in German and Spanish. Cells such as `180.000` and
+ * `5.400.000` show it, and so does a decimal comma, as in `12,5`.
  */
 function pointsSeparateThousands(cells: readonly string[]): boolean {
   const pointed = cells.filter((cell) => cell.includes('.'));
@@ -107,7 +108,10 @@ function withoutUnit(id: ColumnId, cell: string): string {
 /** Matches a source code location. */
 const SOURCE_LOCATION = /^[\w.-]+(?:\/[\w.-]+){2,}|\.\w{1,5}:\d+$/;
 
-/** The services in a cell, separated by commas, and the remarks about them that a design has no field for. */
+/**
+ * Splits a cell into service names, joined with commas, and `others`: remarks in parentheses and source code locations,
+ * for which a design has no field.
+ */
 export function servicesIn(cell: string): { names: string; others: string[] } {
   const others: string[] = [];
   const plain = cell

@@ -16,7 +16,8 @@ import { importTerraform } from './terraform.ts';
 import { unnamedLines } from './unnamed-lines.ts';
 
 /**
- * The importers to try on each code block of a page. Blocks with only names are examples, which `importProse` reads.
+ * The importers to try on each code block of a page. A block that only lists subject names is left to `importProse`,
+ * which treats them as examples.
  */
 const IN_BLOCKS: readonly ImportFormat[] = [
   importNack,
@@ -26,7 +27,7 @@ const IN_BLOCKS: readonly ImportFormat[] = [
   importServerConf,
   importPrintedInfo,
 ];
-/** A code block must contain one of these words to have a format of `IN_BLOCKS`. */
+/** The importers of `IN_BLOCKS` are tried only on code blocks that contain one of these words. */
 const CONFIGURES = /apiVersion|subjects|resource "|accounts|authorization|mappings|Information for/;
 const FENCE = /^\s*(?:```|~~~)/;
 

@@ -8,7 +8,10 @@ export interface PlaceholderProposal {
   values: string[];
   /** Number of different tokens. */
   distinct: number;
-  /** Identifies the group of tokens: their common part, and for bare values also their position. */
+  /**
+   * Identifies the group of tokens: their common prefix (`#order-`), or, for bare values such as UUIDs, their type and
+   * the tokens before them.
+   */
   key: string;
 }
 
@@ -23,8 +26,8 @@ const NUMBERED = /^(\D*[\p{L}\D])(\d+)$/u;
 const VERSION = /^v\d+$/i;
 const SHOWN = 4;
 /**
- * The minimum number of tokens for a placeholder if no separator precedes their number. Two such tokens can be
- * unrelated names, such as pm10 and pm25.
+ * How many tokens such as `zone3`, with no separator before the number, it takes to propose a placeholder. Two are not
+ * enough, because they can be unrelated names such as `pm10` and `pm25`.
  */
 const MIN_WITHOUT_SEPARATOR = 3;
 

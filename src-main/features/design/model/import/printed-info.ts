@@ -10,7 +10,7 @@ const SECTION = /^\s*([A-Z][\w ]+):\s*$/;
 /** Sections that describe the state of the asset, not its configuration. */
 const PRESENT = /^(?:State|Cluster Information|Mirror Information|Source Information)$/;
 const ROW = /^\s*([A-Z][\w /-]*?):\s+(\S.*?)\s*$/;
-/** Labels whose information is in another field too. */
+/** Labels to skip, because the output has the same information elsewhere. */
 const REDUNDANT = /^(?:Pull Mode|Name|Durable Name)$/;
 
 /** Imports the human-readable output of `nats stream info` and `nats consumer info`, also of several calls in a row. */

@@ -16,9 +16,9 @@ interface Assets {
   streams: PlannedStream[];
   consumers: PlannedConsumer[];
   source: ImportSource;
-  /** Whether a field has a name or a position that Jetlab's own designs do not use. */
+  /** Whether the file differs from a Jetlab design, for example in the name or the position of a field. */
   isForeign: boolean;
-  /** The keys of single values outside the streams and consumers. */
+  /** The keys of scalar values outside the streams and consumers. The import reports them as left out. */
   others: Set<string>;
 }
 

@@ -25,9 +25,9 @@ const GENERAL = /\b(?:formats?|structure|schema|conventions?|general|template)\b
 const EXAMPLE = /\b(?:examples?|e\.g\.|for instance)\b/i;
 const ABOUT =
   /\b(?:subjects?|topics?|channels?|publish\w*|subscri\w*|listens?|emits?|sends?|receives?|requests?|events?)\b/i;
-/** A heading or an item of a list that has only a name, perhaps with a remark. */
+/** Matches a heading or list item that consists of one name, optionally followed by a remark. */
 const NAME_ALONE = /^\s*(?:[-*+]|\d+[.)]|#+)\s+\**([^\s`*]\S*?)\**(?:\s*$|\s*:\s|\s+[-–—(])/;
-/** Languages of code blocks that can list names. */
+/** The languages of the code blocks that are searched for subject names. */
 const LISTS = /^(?:|text|txt|plaintext|plain|bash|sh|shell|console|nginx|nats)$/i;
 
 /** Imports a Markdown page that describes subjects in its text: in inline code, and in code blocks that list them. */

@@ -17,8 +17,8 @@ const SHIELDS = [
 ] as const;
 
 /**
- * Reads the name of a topic, channel or routing key. Slashes separate tokens, as in MQTT, where `+` and `#` are
- * wildcards. NATS has `#` only at the end, as `>`.
+ * Converts the name of a topic, channel or routing key to a subject. As in MQTT, slashes separate tokens, and `+` and
+ * `#` are wildcards. `#` becomes `>`, and tokens after it are dropped, because NATS allows `>` only at the end.
  */
 export function readName(name: string): ReadName {
   const placeholders = new Map<string, Placeholder>();
@@ -59,7 +59,7 @@ export function isFileOrHost(name: string): boolean {
   return FILE_OR_HOST.test(name);
 }
 
-/** Whether the name is only a placeholder from a description, such as `[any-topic]`. */
+/** Whether the whole name is one placeholder in square or angle brackets, such as `[any-topic]`. */
 export function isOnlyDescribed(name: string): boolean {
   return /^(?:\[[^[\]]*\]|<[^<>]*>)$/.test(name.trim());
 }

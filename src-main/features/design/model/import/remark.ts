@@ -3,7 +3,7 @@ export interface Remark {
   kind: 'assumed' | 'left out' | 'changed';
   /** The sheet or file; empty if there is only one. */
   part: string;
-  /** `null` if the remark concerns several lines, or none. Its text then names the place. */
+  /** The line of the input. `null` if the remark concerns several lines or none; `text` then names the place. */
   line: number | null;
   text: string;
 }

@@ -6,11 +6,12 @@ import { changed, leftOut } from './remark.ts';
 import type { ImportSource } from './source.ts';
 import { unusedFields } from './unused-fields.ts';
 
-/** Matches the options that a configuration must have to contain anything to import. */
+/** Matches the options from which a design can be imported. A configuration needs at least one of them. */
 const PLANNED = /^[^#\n]*?["']?\b(?:accounts|authorization|mappings|maps)["']?\s*[:=]?\s*\{/m;
 
 /**
- * Matches the header of a design's own export, which has the design's name. That name need not be a valid account name.
+ * Matches the header of a configuration that Jetlab exported from a design, and captures the design's name. That name
+ * need not be a valid account name.
  */
 const OWN_EXPORT = /^# The account of (.+): include it in nats-server\.conf\./;
 
@@ -229,8 +230,8 @@ function sameNames(usages: SubjectUsages): string[] {
 }
 
 /**
- * Returns the account for the design. Leaves out exports and imports that refer to an account outside the design, such
- * as the system account.
+ * Returns the account for the design. Leaves out its imports from accounts that are not in `names`, such as the system
+ * account.
  */
 function plannedAccount({ account, exports, imports }: Part, names: ReadonlySet<string>): PlannedAccount {
   const known = imports.filter(({ stream, service }) => names.has((stream ?? service)?.account ?? ''));

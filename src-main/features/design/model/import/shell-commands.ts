@@ -1,7 +1,7 @@
 import { fields, type Fields } from './imported-design.ts';
 import { commandsOf, scriptLines } from './shell-words.ts';
 
-/** The words of a command, with its line. */
+/** The words of a command, and its line number in the script. */
 export interface Command {
   words: string[];
   line: number;
@@ -34,7 +34,7 @@ const ASSIGNED = /^\s*(?:export\s+|local\s+|readonly\s+|set\s+|declare\s+(?:-\w+
 const FUNCTION = /^\s*(?:function\s+([\w-]+)\s*(?:\(\s*\))?|([\w-]+)\s*\(\s*\))\s*(?:\{(.*))?$/;
 
 const KEYWORD = /^(?:do|then|else|\{|sudo|time|exec|!|if|elif|while|until)$/;
-/** The output of a command, or arithmetic. */
+/** Matches a command substitution or an arithmetic expansion, whose value is known only when the script runs. */
 const COMPUTED = /\$\(|`/;
 /** A loop whose values are unknown. Its commands are listed once, with its variable unset. */
 const UNKNOWN_LOOP: Omit<Block, 'from'> = { is: 'loop', name: '', values: [''] };
@@ -99,7 +99,7 @@ export function commandsIn(text: string, variables = new Map<string, string[]>()
       }
       if (words[0] === 'case') conditions += 1;
       if (words[0] === 'fi' || words[0] === 'esac') conditions = Math.max(0, conditions - 1);
-      // The pattern of a branch of `case`, before its first command.
+      // Drop the pattern of a `case` branch, such as `prod)`, which precedes the branch's first command.
       if (conditions > 0 && /^[^$(=]*\)$/.test(words[0] ?? '')) words.shift();
       const [first = '', second = '', third = ''] = words;
       const assignments = assignmentsIn(words);
@@ -115,7 +115,7 @@ export function commandsIn(text: string, variables = new Map<string, string[]>()
           const isSure = conditions === 0 && !/&&|\|\|/.test(whole.slice(0, whole.indexOf(`${name}=`) + 1));
           const assigned = expanded(given, variables).join(' ');
           if (isSure && !COMPUTED.test(given)) variables.set(name, [assigned]);
-          // A branch that sets the value that the variable already has changes nothing.
+          // The new value is uncertain, so forget the variable, unless it already has that same value.
           else if (variables.get(name)?.[0] !== assigned) variables.delete(name);
         }
       } else if (words.length > 0) {

@@ -6,7 +6,7 @@ import { isFileOrHost, subjectOf } from './read-name.ts';
 const CODE =
   /^\s*(?:(?:export|public|private|internal|protected|static|final|readonly|pub|abstract|sealed|data)\s+)*(?:const|let|var|val|enum|class|interface|object|struct|static|String|package|func|def|type)\b[^\n]*(?:[={(;]|$)/m;
 const OTHER = /^#!.*sh\b|^#{1,6}\s|^```|^\s*\||^\s*syntax\s*=/m;
-/** Names of constants, types and functions that have to do with subjects. */
+/** Matches identifiers of constants, types and functions that contain a word such as subject, topic or channel. */
 const ABOUT = /(?:[Ss]ubj(?:ect)?|[Tt]opic|[Cc]hannel|[Rr]outing_?[Kk]ey)s?(?![a-z])|SUBJ|TOPIC|CHANNEL|ROUTING_?KEY/;
 const USES = /\b(?:publish|subscribe|request)\w*\(|@(?:Message|Event)Pattern\(/i;
 /** Lines with log or error messages. */
@@ -53,7 +53,7 @@ export const importSourceCode: ImportFormat = (source) => {
   return found.imported('Names in source code', source.name);
 };
 
-/** Replaces the parts that the program fills in with wildcards: `%s`, `{}`, and appended text. */
+/** Puts `*` wherever the program fills in a value: in place of `%s` or `{}`, and after a trailing `.` or `/`. */
 function withWildcards(text: string): string {
   return text.replaceAll(/%[sdvq]|\{\}/g, '*').replace(/[./]$/, '$&*');
 }

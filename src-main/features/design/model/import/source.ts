@@ -6,8 +6,8 @@ import type { ChosenColumns } from './column-uses.ts';
 /** Matches a text whose first line, apart from comments, looks like YAML or JSON. */
 const YAML = /^(?:[ \t]*(?:#.*)?\n)*[ \t]*(?:---|%YAML|[{[]|-[ \n]|["'\w$.~/<*-][^\n]*:(?:\s|$))/;
 /**
- * The number of characters to parse first. The parser needs many seconds to find all errors of a long text, and one
- * error is enough.
+ * How many characters of a long text are parsed first, to detect a syntax error early. Finding all errors of the whole
+ * text would take many seconds, and one error is enough.
  */
 const HEAD = 50_000;
 
@@ -94,7 +94,10 @@ const BOX = /^\s*(?:[╭┌┏╔][─━═┬┳╦]+[╮┐┓╗]|\+(?:-{3,}
 const BOX_LINE = /^\s*[│┃║|╭┌┏╔├┝┠┣╠╞╟╰└┗╚+]/;
 const BOX_RULER = /^[\s╭┌┏╔├┝┠┣╠╞╟╰└┗╚┼╪╋╬┿╂┬┳╦┴┻╩┤┥┨┫╣╡╢╮┐┓╗╯┘┛╝─━═+-]+$/;
 
-/** Converts tables drawn with box characters to Markdown: only the rule below the column titles stays. */
+/**
+ * Converts tables drawn with box characters to Markdown tables. Of the horizontal borders, only the one below the
+ * column titles stays.
+ */
 function withoutBoxes(text: string): string {
   let titles = 0;
   let isBelow = false;

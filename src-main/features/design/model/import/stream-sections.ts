@@ -1,7 +1,7 @@
 import { parseDuration } from '#domain/text/duration.ts';
 import type { PlannedStream } from '../document.ts';
 
-/** A heading about a stream, and the list below it with its subjects. */
+/** A stream that a Markdown page describes with a heading and a list below it. */
 export interface StreamSection {
   stream: PlannedStream;
   /** The line numbers of the heading and the list, starting at 1. */

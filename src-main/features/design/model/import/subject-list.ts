@@ -20,8 +20,8 @@ interface ListedName {
 }
 
 /**
- * The subjects in a text that lists them, as people paste it: in lines or with commas or tabs between, with bullets,
- * quotes and titles. Where a line has a subject of several tokens, its other words are remarks.
+ * Returns the subjects in a pasted list. They can be separated by line breaks, commas or tabs, and have bullets, quotes
+ * and titles. If a line has a subject of several tokens, its other words are ignored.
  */
 export function subjectsIn(text: string): string[] {
   const table = importTables(new ImportSource(text, ''));

@@ -20,7 +20,7 @@ const MAX_NOTES = 100;
  */
 export const CLEANUP = /^cleanup[ _.]policy$/i;
 
-/** Reads rows of subjects, with the facts in the other columns. */
+/** Reads a table in which each row is a subject, with its properties in the other columns. */
 export function readSubjects(
   { heads, rows, prefix }: TextTable,
   uses: readonly ColumnUse[],
@@ -57,7 +57,7 @@ export function readSubjects(
         facts.purpose += `; ${read.patch.purpose}`;
       else Object.assign(facts, read.patch);
     }
-    // Kafka ignores the retention of a compacted topic.
+    // A compacted Kafka topic keeps the last message per key, so `last` overrides any retention time in the row.
     if (cells[policy]?.includes('compact') === true) facts.keep = 'last';
     // A row with a single word is a heading between groups of rows.
     const isHeading = areLong && cells.filter((cell) => cell !== '').length === 1 && /^[\w-]+$/.test(cells.join(''));
@@ -147,7 +147,9 @@ export function readAssets({ heads, rows }: TextTable, { is, uses }: TableForm, 
   }
 }
 
-/** The subjects of a stream, and the streams that it copies; `null` if the cell has neither. */
+/**
+ * Parses a cell into a stream's subjects and the streams that it mirrors or sources; `null` if the cell has neither.
+ */
 function storedIn(cell: string): Partial<PlannedStream> | null {
   const [, how, of = ''] = /^(mirror of|copies) ([^`]+)/.exec(cell) ?? [];
   const origins = of.split(',').map((name) => ({ name: unescapeMarkdown(name.trim()) }));

@@ -1,6 +1,6 @@
 import { unescapeMarkdown } from '#domain/text/markdown.ts';
 
-/** A table with its titles. */
+/** A table from a Markdown page, a CSV file or a sheet. `heads` are its column titles. */
 export interface TextTable {
   /** The name of the table's sheet; empty for a text file. */
   part: string;
@@ -8,7 +8,7 @@ export interface TextTable {
   /** The line number of the titles, from 1. */
   line: number;
   rows: TableRow[];
-  /** The prefix of each name, as stated in a line above the table. */
+  /** The prefix of each subject name in the table, as stated in a line above it. */
   prefix: string;
   /** Whether the table is on a Markdown page, where it may be unrelated to subjects. */
   isOnPage?: boolean;

@@ -39,7 +39,7 @@ export const importTables: ImportFormat = (source) => {
   return remark === null ? read : { ...read, remarks: [...(read.remarks ?? []), leftOut(remark)] };
 };
 
-/** The text between the title of a Markdown page and its first part. */
+/** Matches the introduction of a Markdown page: the text between its title and the next heading. */
 const INTRODUCTION = /^(# [^\n]*\n\n)((?![#|`\-*])[^]{1,1000}?)\n\n#/;
 
 /** The tables in the rows of a sheet, each with its titles and the rows above it. */
@@ -66,7 +66,8 @@ function isEmpty(row: TableRow | undefined): boolean {
 }
 
 /**
- * The row of titles can begin with a comment sign. With a single column, that sign marks a Markdown heading instead.
+ * Returns a row's cells as column titles, without a leading `#` comment sign. A row with a single cell keeps its `#`,
+ * because there it marks a Markdown heading.
  */
 function headsOf({ cells }: TableRow): string[] {
   return cells.map((cell, at) => (at === 0 && cells.length > 1 ? cell.replace(/^#\s*/, '') : cell));
@@ -90,8 +91,8 @@ function withUnits(table: TextTable): TextTable {
 const MAX_EXAMINED = 300;
 
 /**
- * Whether most cells below the title are names. The title is not enough, because any text can have commas and the word
- * topic.
+ * Whether the table has known columns, and at least half of the filled cells in its subject and consumer columns look
+ * like names. The titles alone are not enough, because any text can contain commas and the word "topic".
  */
 function isTable(table: TextTable, chosen: ChosenColumns): boolean {
   const form = formOf(table, chosen);
@@ -114,7 +115,7 @@ export function linesOfTables(text: string): number[] {
   return markdownTables(text).flatMap(({ line, rows }) => [line, line + 1, ...rows.map((row) => row.line)]);
 }
 
-/** The columns of a table without subjects; empty if the text is no table. */
+/** Returns the columns of the text's first table, without assigning a meaning to any; empty if the text is no table. */
 export function plainColumns(source: ImportSource): ReadColumn[] {
   const [table] = markdownTables(source.text);
   if (table !== undefined) return columnsOf(table, []);

@@ -116,7 +116,10 @@ function copiesOf(block: HclBlock): HclObject[] {
   return entries.slice(0, MAX_COPIES).map(([key, value]) => ({ each: { key, value } }));
 }
 
-/** The configuration without its unresolved values. */
+/**
+ * Converts a resource to a stream or consumer configuration. An unresolved value becomes a wildcard in a subject, stays
+ * as text in a name, and is otherwise left out and listed in `problems`.
+ */
 function configOf(kind: 'stream' | 'consumer', block: HclBlock, values: HclObject): ToolConfig {
   const { count: _count, for_each: _each, provider: _provider, depends_on: _after, ...given } = values;
   const inner = Map.groupBy(

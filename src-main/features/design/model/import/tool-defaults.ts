@@ -4,12 +4,12 @@ import { changed, type Remark } from './remark.ts';
 const MAX_NAMED = 12;
 
 /**
- * Collects the defaults that a tool such as Terraform fills in, and that the server alone would not set. The design
- * needs them to create the same assets as the tool would. So they are reported, but do not fail `--strict`.
+ * Collects the defaults that a tool such as Terraform fills in and that differ from the server's. The design must spell
+ * them out to create the same assets as the tool. They are reported as remarks, but do not fail `--strict`.
  */
 export class ToolDefaults {
   readonly #tool: string;
-  /** The lines that get each setting, such as `allow_direct: true`. */
+  /** Maps each filled-in setting, such as `allow_direct: true`, to the line numbers of the assets that get it. */
   readonly #lines = new Map<string, Set<number>>();
 
   constructor(tool: string) {

@@ -8,7 +8,7 @@ interface Kept {
   why: string;
 }
 
-/** How long a topic of Kafka keeps its messages, from its own configuration. */
+/** Derives a subject's `keep` from the `cleanup.policy` and `retention.ms` of a Kafka topic. */
 export function keepOfTopic(config: Fields): Kept {
   if (String(config['cleanup.policy']).includes('compact')) return keepByKey({ keep: 'last' }, '');
   const millis = Number(config['retention.ms'] ?? Number.NaN);

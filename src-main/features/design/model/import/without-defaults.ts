@@ -3,7 +3,7 @@ import { streamFields } from '#features/stream/model/config/fields/all.ts';
 
 type Values = Record<string, unknown>;
 
-/** A configuration without the server's default values, because tools write every field. */
+/** Removes the fields that have the server's default value, because tools write out every field. */
 export function withoutDefaults(kind: 'stream' | 'consumer', config: Values): Values {
   const fields: readonly { name: string; default: unknown }[] = kind === 'stream' ? streamFields : consumerFields;
   const usual = new Map(fields.map((field) => [field.name, field.default]));

@@ -17,7 +17,10 @@ interface KnownField {
   unlimited?: number;
 }
 
-/** Other names that projects, tables and tools have for a field, without spaces and signs. */
+/**
+ * Maps the aliases that projects, tables and tools use for a field to its wire name. The aliases are normalized as by
+ * `plainName`.
+ */
 const OTHER_NAMES: Record<Kind, Readonly<Record<string, string>>> = {
   stream: {
     replicas: 'num_replicas',
@@ -128,7 +131,7 @@ function plainName(name: string): string {
     .replaceAll(/[^a-z0-9]/g, '');
 }
 
-/** The field of the configuration that a title or a key means; `null` if it is none. */
+/** Returns the wire name of the field that a column title or a key refers to; `null` if there is no such field. */
 export function fieldNamed(kind: Kind, name: string): string | null {
   return FIELDS[kind].get(plainName(name))?.name ?? null;
 }
@@ -224,7 +227,8 @@ function wireOf(field: KnownField, value: unknown): unknown {
         : undefined;
   }
   if (unit === 'choice') {
-    // Tries ever longer runs of the first words, because people add words of their own: `limits-based (default)`.
+    // Match the first word against the choices, then the first two, and so on, because people append words of their
+    // own: `limits-based (default)`.
     const words = (text ?? '').split(/[^a-z0-9]+/i);
     const starts = words.map((_, at) => plainName(words.slice(0, at + 1).join('')).replace(/(?:policy|storage)$/, ''));
     return field.choices?.find((choice) =>

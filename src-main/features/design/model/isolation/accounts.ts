@@ -27,7 +27,9 @@ export function accountsOf(design: Pick<Design, 'accounts' | 'roles' | 'mappings
   return known.size === 0 ? [{ name: '' }] : [...known.values()];
 }
 
-/** The design without the roles and mappings of other accounts, for a cluster that has only one. */
+/**
+ * Returns the design with only the roles and mappings of its first account, for a cluster that has a single account.
+ */
 export function firstAccountOnly(design: Design): Design {
   const first = accountOf(design, {});
   const isFirst = (item: Pick<PlannedRole, 'account'>): boolean => accountOf(design, item) === first;

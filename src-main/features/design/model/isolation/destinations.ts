@@ -13,13 +13,14 @@ export interface Destination {
 }
 
 /**
- * The maximum number of accounts to follow, because a service can pass a request on to the service of another account.
+ * Limits how long a chain of service imports is followed. Chains occur because an account can export a service that it
+ * imports from another account.
  */
 const MAX_ACCOUNTS = 4;
 
 /**
- * The destinations of the messages that an account publishes on a pattern: after its mappings, and in the accounts that
- * import them or reply to them.
+ * Returns where the messages that an account publishes on a pattern arrive: in the account itself after its mappings,
+ * in the accounts that import them as a stream, and in the accounts whose service it imports.
  */
 export function destinationsOf(design: Design, account: string, pattern: string): Destination[] {
   return mapped(design, account, pattern).flatMap((arrival) => [

@@ -46,14 +46,18 @@ export function neededSubjects(design: Design, name: string): { publish: string[
 }
 
 function putSubjects(bucket: PlannedStream): string[] {
-  // A client that puts an object reads the earlier version's metadata, and purges its chunks.
+  // For an object store, add the get and purge subjects, because a put reads the metadata of the object's earlier
+  // version and purges its chunks.
   const replacing = bucket.name.startsWith('OBJ_')
     ? [...getSubjects(bucket), `$JS.API.STREAM.PURGE.${bucket.name}`]
     : [];
   return [...streamSubjects(bucket), ...openSubjects(bucket), ...replacing];
 }
 
-/** A watcher creates an ordered consumer with a random name, and answers its flow control. */
+/**
+ * Returns the subjects on which a bucket's watcher publishes. It creates an ordered consumer with a random name, and
+ * answers that consumer's flow control messages.
+ */
 function watchSubjects(bucket: PlannedStream): string[] {
   const consumers = ['CREATE', 'INFO', 'DELETE'].map((verb) => `$JS.API.CONSUMER.${verb}.${bucket.name}.>`);
   return [...openSubjects(bucket), ...getSubjects(bucket), ...consumers, `$JS.FC.${bucket.name}.>`];

@@ -21,7 +21,10 @@ interface Known {
   /** The revision of the planned subjects for which these results were computed. */
   revision: number;
   results: readonly RuleResult[];
-  /** The violations of filters that begin with a placeholder, one per filter. */
+  /**
+   * The violations for filters that begin with a placeholder. They are kept apart from `results`, so that a filter that
+   * several consumers share is reported only once.
+   */
   firsts: readonly { filter: string; result: RuleResult }[];
 }
 

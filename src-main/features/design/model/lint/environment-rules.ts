@@ -8,7 +8,7 @@ import type { RuleResult, ViolationTarget } from './violation.ts';
  * Finds environment values that would never be used, and configurations that the server would refuse only in one
  * environment.
  *
- * @param common the results for the common values
+ * @param common the lint results for the design without any environment's values, which are not reported again
  */
 export function checkEnvironments(design: Design, common: readonly RuleResult[]): RuleResult[] {
   const names = environmentNames(design);

@@ -113,8 +113,8 @@ export function sourceFrom(second: string, first: string, taken: readonly string
 }
 
 /**
- * Builds a stream source with these filters. For several filters, the server needs transforms with equal source and
- * destination.
+ * Builds a stream source that takes only these subjects from the stream `name`. `filter_subject` holds only one, so
+ * several subjects become `subject_transforms` that map each subject to itself.
  */
 export function sourceOf(name: string, subjects: readonly string[]): object {
   if (subjects.length === 1) return { name, filter_subject: subjects[0] };

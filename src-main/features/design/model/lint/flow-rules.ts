@@ -11,7 +11,7 @@ import { permissionsOf } from '../match/match-test.ts';
 import { toPattern } from '../tokens.ts';
 import type { Fix, RuleResult, ViolationTarget } from './violation.ts';
 
-/** Checks of single roles. */
+/** Reports roles that may publish or subscribe without restriction: they have no allow list, or it contains `>`. */
 export function checkRoles(roles: readonly PlannedRole[]): RuleResult[] {
   return roles.flatMap((role) =>
     (['publish', 'subscribe'] as const).flatMap((side): RuleResult[] => {

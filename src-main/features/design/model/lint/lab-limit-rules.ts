@@ -35,7 +35,10 @@ export function checkLabLimits(design: Design, limits: LabLimits | null): RuleRe
   return [...ofStreams, ...ofConsumers, ...checkPayloads(design, limits)];
 }
 
-/** Leaves out the messages that are too large for the design's own limit, which another rule reports. */
+/**
+ * Reports subjects whose messages exceed the lab's `max_payload`. Skips those that exceed the design's own limit too,
+ * because another rule reports them.
+ */
 function checkPayloads(design: Design, { values: { max_payload: max }, origins }: LabLimits): RuleResult[] {
   if (max === undefined) return [];
   const own = limitsOf(design, max).max_payload;

@@ -1,8 +1,8 @@
 import type { Design } from '../document.ts';
 
 /**
- * The default limits of the lint rules. `max_payload` is the server's default. `distinct`, the number of different
- * subjects in a stream, is as many as the JetStream API lists in one response.
+ * The default limits of the lint rules. `max_payload` is the server's default. `distinct` limits the number of
+ * different subjects in a stream to what the JetStream API lists in one response.
  */
 export const USUAL_LIMITS = { max_payload: 1_048_576, min_tokens: 2, max_tokens: 8, distinct: 100_000 };
 

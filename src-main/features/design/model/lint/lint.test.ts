@@ -422,7 +422,7 @@ test('reports the unstored subjects of a branch once and offers one stream for t
   expect(created?.text).toContain('A stream needs subjects that begin with a literal token.');
   expect(created?.fixes.map((fix) => fix.title)).toEqual(['Declare loss-tolerant']);
   const { streams } = applyChange(crossing, payments!.fixes[0]!.change(crossing)).design;
-  // payments.> would also take {tenant}.created.
+  // The fix lists the subjects one by one, because payments.> would overlap with {tenant}.created.
   expect(streams[1]?.subjects).toEqual(['payments.*.authorized', 'payments.*.captured', 'payments.*.failed']);
 });
 

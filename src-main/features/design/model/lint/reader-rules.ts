@@ -11,8 +11,8 @@ import type { Fix, RuleResult, ViolationTarget } from './violation.ts';
 const ROUTING = ['streams', 'consumers', 'mappings', 'placeholders', 'services'] as const;
 
 /**
- * Finds the services that get a loss-critical subject only over core NATS. Caches the violations of a subject until it
- * changes, or the routes do.
+ * Finds the services that get a loss-critical subject only over core NATS. Caches the violations of a subject until
+ * that subject, a part of the design in `ROUTING`, or the set of service names changes.
  */
 export class CoreReaderLint {
   #design: Design | null = null;

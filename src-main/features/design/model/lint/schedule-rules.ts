@@ -16,8 +16,8 @@ import type { RuleResult } from './violation.ts';
 type Consumers = Parameters<typeof scheduleRisks>[1];
 
 /**
- * Reports the ways in which an acked schedule never fires. If the design marks the subjects of a stream's schedules with
- * `schedule`, each is checked exactly. Otherwise the stream's settings are judged alone.
+ * Reports why a schedule that the server has accepted may never fire. If a stream has planned subjects that are marked
+ * with `schedule`, checks each of them. Otherwise checks only the stream's settings and consumers.
  */
 export function checkSchedules(design: Design): RuleResult[] {
   const streams = design.streams.filter((stream) => stream['allow_msg_schedules'] === true);
@@ -50,7 +50,8 @@ function bySettings(stream: PlannedStream, consumers: Consumers): RuleResult[] {
     rule: `schedule-${cause}`,
     target: { is: 'stream', stream: stream.name },
     text,
-    // Whether max_age is long enough depends on the delays, which this design does not state.
+    // Report expiry only as a note: whether max_age is long enough depends on the schedules' delays, which this design
+    // does not state.
     ...(cause === 'expires' && { severity: 'note' }),
   }));
 }

@@ -33,7 +33,7 @@ interface Shape {
 }
 const shapes = new Map<string, Shape>();
 
-/** Finds similar literals at the same level, and checks the words at the top level. */
+/** Reports similar literal tokens at the same level of the tree, and first tokens that are too generic. */
 export function checkSiblings(tree: TokenTree): RuleResult[] {
   const reported: RuleResult[] = [];
   for (const root of tree.roots) {

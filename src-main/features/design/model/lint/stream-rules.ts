@@ -91,7 +91,6 @@ function limitsRetention(stream: string): Fix {
   };
 }
 
-/** The subjects of a stream. */
 interface StreamSubjects {
   name: string;
   subjects: readonly string[];

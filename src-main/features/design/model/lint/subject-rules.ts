@@ -142,7 +142,7 @@ function costOf(planned: PlannedSubject, stream: PlannedStream | undefined): str
   return `: ${formatBytes(bytes)}/day on ${replicas === 1 ? 'one replica' : `${formatCount(replicas)} replicas`}`;
 }
 
-/** Whether the first token has no clear meaning. */
+/** Whether the token is too generic to name a domain as the first token of a subject. */
 export function isGenericTop(token: string): boolean {
   return GENERIC.has(token.toLowerCase());
 }

@@ -6,7 +6,7 @@ import { placeholderAccepts, placeholdersByName } from '../placeholder.ts';
 import { toPattern } from '../tokens.ts';
 import { PatternIndex } from './pattern-index.ts';
 
-/** How much of a planned subject a pattern matches, with the possible values of its placeholders. */
+/** How much of a planned subject a pattern matches, taking the possible values of its placeholders into account. */
 export type Extent = 'all' | 'part' | 'none';
 
 export interface Capture {
@@ -20,8 +20,8 @@ export interface Capture {
 const COMBINATIONS = 256;
 
 /**
- * Finds the streams that store each planned subject, with the possible values of placeholders: `orders.eu.>` does not
- * match `orders.{region}.made` if `eu` is not a region.
+ * Finds the streams that store each planned subject. Takes the possible values of placeholders into account:
+ * `orders.eu.>` does not match `orders.{region}.made` if `eu` is not a region.
  */
 export class Coverage {
   readonly #patterns = new PatternIndex<StreamPattern>();

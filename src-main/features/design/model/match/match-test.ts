@@ -46,7 +46,7 @@ export interface RoleReach {
 export interface MatchTest {
   subject: string;
   isWildcard: boolean;
-  /** The destinations from the account's mappings. */
+  /** The subjects to which the account's mappings send the tested subject. */
   mapped: MappedTo[];
   /** Receivers first, then near misses, closest first. */
   reaches: Reach[];
@@ -90,7 +90,7 @@ export function matchTest(design: Design, asked: string): MatchTest {
     );
     const last = reaches.at(-1);
     if (last === undefined || last.kind !== 'consumer') continue;
-    // Correct the consumer's result by what its stream stores: the filter may match the whole tested subject although
+    // Lower the consumer's `reached` to what its stream stores: the filter may match the whole tested subject although
     // the stream stores only a part of it, or none.
     const isStored = targets.some((target) => taken.some((item) => isSubset(target, item)));
     if (inStream.length === 0) reaches[reaches.length - 1] = { ...last, reached: 'no', common: null };

@@ -29,8 +29,8 @@ export function keysOf(design: Design): string[] {
 }
 
 /**
- * Returns the fewest patterns that cover the subjects. Everything after the key becomes `>`, unless that would match
- * another subject of the design, or `fits` refuses it.
+ * Returns a short list of patterns that cover the subjects. Everything after the key becomes `>`, unless that would
+ * match another subject of the design, or `fits` refuses it.
  */
 export function patternsFor(
   design: Design,

@@ -321,8 +321,8 @@ function methodWarnings(design: Design, plan: PartitionPlan, origins: readonly P
 }
 
 /**
- * Merges a new stream plan with the stream that the design already has. The existing settings win, except subjects and
- * sources, because the user may have changed replicas or limits since.
+ * Merges a new stream plan with the stream that the design already has. Subjects and sources come from the new plan.
+ * For all other settings the existing stream wins, because the user may have changed its replicas or limits.
  */
 function keepingOwn({ subjects: _subjects, sources: _sources, ...own }: PlannedStream, next: PlannedStream) {
   return { ...next, ...own };

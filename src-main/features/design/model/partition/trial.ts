@@ -50,7 +50,7 @@ export const KeyOrder = z.object({
   published: count,
   /** The number of distinct messages that workers finished. */
   done: count,
-  /** How often a message was finished once more. */
+  /** The number of times that workers finished a message that had already been finished. */
   again: count,
   /** The members that processed the key, in the order of their first message. */
   members: z.array(member),

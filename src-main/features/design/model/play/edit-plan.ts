@@ -73,7 +73,8 @@ export function keepWatches(before: PlayPlan, next: PlayPlan, renames: readonly 
     const others = watches.filter((other) => other.consumer?.stream === consumer.stream);
     const old = others.find((other) => other.readers[0] === (oldNames.get(reader) ?? reader));
     if (old !== undefined) return { ...line, key: old.key, consumer: old.consumer };
-    // The watch of a renamed service can still have the name that this new watch would get.
+    // Append `_` until the new watch's consumer name is free, because the watch of a renamed service keeps its old
+    // name.
     let suffix = '';
     while (others.some((other) => other.consumer?.name === consumer.name + suffix)) suffix += '_';
     const name = consumer.name + suffix;

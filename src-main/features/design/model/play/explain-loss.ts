@@ -32,14 +32,17 @@ interface LossContext extends LossEvidence {
   isSingle: boolean;
 }
 
-/** The fields behind a refusal. The server has one code for a full stream, so only its description names the limit. */
+/**
+ * Maps the text of a publish error to the stream settings that cause it. The server has one error code for a full
+ * stream, so only the description tells which limit was reached.
+ */
 const REFUSING_FIELDS: readonly [description: RegExp, fields: readonly string[]][] = [
   [/maximum messages per subject exceeded/, ['max_msgs_per_subject', 'discard_new_per_subject']],
   [/maximum messages exceeded/, ['max_msgs']],
   [/maximum bytes exceeded/, ['max_bytes']],
   [/\(10054\)/, ['max_msg_size']],
 ];
-/** The most values that a KV bucket keeps of a key. */
+/** The maximum history of a KV bucket: how many values it can keep per key. */
 const MAX_HISTORY = 64;
 
 /**
@@ -189,7 +192,10 @@ export function explainLoss(
   }
 }
 
-/** Quotes the refusals, and offers to remove the limits that they name from the first stream that still has one. */
+/**
+ * Quotes the errors with which streams refused messages. The cure removes the limits behind those errors, from the
+ * first of these streams that still has such a limit.
+ */
 function explainRefusals(
   refusals: LossEvidence['errors'],
   them: string,

@@ -81,7 +81,7 @@ export class MessageRoutes {
     return mappings.length === 0 ? 'none' : mappings.some(({ canDrop }) => canDrop) ? 'drops' : 'renames';
   }
 
-  /** The subject under which a stream publishes a stored message again; `null` if it does not. */
+  /** Returns the subject on which a stream republishes a stored message; `null` if it does not republish it. */
   republished(stream: string, subject: string): string | null {
     const rule = this.#republishes.get(stream);
     return rule && subjectMatches(subject, rule.src) ? renamed(subject, [rule]) : null;

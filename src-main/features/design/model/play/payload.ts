@@ -1,9 +1,9 @@
 import { sampleOfSchema } from '#features/message/model/schema-sample.ts';
 import type { Design, PlannedSubject } from '../document.ts';
 
-/** The bytes of a payload whose subject plans no size. */
+/** The payload size in bytes for a subject that has no `size` in the design. */
 export const DEFAULT_SIZE = 128;
-/** Leaves room for headers below the server's `max_payload`. */
+/** The maximum payload size in bytes. It leaves room for headers below the server's default `max_payload`. */
 const MAX_SIZE = 1_000_000;
 const ANY_PAYLOAD = '{"simulated":true}';
 
@@ -15,7 +15,7 @@ export function payloadText(design: Pick<Design, 'schemas'>, { example, schema }
   return typeof given === 'object' && given !== null ? JSON.stringify(sampleOfSchema(given, named)) : null;
 }
 
-/** Pads the text to the size with spaces, which JSON allows. A longer text stays whole. */
+/** Pads the text with spaces, which JSON allows, to `size` bytes. A longer text is cut only at `MAX_SIZE`. */
 export function paddedPayload(text: string | null, size: number): Uint8Array {
   const bytes = new TextEncoder().encode(text ?? ANY_PAYLOAD);
   const length = Math.min(Math.max(Math.round(size), text === null ? 0 : bytes.length), MAX_SIZE);

@@ -74,7 +74,8 @@ function planStream({ name, label, kind, config: planned }: Store, maxReplicas: 
   }
   const local = origins.filter(({ isExternal }) => !isExternal);
   const subjects = [...streamSubjects(planned)];
-  // Without subjects and origins, the server would give the stream its name as a subject.
+  // Give a stream without subjects and origins a dummy subject. Otherwise the server would use the stream's name as its
+  // subject.
   config['subjects'] = subjects.length + local.length === 0 ? [unusedSubject(name)] : subjects;
   return { name, kind, subjects, origins: local, maxBytes: config['max_bytes'], config };
 }
@@ -85,7 +86,7 @@ export function routedStream(config: PlannedStream): RoutedStream {
   return { name: config.name, subjects: [...streamSubjects(config)], origins, config };
 }
 
-/** A subject for a stream that must have one, and must get no message. */
+/** Returns a dummy subject for a stream that needs a subject but must not capture any message. */
 export function unusedSubject(stream: string): string {
   return `$PLAY.unused.${stream}`;
 }

@@ -2,7 +2,8 @@ import { designError } from '../errors.ts';
 import type { DesignProblem } from '../text/parse.ts';
 
 /**
- * Refuses a design whose text has errors, such as a name that is listed twice. `planPlay` checks the rules of lint.
+ * Refuses a design whose text has errors, such as a name that is listed twice. Lint errors are checked separately, by
+ * `planPlay`.
  *
  * @throws JetlabError `play-has-errors`
  */

@@ -76,9 +76,12 @@ export const PlayedStream = z.object({
   name: z.string(),
   messages: count.nullable(),
   bytes: count.nullable(),
-  /** How full the stream is by its nearest limit, from 0 to 1. `null` also if it has no limit. */
+  /**
+   * How full the stream is, by the limit that it is closest to reaching (`share` is from 0 to 1). Also `null` if the
+   * stream has no such limit.
+   */
   fill: z.object({ share: z.number(), of: z.enum(['max_bytes', 'max_msgs']), limit: z.number() }).nullable(),
-  /** Only for buckets: the keys or objects, and the last revision. */
+  /** Only for buckets: the number of keys or objects. `revision` is the bucket's last revision. */
   keys: count.nullable(),
   revision: count.nullable(),
   leader: z.string().nullable(),
@@ -143,7 +146,7 @@ export const PlayStatus = z.object({
   flows: z.record(z.string(), z.record(z.string(), z.number())),
   streams: z.array(PlayedStream),
   balance: z.array(BalanceRow),
-  /** The path so far of the last message of `play.sendOne`. */
+  /** The path that the last message sent with `play.sendOne` has taken so far. */
   trace: MessageTrace.nullable(),
   /**
    * Set when Play has ended: the parts of the design that could lose messages, but were not played or could not be

@@ -51,7 +51,10 @@ export function withSubjectParts(plan: PlayPlan, system: System): PlayPlan {
     );
     return taking.length > 0 ? taking : all.filter(({ consumer }) => consumer === null);
   };
-  /** The lines that count a variant as waiting, handled or lost; `null` if only the real messages can show that. */
+  /**
+   * Returns the lines that count a variant (one combination of token values) as waiting, handled or lost; `null` if
+   * that cannot be computed from the plan.
+   */
   const linesOf = (variant: string, planned: PlanLine[]): PlanLine[] | null => {
     const mapped = routes.mapped(variant);
     if (mapped === null) return null;
@@ -108,7 +111,11 @@ function consumerSubscribers({ planned }: Subject, lines: readonly PlanLine[]): 
   });
 }
 
-/** @param named all tokens of the patterns */
+/**
+ * Returns, for each token of the subject, the values that the patterns distinguish.
+ *
+ * @param named all tokens that occur in the patterns
+ */
 function positionsOf(
   subject: string,
   patterns: readonly string[],
@@ -123,7 +130,8 @@ function positionsOf(
     if (token.is === 'literal') return { text, other, values: [text] };
     const placeholder = token.is === 'placeholder' ? placeholders.get(token.name) : undefined;
     if (placeholder?.type === 'enum' && placeholder.values !== undefined) {
-      // A transform can move the token, so its values can be named at any position.
+      // Keep all of the enum's values if a pattern names one of them at any position, because a transform can move the
+      // token.
       const isNamed = placeholder.values.some((value) => named.has(value));
       return { text, other, values: isNamed ? [...new Set(placeholder.values)] : [other] };
     }

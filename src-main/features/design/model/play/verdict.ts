@@ -56,7 +56,7 @@ export function verdictOf({
   return { verdict: 'held', criticalLost, text };
 }
 
-/** Finds the consumers through which stored messages should have reached a reader, and did not. */
+/** Returns a sentence for each consumer through which stored messages should have reached a reader, and did not. */
 function unreadDoubts(balance: readonly BalanceRow[]): string[] {
   const rows = balance.filter(({ isRemoved }) => !isRemoved);
   const isAnyHandled = balance.some(({ handled }) => Boolean(handled));

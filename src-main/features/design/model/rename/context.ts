@@ -23,7 +23,7 @@ export function ownStreams(live: LiveAssets): PlannedStream[] {
   return live.streams.filter((stream) => !isBucketStream(stream.name) && streamSubjects(stream).length > 0);
 }
 
-/** The streams that store old names. */
+/** Returns the streams that capture subjects with the old name. */
 export function namingOld(live: LiveAssets, { from }: Renaming): PlannedStream[] {
   return ownStreams(live).filter((stream) => streamSubjects(stream).some((item) => subjectsCollide(item, from)));
 }

@@ -35,7 +35,7 @@ const asLive = ({ streams, consumers, mappings, roles }: Design): LiveAssets => 
   messages: {},
 });
 
-/** The account after a phase of the rename, and those before it. */
+/** Returns the account's assets after all phases of the rename up to and including `last`, without relay streams. */
 function after(last: RenamePhase, by: RenameContext['by'] = 'mapping', start = asLive(plan)): LiveAssets {
   let live = start;
   for (const phase of RENAME_PHASES.slice(0, RENAME_PHASES.indexOf(last) + 1)) {

@@ -12,9 +12,9 @@ import { needsOldName, renamedPart, withNewNames, withoutOldNames, type Renaming
 export type FollowedNames = FollowedRename['names'][number];
 
 /**
- * Computes the names that an item needs now.
+ * Returns the subject names that a stream, consumer or role needs at this point of a rename.
  *
- * @param there the item's names in the cluster; `null` if the cluster does not have the item
+ * @param there the item's subject names in the cluster; `null` if the cluster does not have the item
  */
 type NamesOf = (kind: FollowedNames['kind'], plan: readonly string[], there: readonly string[] | null) => string[];
 

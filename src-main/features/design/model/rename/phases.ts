@@ -142,7 +142,7 @@ type Change = (names: readonly string[]) => string[];
 function streamsWith(live: LiveAssets, change: Change): PlannedStream[] {
   return ownStreams(live).flatMap((stream) => {
     const subjects = change(streamSubjects(stream));
-    // Skip a stream that does not have the new name yet, because it would be left without subjects.
+    // Skip a stream that the change would leave without subjects. That happens if it does not have the new name yet.
     if (subjects.length === 0) return [];
     return isSame(subjects, streamSubjects(stream)) ? [] : [{ name: stream.name, subjects }];
   });

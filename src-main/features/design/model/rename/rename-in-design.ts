@@ -6,7 +6,7 @@ import { toPattern } from '../tokens.ts';
 import { withNewNamesIn, type FollowedNames } from './follow-renames.ts';
 import type { Renaming } from './renaming.ts';
 
-/** A name of a design, before and after. */
+/** A subject name in a design, before and after a rename. */
 export interface RenamedName {
   /** The item that has the name, such as "subject" or "stream ORDERS". */
   of: string;

@@ -22,13 +22,13 @@ export function checkRenaming({ from, to }: Renaming): string | null {
     return `${from} and ${to} need the same wildcards in the same order.`;
   }
   if (['*', '>'].includes(from.split('.')[0] ?? '')) return 'The old name needs a first token without a wildcard.';
-  // If both names overlap, the servers would rename an already renamed message again.
+  // Refuse an old and a new name that overlap, because the servers would rename an already renamed message again.
   return subjectsCollide(from, to) ? `A subject could match both ${from} and ${to}.` : null;
 }
 
 /**
- * The new name of the intersection of a pattern with the old name: for `orders.>` to `shop.order.>`, `orders.*.paid`
- * gives `shop.order.*.paid`. `null` if they do not overlap.
+ * Returns the part of a pattern that the old name matches, under its new name. For a rename of `orders.>` to
+ * `shop.order.>`, `orders.*.paid` gives `shop.order.*.paid`. `null` if the pattern matches no old name.
  */
 export function renamedPart(pattern: string, { from, to }: Renaming): string | null {
   const part = subjectIntersection(pattern, from);
@@ -54,8 +54,8 @@ export function destinationOf(to: string): string {
 }
 
 /**
- * The patterns, plus the new names of those that the rename affects. In a changed list, no pattern is a subset of
- * another.
+ * Returns the patterns, plus the renamed form of each one that the rename affects. If it adds any, it also drops the
+ * patterns that another one covers.
  */
 export function withNewNames(patterns: readonly string[], renaming: Renaming): string[] {
   if (!patterns.some((pattern) => needsOldName(pattern, renaming))) return [...patterns];

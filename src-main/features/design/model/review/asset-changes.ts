@@ -61,7 +61,7 @@ export function assetChanges(base: Version, head: Version): ReviewedChange[] {
   ];
 }
 
-/** The services that begin or cease to put into a bucket or to watch it. */
+/** Reports the services that start or stop putting into a bucket or watching it. */
 function bucketUseChanges({ system: base }: Version, { system: head }: Version): ReviewedChange[] {
   const missingIn = (others: System, { service, store, use }: BucketUse): boolean =>
     !others.bucketUses.some(

@@ -20,7 +20,7 @@ interface Table {
   title: string;
   risk: Risk | null;
   heads: string[];
-  /** The first cell of each row is a name. */
+  /** The cells of each row. The first cell is the name of an item. */
   rows: string[][];
 }
 

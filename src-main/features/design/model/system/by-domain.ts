@@ -34,8 +34,8 @@ import type { Subject, System } from './system.ts';
 const TOP = 36;
 const LANE = 2;
 /**
- * Up to this number of domains, they keep the order of the file, so that they do not change places while the user
- * draws.
+ * With at most this many domains, the layout keeps them in the order of the file, so that they do not change places
+ * while the user draws.
  */
 const MAX_IN_FILE_ORDER = 4;
 

@@ -154,7 +154,10 @@ function ring(cards: readonly Card[], { width, height }: Size): void {
   }
 }
 
-/** A line through the inside of the ring. Lines leave a card above its middle, and arrive below. */
+/**
+ * Routes a line through the inside of the ring. It leaves `from` above the card's middle, and arrives at `to` below the
+ * card's middle.
+ */
 function across(from: Card, to: Card, { width, height }: Size): Pick<Link, 'path' | 'arrow'> {
   const port = (card: Card, shift: number) => {
     const inwards = card.x + card.width / 2 < width / 2 ? 1 : -1;
@@ -183,7 +186,7 @@ function beside(from: Card, to: Card): Point[] {
   return [edge(from, a), bend, edge(to, b)];
 }
 
-/** A smooth line through the points, which ends where its arrow begins. */
+/** Returns a smooth path through the points, and its arrowhead. The path stops at the base of the arrowhead. */
 function curve(points: readonly Point[], width: number): Pick<Link, 'path' | 'arrow'> {
   const [first, tip, before] = [points[0], points.at(-1), points.at(-2)] as [Point, Point, Point];
   const angle = Math.atan2(tip.y - before.y, tip.x - before.x);

@@ -82,12 +82,15 @@ export function teamCard(
   };
 }
 
-/** The team under which a service is shown if there is no space for each service. */
+/** Returns the team on whose card a service is shown when there is not enough space for one card per service. */
 export function teamOf({ group, owner, isExternal }: Service): string {
   return group ?? (isExternal ? 'External' : (owner ?? 'No owner'));
 }
 
-/** Groups services by team. Services without an owner have nothing in common, so each stays on its own. */
+/**
+ * Groups services by team. Services without an owner have nothing in common, so each stays on its own, unless there are
+ * more than eight of them and they are at most half of all services.
+ */
 export function teamsOf(services: readonly Service[]): [name: string, members: Service[]][] {
   return [...Map.groupBy(services, teamOf)].flatMap(([name, members]): [string, Service[]][] =>
     name === 'No owner' && (members.length <= 8 || members.length * 2 > services.length)
@@ -138,8 +141,8 @@ export function domainWithNames(domain: Domain, width: number, left: number, min
 }
 
 /**
- * Creates a domain card with one mark for each subject, beside the name and owner. Shows the number of subjects instead
- * if the marks would be too narrow.
+ * Creates a domain card with one small rectangle (`MARK`) for each subject, beside the domain's name and owner. Shows
+ * the number of subjects instead if the rectangles would be too narrow.
  */
 export function domainWithMarks(domain: Domain, width: number, left: number, height: number): Card {
   const { subjects } = domain;
@@ -165,7 +168,7 @@ export function trimmed(cards: Card[]): Card[] {
   return cards.map((card) => ({ ...card, width }));
 }
 
-/** The width that the names of these domains need with their owners. */
+/** Returns the width of a card header that fits the name and owner of each of these domains, up to `max`. */
 export function headWidth(domains: readonly Domain[], owners: 'beside' | 'below', max: number): number {
   const widths = domains.map(({ name, subjects }) => {
     const [own, owner] = [textWidth(name, 12, 'ui'), textWidth(ownerOf(subjects), 11, 'ui')];
@@ -275,7 +278,10 @@ export function storeCard(store: Store, width: number, height: number, rows = fa
   };
 }
 
-/** The subjects of a stream or the filters of a consumer, for the right end of its box. Empty in a narrow box. */
+/**
+ * Formats a stream's subjects or a consumer's filters for the right end of its box, such as `orders.> +2`. Empty if the
+ * box is narrow.
+ */
 function patternsText(patterns: readonly string[], width: number, none = 'all subjects'): string {
   if (width < 200) return '';
   const [first = none, ...others] = patterns;
@@ -295,7 +301,7 @@ export function withReserve(card: Card, inHead: number, inRow = 0): Card {
   return { ...card, head, parts, height: card.height + inHead + parts.length * inRow, reserved: inHead };
 }
 
-/** Several streams as one card, under the name of the first. */
+/** Creates one card for several streams, labelled with the name of the first. */
 export function storesCard(stores: readonly Store[], width: number, height: number): Card {
   const card = storeCard(stores[0] as Store, width, height);
   if (stores.length === 1) return card;

@@ -4,7 +4,10 @@ import type { Service, System } from './system.ts';
 /* The horizontal part of the layout by domain: which services are on which side, and how wide the columns are. */
 
 const WIDEST_GAP = 230;
-/** The width of the gap before each column, relative to the others. Lines cross most before the readers. */
+/**
+ * The relative width of the gap before each column. The gap before the readers is widest, because most lines cross
+ * there.
+ */
 const GAP_SHARES = { publishers: 0, subjects: 0.85, stores: 0.7, readers: 1.45 };
 /** On the canvas the gap before the streams is wider, because the user draws the most lines there. */
 const CANVAS_GAP_SHARES = { publishers: 0, subjects: 0.75, stores: 1.05, readers: 1.05 };
@@ -14,7 +17,7 @@ export interface Sides {
   readers: Service[];
 }
 
-/** A service that both publishes and reads is drawn on both sides. */
+/** Splits the services into the publisher column and the reader column. A service that does both is in both. */
 export function sidesOf({ routes, stores, services, bucketUses }: System): Sides {
   const users = (wanted: 'put' | 'watch') => bucketUses.filter(({ use }) => use === wanted).map((use) => use.service);
   const publishers = new Set([...routes.flatMap((route) => route.publisher ?? []), ...users('put')]);

@@ -21,7 +21,7 @@ import type { Service, System } from './system.ts';
 export const TIGHT = 3;
 /** The minimum height of a card whose text is still 11 px high. */
 const LOWEST = 17;
-/** The height of the measured figures in each kind of box while the design plays. */
+/** The extra height in pixels that each kind of box reserves for the figures that Play measures. */
 const FIGURES = { publisher: 18, reader: 40, store: 24, consumer: 20 };
 
 /**

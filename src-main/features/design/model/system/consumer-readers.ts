@@ -1,6 +1,6 @@
 import { consumerName, subscriberName, type Design, type PlannedConsumer, type PlannedService } from '../document.ts';
 
-/** A consumer as `reads` of a service lists it: `ORDERS/billing`. */
+/** Returns the path by which a service's `reads` refers to a consumer: `ORDERS/billing`. */
 export function consumerPath(consumer: PlannedConsumer): string {
   return `${consumer.stream}/${consumerName(consumer)}`;
 }
@@ -17,7 +17,8 @@ export function consumerReaders(
   declared: readonly PlannedService[],
   names: Iterable<string>,
 ): (consumer: PlannedConsumer) => string | null {
-  // If two services list a consumer, which is an error of the text, the first one counts.
+  // Reverse the services, so that the first one wins if two list the same consumer. That is an error in the design
+  // file.
   const byPath = new Map(
     declared.toReversed().flatMap(({ name, reads = [] }) => reads.map((path) => [path, name] as const)),
   );

@@ -127,7 +127,7 @@ export function legend({ cards, links }: Drawing, y: number, c: Palette, rates =
 
 export const LEGEND = 28;
 
-/** A picture as an SVG that needs no other file. */
+/** Returns the drawing and its legend as a standalone SVG. */
 export function wholeSvg(drawing: Drawing, title: string, style: Style, rates?: string): Shape {
   const { width } = drawing;
   const height = drawing.height + LEGEND;
@@ -160,7 +160,10 @@ function line(link: Link, tone: Tone | 'lit' | null, opacity: number, c: Palette
   return shape('g', { stroke: colour, 'stroke-opacity': seen, fill: colour, 'fill-opacity': seen }, shapes);
 }
 
-/** The strokes of a line. Wide dashes look like a ladder, so core NATS is a pale band with thin dashes in it. */
+/**
+ * Returns the SVG paths of a line. Core NATS lines are dashed. A wide one is drawn as a pale band with thin dashes in
+ * it, because wide dashes would look like a ladder.
+ */
 function strokes(d: string, width: number, isCore: boolean): Shape[] {
   if (!isCore) return [shape('path', { d, fill: 'none', 'stroke-width': width })];
   const dashes = shape('path', { d, fill: 'none', 'stroke-width': 1.3, 'stroke-dasharray': '5 3' });

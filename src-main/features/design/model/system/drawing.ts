@@ -36,8 +36,8 @@ export interface Point {
 export interface Size {
   width: number;
   /**
-   * When a size is requested, a height of `Infinity` shows everything. A drawing is taller than requested if even its
-   * most compact form does not fit.
+   * In a requested size, `Infinity` means no height limit, so that everything is shown. A drawing is taller than
+   * requested if even its most compact form does not fit.
    */
   height: number;
 }
@@ -115,11 +115,15 @@ export function itemsOf({ cards }: Drawing): Item[] {
 export const TWO_LINES = 34;
 export const MARGIN = 16;
 /**
- * The lowest rate that gets the full line width. If all rates of a system are lower, no line is drawn at full width.
+ * The minimum rate, in messages per second, for drawing a line at full width. This keeps all lines thin in a system
+ * with little traffic.
  */
 const MIN_RATE_OF_WIDEST = 100;
 
-/** Width of a letter as a share of the font's size: exact for the data font, generous for the other. */
+/**
+ * The width of a letter as a share of the font size: exact for the monospace `data` font, and an overestimate for the
+ * `ui` font.
+ */
 const LETTER = { data: 0.6, ui: 0.56 };
 export type Font = keyof typeof LETTER;
 

@@ -16,9 +16,9 @@ export interface Ends {
 /** A segment of a line (a hop), whose ends may be missing from the drawing. */
 type Wanted = [from: string | undefined, to: string | undefined, line: Line];
 
-/** Returns the pieces of all lines of the layout by domain. */
+/** Returns the segments of all lines in the layout by domain. */
 export function hopsOf(system: System, ends: Ends): Hop[] {
-  // Lines for core NATS are dashed. Skip that in a large system without streams, where all lines would be dashed and
+  // Core NATS lines are dashed, except in a large system without streams, where every line would be dashed and the map
   // unreadable.
   const hasDashes = system.stores.length > 0 || system.subjects.length <= 16;
   const drawn = (wanted: Wanted[], route: Route | null): Hop[] => {

@@ -45,7 +45,8 @@ export function linksOf(bundles: readonly Bundle[], ends: ReadonlyMap<string, En
     const [y1 = 0, y2 = 0] = [starts.get(bundle), stops.get(bundle)];
     const [x1, x2] = [round(from.x + from.width), round(to.x)];
     if (from.x === to.x) {
-      // A mapping or a copy of a stream stays in its column, so draw a curve back to that column.
+      // Both ends are in one column, as for a mapping, a mirror or a source, so draw a curve that loops back to that
+      // column.
       const path = `M${x2} ${y1}C${x2 - 30} ${y1} ${x2 - 30} ${y2} ${x2 - 4} ${y2}`;
       const middle = { x: x2 - 23, y: (y1 + y2) / 2 };
       return { ...bundle, path, middle, width: Math.min(2, bundle.width), arrow: { x: x2, y: y2, angle: 0 } };

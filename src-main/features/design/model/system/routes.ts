@@ -120,8 +120,8 @@ function rulesOf(given: readonly unknown[]): Rule[] {
 }
 
 /**
- * Applies the first rule that matches the whole subject. Keeps the subject's own tokens where the rule only moves them,
- * and uses wildcards elsewhere.
+ * Returns the subject as renamed by the first rule whose `src` covers all of it. Tokens that the rule only moves keep
+ * their text, and tokens that it computes become wildcards.
  */
 function renamed(subject: string, rules: readonly Rule[]): string {
   const rule = rules.find(({ src }) => isSubset(toPattern(subject), src));

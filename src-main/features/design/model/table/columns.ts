@@ -24,7 +24,10 @@ export type ColumnId =
   | 'order'
   | 'purpose';
 
-/** The result of parsing a cell: new fields for the subject, or an error. An empty text removes the field. */
+/**
+ * The result of parsing a cell: a patch for the subject, or an error text in `wrong`. For an empty cell, the patch
+ * removes the column's field from the subject.
+ */
 export type ReadCell = { patch: Partial<PlannedSubject> } | { wrong: string };
 
 /**

@@ -6,7 +6,10 @@ import { designJsonSchema } from './json-schema.ts';
 
 const PUBLISHED = join(import.meta.dirname, '../../../../../resources/schemas');
 
-/** After a change of the schema: `npx vitest run --project unit -u src-main/features/design/model/text`. */
+/**
+ * To update the published files after a schema change, run
+ * `npx vitest run --project unit -u src-main/features/design/model/text`.
+ */
 test.each([
   ['design', designJsonSchema],
   ['rules', rulesJsonSchema],

@@ -10,7 +10,7 @@ export interface DesignText extends Pick<ParsedDesign, 'locate'> {
   design: Design;
 }
 
-/** A text above this size is taken to be generated, not written by hand. */
+/** A text with more characters than this is assumed to be generated, so its formatting is not preserved. */
 const MAX_COUNT = 300_000;
 
 /**
@@ -81,7 +81,10 @@ function keepLines(from: DesignText, design: Design, isPatched: boolean): string
   ].join('\n');
 }
 
-/** Returns the lines of a list's key and of its items; `null` if the items are not on separate lines. */
+/**
+ * Returns the lines to print for a top-level list: its key, then its items. `null` if the original items are not on
+ * separate lines.
+ */
 function itemLines(
   from: DesignText,
   design: Design,

@@ -31,8 +31,8 @@ export interface DesignProblem {
 
 export interface ParsedDesign {
   /**
-   * `null` if the text is not valid or not a design. It also contains the parts that Jetlab did not understand, to
-   * write them back.
+   * `null` if the text is not valid or not a design. Otherwise the design also carries the parts of the text that
+   * Jetlab did not understand, so that they can be written back.
    */
   design: Design | null;
   problems: DesignProblem[];
@@ -43,7 +43,10 @@ export interface ParsedDesign {
 /** Maximum length of a text: about 500,000 subjects. */
 export const MAX_TEXT = 100_000_000;
 
-/** Reads YAML or JSON. Never throws: returns the problems, and keeps every part of a readable text. */
+/**
+ * Parses a design from YAML or JSON, and returns problems instead of throwing. Unknown fields and invalid values are
+ * reported, and the design carries them along so that they can be written back.
+ */
 export function parseDesign(text: string): ParsedDesign {
   const linePositions = new LinePositions(text);
   const locateOffset = (offset: number) => linePositions.at(offset);
@@ -112,8 +115,8 @@ export function isQuickToParse(text: string): boolean {
 }
 
 /**
- * Where the schema expects a string, values such as `007` and `1.10` keep their spelling. Only a file with such values
- * is parsed twice.
+ * Like `readDesign`, but where the schema expects a string, an unquoted value such as `007` or `1.10` is taken as
+ * written instead of as a number. Only a file with such values is parsed a second time.
  */
 function readWithTexts(value: Record<string, unknown>, text: string): ReturnType<typeof readDesign> {
   const first = readDesign(value);

@@ -55,7 +55,7 @@ export function readPlainYaml(text: string): PlainYaml {
   return new DesignReader(text).read();
 }
 
-/** Keeps the comments of a design, which are on lines of their own. */
+/** A `PlainReader` for designs. It also collects the comments that stand on lines of their own, under `COMMENT_KEY`. */
 class DesignReader extends PlainReader {
   #comments: string[] = [];
   /** The comments of the current item of a top-level list; `null` outside of an item. */

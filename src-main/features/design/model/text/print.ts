@@ -6,7 +6,7 @@ import { writeScalar } from './write-scalar.ts';
 
 const HEAD = ['version', 'name', 'description', 'lint', 'limits', 'accounts', 'environments', 'services', 'map'];
 
-/** Order of the fields in an item. Others follow by name. */
+/** The print order of the fields of an item. Other fields follow, sorted by name, and `environments` comes last. */
 const ORDER: Record<DesignList, readonly string[]> = {
   placeholders: ['name', 'type', 'values', 'pattern', 'min', 'max', 'examples', 'distinct', 'description'],
   subjects: [
@@ -128,7 +128,7 @@ export function itemInFile(list: DesignList, item: Record<string, unknown>): Rec
   );
 }
 
-/** A value of a stream or consumer, with durations as `30d`. */
+/** Converts a field of a stream or consumer to its form in the file, where durations are texts such as `30d`. */
 export function valueInFile(key: string, value: unknown): unknown {
   if (key === 'environments' && isMap(value)) {
     const inFile = (own: unknown): unknown =>

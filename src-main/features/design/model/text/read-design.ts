@@ -75,14 +75,17 @@ export const NANOS_FIELDS: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * Whether the text of the design has values that were not readable. The text keeps them, but the design does not have
- * them.
+ * Whether the design's text has invalid values. They are kept under `UNREAD_KEY` to be written back, but are missing
+ * from the design's regular fields.
  */
 export function leavesOut(design: Design): boolean {
   return UNREAD_KEY in design || DESIGN_LISTS.some((list) => design[list].some((item) => UNREAD_KEY in item));
 }
 
-/** Turns the value of a file into a design, field by field, so that one wrong value affects only itself. */
+/**
+ * Converts the parsed content of a file to a design, field by field, so that an invalid value does not affect the
+ * others.
+ */
 export function readDesign(value: Record<string, unknown>): { design: Design; issues: ReadIssue[] } {
   const issues: ReadIssue[] = [];
   const unread: [string, unknown][] = [];

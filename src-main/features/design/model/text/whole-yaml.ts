@@ -7,7 +7,7 @@ import { jsonPositions, yamlPositions } from './key-positions.ts';
 import { COMMENT_KEY, isDesignList, keyInMemory, keysInMemory } from './plain-yaml.ts';
 import { keepWrittenKeys, writtenOf } from './written-texts.ts';
 
-/** An error in the text itself. */
+/** A syntax error in a YAML or JSON text. */
 export interface TextProblem {
   offset: number;
   text: string;
@@ -19,14 +19,17 @@ export interface WholeYaml {
   problems: TextProblem[];
   /** The position of a value. For a missing value, the position where it should be. */
   offsetOf(path: readonly PropertyKey[]): number;
-  /** The characters of a number or a boolean, such as `007`; `null` for any other value. */
+  /** Returns a number or a boolean as it is spelled in the text, such as `007`; `null` for any other value. */
   writtenAt(path: readonly PropertyKey[]): string | null;
 }
 
 /** The maximum nesting depth. A deeper file is either not a design or an attack. */
 const DEPTH = 100;
 
-/** Reads any YAML or JSON text. Comments belong to their item; aliases are replaced by their values. */
+/**
+ * Reads any YAML or JSON text with the full parser. Stores each comment with its list item or top-level key, and
+ * replaces aliases with their values.
+ */
 export function readWholeYaml(text: string): WholeYaml {
   const tooDeep = deepFlow(text);
   if (tooDeep !== null) return failed(tooDeep, TOO_DEEP);
@@ -183,7 +186,7 @@ function fromMaps(value: unknown, depth: number, section = ''): unknown {
   return into;
 }
 
-/** Keeps every comment, with its item in a top-level list or with its top-level key. */
+/** Copies the document's comments into `value`, each to its item in a top-level list or to its top-level key. */
 function addComments(document: Document, value: unknown): void {
   if (value === null || typeof value !== 'object' || Array.isArray(value)) return;
   const root = document.contents;

@@ -15,7 +15,9 @@ function isPlain(text: string): boolean {
   return PLAIN_BLOCK.test(text) && readPlainScalar(text) === text;
 }
 
-/** A scalar for the file. `inFlow`: inside brackets, where more characters need quotes. */
+/**
+ * Formats a scalar as YAML, with quotes if needed. `inFlow` means inside brackets, where more characters need quotes.
+ */
 export function writeScalar(value: string | number | boolean | null, inFlow = false): string {
   if (typeof value === 'number') return Number.isFinite(value) ? writeNumber(value) : JSON.stringify(String(value));
   if (typeof value !== 'string') return String(value);

@@ -3,7 +3,7 @@ import type { z } from 'zod';
 
 type Path = readonly PropertyKey[];
 
-/** The characters of a node that YAML reads as a number or a boolean; `null` for any other node. */
+/** Returns the source text of a node that YAML reads as a number or a boolean; `null` for any other node. */
 export function writtenOf(node: unknown): string | null {
   return isScalar(node) && isTyped(node.value) ? (node.source ?? null) : null;
 }
@@ -42,7 +42,9 @@ export function putWrittenTexts(
   return hasReplaced;
 }
 
-/** The paths of the metadata of a design's streams and consumers. The server takes only texts there. */
+/**
+ * Returns the path of each metadata value of a design's streams and consumers. The server accepts only strings there.
+ */
 export function metadataPaths(value: unknown): Path[] {
   return ['streams', 'consumers'].flatMap((list) => {
     const items = fieldOf(value, list);

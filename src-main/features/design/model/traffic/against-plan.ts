@@ -47,7 +47,7 @@ function isRecord(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null;
 }
 
-/** Whether a client that used `subject` belongs to a row. */
+/** Whether a subject that a client publishes or subscribes to overlaps with `row`, the subject of a `TrafficRow`. */
 export function isOfRow(row: string, subject: string): boolean {
   const pattern = toPattern(row);
   return subject.includes('*') || subject.includes('>')

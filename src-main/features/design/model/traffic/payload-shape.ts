@@ -18,7 +18,7 @@ const DEEPEST = 6;
 const MAX_ITEMS = 5;
 const LARGEST_TEXT = 64_000;
 
-/** What the payloads of a subject look like. */
+/** Infers the format and the JSON Schema of a subject's payloads from the samples passed to `add`. */
 export class PayloadShape {
   #json: Shape | null = null;
   /** The kinds of non-JSON payloads that were seen. */

@@ -19,7 +19,7 @@ export interface Level {
 const WIDEST = 200;
 const MAX_TOKENS = 1_000;
 const MAX_LEVELS = 50_000;
-/** Each of the first payloads is examined, then every hundredth. */
+/** A subject's first 20 payloads are all examined, and after that every hundredth. */
 const FIRST_PAYLOADS = 20;
 const LATER_PAYLOADS = 100;
 
@@ -71,7 +71,7 @@ export class SeenTree {
   }
 }
 
-/** Adds one branch to another. Leaves `from` unchanged. */
+/** Merges the branch `from` into the branch `into`. Leaves `from` unchanged. */
 export function overlay(into: Level, from: Level): void {
   if (from.seen !== null) {
     into.seen ??= { messages: 0, bytes: 0, payloads: new PayloadShape() };

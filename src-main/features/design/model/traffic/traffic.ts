@@ -57,7 +57,7 @@ export const TrafficReport = z.object({
   ),
   /** Planned subjects without a message. */
   silent: z.array(z.string()),
-  /** The number of messages on subjects that exceeded the memory limit. */
+  /** The number of messages that are in no row, because Jetlab had reached its limit of remembered subjects. */
   left: count,
   /**
    * `false` if the servers do not report publishers. `knowsSubscribers` is `false` if the login may not list

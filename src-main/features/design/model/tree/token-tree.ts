@@ -29,7 +29,7 @@ export interface TokenTree {
   at(path: string): TokenNode | undefined;
 }
 
-/** With more children than this, a node uses an index by text. */
+/** With more children than this, a node looks them up in a map by token text instead of searching the list. */
 const FEW = 8;
 
 const trees = new WeakMap<readonly PlannedSubject[], TokenTree>();

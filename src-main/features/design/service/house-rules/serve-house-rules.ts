@@ -12,8 +12,8 @@ import { RULES_FILE } from '../../model/house/house-rules.ts';
 import { findRulesFile } from './find-rules.ts';
 
 /**
- * Serves the house rules for the designs in a folder. Other programs can edit the file, so it is read again for each
- * new view.
+ * Serves the house rules for the designs in a folder. Other programs can edit the rules file, so it is read again when
+ * the topic `rules.file` gets its first subscriber.
  */
 export function serveHouseRules(dir: string): Served<typeof houseRules> {
   const read = (): ValueOf<'rules.file'> => {

@@ -91,7 +91,10 @@ function observerOf(account: string): string {
   return account === '' ? OBSERVER : `${OBSERVER}-${account}`;
 }
 
-/** The exported configuration, with passwords as its variables. */
+/**
+ * Returns the server's configuration: the design's exported configuration, with every password variable set to
+ * `password`.
+ */
 function configOf(design: Design, dir: string, password: string): string {
   return [
     'listen: "127.0.0.1:-1"',
@@ -111,7 +114,7 @@ async function addressIn(dir: string): Promise<string> {
     const name = (await readdir(dir)).find((entry) => entry.endsWith('.ports'));
     return name === undefined ? '' : readFile(join(dir, name), 'utf8');
   };
-  // The file may be half written.
+  // Poll until the JSON is complete, because the file may be half written.
   const isComplete = (text: string): boolean => text.trimEnd().endsWith('}');
   const text = await pollUntil(readPorts, isComplete, { timeoutMs: START_MS, everyMs: 10 });
   if (!isComplete(text)) throw designError('permissions-refused', { reason: 'it does not tell its port' });

@@ -4,7 +4,11 @@ import { isolation } from '../../contract/isolation.ts';
 import type { DesignReader } from '../design-reader.ts';
 import { tryAccesses } from './try-access.ts';
 
-/** @param where finds nats-server, as for the lab */
+/**
+ * Serves `isolation.try`, which tries accesses on a real nats-server.
+ *
+ * @param where the context for finding the nats-server binary, the same as for the lab
+ */
 export function serveIsolation(
   reader: DesignReader,
   where: Omit<ProvisionContext, 'onProgress'>,

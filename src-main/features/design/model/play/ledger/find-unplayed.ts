@@ -10,7 +10,8 @@ export function findUnplayed(ledger: Ledger, plan: PlayPlan): string[] {
   const linesOf = (subject: string) => (records.get(subject) ?? []).flatMap(({ lines }) => [...lines]);
   const isSent = (subject: string) => records.get(subject)?.some(({ sent }) => sent > 0) ?? false;
   const ledgers = [...ledger.lines.values()].filter(({ isRemoved }) => !isRemoved);
-  // A mapping or a stream that republishes can feed a subject that has no publisher.
+  // Collect the subjects that got messages through a mapping or a republishing stream. They count as tested although no
+  // publisher sent on them.
   const fed = new Set([
     ...Object.entries(plan.mapsTo).flatMap(([from, to]) => (isSent(from) ? to : [])),
     ...ledgers.flatMap(({ line, sent }) => (sent > 0 && line.subjects.length === 1 ? line.subjects : [])),

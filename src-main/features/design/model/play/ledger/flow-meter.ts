@@ -37,7 +37,7 @@ export class FlowMeter {
     return counter;
   }
 
-  /** @param isMeasured whether to report a line */
+  /** Returns the messages per second on each line for which `isMeasured` returns true. */
   read(now: number, isMeasured: (from: ElementId, to: ElementId) => boolean): PlayStatus['flows'] {
     const flows: PlayStatus['flows'] = {};
     for (const [from, targets] of this.#counters) {

@@ -1,6 +1,6 @@
 const IDS_PER_BLOCK = 1_024;
 
-/** A set of message ids with one bit for each. The ids of one publisher and subject are consecutive. */
+/** A set of message ids, stored as a bitmap. That is compact because the ids of one publication are consecutive. */
 export class IdSet {
   readonly #blocks = new Map<number, Uint8Array>();
   #size = 0;

@@ -15,7 +15,7 @@ import { StreamLedger } from './stream-ledger.ts';
 /** A core NATS message counts as lost if it has not arrived this long after it was sent. */
 const CORE_TIMEOUT_MS = 3_000;
 
-/** The event that a message has passed a line of the canvas. */
+/** An event: a message has passed a line of the canvas. */
 export interface Pass {
   from: ElementId | null;
   to: ElementId;
@@ -28,8 +28,8 @@ export interface Pass {
 
 /**
  * Tracks every message of the stand-ins by its id. When a message is sent, the ledger expects it on each line that it
- * should reach. If a stream or reader gets a message that was not expected, it is added then. The ledger has no clock
- * and does no I/O.
+ * should reach. If it arrives on another line, the ledger starts tracking it there too. The ledger has no clock and
+ * does no I/O.
  */
 export class Ledger {
   readonly lines = new Map<string, LineLedger>();

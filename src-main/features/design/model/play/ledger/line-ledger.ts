@@ -5,7 +5,10 @@ import type { PlanLine } from '../plan.ts';
 import { IdSet } from './id-set.ts';
 import type { PublicationRegistry } from './publication-registry.ts';
 
-/** How many different errors a line remembers. The text of an error can contain a changing number. */
+/**
+ * The maximum number of different errors that a line remembers. An error text can contain a changing number, so the
+ * list would otherwise grow without end.
+ */
 const MAX_ERRORS = 6;
 
 /** A message that waits on a line. Times are milliseconds of one monotonic clock. */

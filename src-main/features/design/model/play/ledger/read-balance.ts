@@ -12,7 +12,10 @@ export interface BalanceContext {
 
 const UNMEASURED = { sent: null, stored: null, handled: null, waiting: null, lost: null, twice: null, losses: [] };
 
-/** The rows of the balance. A line that is not planned any more has a row only if it has figures to show. */
+/**
+ * Returns the rows of the balance. A line that is unplanned, or that an edit has removed, gets a row only if it has
+ * counts to show.
+ */
 export function readBalance(ledger: Ledger, context: BalanceContext): BalanceRow[] {
   const isShown = (tracked: LineLedger): boolean => {
     const { consumer, through, isPlanned, parts } = tracked.line;

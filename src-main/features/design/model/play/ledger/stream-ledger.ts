@@ -158,12 +158,13 @@ export class StreamLedger {
     }
   }
 
-  /** Records which limits of size the stream has reached, by the state from a poll. */
+  /** Adds `max_msgs` or `max_bytes` to `reachedLimits` if a poll shows that the stream is full by that limit. */
   noteFill({ messages, bytes }: { messages: number; bytes: number }): void {
     const { discard, max_msgs: maxMsgs, max_bytes: maxBytes } = this.stream.config;
     if (discard === 'new' || messages === 0) return;
     if (isLimit(maxMsgs) && messages >= maxMsgs) this.reachedLimits.add('max_msgs');
-    // A full stream stays below `max_bytes` by up to one message, which can be larger than the average.
+    // Count the stream as full within two average messages of `max_bytes`. A full stream stays below the limit by up to
+    // one message, and that message can be larger than the average.
     if (isLimit(maxBytes) && bytes + (2 * bytes) / messages > maxBytes) this.reachedLimits.add('max_bytes');
   }
 

@@ -3,7 +3,7 @@ import { acceptProposal, adviseDesign } from '../../advice/advise.ts';
 import { emptyDesign, type Design, type PlannedSubject } from '../../document.ts';
 import { applyChange } from '../../edit/change.ts';
 
-/** Domain, owner and retention. */
+/** One entry per domain: its name, its owner, and how long its messages are kept. */
 const DOMAINS =
   `orders checkout 90d, payments finance 7y, parcels logistics 14d, stock logistics 30d, catalog products 30d,
   customers accounts 1y, invoices finance 7y, returns checkout 90d, vehicles fleet 7d, pricing products 30d, loyalty accounts 1y,
