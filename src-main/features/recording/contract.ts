@@ -29,9 +29,9 @@ export const recording = {
     output: z.object({ recording: RecordingId, time: Moment, values: z.record(z.string(), z.unknown()) }),
   }),
   /**
-   * Returns about a minute of a recording's frames around a given time, so that the window need not make a request for
-   * each position of playback. The next chunk begins at `until`. For a running recording, it contains the frames up to
-   * now. `null` if nothing was recorded.
+   * Returns the chunk of a recording (about a minute of frames) around a given time, so that the window need not make a
+   * request for each position of playback; `null` if nothing was recorded. The next chunk begins at `until`. A chunk
+   * that is still being written has the frames up to now.
    */
   'recording.chunk': command({
     effect: 'local',

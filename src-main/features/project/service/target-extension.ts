@@ -8,7 +8,8 @@ import { projectSchemas } from './schema/project-schemas.ts';
 
 /** Adds requests, services, mocks and the project's schemas to every target. */
 export const projectExtension: TargetExtension = ({ target, files }) => {
-  // The workspace is the parent of the designs folder, so every connection uses the same files.
+  // Find the workspace as the parent of the designs folder, so that all targets share the same files. `files.root`
+  // would not do, because each connection has its own.
   const workspace = dirname(files.designs);
   linkDesign(workspace);
   return {

@@ -51,7 +51,10 @@ export function foldersOf(paths: readonly string[]): string[] {
   return [...paths.map(dirname), ...paths.filter((path) => existsSync(path) && statSync(path).isDirectory())];
 }
 
-/** A text that changes when one of these files is written, or a file is added to one of these folders. */
+/**
+ * Returns a hash of the paths' modification times. It changes when one of the files is written, or a file is added to
+ * one of the folders.
+ */
 export function versionOf(paths: readonly string[]): string {
   return hash('sha256', paths.map((path) => (existsSync(path) ? statSync(path).mtimeMs : 0)).join());
 }

@@ -14,7 +14,7 @@ export type Delta =
 
 /** The largest shift of an array's items that a delta looks for. */
 const MAX_DROPPED = 6;
-/** Maximum depth. Values of the lab have only a few levels. */
+/** The maximum nesting depth that `applyDelta` accepts. Real values have only a few levels. */
 const DEEPEST = 60;
 
 /**
@@ -29,7 +29,9 @@ export function deltaOf(before: unknown, after: unknown): Delta | null {
 }
 
 /**
- * Applies a difference. The result shares unchanged parts with `before`. @throws Error if the two do not fit together
+ * Applies a delta to `before`. The result shares unchanged parts with `before`.
+ *
+ * @throws Error if the delta is malformed or does not match the structure of `before`
  */
 export function applyDelta(before: unknown, delta: unknown, depth = 0): unknown {
   if (!Array.isArray(delta) || depth > DEEPEST) throw new Error('there is no such change');

@@ -23,8 +23,8 @@ export function applyFrame(values: RecordedValues, frame: Frame): RecordedValues
 }
 
 /**
- * The values of one chunk at any moment. A step forwards applies the frames in between; a step backwards starts from
- * the beginning.
+ * Computes the topics' values at any moment of one chunk. Moving forwards applies only the frames in between; moving
+ * backwards starts again from the first frame.
  */
 export class FrameCursor {
   readonly #frames: readonly Frame[];

@@ -28,5 +28,5 @@ export const DEFAULT_BOUNDS: RecordingBounds = {
   logLetters: 600,
 };
 
-/** Size limit for an unpacked part of a file: many times more than Jetlab writes. */
+/** The size limit in bytes for one chunk or list of events after decompression: many times more than Jetlab writes. */
 export const MAX_UNPACKED = 64_000_000;

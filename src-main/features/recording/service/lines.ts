@@ -6,7 +6,7 @@ import { RecordedFrame } from '../model/recording.ts';
 export const ChunkLine = RecordedFrame.extend({ l: z.array(LogLine).optional(), lost: z.number().optional() });
 export type ChunkLine = z.infer<typeof ChunkLine>;
 
-/** One line of text. Every line ends with a line feed, which shows that it is complete. */
+/** Serializes a chunk line as JSON. The final line feed shows a reader that the line is complete. */
 export function writeLine(line: ChunkLine): string {
   return `${JSON.stringify(line)}\n`;
 }

@@ -11,7 +11,7 @@ import { Recording, RecordingMark } from '../model/recording.ts';
 import { MAX_UNPACKED } from './bounds.ts';
 import { parseLines, type ChunkLine } from './lines.ts';
 
-/** The facts about a recording, without its chunks. */
+/** The content of a recording's `about.json`: its name, state, marks and other metadata. */
 export const About = z.object({
   version: z.literal(1),
   ...Recording.pick({ id: true, name: true, origin: true, state: true, kept: true, dropped: true }).shape,
@@ -30,7 +30,7 @@ const CLOSED = /^(\d{1,16})-(\d{1,16})\.jsonl\.gz$/;
 const OPEN = /^(\d{1,16})\.jsonl$/;
 const ABOUT = 'about.json';
 const EVENTS = 'events.json.gz';
-/** Number of unpacked chunks in memory, so that moving between two of them does not read them again. */
+/** How many unpacked chunks are cached, so that moving back and forth between chunks does not read them again. */
 const HELD = 4;
 
 /**

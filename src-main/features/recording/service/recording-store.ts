@@ -7,7 +7,7 @@ import type { ChunkLine } from './lines.ts';
 import { RecordingFolder, type About } from './recording-folder.ts';
 import { SessionRecorder } from './session-recorder.ts';
 
-/** An unpacked part of a recording. */
+/** One chunk of a recording, decompressed and parsed. `isOpen` means that it is still being written. */
 export interface Stretch {
   folder: RecordingFolder;
   from: number;

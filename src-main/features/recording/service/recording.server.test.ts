@@ -89,7 +89,7 @@ const stateOf = (values: Values, node: string) =>
   values['lab.snapshot']?.nodes.find((candidate) => candidate.name === node)?.state.at;
 const leaderOf = (values: Values) => values['raft.groups']?.find((group) => group.id === 'stream/ORDERS')?.leader;
 
-/** The complete unpacked content of the file. */
+/** Returns the whole content of a replay file as text, with its parts decompressed. */
 function textOf(path: string): string {
   const file = readFileSync(path);
   const head = file.subarray(0, 120).toString('latin1');

@@ -66,7 +66,7 @@ test('after the app was killed, keeps its recording up to the last complete line
   await killed.written('load.status', running(7, [1]));
   const dir = join(folder.path, readdirSync(folder.path)[0] ?? '');
   const open = readdirSync(dir).find((name) => name.endsWith('.jsonl')) ?? '';
-  // The state of the disk if the process ends during a write.
+  // Simulate a kill in the middle of a write: leave the chunk open, with an incomplete last line.
   killed.abandon();
   appendFileSync(join(dir, open), '{"t":9999999999999,"d":{"load.sta');
 

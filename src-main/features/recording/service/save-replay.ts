@@ -19,7 +19,7 @@ const EXTENSION = '.jetlab-replay';
 const MAX_NUMBERED = 1_000;
 
 /**
- * Prepares the recording for another machine, without the paths of this one. A running recording is saved up to now.
+ * Builds the content of a replay file, without this machine's folder paths. A running recording is included up to now.
  */
 export async function packRecording(
   folder: RecordingFolder,

@@ -10,7 +10,7 @@ import type { RecordingBounds } from './bounds.ts';
 import { writeLine, type ChunkLine } from './lines.ts';
 import type { RecordingFolder } from './recording-folder.ts';
 
-/** How long to wait before writing a frame: short after a change, longer if only figures changed. */
+/** The delay before a frame is written: `FACT_MS` after a change of state, `MEASURE_MS` if only figures changed. */
 const FACT_MS = 15;
 const MEASURE_MS = 500;
 
@@ -35,7 +35,7 @@ export class SessionRecorder {
   #packing: ChunkLine[] = [];
   trouble: string | null = null;
 
-  /** @param options.onChunk called when a chunk was closed, and when the recording has ended by itself */
+  /** @param options.onChunk called when a chunk was closed, and when a failed write has ended the recording */
   constructor(options: { folder: RecordingFolder; bounds: RecordingBounds; onChunk(): void }) {
     this.folder = options.folder;
     this.#bounds = options.bounds;
@@ -60,7 +60,10 @@ export class SessionRecorder {
     this.#writeWithin(MEASURE_MS);
   }
 
-  /** Returns the lines around a moment, if it lies in the open chunk or in the one that is being compressed. */
+  /**
+   * Returns all lines of the chunk that contains `time`, if that is the open chunk or the one being compressed;
+   * otherwise `null`.
+   */
   linesAt(time: number): { from: number; until: number; isOpen: boolean; lines: ChunkLine[] } | null {
     const [first] = this.#lines;
     if (first && time >= first.t) return { from: first.t, until: Date.now(), isOpen: true, lines: this.#lines };
@@ -80,7 +83,7 @@ export class SessionRecorder {
     return this.#open?.bytes ?? 0;
   }
 
-  /** The current content of the open chunk. */
+  /** Writes the pending changes, and returns a gzipped copy of the open chunk; `null` if it is empty. */
   async packed(): Promise<{ from: number; until: number; packed: Uint8Array } | null> {
     this.#write();
     await this.#closing;
@@ -91,7 +94,7 @@ export class SessionRecorder {
     return { from: first.t, until: Math.max(last.t, Date.now()), packed: await promisify(gzip)(text) };
   }
 
-  /** Writes the rest, and waits for the chunk that is being compressed. */
+  /** Writes the pending changes, waits for any running compression, and closes the open chunk. */
   async end(): Promise<void> {
     this.#write();
     await this.#closing;

@@ -76,7 +76,10 @@ export const window = {
   'window.openAtLogin': command({ effect: 'local', input: z.object({ isOn: z.boolean() }), output: z.null() }),
   /** Returns the files and links that the user opened. Each item goes to one page only. */
   'window.takeOpened': command({ effect: 'local', input: z.null(), output: z.array(Opened) }),
-  /** A page reports that it has been drawn, or is hidden. Without this report, the app falls back to the browser. */
+  /**
+   * A page reports that it has rendered, or whether its window is covered. If no report arrives, the app opens in the
+   * browser instead.
+   */
   'window.reportPage': command({ effect: 'local', input: PageReport, output: z.null() }),
   /** Sets the page's unsaved work. The app asks the user before it closes or reloads a window that has some. */
   'window.setUnsaved': command({ effect: 'local', input: z.object({ work: z.array(UnsavedWork) }), output: z.null() }),

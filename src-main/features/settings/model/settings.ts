@@ -28,7 +28,7 @@ export const Settings = z.object({
   alerts: AlertLevel,
   /** The first steps that the user has taken or hidden. The first screen no longer offers them. */
   firstStepsDone: z.array(FirstStep).max(FirstStep.options.length),
-  /** The language of the sample programs, by its name on screen. */
+  /** The programming language in which sample programs are shown, by its display name, such as `TypeScript`. */
   sampleLanguage: z.string().max(40),
 });
 export type Settings = z.infer<typeof Settings>;

@@ -10,7 +10,7 @@ import { RELEASES_URL } from './release-notice.ts';
 /** The number of events in the text for a bug report. */
 const EVENTS_SHOWN = 60;
 
-/** The settings part of the contract. Saves a change before it reports it. */
+/** Serves the settings part of the contract. A change is saved before subscribers receive it. */
 export function serveSettings(parts: {
   workspace: Workspace;
   options: { hostKind: 'desktop' | 'web' | 'cli'; version: string };

@@ -70,7 +70,7 @@ test.each(['SIGINT', 'SIGTERM'] as const)('%s cancels a restore, which leaves no
 test('a refused change or purge adds nothing to undo', async () => {
   await lab.json('stream', 'edit', 'S3', 'deny_purge=true', '--confirm', 'S3');
 
-  // The duplicate window is longer than this age.
+  // The server refuses this edit, because max_age would be shorter than the duplicate window.
   expect((await lab.run('stream', 'edit', 'S3', 'max_age=1s')).code).toBe(1);
   expect((await lab.run('stream', 'purge', 'S3', '--confirm', 'S3')).code).toBe(1);
 

@@ -203,7 +203,7 @@ async function ended(lab: Lab, cli: Cli, id: string, interrupted: Promise<void>)
   const transfer = transfers.find((transfer) => transfer.id === id);
   if (transfer?.state.at === 'done') return transfer.state.messages;
   const what = `The ${transfer?.kind ?? 'transfer'} of ${transfer?.stream ?? 'the stream'}`;
-  // The host's message can be a `transfer-stopped` error itself.
+  // The host's message may already begin with "… was stopped: ". Remove that, because the error below adds it again.
   const reason =
     transfer?.state.at === 'failed'
       ? transfer.state.message.replace(`${what} was stopped: `, '').replace(/\.$/, '')

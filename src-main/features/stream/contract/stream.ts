@@ -93,7 +93,8 @@ export const stream = {
     }),
   }),
   /**
-   * Deletes messages. First takes a snapshot if `stream.losses` reports `undo`. Returns the number of deleted messages.
+   * Purges messages, and returns how many were deleted. First takes a snapshot if an undo is possible (see `undo` in
+   * `stream.losses`).
    */
   'stream.purge': command({
     effect: 'write',

@@ -67,7 +67,7 @@ export function arrivalsOf(entries: readonly Entry[], { streams, mappings }: Rou
 }
 
 /**
- * Returns the ways in which a change of a stream lets new messages in, such as added subjects and sources. `before` is
+ * Returns the new ways for messages to enter a stream after a change, such as added subjects and sources. `before` is
  * `undefined` for a new stream.
  */
 export function addedEntries(before: StreamConfig | undefined, after: StreamConfig): Entry[] {

@@ -23,7 +23,7 @@ export const CopyFacts = z.object({
       last_seq: z.number(),
       /** A sequence at which the mirror and its origin have different messages. */
       differsAt: z.number().optional(),
-      /** Whether a stored message matches the copy's filters; missing if not looked up. */
+      /** Whether the origin has any message that matches the copy's filters; missing if that was not looked up. */
       isMatched: z.boolean().optional(),
       /** The subjects under which the origin stores messages; `null` if unknown. */
       subjects: z.array(z.string()).nullable(),
@@ -31,7 +31,10 @@ export const CopyFacts = z.object({
   ]),
   /** The sequence of the origin up to which the stream has copied; `null` if unknown. */
   position: z.number().nullable(),
-  /** Whether the copy lacks a matching message of the origin, and for how many milliseconds; `null` if unknown. */
+  /**
+   * `{ forMs }` if the origin has a matching message that is not copied yet, with how long it has waited; `false` if
+   * there is none; `null` if unknown.
+   */
   lacks: z.union([z.literal(false), z.object({ forMs: z.number() })]).nullable(),
 });
 export type CopyFacts = z.infer<typeof CopyFacts>;

@@ -6,8 +6,8 @@ export function isDrained({ messages, last_seq: lastSeq }: { messages: number; l
 }
 
 /**
- * Whether a stream reads its sources from their start after a restore. A snapshot has the position of a source only in
- * the headers of the sourced messages.
+ * Whether the stream would read its sources from the start again after a restore. That happens if it has been emptied,
+ * because a snapshot has the position in a source only in the headers of the sourced messages.
  */
 export function losesSourcePositions(stream: {
   config: StreamConfig;

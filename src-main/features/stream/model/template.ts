@@ -8,7 +8,7 @@ export const TemplateDraft = z.object({
   name: z.string().trim().min(1).max(100),
   /** The purpose of the stream or consumer, if the user chose one. */
   intent: z.string().max(40).nullable(),
-  /** The values of the form, complete or not, with wire names and units. */
+  /** The values of the form, which may be incomplete, with the field names and units of the JetStream API. */
   config: z
     .record(z.string(), z.unknown())
     .refine((config) => JSON.stringify(config).length <= MAX_TEMPLATE_CHARS, 'longer than 65,536 characters'),

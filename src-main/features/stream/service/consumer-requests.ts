@@ -117,7 +117,8 @@ async function isGone(account: AccountSession, { stream, name }: ConsumerKey): P
 }
 
 /**
- * All consumers of a stream, or their names. The API returns 256 at a time, or 1,024 names.
+ * Lists all consumers of a stream (`LIST`), or only their names (`NAMES`). Reads every page: the API returns 256
+ * consumers or 1,024 names at a time.
  *
  * @throws JetlabError `no-leader` for a consumer that does not answer
  */

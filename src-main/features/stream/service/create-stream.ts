@@ -19,9 +19,8 @@ const CREATE_TIMEOUT_MS = 12_000;
 
 /**
  * Creates the stream with exactly this configuration. The server refuses fields that it does not know (10025). If an
- * equal stream exists, the server reports success without `did_create`, which this reports as `stream-exists`. Some
- * servers never send `did_create`. For them, this compares the stream's creation time with another time from the same
- * server's clock to find out whether the stream is new.
+ * equal stream exists, the server reports success without `did_create`, but some servers never send that field. So
+ * without it, this throws `stream-exists` if the stream's creation time is before the request, by this machine's clock.
  *
  * @param meta the known state of the meta group, to refuse at once without a quorum
  * @throws JetlabError `no-quorum`, `invalid-config`, `stream-exists`, `subject-overlap` (naming the other stream if

@@ -2,14 +2,16 @@ import { isJetlabError } from '#domain/errors.ts';
 import { natsError } from '#domain/nats-errors.ts';
 import type { ConfigProblem } from '#features/config/model/config-problem.ts';
 
-/** A minimal lab context for checking a single configuration. */
+/**
+ * A minimal context for `checkStreamConfig`, three servers and no other streams, to check a configuration on its own.
+ */
 export const LAB = { servers: 3, existing: [] };
 
 /**
- * Rewords the server's refusal of a configuration with the form's texts, which name the value and the rule. The server
- * says only "invalid subject".
+ * Replaces the text of a server's `invalid-config` refusal with that of Jetlab's matching check, which names the value
+ * and the rule. The server may say no more than "invalid subject".
  *
- * @param problems the problems of the same configuration
+ * @param problems what Jetlab's checks have found in the refused configuration
  */
 export function explained(refusal: unknown, problems: readonly ConfigProblem<string, unknown>[]): unknown {
   if (!isJetlabError(refusal, 'invalid-config')) return refusal;

@@ -20,7 +20,7 @@ describe.skipIf('absent' in server)(`on a nats-server 2.10, the oldest that Jetl
   beforeAll(async () => {
     version = lab.topic('lab.snapshot', null).value.program?.version ?? '';
     const jobs = { name: 'JOBS', subjects: ['jobs.>'], num_replicas: 3 };
-    // The meta leader needs some time to learn about the other servers.
+    // Retry the creation, because the meta leader needs some time to learn about the other servers.
     await until('three peers take a stream', () => lab.call('stream.create', jobs).catch(() => null));
   });
 

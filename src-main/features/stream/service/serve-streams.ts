@@ -47,7 +47,7 @@ const MAX_HOLES = 200_000;
 
 type Lists = 'stream.list' | 'stream.lastKnown';
 
-/** The stream part of the contract, without the lists. */
+/** Serves the stream part of the contract, except for the topics `stream.list` and `stream.lastKnown`. */
 export function streamHandlers(parts: StreamParts): Omit<Served<typeof streamPart>, Lists> {
   const { target, snapshots, transfers, names } = parts;
   /** Returns the account's session for a request about this stream. Throws if the stream cannot respond. */

@@ -20,7 +20,7 @@ const REMEMBER_EVERY_MS = 10_000;
 /** Time limit for a new stream to appear on the list. Usually it takes 100 ms. */
 const LISTED_WITHIN_MS = 2_000;
 
-/** The streams of the running lab: the list, and the actions on them. */
+/** Serves the streams of a target: the list, and the actions on them. */
 export class StreamService {
   readonly served: Served<typeof streamPart>;
   readonly #target: Target;

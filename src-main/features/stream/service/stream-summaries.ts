@@ -7,9 +7,9 @@ import type { StreamSummary } from '../model/stream.ts';
 /**
  * Lists the streams with their figures, sorted by name. It uses the responses of the monitor ports and not the
  * JetStream API, so that a stream without a leader cannot delay the list. The figures come from the leader. Otherwise
- * they come from the replica with most messages or from the last known response, and are marked as stale. The Raft
- * groups decide which streams exist. On remote servers a stream may never have responded; its figures are then marked
- * as `untold`.
+ * they come from the replica with the highest last sequence or from the last known response, and are marked as stale.
+ * The Raft groups decide which streams exist. On remote servers a stream may never have responded; its figures are then
+ * marked as `untold`.
  */
 export function streamSummaries(
   groups: readonly RaftGroup[],
@@ -62,7 +62,7 @@ function summaryOf(
   };
 }
 
-/** Leader first, then by name. */
+/** The sort key of a replica's node: the leader comes first, then the others in the order of the group's members. */
 function rank(group: RaftGroup, node: NodeName): number {
   return node === group.leader ? -1 : group.members.findIndex((member) => member.node === node);
 }

@@ -31,7 +31,7 @@ const Clients = z.object({
 });
 export type Client = z.infer<typeof Clients>['connections'][number];
 
-/** The clients of a node: the current or the closed ones. Empty if it does not answer. */
+/** Returns the open or the closed client connections of a node; empty if the node does not answer. */
 export async function clientsOf(
   target: Pick<Target, 'runOrNull'>,
   node: string,

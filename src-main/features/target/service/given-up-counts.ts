@@ -1,6 +1,6 @@
 import type { Advisory } from '#domain/lab/advisory.ts';
 
-/** Bounds the memory for one consumer. The count is a lower bound anyway. */
+/** How many sequences are remembered per consumer, to limit memory. The count may be too low anyway. */
 const MAX_SEQUENCES = 10_000;
 
 /**

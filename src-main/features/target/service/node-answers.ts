@@ -41,9 +41,9 @@ export function isUntold({ cluster }: Pick<StreamDetail, 'cluster'>): boolean {
 }
 
 /**
- * The leader's answer, or that of the replica with most messages.
+ * Picks the leader's report about a stream, or else that of the replica with the highest last sequence.
  *
- * @returns `isLive` is whether it is the leader's
+ * @returns the report as `detail`, with `isLive` set if it is the leader's
  */
 export function bestOf(
   held: readonly Holding[],

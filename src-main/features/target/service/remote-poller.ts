@@ -17,8 +17,8 @@ import type { NodeAnswer } from './node-answers.ts';
 import type { TargetPoller } from './target.ts';
 
 /**
- * The poll interval, which grows with the number of streams: in a cluster, one list of 200 streams costs the servers
- * about 300 messages.
+ * The poll interval is `POLL_MS`, or `PER_STREAM_MS` for each stream if that is longer. It grows because in a cluster,
+ * one list of 200 streams costs the servers about 300 messages.
  */
 const POLL_MS = 5_000;
 const PER_STREAM_MS = 30;
@@ -50,15 +50,15 @@ interface WatchOptions {
   /** The server that Jetlab is connected to; `null` while there is none. */
   server: () => NodeName | null;
   groups: Cell<RaftGroup[]>;
-  /** How many streams are queried for their consumers in parallel. */
+  /** For how many streams a poll lists the consumers without a pause in between; `AT_ONCE` by default. */
   atOnce?: number;
   /** Why the list is not complete; `null` if it is. */
   onProblem(problem: ErrorData | null): void;
 }
 
 /**
- * Polls the streams and consumers of an account on remote servers: only while a window subscribes, in pages, and with
- * at most two requests per second on average.
+ * Polls the streams and consumers of an account on remote servers, only while a subscriber or the history needs them.
+ * It reads in pages, with at most two requests per second on average.
  */
 export class RemotePoller implements TargetPoller {
   readonly givenUp = new GivenUpCounts();
@@ -165,7 +165,7 @@ export class RemotePoller implements TargetPoller {
     await this.#first.promise;
   }
 
-  /** Called when the servers fail to list the streams or consumers that a subscriber waits for. */
+  /** Sets the callback for when the servers fail to list the streams or consumers. */
   onFailure(notify: (error: unknown) => void): void {
     this.#onFailure = notify;
   }

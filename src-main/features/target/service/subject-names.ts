@@ -12,7 +12,7 @@ export interface SubjectNames {
    * read messages with old names.
    */
   bothNames(filters: readonly string[]): string[];
-  /** @throws JetlabError `subject-renamed` if a stream would wait for messages with an old name */
+  /** @throws JetlabError `subject-renamed` if the stream would listen on the old name of a renamed subject */
   requireNewNames(stream: string, subjects: readonly string[]): void;
   /** @throws JetlabError `rename-under-way` if the servers would no longer map an old name */
   requireMappings(next: AccountExtras): void;

@@ -22,7 +22,7 @@ export function systemGroups(answers: readonly { name: NodeName; jsz: Jsz | null
   return [...byGroup.values()].flatMap((all): Group[] => {
     const [any] = all;
     if (any === undefined) return [];
-    // Use the leader's report, because followers know only their leader.
+    // Prefer the leader's report: only it lists all members, while a follower names just its leader.
     const leading = all.find(({ cluster, server }) => cluster === null || cluster.leader === server);
     const nodes = all.map(({ server }) => server);
     const leader = all.find(({ cluster }) => cluster?.leader)?.cluster?.leader;

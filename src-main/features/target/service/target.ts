@@ -46,7 +46,7 @@ export interface OpenedTarget {
   release(): void;
 }
 
-/** What is known about the servers. */
+/** What Jetlab currently knows about a target's servers and Raft groups. */
 export interface TargetStatus {
   readonly nodes: readonly NodeName[];
   /** The servers' version; `null` before the first response. */
@@ -99,7 +99,7 @@ export interface TargetSession {
   readonly over: AbortController;
   readonly servers: readonly Server[];
   readonly pace: Pace;
-  /** `null` if there is no login for the system account. */
+  /** The logins for the account and for the system account. `system` is `null` if there is none. */
   readonly logins: { account: Login; system: Login | null };
   /** Brings the next poll forward, because something has changed. */
   pollNow(): void;

@@ -42,7 +42,7 @@ export function stepLines({ title, kind, index }: LessonStepView, style: Style):
   return [`${String(index + 1).padStart(2)}  ${title} ${style.faint(kind)}`];
 }
 
-/** The measured values, and whether the predictions were right. */
+/** Formats the result of a lesson that Jetlab ran by itself: each measured value, with the prediction for it. */
 export function drivenLines({ title, tookMs, rows, values }: DrivenLesson, style: Style): string[] {
   const shown = rows.map(({ label, measured, prediction }) => [
     label,

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { CliLab } from '#cli/testing/run-cli.ts';
 import type { LectureTrial } from '../model/lecture/lecture.ts';
 
-// The build could drop these programs as unused, because they export nothing.
+// Guards against the bundler dropping the sample programs as unused, because they export nothing.
 test('the built app runs the sample programs of a lecture', async () => {
   await using lab = await CliLab.up();
 

@@ -15,8 +15,8 @@ export const presenter = {
   /** Each audience window subscribes to this topic. */
   'presenter.audience': topic({ past: 'live', params: z.null(), value: PresenterView.nullable() }),
   /**
-   * Publishes what the presenter's window shows, for the audience windows to mirror. Returns whether another window is
-   * the presenter now, in which case that window's view is kept.
+   * Publishes what the presenter's window shows, for the audience windows to mirror. If another window is the presenter
+   * and `takesOver` is not set, keeps that window's view and returns `leads: false`.
    */
   'presenter.show': command({
     effect: 'local',

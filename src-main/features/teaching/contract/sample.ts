@@ -6,7 +6,7 @@ import { SampleName } from '../model/lesson/samples.ts';
 export const sample = {
   /** Starts a sample program. Does nothing if it is already running. */
   'sample.start': command({ effect: 'write', input: z.object({ name: SampleName }), output: z.null() }),
-  /** Lets a sample program continue that has frozen itself. */
+  /** Resumes a sample program that has frozen itself. */
   'sample.resume': command({ effect: 'write', input: z.object({ name: SampleName }), output: z.null() }),
   /** Kills one sample program, or all. */
   'sample.kill': command({ effect: 'write', input: z.object({ name: SampleName.optional() }), output: z.null() }),

@@ -45,7 +45,11 @@ export class CourseStore<T extends { id: string }> extends YamlStore<T, 'course'
     throw teachingError(`${this.#parts.kind}-unknown`, { id });
   }
 
-  /** Saves a text under its id, unless it has problems. @throws JetlabError `lesson-exists` or `lecture-exists` */
+  /**
+   * Saves the YAML of a lesson or lecture under the id that it declares, unless it has problems.
+   *
+   * @throws JetlabError `lesson-exists` or `lecture-exists`
+   */
   async keep(text: string, replace: boolean) {
     await this.load();
     const { file, problems } = this.#parts.parse(text);

@@ -5,7 +5,10 @@ export function leaves(event: TimelineEvent): boolean {
   return kindInfo(event.kind).election === 'leaves';
 }
 
-/** Whether the fault affects links between servers. Client links do not affect the Raft groups. */
+/**
+ * Whether the event is a partition between servers. Partitions of client links do not count, because they do not affect
+ * the Raft groups.
+ */
 export function parts(event: TimelineEvent): boolean {
   return isPartition(event) && !isOfClients(event);
 }
@@ -27,13 +30,18 @@ export function stepsDown(event: TimelineEvent): boolean {
   return kindInfo(event.kind).election === 'steps-down';
 }
 
-/** Whether a step-down is about this group. Balancing the leaders is about several. */
+/**
+ * Whether a step-down event concerns this Raft group. Balancing the leaders concerns several, listed in `facts.groups`.
+ */
 export function isAbout(event: TimelineEvent, group: string | null): boolean {
   const { groups } = event.facts;
   return group !== null && (event.group === group || (typeof groups === 'string' && groups.split(' ').includes(group)));
 }
 
-/** Whether the event has effects for as long as it lasts, and not only when it begins. */
+/**
+ * Whether the event is a change of the cluster's members. Such an event can cause others for as long as it lasts, not
+ * only when it begins.
+ */
 export function isMemberChange(event: TimelineEvent): boolean {
   return event.kind.startsWith('member.');
 }

@@ -14,7 +14,9 @@ import {
 import { kindInfo, type EventKind } from './event-kinds.ts';
 import type { TimelineEvent } from './timeline.ts';
 
-/** The rules that find the cause of an event, by its kind. */
+/**
+ * Finds the cause of an event among the earlier ones. `RULES` has a rule for each kind of event that can have a cause.
+ */
 type Rule = (effect: TimelineEvent, earlier: readonly TimelineEvent[]) => TimelineEvent | null;
 
 /**
@@ -64,8 +66,8 @@ const GAP_LEAD_MS = 1_500;
 function causeOfElection(effect: TimelineEvent, earlier: readonly TimelineEvent[]): TimelineEvent | null {
   const from = effect.facts['from'];
   const last = newest(earlier, (e) => isElectionOf(e, effect.group) && e.at <= effect.at);
-  // Find the last shutdown of the former leader. Jetlab also restarts nodes itself, for example after the rescue of a
-  // region, and a cut before that is not the cause.
+  // A partition before the former leader's last shutdown is not the cause, so find that shutdown. It need not be a
+  // user's action: Jetlab also restarts nodes itself, for example after the rescue of a region.
   const shut = newest(earlier, (e) => isShutdownOf(e, from) && e.at <= effect.at);
   return newest(earlier, (event) => {
     const moment = freshMoment(event, effect.at);

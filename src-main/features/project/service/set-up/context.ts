@@ -16,7 +16,7 @@ export interface LabSettings {
   shape: LabShape;
   /** The version of nats-server that is chosen for all nodes. */
   server: string;
-  /** The user's lines in the configuration of every server. */
+  /** The lines that the user has added to the configuration file of every server. */
   config: string;
   listeners: Listeners;
 }

@@ -24,8 +24,8 @@ export async function setUpKeys(context: SetUpContext, bucket: string, file: str
   await run.attempt(source, async () => {
     const text = readText(path, importLimit(file));
     const fingerprint = createHash('sha256').update(text).digest('hex');
-    // Without a record, assume that the current file was imported, because earlier versions of Jetlab imported the keys
-    // without recording it.
+    // If no fingerprint is recorded, assume that the current file was imported: earlier versions of Jetlab imported the
+    // keys without recording one.
     const stored = record.contentOf(stream) ?? fingerprint;
     const change = plainChange({ kind: 'first keys of', name: bucket, does: 'create', ...source });
     const store = async (): Promise<string> => {
@@ -44,10 +44,10 @@ export async function setUpKeys(context: SetUpContext, bucket: string, file: str
 }
 
 /**
- * Imports the keys of a file that the bucket lacks.
+ * Imports those keys of a file that are not in the bucket yet.
  *
- * @returns how many keys were added, how many existing ones are not known to equal the file, and the import's warning
- * about deleted values
+ * @returns `added`: the number of stored keys. `other`: the number of existing keys that were kept, although their
+ * value may differ from the file's. `loss`: the import's warning about deleted values
  */
 async function importKeys(host: Host, bucket: string, file: string, text: string) {
   const format = importFormatOf(file, text);

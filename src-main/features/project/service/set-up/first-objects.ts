@@ -50,7 +50,12 @@ export async function setUpObjects(context: SetUpContext, bucket: string, folder
   });
 }
 
-/** A file, or the files below a folder. Leaves out hidden files and links. @throws JetlabError `file-unreadable` */
+/**
+ * Lists the files below the folder `root`, without hidden files and symbolic links. If `root` is a file, lists only
+ * that file.
+ *
+ * @throws JetlabError `file-unreadable`
+ */
 function filesAt(root: string): FirstFile[] {
   if (!statSync(root, { throwIfNoEntry: false })?.isDirectory())
     return [{ name: basename(root), path: root, size: regularFileSize(root) }];

@@ -82,7 +82,10 @@ export async function setUpConfig(context: SetUpContext): Promise<void> {
   });
 }
 
-/** The lines that differ, without comments. A line that may hold a secret shows only its first word. */
+/**
+ * Compares two server configurations, ignoring comments. Returns one field change with the removed lines as `from` and
+ * the added ones as `to`, or none if they are equal. A line that may hold a secret is cut to its first word.
+ */
 function changedLines(before: string, after: string): { field: string; from: string; to: string }[] {
   const linesOf = (text: string): string[] =>
     text.split('\n').flatMap((line) => (/^\s*(?:#|\/\/|$)/.test(line) ? [] : [line.trim()]));

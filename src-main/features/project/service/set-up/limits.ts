@@ -7,10 +7,9 @@ import { memoryLoss } from './memory-loss.ts';
 import { plainChange } from './set-up-run.ts';
 
 /**
- * Sets the lab's limits to those of the project. If the project has never had any, the user's limits are kept. It works
- * in two phases, because a new stream can need a higher limit first, and a lower limit can need a changed stream first.
- * This call sets the limits that the lab fits now. It returns the step that sets the rest; call that after the streams
- * are set up.
+ * Sets the lab's limits to those of the project. If the project has never had any, the user's limits are kept. This
+ * call raises limits at once, because a new stream may need that. If the lab exceeds a wanted limit, lowering is left
+ * to the returned function: call it after the streams are set up.
  */
 export async function setUpLimits(context: SetUpContext): Promise<() => Promise<void>> {
   const { host, project, run, streams, record } = context;
@@ -56,7 +55,8 @@ export async function setUpLimits(context: SetUpContext): Promise<() => Promise<
   });
   return async () => {
     if (interim === null || (await run.attempt(source, finish))) return;
-    // The limits of the first phase stay, because the streams that were just set up can need them.
+    // Lowering the limits has failed. Report the limits that were already raised as done, and do not roll them back,
+    // because the streams that were just set up may need them.
     const changed = changedLimits(present, interim);
     if (changed.length > 0) run.done({ ...change, fields: fields.filter(({ field }) => changed.includes(field)) });
   };

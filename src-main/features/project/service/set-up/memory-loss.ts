@@ -16,7 +16,7 @@ export async function memoryLoss(
   stops: Stops | null,
 ): Promise<Pick<ProjectChange, 'question'>> {
   if (stops === null || streams.size === 0) return { question: null };
-  // The lists are polled, so they may lack the messages of the last seconds.
+  // Poll the lab first, because the last poll may lack the messages of the last seconds.
   await host.call('lab.lookAgain', null);
   const [list, snapshot] = await Promise.all([
     valueOfOther<StreamSummary[]>(host, 'stream.list', () => true),

@@ -7,11 +7,14 @@ import { Declared, mergeDeclared, type SyncPlan } from '#features/config/model/a
 const Stored = z.object({
   /** Everything that any version of the design has declared since the lab last matched the design. */
   design: Declared.default({}),
-  /** The time of the newest undo that `design` accounts for; `null` before the first comparison with a design. */
+  /**
+   * The time of the newest undo whose restored assets were added to `design`; `null` until the lab is first compared
+   * with a design.
+   */
   undoneUntil: z.number().nullable().default(null),
   /**
-   * Like `design`, for the items that `jetlab.yaml` has declared: `bucket:NAME`, `object store:NAME`, `server` and
-   * `config`.
+   * Like `design`, for the items that `jetlab.yaml` has declared, such as `bucket:NAME`, `object store:NAME`, `server`
+   * and `config`.
    */
   project: z.array(z.string()).default([]),
   /** For each bucket's stream, the fingerprint of the first keys or files that were stored in it. */
@@ -53,8 +56,8 @@ export class SetUpRecord {
   }
 
   /**
-   * Records the assets that an undo has restored as the design's. Each undo is recorded only once, because a program
-   * may later create its own assets with the same names.
+   * Adds the assets that an undo has restored to those that the design has declared. Each undo is recorded only once,
+   * because a program may later create its own assets with the same names.
    */
   addUndone({ declared, until }: SyncPlan['undone']): void {
     this.#update({ design: mergeDeclared(this.#stored.design, declared), undoneUntil: until });

@@ -43,8 +43,8 @@ export class SetUpRun {
   /**
    * Makes a change if `admits` allows it.
    *
-   * @param make makes the change. It can return a description of what it created, if the title of the change does not
-   * say that; an empty text means that it created nothing
+   * @param make makes the change. It can return a description of what it created, to report instead of the change's
+   * title; `''` means that it created nothing
    * @returns whether the change was made
    */
   async offer(change: ProjectChange, make: () => Promise<string | void>): Promise<boolean> {

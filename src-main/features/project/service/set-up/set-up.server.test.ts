@@ -16,7 +16,10 @@ const some = <T extends Record<string, readonly unknown[]>>(values: T) =>
     requiredKeys: [],
   });
 
-/** The files of a project. They have only fields that a server can change, and no limit that removes a message. */
+/**
+ * Generates random contents for a project's files. Uses only fields that an update can change, and no limit so low that
+ * it deletes a message.
+ */
 const files = fc.record({
   /** For each branch of subjects, the stream that stores it. */
   owners: fc.array(fc.constantFrom(...STREAMS), { minLength: BRANCHES.length, maxLength: BRANCHES.length }),
@@ -75,7 +78,7 @@ function write(folder: string, { owners, streams, consumers, buckets, objectStor
   );
 }
 
-/** Every stream and consumer of a lab, as the official client sees it. */
+/** Reads the configuration of every stream and consumer in the lab with the official NATS client. */
 async function configsOf(lab: TestCore): Promise<object> {
   await using client = await lab.connect();
   const manager = await jetstreamManager(client);

@@ -1,4 +1,7 @@
-/** Entry of the process that sets up a project for `startCluster`. `broker/embed/project-protocol.ts` has its messages. */
+/**
+ * The entry point of the process that sets up a project for `startCluster`. The messages that it exchanges with its
+ * parent are defined in `broker/embed/project-protocol.ts`.
+ */
 import type { FromSetUp, ToSetUp } from '#broker/embed/project-protocol.ts';
 import type { AccountExtras } from '#domain/access/lab-access.ts';
 import { natsError } from '#domain/nats-errors.ts';

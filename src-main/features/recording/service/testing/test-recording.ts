@@ -60,7 +60,7 @@ export class TestRecording implements AsyncDisposable {
     return this.host.call('recording.at', { recording: null, time });
   }
 
-  /** Waits until the recording has a value, and returns the moment. */
+  /** Waits until the recording shows this value for the topic `name`, and returns that time. */
   written(name: string, value: unknown): Promise<number> {
     return until(`${name} is recorded`, async () => {
       const time = Date.now();

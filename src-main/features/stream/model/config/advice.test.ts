@@ -185,6 +185,6 @@ test('checks a large configuration without quadratic time', () => {
 
   const ms = processorMs(() => checkStreamConfig({ ...CALM, subjects }, { ...place, existing }));
 
-  // Much longer than it should take, but too short for quadratic time.
+  // The limit is far above the normal time, but a check with quadratic time would exceed it.
   expect(ms).toBeLessThan(3_000);
 });

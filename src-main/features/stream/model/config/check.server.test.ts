@@ -16,7 +16,10 @@ const GOOD: StreamConfig = {
   max_bytes: -1,
 };
 
-/** Each changes one field, or several that belong together. A run applies several of them. */
+/**
+ * Valid changes to `GOOD`, each of one field or of a few related ones. The tests try them alone and in random
+ * combinations.
+ */
 const FINE: Partial<StreamConfig>[] = [
   { subjects: [] },
   { subjects: ['bills.>', 'c.*'] },

@@ -42,7 +42,7 @@ export function diffStreamConfig(before: StreamConfig, after: StreamConfig, hold
 }
 
 /**
- * The stored data that a change deletes; `null` if it deletes nothing, or only copies messages.
+ * Describes the stored data that a change deletes; `null` if it deletes nothing, or only copies messages.
  *
  * @public for optional features
  */

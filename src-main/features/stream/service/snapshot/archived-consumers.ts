@@ -19,9 +19,9 @@ const Config = z.object({
 type Config = z.infer<typeof Config>;
 
 /**
- * The names of the consumers that must exist after a restore of this backup. Leaves out those that soon expire, and
- * those of mirrors and sources, which the servers create again. The count in backup.json cannot replace this: it
- * includes those, and the consumers of a backup that was taken without them.
+ * Returns the names of the consumers that must exist after a restore of this backup. Leaves out those that soon expire,
+ * and those of mirrors and sources, which the servers create again. The `consumer_count` in backup.json is no
+ * substitute: it counts these too, and is set even if the backup was taken without consumers.
  *
  * @throws if the archive cannot be read
  */
@@ -48,7 +48,7 @@ async function inRecords(archive: S2Reader): Promise<Config[]> {
 async function inTar(archive: S2Reader): Promise<Config[]> {
   const configs: Config[] = [];
   const decoder = new TextDecoder();
-  // A long name is in a PAX entry before its file, so both are parsed together.
+  // Tar stores a long file name in a PAX entry before the file's own entry. Keep it in `pax`, and parse both together.
   for (let pax: Buffer[] = []; ;) {
     const [entry] = [...tarEntries(Buffer.concat([...pax, await archive.peek(TAR_BLOCK)]), decoder)].slice(pax.length);
     if (entry === undefined) return configs;

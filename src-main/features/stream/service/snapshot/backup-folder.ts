@@ -8,7 +8,7 @@ import { streamError } from '../../model/errors.ts';
 /** The two files of `nats stream backup`. */
 export const BACKUP_FILE = 'backup.json';
 export const DATA_FILE = 'stream.tar.s2';
-/** Size limit, larger than any configuration. */
+/** The size limit for backup.json, larger than any stream configuration. */
 const MAX_JSON_BYTES = 4 * 1024 * 1024;
 /** The first chunk of an S2 or a Snappy stream: type, length and magic word. */
 const STREAM_IDENTIFIERS = new Set(['S2sTwO', 'sNaPpY'].map((magic) => `\u00FF\u0006\0\0${magic}`));
@@ -26,7 +26,8 @@ export const BackupFile = z.looseObject({
 export type BackupFile = z.infer<typeof BackupFile>;
 
 /**
- * The backup in a folder. Does not check its data, because the server does that.
+ * Reads backup.json from a folder, with the size and time of the archive. Does not check the archive's content, because
+ * the server does that.
  *
  * @throws JetlabError `backup-unreadable`
  */
@@ -69,7 +70,7 @@ export async function requireArchive(folder: string): Promise<void> {
   if (!STREAM_IDENTIFIERS.has(start)) throw fail(`${DATA_FILE} is not an S2 or Snappy archive`);
 }
 
-/** The data in pieces of the given size, in order. */
+/** Reads the backup's archive in pieces of at most `size` bytes. */
 export async function* readPieces(folder: string, size: number): AsyncGenerator<Uint8Array> {
   const file = await open(join(folder, DATA_FILE));
   try {

@@ -18,8 +18,8 @@ const CLOCK_SKEW_MS = 250;
  * Deletes the stream that a failed restore has created. In a cluster, the servers would otherwise keep that stream, and
  * elect a leader for it some seconds later.
  *
- * @param createdBy `performance.now()` when the restore had its stream; a stream that was created later is not
- * deleted
+ * @param createdBy the `performance.now()` time by which the restore had created its stream. A stream that was created
+ * later belongs to somebody else, and is not deleted
  * @returns whether the restore's stream is known to be gone
  */
 export async function discardRestore(account: AccountSession, stream: string, createdBy: number): Promise<boolean> {

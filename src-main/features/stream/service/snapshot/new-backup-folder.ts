@@ -11,7 +11,11 @@ export interface NewBackup {
   folder: string;
   /** The temporary files for stream.tar.s2 and backup.json. */
   parts: { data: string; description: string };
-  /** Gives the complete files their names. @throws JetlabError `file-unwritable` */
+  /**
+   * Renames the finished temporary files to their final names.
+   *
+   * @throws JetlabError `file-unwritable`
+   */
   keep: () => Promise<void>;
   /** Deletes only what was created for the backup. */
   discard: () => Promise<void>;

@@ -74,7 +74,7 @@ export class SnapshotService {
     });
   }
 
-  /** Whether Jetlab would take a snapshot, or why not. */
+  /** Whether Jetlab can take a snapshot of the stream for an undo, and if not, why. */
   async undoOf(stream: StreamDetail | null): Promise<Undo> {
     await this.#opened;
     return this.#store.undoOf(stream, stream !== null && takesSnapshot(this.#target.run.account, stream));

@@ -13,7 +13,7 @@ const app = forAllTests(() => lab.connect());
 
 const create = (config: StreamConfig) => lab.call('stream.create', { num_replicas: 3, ...config });
 
-/** Retries if no stream answers, because this node may not know the new one yet. */
+/** Publishes to JetStream. Retries on "no responders", because the client's node may not know a new stream yet. */
 const store = (subject: string, payload: string | Uint8Array) =>
   jetstream(app).publish(subject, payload, { timeout: 20_000, retries: 5 });
 

@@ -56,7 +56,10 @@ export async function takeSnapshot(
   }
 }
 
-/** The server asks each consumer's leader for its state, and ends the snapshot without an error code if none answers. */
+/**
+ * Whether the snapshot failed because a consumer has no leader to report its state. Matches the error's text, because
+ * the server sends no error code for this.
+ */
 function lacksConsumerLeader(error: unknown): boolean {
   return isJetlabError(error, 'transfer-stopped') && error.details.reason.includes('failed to get consumer state');
 }
@@ -87,7 +90,10 @@ async function download(
   }
 }
 
-/** The queue of a snapshot's chunks. It takes the next chunk only after the previous one has been written to disk. */
+/**
+ * Queues the chunks that the server sends, and writes them to a file. Acks a chunk only when the file's write stream
+ * has accepted it, so a slow disk slows the server down.
+ */
 class Chunks {
   readonly #queue: Msg[] = [];
   readonly #close: () => void;

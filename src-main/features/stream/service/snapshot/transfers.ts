@@ -22,7 +22,7 @@ import { recordRestore } from './record-restore.ts';
 import { restoreSnapshot } from './restore-snapshot.ts';
 import { takeSnapshot } from './take-snapshot.ts';
 
-/** Number of ended transfers on the list. */
+/** How many ended transfers are kept on the list. */
 const MAX_ENDED = 20;
 
 interface TransfersOptions {

@@ -142,7 +142,10 @@ export class UndoStore {
     this.#reported?.();
   }
 
-  /** Deletes old snapshots, then the oldest ones while all together are too large. Always keeps the newest. */
+  /**
+   * Deletes expired snapshots, and those that do not fit into the size budget, which is filled newest first. The newest
+   * unexpired snapshot is kept whatever its size.
+   */
   async prune(now = Date.now()): Promise<void> {
     const kept: Snapshot[] = [];
     let bytes = 0;

@@ -81,7 +81,8 @@ export const Scene = z.strictObject({
   /** The explanation that is shown after the scene's action, with these measured values. */
   answer: z.strictObject({ text, values: z.array(ValueName).max(6).default([]) }).optional(),
   /**
-   * Replays the past, starting one second before the scene's action, the first election, or the first gap in the acks.
+   * Replays the scene, starting one second before the event that `from` names: the scene's action, the first election,
+   * or the first gap in the acks.
    */
   replay: z
     .strictObject({

@@ -22,7 +22,10 @@ export const SceneSummary = z.object({
 });
 export type SceneSummary = z.infer<typeof SceneSummary>;
 
-/** A lecture on the list. One with problems cannot start; its other fields are those that were readable. */
+/**
+ * An entry in the list of lectures. A lecture with `problems` cannot be started, and has only the fields that were
+ * readable.
+ */
 export const LectureSummary = z.object({
   id: z.string(),
   file: LessonFileName,

@@ -15,7 +15,7 @@ export interface TallyRow {
 const MAX_NUMBERS = 7;
 
 /**
- * The guesses of a class, counted. Numbers are in the unit of the question.
+ * Counts the guesses of a class for each choice, number or range of numbers. Numbers are in the unit of the question.
  *
  * @param right the right choice or the measured number; `null` before it is known
  */

@@ -154,7 +154,7 @@ export const LessonAction = z.discriminatedUnion('do', [
     do: z.literal('bucket.create'),
     bucket: LabBucket,
     history: z.number().int().min(1).max(64).default(5),
-    /** The server removes a value that is older. */
+    /** The time after which the server removes a value from the bucket. */
     ttl: Duration.optional(),
     replicas,
   }),
@@ -186,8 +186,8 @@ export const LessonAction = z.discriminatedUnion('do', [
   /** Adds a node. With `upTo`, only if the lab has fewer nodes, so that the action can be repeated. */
   z.strictObject({ do: z.literal('node.add'), upTo: z.number().int().min(3).max(6).optional() }),
   /**
-   * Changes the members, as `jetlab node` does. Refused if a stream outside the lesson would lose data or replicas.
-   * After the lesson the lab has as many nodes as before.
+   * Evacuates, removes or replaces a node, as `jetlab node` does. Refused if a stream outside the lesson would lose
+   * data or replicas. After the lesson the lab has as many nodes as before.
    */
   z.strictObject({ do: z.enum(['node.evacuate', 'node.remove', 'node.replace']), node }),
   z.strictObject({ do: z.literal('replica.move'), stream, from: node, to: node.optional() }),

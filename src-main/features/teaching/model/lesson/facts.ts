@@ -30,7 +30,7 @@ export interface Outcome {
     | { is: 'unknown' };
 }
 
-/** A repeated publish of one message from the Publish form, with its start time. */
+/** One run of the Publish form that sent a message many times, with the count of each result. */
 export interface ManyPublishes {
   startedAt: number;
   subject: string;
@@ -41,7 +41,7 @@ export interface ManyPublishes {
   lastSequence: number | null;
 }
 
-/** A message that a user received. */
+/** A message that the user has received by hand from a consumer. */
 export interface ManualDelivery {
   stream: string;
   consumer: string;
@@ -109,7 +109,7 @@ export interface Facts {
   streams: readonly StreamSummary[];
   consumers: readonly ConsumerSummary[];
   copies: readonly RegionCopy[];
-  /** The running change of members, else the last one. */
+  /** The running change of the cluster's members, such as adding a node, or else the last one. */
   operation: MemberOperation | null;
   load: LoadStatus;
   injections: readonly Injection[];

@@ -3,7 +3,7 @@ import type { Reading, ReadingName } from './reading.ts';
 
 type Words<K extends ReadingName> = (reading: Extract<Reading, { see: K }>) => string;
 
-/** Describes what a reading measures, as the beginning of a sentence: "messages in LAB_ORDERS". */
+/** Describes what a reading measures, as the beginning of a sentence: "Messages in LAB_ORDERS". */
 export function formatReading(reading: Reading): string {
   return (WORDS[reading.see] as (reading: Reading) => string)(reading);
 }
@@ -15,7 +15,7 @@ export function formatGroup(ref: string): string {
   return groupId(ref) === 'meta' ? 'the meta group' : ref.replace('/', ' / ');
 }
 
-/** `leader of LAB_X` -> "the leader of LAB_X", `value victim` -> "the measured node victim". */
+/** Formats a node reference: `leader of LAB_X` -> "the leader of LAB_X", `value victim` -> "the node “victim”". */
 export function formatNode(ref: string): string {
   if (/^n\d+$/.test(ref)) return ref;
   if (ref.startsWith('value ')) return `the node “${ref.slice('value '.length)}”`;

@@ -6,7 +6,10 @@ import { lessonJsonSchema } from './json-schema.ts';
 
 const PUBLISHED = join(import.meta.dirname, '../../../../../resources/schemas');
 
-/** After a change of a schema: `npx vitest run --project unit --update=true src-main/features/teaching/model/lesson`. */
+/**
+ * After changing a schema, update the published files with `npx vitest run --project unit --update=true
+ * src-main/features/teaching/model/lesson`.
+ */
 test.each([
   ['lessons', 'lesson.schema.json', lessonJsonSchema],
   ['lectures', 'lecture.schema.json', lectureJsonSchema],

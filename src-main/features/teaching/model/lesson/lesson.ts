@@ -13,10 +13,7 @@ export const LessonFileName = z
   .regex(/^[a-z0-9][a-z0-9-]{0,60}\.yaml$/, 'a name of small letters, digits and -, ending in .yaml');
 export const LessonProfileId = z.string().regex(/^[a-z0-9-]{1,40}$/);
 
-/**
- * The text of a lesson as a tree, with everything that a screen may show. A `value` is a measured value with its
- * `name`.
- */
+/** A piece of a line in a lesson's text: plain, bold, code, or the measured value called `name`. */
 export const LessonInline = z.discriminatedUnion('kind', [
   z.object({ kind: z.enum(['text', 'bold', 'code']), text: z.string() }),
   z.object({ kind: z.literal('value'), name: z.string(), text: z.string(), known: z.boolean() }),
@@ -96,7 +93,7 @@ export const LessonStepMark = z.object({
   canEnter: z.boolean(),
 });
 
-/** A part of the step's condition. `seen` is the present value: "LAB_ORDERS has 7 messages, 10 wanted". */
+/** One comparison of the step's condition. `text` is what must be true, and `seen` the current value: "7 messages". */
 export const LessonAwaited = z.object({ text: z.string(), seen: z.string(), isMet: z.boolean() });
 export type LessonAwaited = z.infer<typeof LessonAwaited>;
 

@@ -5,7 +5,7 @@ import type { LessonAction } from './action.ts';
 export const NodeStops = z.enum(['all', 'in-turn']).nullable();
 export type NodeStops = z.infer<typeof NodeStops>;
 
-/** The beginning of the question before a lesson or lecture that can empty streams in memory. */
+/** The start of the confirmation question that is asked before a lesson or lecture that can empty memory streams. */
 export const stopsReplicas = (what: 'lesson' | 'lecture'): string => `The ${what} can stop every replica of a stream`;
 
 const STOPPING = /^(node\.(kill|stop|restart)|rolling-restart|experiment\.run)$/;

@@ -30,6 +30,6 @@ export const PresenterView = z.object({
 });
 export type PresenterView = z.infer<typeof PresenterView>;
 
-/** What a key of a clicker means. */
+/** The command that a key of the presenter's clicker stands for. */
 export const ClickerMove = z.enum(['next', 'previous', 'blank', 'start', 'leave']);
 export type ClickerMove = z.infer<typeof ClickerMove>;

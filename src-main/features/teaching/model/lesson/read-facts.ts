@@ -303,7 +303,7 @@ function listenersOn(subject: string, { listening }: Facts) {
   );
 }
 
-/** The number of messages for each member of the queue group. */
+/** Returns how many messages each member of the queue group has received. */
 function shares(context: { subject: string; group: string }, { listening }: Facts): number[] {
   return listening
     .filter(

@@ -30,8 +30,8 @@ const ofReader = { service: BoxName, through: z.enum(['core', 'consumer']) };
 const ofKey = { bucket: LabBucket, key: LabKey };
 
 /**
- * All values that a lesson can read from the lab, each with its parameters (`of`) and its unit. Readings with "since"
- * count from the beginning of the step; all others are current values.
+ * All values that a lesson can read from the lab, each with its parameters (`of`) and its unit. A reading is a current
+ * value, unless its comment says that it counts from the beginning of the step or the lesson.
  */
 export const READINGS = {
   // Nodes and groups
@@ -118,7 +118,7 @@ export const READINGS = {
   'delivery.again': { of: ofConsumer, unit: 'ms' },
   /** How often the user gave this answer since the step began. */
   'delivery.answered': { of: { ...ofConsumer, answer: z.enum(['ack', 'nak', 'progress', 'term']) }, unit: 'times' },
-  /** The time between the user's last nak and the redelivery of that message; empty until the redelivery. */
+  /** The time between the user's last nak and the redelivery of that message; `null` until the redelivery. */
   'delivery.afterNak': { of: ofConsumer, unit: 'ms' },
 
   // Core NATS
@@ -151,7 +151,10 @@ export const READINGS = {
   'load.failed': { of: {}, unit: 'messages' },
   'load.unknown': { of: {}, unit: 'messages' },
   'load.perSecond': { of: {}, unit: 'per second' },
-  /** The longest time between two acks since the step began, or since `since`; 0 if none was longer than 250 ms. */
+  /**
+   * The longest time between two acks since the step began, or since the `clock` value that `since` names; 0 if none
+   * was longer than 250 ms.
+   */
   'load.gap': { of: sinceMoment, unit: 'ms' },
   /** How long the load has now been without an ack; 0 while acks arrive. */
   'load.gapNow': { of: {}, unit: 'ms' },
@@ -178,8 +181,8 @@ export const READINGS = {
   'design.critical': { of: { subject: BoxName }, unit: 'yes-no' },
   'service.running': { of: { service: BoxName }, unit: 'yes-no' },
   /**
-   * What happened to the messages for a reading service in the played design, summed over its core subscriptions or
-   * over its consumers (`through`). Empty if the service has none of that kind.
+   * How many messages a service in the played design has handled, has waiting, or has lost, summed over its core
+   * subscriptions or its consumers (`through`). `null` if the service has none of that kind.
    */
   'balance.handled': { of: ofReader, unit: 'messages' },
   'balance.waiting': { of: ofReader, unit: 'messages' },
@@ -199,7 +202,7 @@ export const READINGS = {
 
   /** Time of this machine, in milliseconds since the epoch, for later comparison. */
   clock: { of: {}, unit: 'time' },
-  /** Time since the step began, or since `since`. */
+  /** Time since the step began, or since the `clock` value that `since` names. */
   elapsed: { of: sinceMoment, unit: 'ms' },
 
   // Key-value

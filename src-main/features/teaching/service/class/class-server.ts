@@ -23,9 +23,8 @@ interface Answer {
 }
 
 /**
- * Serves the page of a class on a network address. It is the only server of Jetlab that other computers can reach. It
- * serves the files of that page and the three requests of `contract/class-page.ts`, and can call only `ClassApi`, never
- * the host.
+ * Serves the page of a class on a network address. Because other computers can reach it, it serves only the files of
+ * that page and the three requests of `contract/class-page.ts`, and can call only `ClassApi`, never the host.
  */
 export function classServer(rendererDir: string | null): ServeClass {
   return async ({ address, code, api }) => {
@@ -113,7 +112,9 @@ async function read<T>(request: IncomingMessage, schema: z.ZodType<T>): Promise<
   }
 }
 
-/** The page and the files that it names, by their paths. The rest of the build is not served. */
+/**
+ * Reads the class page's HTML and the files that it links to, keyed by URL path. The rest of the build is not served.
+ */
 async function filesOf(rendererDir: string | null): Promise<Map<string, { type: string; bytes: Buffer }>> {
   const html = rendererDir && (await readFile(join(rendererDir, PAGE), 'utf8').catch(() => null));
   if (!rendererDir || !html) throw teachingError('class-no-page', {});

@@ -25,7 +25,7 @@ export class BorrowedLab {
     return this.#size;
   }
 
-  /** Whether the lab is restarting because of this class, and not because a user stopped it. */
+  /** Whether the lab is restarting because `BorrowedLab` is switching it, and not because a user stopped it. */
   get isChanging(): boolean {
     return this.#isChanging;
   }

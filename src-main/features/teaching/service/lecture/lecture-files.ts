@@ -3,12 +3,15 @@ import { checkLecture } from '../../model/lecture/check-lecture.ts';
 import { LectureFile } from '../../model/lecture/lecture-file.ts';
 import { CourseStore } from '../course-store.ts';
 
-/** Reads the YAML of a lecture. Problems are in the order of the text. If there are any, there is no lecture. */
+/**
+ * Parses and checks the YAML of a lecture. If it has problems, lists them in the order of the text, and `file` is
+ * `null`.
+ */
 export function parseLecture(source: YamlSource): ReadYaml<LectureFile> {
   return readYamlFile<LectureFile>(source, LectureFile, checkLecture);
 }
 
-/** Lectures as files, in their order. */
+/** Creates the store of lecture files, which are sorted by `order`, then by title. */
 export function lectureFiles(dirs: { course: string; workspace: string }): CourseStore<LectureFile> {
   return new CourseStore({
     kind: 'lecture',

@@ -42,7 +42,7 @@ export class OpenLecture {
   #left = new AbortController();
   #player: ScenePlayer | null = null;
   #working: Promise<void> = Promise.resolve();
-  /** How long the present scene took to begin. */
+  /** How long it took to prepare the lab for the current scene. */
   #begunMs = 0;
 
   constructor(parts: OpenLectureParts) {

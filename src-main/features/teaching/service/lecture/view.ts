@@ -45,7 +45,7 @@ const NEXT: Record<Beat, string> = {
   replay: 'Replay it',
 };
 
-/** The open lecture for the speaker's and the audience's window. */
+/** Builds the value of `lecture.run`, which the speaker's and the audience's windows show. */
 export function viewOf(state: LectureState, player: ScenePlayer | null, times: SceneTimes): LectureRun {
   const { file, isTrial, startedAt, last, index, at, beat, round, failure } = state;
   const scene = file.scenes[index]!;

@@ -13,7 +13,7 @@ export interface DrivenLesson {
   rows: LessonResultRow[];
 }
 
-/** Time limit for the condition of a step. If it is not true by then, the lesson has an error. */
+/** The time limit for a step's condition to come true. After it, the run of the lesson fails. */
 const STEP_MS = 60_000;
 const EXPERIMENT_MS = 160_000;
 

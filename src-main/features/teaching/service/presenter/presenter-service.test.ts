@@ -16,7 +16,7 @@ const view = (window: string, change: Partial<PresenterView> = {}): PresenterVie
   ...change,
 });
 
-/** A host with only this part. */
+/** Creates a host that serves only the presenter part of the contract. */
 function presenterHost(): Host {
   const { served } = new PresenterService();
   return createHost(served as unknown as Parameters<typeof createHost>[0], {

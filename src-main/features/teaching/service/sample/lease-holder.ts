@@ -6,7 +6,7 @@ import { connect } from '@nats-io/transport-node';
 const RENEW_MS = 1_000;
 const RETRY_MS = 250;
 
-/** The lease of a holder. */
+/** A program's hold on the key `lock`, which expires unless it is renewed. */
 interface Lease {
   /** The revision with which the holder created the key. A later holder always has a higher one. */
   token: number;

@@ -1,4 +1,4 @@
-/** The process of a sample program. Its name is the argument. It ends with its parent. */
+/** The entry point of a sample program's process. The first argument names the program. It exits with its parent. */
 import { readSync } from 'node:fs';
 import { SampleName } from '../../model/lesson/samples.ts';
 

@@ -5,7 +5,7 @@ import type { Remedy } from '#features/config/model/config-problem.ts';
 import type { CompleteStreamConfig } from '../defaults.ts';
 import { refused, type StreamCheckContext, type StreamProblem } from './context.ts';
 
-/** The size that is offered if the account requires one, unless its limits allow less. */
+/** The `max_bytes` that Jetlab proposes if the account requires one, unless the account's limits allow less. */
 const OFFERED_BYTES = 64 * 1024 ** 2;
 
 /** Checks a stream against the limits of its account, or against those of its tier. */

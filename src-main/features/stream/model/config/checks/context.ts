@@ -12,8 +12,8 @@ export interface ExistingStream extends LimitedStream {
 }
 
 /**
- * The facts about the cluster that the checks of a stream's configuration need. A check is skipped if its fact is
- * missing.
+ * The facts about the cluster that a stream's configuration is checked against. If an optional fact is missing, the
+ * checks that need it are skipped.
  */
 export interface StreamCheckContext {
   /**
@@ -27,7 +27,7 @@ export interface StreamCheckContext {
   free?: readonly { file: number; memory: number }[];
   /** The limits of the account. They are checked against the sizes and the number of the `existing` streams. */
   account?: AccountLimits | undefined;
-  /** The version of nats-server. The checks report fields that it does not know. */
+  /** The version of nats-server. The checks report fields that this version does not support. */
   version?: string | null;
   /** The server's `max_payload` in bytes. Larger messages never reach the stream. */
   maxPayload?: number;

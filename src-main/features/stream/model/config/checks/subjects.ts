@@ -31,10 +31,13 @@ const RESERVED = [
   { subject: '_R_.>', use: 'replies across accounts' },
 ];
 const API_AUDITS = '$JS.EVENT.ADVISORY.API';
-/** The number of subjects in one answer of the server. */
+/** The number of subjects that the server lists per page of a STREAM.INFO response. */
 const SUBJECT_PAGE = 100_000;
 
-/** Checks the form of the subjects, reserved ones, and overlaps with each other and with other streams. */
+/**
+ * Checks a stream's subjects for invalid syntax, reserved subjects, and overlaps with each other and with other
+ * streams.
+ */
 export function checkSubjects(
   written: StreamConfig,
   config: CompleteStreamConfig,

@@ -2,7 +2,10 @@ import { readYamlFile, type ReadYaml, type YamlSource } from '#platform/workspac
 import { checkLesson } from '../../../model/lesson/check-lesson.ts';
 import { LessonFile } from '../../../model/lesson/lesson-file.ts';
 
-/** Reads the YAML of a lesson. Problems are in the order of the text. If there are any, there is no lesson. */
+/**
+ * Parses and checks the YAML of a lesson. If it has problems, lists them in the order of the text, and `file` is
+ * `null`.
+ */
 export function parseLesson(source: YamlSource): ReadYaml<LessonFile> {
   return readYamlFile<LessonFile>(source, LessonFile, checkLesson);
 }

@@ -7,7 +7,7 @@ import { readFact } from '../../../model/lesson/read-facts.ts';
 import type { Value } from '../../../model/lesson/reading.ts';
 import { enterable } from '../steps.ts';
 
-/** Several actions, each with its state for the screen. */
+/** The progress of a list of actions, as the screen shows it. */
 export interface Work {
   actions: { text: string; state: 'waiting' | 'running' | 'done' | 'failed' }[];
   state: 'running' | 'done' | 'failed';

@@ -160,8 +160,8 @@ export class OpenLesson {
   }
 
   /**
-   * Stops all work and all updates of the view. The lab may still have changes from the lesson: see
-   * `LearnerStore.open`.
+   * Stops all work and all updates of the view, without restoring the lab. `LearnerStore.open` records the lesson, so
+   * that its changes can be undone later.
    */
   async close(): Promise<void> {
     const gone = teachingError('lesson-not-open', {});
@@ -214,7 +214,7 @@ export class OpenLesson {
     );
   }
 
-  /** Runs actions in order while the whole lesson waits. */
+  /** Runs the actions that prepare or restore the lab, in order, and shows their progress. */
   async #workOff(texts: readonly string[], doings: readonly (() => Promise<void>)[]): Promise<void> {
     this.#state.work = workOf(texts);
     try {

@@ -28,7 +28,7 @@ export function isMeasured({ file, values, furthest }: LessonState, predict: Pre
   });
 }
 
-/** The values that the results show next to the prediction. */
+/** The names of the measured values that a prediction is compared with. */
 function comparedWith(steps: readonly LessonStep[], { id, number }: Predict): string[] {
   const rows = steps.flatMap((step) => (step.kind === 'results' ? step.rows : []));
   return [
@@ -38,8 +38,8 @@ function comparedWith(steps: readonly LessonStep[], { id, number }: Predict): st
 }
 
 /**
- * Whether the learner may go on from a step. Explanations and results always allow it; other steps need their
- * condition.
+ * Whether the learner may go on from a step. A prediction needs an answer, and a step with `until` needs that condition
+ * to have been met. Other steps always allow it.
  */
 function isPassed({ file, answers, doneBy }: LessonState, at: number): boolean {
   const step = file.steps[at];

@@ -30,14 +30,17 @@ export function pointTargetsOf(file: LessonFile, step: LessonStep | null, facts:
   };
 }
 
-/** The consumer that the step names, if it exists; otherwise the first one. */
+/**
+ * Returns the stream's consumer that the step names, or its first consumer if the step names none; `null` if that
+ * consumer does not exist.
+ */
 function consumerOf(stream: string | null, named: readonly Named[], facts: Facts): string | null {
   const there = facts.consumers.filter((consumer) => consumer.stream === stream).map(({ name }) => name);
   const wanted = named.find((item) => item.stream === stream && item.consumer !== undefined)?.consumer;
   return there.find((name) => wanted === undefined || name === wanted) ?? null;
 }
 
-/** The names in an action or a reading. */
+/** The fields with which an action or a reading names a stream, consumer, bucket, key or node. */
 interface Named {
   do?: string;
   see?: string;

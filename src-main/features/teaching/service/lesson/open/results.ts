@@ -8,7 +8,7 @@ import { measured } from './measured.ts';
 type Results = Extract<LessonStep, { kind: 'results' }>;
 type Predict = Extract<LessonStep, { kind: 'predict' }>;
 
-/** The measured values with the predictions. */
+/** Builds the rows of a results step: each measured value, with the learner's prediction for it. */
 export function resultRows({ rows }: Pick<Results, 'rows'>, state: LessonState): LessonResultRow[] {
   const { file } = state;
   return rows.map(({ value, prediction }) => {
@@ -18,7 +18,7 @@ export function resultRows({ rows }: Pick<Results, 'rows'>, state: LessonState):
   });
 }
 
-/** The rows of all results up to now, for the learner's record. */
+/** The rows of all results steps that the learner has reached, for saving the learner's progress. */
 export function allResults(state: LessonState): LessonResultRow[] {
   return state.file.steps.flatMap((step, index) =>
     step.kind === 'results' && index <= state.furthest ? resultRows(step, state) : [],

@@ -51,7 +51,7 @@ function stepView(state: LessonState, facts: Facts): LessonStepView {
   const text = (of: string | undefined) => (of === undefined ? [] : blocksOf(of, (name) => measured(state, name)));
   const judged = step !== null && 'until' in step && step.until !== undefined ? judge(step.until, facts) : null;
   const doneBy = step === null ? null : (state.doneBy.get(step.id) ?? null);
-  // A finished step stays finished, even if the lab changes later.
+  // Once a step that needs all its comparisons is done, keep showing each as met, even if the lab changes later.
   const parts = judged?.parts.map((part) =>
     doneBy !== null && judged.mode === 'all' ? { ...part, isMet: true } : part,
   );

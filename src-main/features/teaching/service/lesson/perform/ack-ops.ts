@@ -43,7 +43,7 @@ export class AckOps {
     return came();
   }
 
-  /** The delivered messages without an answer. */
+  /** The delivered messages that have no ack, nak or other reply yet. */
   async unanswered(stream: string, consumer: string): Promise<Delivery[]> {
     const playground = await this.#playground(stream, consumer);
     return (playground.state?.deliveries ?? [])

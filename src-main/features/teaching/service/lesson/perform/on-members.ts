@@ -10,7 +10,7 @@ import { required } from './on-nodes.ts';
 /** How long to wait for a running change of the members, such as one that the learner has started. */
 const CHANGE_MS = 120_000;
 
-/** Everything that a lesson can do to the members of the lab. */
+/** The actions of a lesson that add, remove or replace nodes, or move replicas and leaders between them. */
 export const onMembers = {
   'node.add': async ({ upTo = Infinity }, context) => {
     await untilIdle(context);

@@ -114,7 +114,8 @@ async function expectRefusal(work: Promise<unknown>, wanted: boolean, action: st
 }
 
 /**
- * The condition for writing a key. If the expected revision was never measured, the lesson must not overwrite the key.
+ * Converts `only` of a `key.put` action to the condition of the write. Throws if the named revision was never measured,
+ * rather than overwrite the key.
  */
 function expected(only: ActionOf<'key.put'>['only'], values: ReadonlyMap<string, Value>) {
   if (only === undefined) return { at: 'any' as const };

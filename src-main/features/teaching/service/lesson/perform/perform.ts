@@ -25,7 +25,11 @@ const PERFORMERS: Performers = {
   },
 };
 
-/** Does one action. @throws JetlabError with the refusal; the reason of the signal if the learner leaves the lesson */
+/**
+ * Performs one action of a lesson.
+ *
+ * @throws JetlabError if the action is refused, or the abort reason if the learner leaves the lesson
+ */
 export async function perform(action: LessonAction, context: LessonContext): Promise<void> {
   context.waiter.throwIfLeft();
   await (PERFORMERS[action.do] as Performer<LessonAction['do']>)(action as never, context);

@@ -12,7 +12,7 @@ export class Waiter {
     this.#signal = signal;
   }
 
-  /** @throws JetlabError `not-ready-in-time`; the reason of the signal if the learner leaves the lesson */
+  /** @throws JetlabError `not-ready-in-time`, or the abort reason if the learner leaves the lesson */
   async until(
     what: string,
     isSo: () => boolean,

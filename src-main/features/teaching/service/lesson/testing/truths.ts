@@ -1,4 +1,4 @@
-/** The expected value, or a number with its limits. */
+/** What a measured value must be: an exact value, or a range of numbers. */
 export type Bound = number | string | boolean | { from: number; to: number };
 
 /**
