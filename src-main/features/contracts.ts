@@ -81,10 +81,10 @@ export type ValueOf<K extends TopicName> = z.output<Contract[K]['value']>;
 export type ItemOf<K extends FeedName> = z.output<Contract[K]['item']>;
 
 /**
- * Jetlab's host as a window or the command line sees it: in the same process, behind Electron's IPC, or behind the
+ * The host's API for a window or the command line, whether in the same process, over Electron's IPC or over the
  * loopback socket. `call` rejects with a JetlabError. `watch` and `follow` deliver until the returned function is
- * called, and resume after a reconnect: with the complete value, or with the earlier items. A host in the same process
- * throws if it refuses a subscription. A host in another process calls `onRefused` and delivers nothing.
+ * called; after a reconnect, `watch` gets the complete value and `follow` the earlier items. If the host refuses a
+ * subscription, it throws when it is in the same process, and otherwise calls `onRefused` and delivers nothing.
  */
 export interface Host {
   call<K extends CommandName>(name: K, input: InputOf<K>): Promise<OutputOf<K>>;

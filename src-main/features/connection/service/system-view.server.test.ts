@@ -48,7 +48,7 @@ test('the system account tells five servers, their routes, leaf nodes and Raft g
   expect(after, 'the connection stays as it is').toMatchObject({ since: openedAt.since });
   connection.subscribe('orders.*', { callback: () => undefined });
   await connection.flush();
-  // The services use the same login to query the target's own account.
+  // `design.ask` also uses the system account login, to find the subscriptions in the target's own account.
   const own = await until('the subscription of the application', async () => {
     const { subscriptions } = await shop.call('design.ask', { subject: 'orders.1' });
     return subscriptions?.find(({ subject }) => subject === 'orders.*');

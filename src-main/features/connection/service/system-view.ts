@@ -20,7 +20,7 @@ import { REMOTE_PACE, type Access, type Insight, type RemoteTarget } from './rem
 
 const POLL_MS = 5_000;
 /**
- * Each Raft group adds this much to the minimum poll interval, because a server's report grows by about 2 kB for each
+ * The poll interval is at least this long per Raft group, because a server's report grows by about 2 kB for each
  * stream.
  */
 const PER_GROUP_MS = 30;
@@ -54,7 +54,7 @@ export class SystemView implements Insight {
   /** Caches the server ids and the target's account between requests. */
   #found: Promise<Found> | null = null;
   #isLooking = false;
-  /** Whether the current value came from a previous login. */
+  /** Whether `servers` still holds data from before the system account login changed. */
   #isOld = false;
   #wake: () => void = () => undefined;
 
@@ -178,7 +178,8 @@ export class SystemView implements Insight {
     } catch (error) {
       problem = toErrorData(error, 'site.servers');
     }
-    // The servers are derived from the streams, so wait for the first stream list.
+    // Without a report from the system account, the server list is derived from the streams, so wait for the first
+    // stream list.
     if (reported === null && target.runOrNull !== null && this.servers.isWatched) await target.watch.firstPoll();
     const value =
       reported === null

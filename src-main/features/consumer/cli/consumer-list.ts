@@ -47,7 +47,9 @@ async function allElsewhere(lab: Lab, { out }: Cli): Promise<ConsumerSummary[]> 
   return waitFor(lab, 'consumer.list', { stream: null }, () => true, { what: 'The list of consumers', withinMs });
 }
 
-/** A consumer as `--json` prints it: figures that no server has reported are `null`. */
+/**
+ * Returns a consumer as `--json` prints it. If no server reports the consumer, its placeholder values become `null`.
+ */
 function withoutUntold(consumer: ConsumerSummary): object {
   if (!consumer.untold) return consumer;
   const nulls = (fields: object) => Object.fromEntries(Object.keys(fields).map((field) => [field, null]));

@@ -58,7 +58,10 @@ export function addNextCommand(consumer: Command, cli: () => Cli): void {
     );
 }
 
-/** Pulls in rounds, because the consumer can limit the size and expiry of a request, and the messages without an ack. */
+/**
+ * Pulls and prints the requested messages. This can take several pull requests, because the consumer's max_batch,
+ * max_expires and max_ack_pending limit each one.
+ */
 async function takeNext(lab: Lab, cli: Cli, id: string, config: ConsumerConfig, options: Options): Promise<void> {
   const { count = 1, timeout = USUAL_TIMEOUT_MS, group = null } = options;
   const deadline = performance.now() + Math.min(EXPIRES_MS.max, timeout);
@@ -67,8 +70,8 @@ async function takeNext(lab: Lab, cli: Cli, id: string, config: ConsumerConfig, 
   const needsAck = config.ack_policy !== 'none';
   const answer = needsAck ? answerOf(options) : null;
   const maxExpiresMs = limitOf(config.max_expires) / 1e6;
-  // A nak does not free a slot of max_ack_pending for a new message: the same message would be redelivered in the next
-  // round.
+  // Limit each batch to max_ack_pending only if the messages are acked or terminated, which frees their slots for the
+  // next batch. After a nak, the next batch would get the same messages again.
   const window = answer === null || answer.how === 'nak' ? Infinity : limitOf(config.max_ack_pending);
   let taken = 0;
   let state: PlaygroundState;
@@ -80,7 +83,8 @@ async function takeNext(lab: Lab, cli: Cli, id: string, config: ConsumerConfig, 
     const expiresMs = Math.max(EXPIRES_MS.min, Math.floor(Math.min(maxExpiresMs, leftMs)));
     await lab.host.call('playground.pull', { id, count: batch, expiresMs, group });
     state = await until(({ deliveries, lastEnd }) => deliveries.length >= wanted || lastEnd !== null);
-    // Go on only if the request was filled or has expired. The server would refuse it again for any other reason.
+    // Pull again only if the request was filled or has expired. If it ended for another reason, the server would refuse
+    // the next one too.
     isOpen = state.deliveries.length >= wanted || state.lastStatus === EXPIRED;
     const fresh = state.deliveries.slice(0, state.deliveries.length - taken).toReversed();
     taken += fresh.length;

@@ -20,13 +20,13 @@ export const deadLetters = {
     input: z.object({
       name: z.string().min(1).max(255),
       replicas: z.number().int().min(1).max(5),
-      /** Nanoseconds; 0 means no limit. */
+      /** The stream's max_age in nanoseconds; 0 means no limit. */
       maxAge: z.number().min(0),
     }),
     output: z.object({ stream: z.string() }),
   }),
   /**
-   * Returns a page of dead letters, newest first. The page contains only those that are older than the given advisory.
+   * Returns a page of dead letters, newest first. `before` is an advisory sequence: only older advisories are listed.
    */
   'deadLetters.list': command({
     effect: 'read',
@@ -38,7 +38,7 @@ export const deadLetters = {
     }),
     output: z.object({
       letters: z.array(DeadLetter),
-      /** Start of the next page; `null` at the end. */
+      /** The value to pass as `before` for the next page; `null` on the last page. */
       next: z.number().nullable(),
     }),
   }),

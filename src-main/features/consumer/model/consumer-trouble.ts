@@ -18,7 +18,10 @@ export interface ConsumerState {
   isUnused: boolean;
 }
 
-/** A client that pulls in batches has no request waiting between them, so a shorter pause is no sign of trouble. */
+/**
+ * A pull consumer counts as unattended only after this long without a delivery, because a client that pulls in batches
+ * has no request waiting between two batches.
+ */
 const BETWEEN_PULLS_MS = 60_000;
 
 /** Ranks the state of a consumer, so that lists can show the worst first, and gives a short reason. */
@@ -28,7 +31,7 @@ export function consumerTrouble(consumerState: ConsumerState): { rank: number; t
   if (!consumerState.led) return { rank: 0, text: 'No leader' };
   if (figures.paused) return { rank: 4, text: 'Paused' };
   if (next.gets === 'nothing' && next.because === 'window') return { rank: 1, text: 'Full: waits for acks' };
-  // Unacked messages may be due for redelivery at the next pull.
+  // Show only the counts instead of "Full", because some unacked messages may be redelivered at the next pull.
   if (next.gets === 'unknown' && pending > 0) return { rank: 1, text: `${inFlight} of ${maxInFlight} without an ack` };
   const isAlone = isPush ? figures.push_bound === false : figures.num_waiting === 0 && inFlight === 0;
   if (next.gets === 'messages' && isAlone) {

@@ -53,7 +53,7 @@ export const ConsumerSummary = z.object({
   replicas: z.array(NodeName),
   created: z.string(),
   figures: ConsumerFigures,
-  /** Number of messages between the ack floor and the last delivered message. */
+  /** The stream sequence of the last delivered message minus that of the ack floor. */
   floorLag: z.number(),
   trouble: ConsumerTrouble,
   /** `true` if the figures do not come from the leader. */

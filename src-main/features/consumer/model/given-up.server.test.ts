@@ -9,9 +9,9 @@ const lab = forAllTests(() => startTestCluster());
 const connection = forAllTests(() => lab.connect());
 
 /*
- * The number of random consumers. They ack, nak, terminate, hold and lose messages, and some messages do not match
- * their filter. The server sends an advisory for each message that reaches max_deliver. The estimate from the counters
- * must agree with those advisories.
+ * Tests `givenUp` on `RUNS` random consumers, which ack, nak, terminate, hold and lose messages, with and without a
+ * filter. The estimate from the counters must agree with the advisories that the server sends for the messages that
+ * reach max_deliver.
  */
 const RUNS = 60;
 const AT_ONCE = 6;
@@ -55,8 +55,8 @@ test('the figures of a consumer never accuse it of more messages than it gave up
           const stored = await storedIn(stream);
           const manager = await jetstreamManager(connection, TIMEOUT);
           const figures = await manager.consumers.info(stream, 'c');
-          // The server stops counting deleted messages, except with max_deliver 1, where no counter shows how many
-          // remain.
+          // Leave out deleted messages, because the server's counters drop them too. With max_deliver 1 they stay in,
+          // because no counter shows how many given-up messages are still stored.
           const isThere = (seq: number) => situation.max_deliver === 1 || stored.has(seq);
           const gone = [...(advised.get(stream) ?? [])].filter((seq) => isThere(seq) && !acked.has(seq));
           const judged = givenUp(situation, figures);
@@ -76,7 +76,7 @@ test('the figures of a consumer never accuse it of more messages than it gave up
   expect(found.some).toBeGreaterThan(RUNS / 10);
 });
 
-/** @returns the messages that were acked */
+/** Creates the stream and its consumer, runs the random steps, and returns the sequences of the acked messages. */
 async function work(stream: string, options: Situation): Promise<Set<number>> {
   const manager = await jetstreamManager(connection, TIMEOUT);
   const client = jetstream(connection, TIMEOUT);

@@ -25,7 +25,7 @@ export interface DeliveryFigures {
   ack_floor: Position | null;
 }
 
-/** Messages that reached `max_deliver`. No client of the consumer gets them again. */
+/** Bounds for the number of messages that reached `max_deliver`. No client of the consumer gets them again. */
 export interface GivenUp {
   least: number;
   /** The upper bound; `null` if it is unknown. */

@@ -9,14 +9,11 @@ export const HeldMessage = z.object({
   seq: z.number(),
   deliveries: z.number(),
   /**
-   * When the message is due for redelivery, in milliseconds since the epoch: after ack_wait, a step of the backoff, or
-   * the delay of a nak.
+   * When the message is due for redelivery, in milliseconds since the epoch. That is the end of ack_wait, of a backoff
+   * step, or of a nak's delay.
    */
   due: z.number(),
-  /**
-   * Whether the stream has deleted the message, which the consumer notices only when the redelivery is due. Missing in
-   * old files.
-   */
+  /** Whether the stream has deleted the message. The consumer notices that only when the redelivery is due. */
   isGone: z.boolean().optional(),
 });
 export type HeldMessage = z.infer<typeof HeldMessage>;
@@ -55,7 +52,7 @@ export const NextDelivery = z.discriminatedUnion('gets', [
     because: z.enum(REASONS),
     /** When this state ends by itself, in milliseconds since the epoch; `null` if never or unknown. */
     until: z.number().nullable(),
-    /** Why the time is unknown; `null` if it is known, or there is none. */
+    /** Why `until` is unknown; `null` if it is known, or if the state does not end by itself. */
     unknown: z.string().nullable(),
   }),
   z.object({ gets: z.literal('unknown'), because: z.string() }),
@@ -88,8 +85,8 @@ export interface AskFacts {
 }
 
 /**
- * Predicts the next delivery from the counters alone, which is all that lists and checks have. The result is `unknown`
- * more often.
+ * Like `nextDelivery`, but from the counters alone, for lists and checks that have no other facts. It therefore returns
+ * `unknown` more often.
  *
  * @param stream the stream's state; `null` if it was not read
  */
@@ -156,8 +153,8 @@ function unpaused(facts: AskFacts): NextDelivery {
   const freeSlots = Math.max(0, window - (inFlight - (due.length - again)));
   const ready = again + Math.min(pending, freeSlots);
   const isPaced = config.replay_policy === 'original' || (config.rate_limit_bps ?? 0) > 0;
-  // With paced replay, the lower bound is 0 even before the first delivery: a reset clears the delivery count, but the
-  // server keeps its pace.
+  // With paced delivery, the lower bound is 0 even if the counters show no delivery yet: a consumer reset clears the
+  // counters, but the server may still delay the next message.
   const min = isPaced ? 0 : facts.isWhole ? Math.max(1, ready) : 1;
   const isOpen = filtersOf(config).length === 0;
   // Treat `last_per_subject` separately: after a filter change such a consumer delivers all messages, but `num_pending`

@@ -9,9 +9,9 @@ export const Delivery = z.object({
   id: z.number().int(),
   streamSeq: z.number(),
   consumerSeq: z.number(),
-  /** How often the message has been delivered, including this time. */
+  /** How many times the message has been delivered, including this delivery. */
   attempt: z.number().int(),
-  /** How many messages the consumer had not delivered yet at that time. */
+  /** The number of messages that were still waiting for their first delivery when this one was delivered. */
   pending: z.number(),
   subject: z.string(),
   size: z.number(),
@@ -56,7 +56,7 @@ export const PlaygroundState = z.object({
     deliverGroup: z.string().nullable(),
     priorityGroups: z.array(z.string()),
   }),
-  /** The last report of the server; `null` while it does not answer. */
+  /** The consumer's counters from the latest poll; `null` while the server does not answer. */
   figures: z
     .object({
       at: z.number(),

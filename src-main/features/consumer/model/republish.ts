@@ -23,7 +23,7 @@ export const RepublishPlan = z.object({
       removeMessage: z.boolean(),
     }),
   ),
-  /** The number of advisories that exceed the size limit of a plan, and are left for a later one. */
+  /** The number of advisories that did not fit into this plan and are left for a later one. */
   later: z.number(),
   /** What the user should know before republishing. */
   warnings: z.array(

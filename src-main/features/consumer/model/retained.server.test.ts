@@ -9,8 +9,9 @@ const lab = forAllTests(() => startTestCluster());
 const connection = forAllTests(() => lab.connect());
 
 /*
- * The test makes random streams whose consumers have worked for a while, changes one consumer, and checks what the
- * server deletes. An election makes the server clean up at once instead of within three minutes.
+ * Compares the predictions of `fateAfter` with what real servers delete. The test creates random streams, lets their
+ * consumers work, and then changes one consumer. It forces an election, so that the server cleans up at once instead of
+ * within three minutes.
  */
 const SUBJECTS = ['a', 'b', 'c'];
 const RUNS = 30;
@@ -85,7 +86,7 @@ async function play(stream: string, options: Situation) {
       continue;
     }
     const consumer = await client.consumers.get(stream, `c${step.who % consumers.length}`);
-    // The third delivery does not come: the consumer gives the message up.
+    // To give a message up, fetch three times: max_deliver is 2, and the server gives up only at the next pull.
     for (let times = step.does === 'give up' ? 3 : 1; times > 0; times -= 1) {
       for await (const message of await consumer.fetch({ max_messages: step.count, expires: 1_000 })) {
         if (step.does === 'ack') await message.ackAck();
@@ -113,7 +114,10 @@ async function play(stream: string, options: Situation) {
   return { stream, before, fate, label: JSON.stringify({ retention: options.retention, keepers, change }) };
 }
 
-/** Filters in a work queue may not overlap. */
+/**
+ * Returns each consumer's filters. For a work queue, where filters must not overlap, drops those that an earlier
+ * consumer has.
+ */
 function ownFilters({ retention, filters }: Situation): string[][] {
   if (retention === 'interest') return filters;
   const taken = new Set<string>();

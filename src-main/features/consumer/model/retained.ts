@@ -41,7 +41,7 @@ export type InterestChange =
   | { kind: 'reset'; name: string; to: number }
   | { kind: 'remove'; name: string };
 
-/** The maximum number of subjects of lost messages to list. */
+/** The maximum number of subjects that `InterestLosses.subjects` lists. */
 export const MAX_NAMED = 5;
 
 /** How many messages a change deletes. */

@@ -33,7 +33,7 @@ import { requireNoOverlap } from './require-no-overlap.ts';
 
 type ConsumerActionKind = Extract<TimelineAction, { consumer: string }>['kind'];
 
-/** The consumers of the running lab: the list for all streams, and the actions on them. */
+/** Serves the consumers of a target: the list for all streams, and the actions on them. */
 export class ConsumerService {
   readonly served: Served<typeof consumerPart>;
   readonly #target: Target;
@@ -51,7 +51,7 @@ export class ConsumerService {
     this.served = this.#serve();
   }
 
-  /** The consumers of a stream from the nodes' last answers. */
+  /** Returns the consumers of a stream as of the last poll, without asking the servers. */
   of(stream: string): ConsumerSummary[] {
     const { status, watch } = this.#target;
     return consumerSummaries(status.groups.value, watch).filter((item) => item.stream === stream);

@@ -13,7 +13,7 @@ beforeAll(async () => {
   await lab.call('consumer.create', { stream: 'JOBS', config: { durable_name: 'slow', ack_policy: 'explicit' } });
 });
 
-/** Retries if no stream answers, because this node may not know the new one yet. */
+/** Publishes a message. Retries if no stream answers, because the client's node may not know a new stream yet. */
 const store = (subject: string, text: string) => jetstream(app).publish(subject, text, { timeout: 20_000, retries: 5 });
 
 const key = { stream: 'JOBS', name: 'slow' };
@@ -39,8 +39,8 @@ test('lists the consumers of all streams with lag and trouble, worst first', asy
 
 describe('messages that a stream deletes because a consumer changes', () => {
   /**
-   * Creates a work queue in which only the new filter matches messages 2, 3, 5 and 7. The consumer has skipped 2 and 3;
-   * whether it has skipped 5 is unknown.
+   * Creates a work queue with a consumer of `<name>.a`, and returns a wider configuration that also matches messages 2,
+   * 3, 5 and 7 on `<name>.b`. The consumer has skipped 2 and 3; whether it has skipped 5 is unknown.
    */
   async function queue(name: string, allow_direct: boolean) {
     const [a, b] = [`${name}.a`, `${name}.b`];
@@ -177,7 +177,7 @@ describe('a consumer', () => {
 
   test('gets a new leader on request, but not on a node that has no replica', async () => {
     const group = `consumer/${key.stream}/${key.name}`;
-    // If an election takes too long, there is no answer. Then this asks the leader again to step down.
+    // Repeat the step-down until it reports a new leader, because a slow election leaves it without one.
     const to = await until('another node leads', async () => (await lab.call('raft.stepDown', { group })).to);
 
     expect(['n1', 'n2', 'n3']).toContain(to);
@@ -248,7 +248,7 @@ describe('with a node down', () => {
     const list = lab.topic('stream.list', null);
     await until('SOLO is listed', () => list.value.find((item) => item.name === 'SOLO' && item.messages === 1) ?? null);
     const groups = lab.topic('raft.groups', null);
-    // Make the meta leader step down first. An election after its death would take seconds.
+    // If the node to kill is the meta leader, make it step down first: an election after the kill would take seconds.
     const meta = await until('the meta leader is known', () => groups.value?.find((group) => group.id === 'meta'));
     if (meta.leader === dead) await lab.call('raft.stepDown', { group: 'meta' });
     await lab.call('node.kill', { node: dead });
@@ -270,7 +270,7 @@ describe('with a node down', () => {
     await expect(lab.call('stream.get', { name: 'SOLO' })).rejects.toMatchObject(refusal);
     await expect(lab.call('stream.purge', { name: 'SOLO', confirm: 'SOLO', purge: {} })).rejects.toMatchObject(refusal);
     await expect(lab.call('consumer.get', { stream: 'SOLO', name: 'lone' })).rejects.toMatchObject(refusal);
-    // Sending a request would take seconds, so the short time proves that none was sent.
+    // A request to the leaderless stream would take seconds to time out, so a quick refusal proves that none was sent.
     expect(performance.now() - startedAt).toBeLessThan(4_000);
   });
 

@@ -10,9 +10,9 @@ import type { ConsumerConfig } from '../model/config/schema.ts';
 import { OF_COPY } from '../model/consumer.ts';
 
 /**
- * Refuses a consumer that shares subjects with another one of its work queue, before the server is asked. A cluster of
- * nats-server 2.15 refuses it too, but keeps a broken assignment, for which its servers then report bad health. If the
- * other consumers cannot be read, the server decides.
+ * Refuses a work queue consumer whose filters overlap with another consumer's, before the request reaches the server. A
+ * nats-server 2.15 cluster refuses it too, but keeps a broken assignment and then reports bad health. Skips the check
+ * if the other consumers cannot be read.
  *
  * @throws JetlabError `invalid-config`
  */

@@ -47,7 +47,7 @@ async function listen({ out, interrupt }: Cli, lab: Lab, only: JsonSchemas | nul
       );
     else if (state === 'failed')
       refuse(`Jetlab cannot listen: ${problem}`, 'Check the servers and the rights of the user.');
-    // Use the first report after the listening time is over, because it includes all earlier messages.
+    // Resolve with the first report that arrives after the listening time, because it includes all earlier messages.
     else if (at === 'over') done.resolve(subjects);
     else if (at === 'connecting' && state === 'listening') {
       at = 'listening';

@@ -21,12 +21,13 @@ test('apply and undo ask before a step that cannot be undone, and only then', as
   expect(await apply(orders('discard: new'))).toMatchObject({ code: 0 });
   for (let n = 0; n < 5; n += 1) await jetstream(client).publish('orders', '{}');
 
-  // Steps that lock the stream
+  // A step that sets deny_delete or deny_purge needs `--confirm` with the stream's name.
   expect(await apply(orders('deny_delete: true'))).toMatchObject(refusal(/deny_delete[^]*--confirm ORDERS/));
   expect(await apply(orders('deny_purge: true'), '--confirm', 'OTHER')).toMatchObject(refusal(/deny_purge/));
   expect((await streams.info('ORDERS')).config).toMatchObject({ deny_delete: false, deny_purge: false });
 
-  // Steps that delete messages after a snapshot, also if only the discard policy deletes them
+  // A step that deletes messages needs no `--confirm`, because a snapshot is taken first. That includes a step that
+  // deletes them only by changing the discard policy.
   expect(await apply(orders('max_msgs: 3'))).toMatchObject({ code: 0 });
   expect(await apply(orders('discard: old'))).toMatchObject({ code: 0, out: expect.stringContaining('loses: ') });
   const before = (await lab.json<unknown[]>('undo')).length;
@@ -36,7 +37,8 @@ test('apply and undo ask before a step that cannot be undone, and only then', as
   expect(await streams.info('ORDERS')).toMatchObject({ config: { deny_delete: true }, state: { messages: 1 } });
   expect(await lab.json('undo')).toHaveLength(before + 1);
 
-  // Undoing a new consumer deletes the messages that only it needs.
+  // Removing a consumer of an interest stream, even by an undo, needs `--confirm`: it deletes the messages that only
+  // this consumer needs.
   await streams.add({ name: 'JOBS', subjects: ['jobs'], retention: 'interest' });
   const jobs = 'streams: [{ name: JOBS, subjects: [jobs], retention: interest }]';
   expect(await apply(`${jobs}\nconsumers: [{ stream: JOBS, durable_name: worker }]`)).toMatchObject({ code: 0 });

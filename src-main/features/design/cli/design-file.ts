@@ -32,8 +32,8 @@ export function writeDesignFile(file: string, before: ReadDesign, design: Design
 }
 
 /**
- * The design text to compare a cluster with. Leaves out planned subjects, because thousands of them are too large for
- * one call.
+ * Returns the design as text, for comparing it with a cluster. Leaves out the planned subjects, because thousands of
+ * them would be too large for one call to the host.
  *
  * @throws JetlabError `design-incomplete`
  */

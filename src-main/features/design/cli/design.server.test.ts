@@ -189,7 +189,8 @@ test('a design is compared with the lab and applied', async () => {
     "! After an apply, no stream stores orders.>. Applications that still publish there lose messages. To rename it while they run: jetlab design rename 'orders.>' 'shop.orders.>'\n",
   );
 
-  // Without this error, the user would have no permissions in the config, and could then do everything.
+  // Even `--despite-errors` must refuse a role with unreadable permissions: its user would get no permissions block in
+  // the server config, and could then do everything.
   writeFileSync(other, 'name: x\nroles:\n  - name: till\n    publish: { allow: orders.> }\n');
   const incomplete = await lab.run('design', 'apply', other, '--despite-errors');
   expect(incomplete).toMatchObject({ code: 1, out: '' });

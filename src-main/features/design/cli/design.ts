@@ -115,7 +115,7 @@ export function designCommand(design: Command, cli: () => Cli): void {
     .action((file: string, options: { as: ExportFormat | 'design'; out?: string; environment?: string }) => {
       const { design: whole, problems } = read(file);
       const planned = options.environment === undefined ? whole : inEnvironment(whole, options.environment);
-      // A design with errors can only be exported as a design, unchanged.
+      // If some values of the design could not be read, refuse every format except `design`.
       if (options.as !== 'design') requireComplete(file, problems, 'whole');
       const text = options.as === 'design' ? printDesign(planned) : EXPORTS[options.as].text(planned);
       putText(cli(), text, options.out, { format: options.as });
@@ -128,7 +128,10 @@ export function designCommand(design: Command, cli: () => Cli): void {
   addImportCommand(design, cli);
 }
 
-/** Chooses the environment whose values apply, and reports it if the design has several. */
+/**
+ * Returns the environment whose values apply: `wanted`, or else the one that names this cluster. Tells the user about
+ * an automatic choice if the design has environments.
+ */
 function environmentFor(cli: Cli, design: Design, wanted: string | undefined): string | null {
   const name = wanted ?? environmentOn(design, cli.context);
   if (wanted === undefined && design.environments !== undefined) {

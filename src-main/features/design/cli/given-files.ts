@@ -5,8 +5,8 @@ import { DESIGN_FILE } from '#domain/text/file-limit.ts';
 import { isOwnFile, MAX_BYTES, MAX_TOTAL_BYTES, MAX_FILES, type GivenFile } from '../model/import/given-file.ts';
 
 /**
- * Reads a file from the command line, or the files of a folder; `-` is standard input. If the folder has too many
- * files, returns one more than the limit.
+ * Reads the file or folder at `path`; `-` is standard input. If the folder has too many files, returns one more than
+ * the limit, so that the caller can tell.
  *
  * @throws JetlabError `file-unreadable`
  */

@@ -30,7 +30,7 @@ export function readLabLimits({ project, workspaceDir }: Cli): LabLimits | null 
 
 function limitsOfProject(file: string): LabLimits | null {
   const text = readTextFile(file, SMALL_FILE);
-  // Mistakes in a jetlab.yaml without limits do not concern the lint of a design.
+  // Do not parse a jetlab.yaml that has no `limits` key, so that unrelated mistakes in it cannot fail the lint.
   if (!/\blimits\b["']?\s*:/.test(text)) return null;
   const read = readYamlFile<z.infer<typeof Project>>(text, Project, () => []);
   if (read.file === null) throw fileError('project-file-invalid', { file, problems: read.problems });

@@ -72,8 +72,8 @@ export function addPartitionCommand(design: Command, cli: () => Cli): void {
 }
 
 /**
- * Tries out a partition plan with real workers, always in the lab. Kills the busiest worker, and continues until
- * another worker has processed its message.
+ * Tries out a partition plan with real workers, always in the lab. Kills the busiest worker, and continues until the
+ * message that it was working on has been processed.
  */
 function tryPartitions(cli: Cli, input: TrialInput): Promise<void> {
   return withLab({ ...cli, context: null }, async (lab) => {
@@ -91,7 +91,7 @@ function tryPartitions(cli: Cli, input: TrialInput): Promise<void> {
       const done = before.members.map((member) => member.done);
       const member = done.indexOf(Math.max(...done));
       await host.call('partition.kill', { member });
-      // No other worker could take over, so restart the killed one.
+      // If there is only one worker, restart it, because no other can take over.
       if (done.length === 1) await host.call('partition.revive', { member });
       const after = await until(
         'The takeover',

@@ -64,7 +64,7 @@ test('Ctrl C, a killed command and a killed Jetlab leave nothing behind', async 
   expect(await interrupted.ended()).toMatchObject({ code: 130, out: expect.stringContaining('No verdict') });
   await untilClean();
 
-  // Play's account can be removed only when the killed node runs again.
+  // Kill the command while n2 is down. The host must start n2 again, or it cannot remove Play's account.
   const killed = play(SHOP, '--for', '15s', '--kill', 'n2');
   await killed.waitForOutput('Killed n2');
   killed.child.kill('SIGKILL');

@@ -20,8 +20,8 @@ import { FollowedRename } from '../model/rename/rename.ts';
 const removals = z.array(z.string()).max(10_000).default([]);
 
 /**
- * The environment whose values apply; `null` for the common values. On the lab, the default is the design's environment
- * for the lab.
+ * The environment whose values apply; `null` for the common values. If it is omitted and the target is the lab, the
+ * environment that the design assigns to the lab applies.
  */
 const environment = z.string().nullable().optional();
 
@@ -92,7 +92,9 @@ export const design = {
     input: z.object({ design: DesignSource, remove: removals, environment }),
     output: ApplyReport,
   }),
-  /** Creates a design from the lab: subjects of streams, and of the traffic during some seconds. */
+  /**
+   * Creates a design from the subjects of the target's streams and of the traffic seen while listening for `seconds`.
+   */
   'design.discover': command({
     effect: 'read',
     input: z.object({

@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { command, topic } from '#platform/protocol/contract.ts';
 
 export const houseRules = {
-  /** The rules for names in the workspace's designs. `text` is `null` if there is no file; `path` is then where it would be. */
+  /** The workspace's house rules file. If it does not exist, `text` is `null` and `path` is where it would be. */
   'rules.file': topic({
     past: 'none',
     params: z.null(),

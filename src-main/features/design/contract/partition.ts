@@ -16,6 +16,8 @@ export const partition = {
   /** Sends SIGKILL while the member processes its next message, or after two seconds if no message arrives. */
   'partition.kill': command({ effect: 'write', input: OneMember, output: z.null() }),
   'partition.revive': command({ effect: 'write', input: OneMember, output: z.null() }),
-  /** Stops the publishers, waits for the workers, and computes the verdict. Returns when the lab is restored. */
+  /**
+   * Stops the publishers, waits for the workers, and computes the verdict. Returns after the trial has been cleaned up.
+   */
   'partition.finish': command({ effect: 'write', input: z.null(), output: PartitionTrial }),
 };

@@ -16,7 +16,7 @@ export const Applied = z.object({
   id: z.string(),
   at: sinceEpoch,
   by: Actor,
-  /** Such as "Design orders" or "Rename orders.> to shop.order.>: both names". */
+  /** Such as "Design orders" or "Rename orders.> to shop.order.>: Accept both names". */
   title: z.string(),
   report: ApplyReport,
   /** When the apply was undone; `null` if it was not. */
@@ -49,7 +49,7 @@ export const AppliedRecord = Applied.extend({
   declared: Declared.optional(),
   /** Snapshots of streams that lost messages, by stream. */
   snapshots: z.record(z.string(), z.string()),
-  /** How many messages a deleted or updated stream had; 0 if it has lost none. */
+  /** By stream: the number of messages that it had before the apply deleted or updated it; 0 if it lost none. */
   messages: z.record(z.string(), z.number()),
   /** The positions of deleted consumers, by `STREAM/NAME`. */
   positions: z.record(z.string(), z.object({ ackFloor: z.number(), retention: z.string() })),

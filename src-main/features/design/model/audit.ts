@@ -28,8 +28,8 @@ export interface AuditColumn {
 }
 
 /**
- * Subjects that may lose messages and subjects that must not, in two columns, compared with the streams that store
- * them.
+ * Groups the subjects by their declared durability (loss-tolerant or loss-critical), and compares each with the streams
+ * that store it.
  */
 export interface Audit {
   tolerant: AuditColumn;

@@ -6,7 +6,7 @@ import { placeholderAccepts } from './placeholder.ts';
 import { isRelay } from './rename/relay.ts';
 import { newLevel, overlay, SeenTree, tokensOf, type Level, type Seen } from './traffic/seen-tree.ts';
 
-/** A subject without wildcards from the cluster, and its traffic. */
+/** A concrete subject that was seen on the cluster, and its traffic. */
 export interface SeenSubject {
   subject: string;
   /** Messages per second; 0 if the subject is only known from stored messages. */
@@ -25,7 +25,7 @@ export interface Inference {
   because: string;
 }
 
-/** With this many different values, a level becomes a placeholder. */
+/** A level of the subject tree with this many distinct tokens becomes a placeholder. */
 const MANY = 12;
 /** The maximum number of distinct values that a suggested placeholder lists. */
 const LISTED = 24;

@@ -1,12 +1,6 @@
 import { z } from 'zod';
 import { PlannedMapping, PlannedRole } from '#domain/access/roles.ts';
 
-/**
- * A design: the plan of a namespace of subjects. The object in memory has the same structure as the file, so a path in
- * one is valid in the other. Every part is a list, in the user's order. Unknown fields are kept and written back.
- *
- * Stream and consumer configurations have wire names and wire units. The file may write durations as `7d`.
- */
 export const DESIGN_VERSION = 1;
 
 const names = z.array(z.string());
@@ -179,6 +173,12 @@ export const DesignLimits = z.looseObject({
 });
 export type DesignLimits = z.infer<typeof DesignLimits>;
 
+/**
+ * A design: the plan of a namespace of subjects. The object in memory has the same structure as the file, so a path in
+ * one is valid in the other. Lists keep the user's order. Unknown fields are kept and written back.
+ *
+ * Stream and consumer configurations have wire names and wire units. The file may write durations as `7d`.
+ */
 export const Design = z.looseObject({
   version: z.number().int(),
   name: z.string(),
@@ -241,7 +241,9 @@ export function emptyDesign(name: string): Design {
   };
 }
 
-/** Whether a field of a planned stream or consumer is one for the server, and not a comment or Jetlab's own. */
+/**
+ * Whether a field of a planned stream or consumer is sent to the server. Comments (`#…`) and `environments` are not.
+ */
 export function isServerField(field: string): boolean {
   return !field.startsWith('#') && field !== 'environments';
 }
@@ -255,7 +257,7 @@ export function subscriberQueue(subscriber: Subscriber): string | null {
   return typeof subscriber === 'string' ? null : (subscriber.queue ?? null);
 }
 
-/** The server's name for the consumer; empty if the server chooses one. */
+/** The consumer's `durable_name` or `name`; empty if it has neither, so that the server chooses one. */
 export function consumerName(consumer: PlannedConsumer): string {
   return consumer.durable_name ?? consumer.name ?? '';
 }
@@ -275,7 +277,7 @@ export function streamSubjects(stream: PlannedStream): readonly string[] {
   return stream['mirror'] != null || stream['sources'] != null ? [] : [stream.name];
 }
 
-/** Returns the roles of a publishing or subscribing service. A service can be a member of several roles. */
+/** Returns the roles that list the service as a member, or else the role that has the service's name. */
 export function rolesOf(roles: readonly PlannedRole[], service: string): PlannedRole[] {
   const member = roles.filter((role) => role.members?.includes(service));
   return member.length > 0 ? member : roles.filter((role) => role.name === service);

@@ -3,7 +3,7 @@ import type { Design, PlannedConsumer, PlannedEnvironment, PlannedStream } from 
 import { changeBetween, type Change } from './edit/change.ts';
 import { designError } from './errors.ts';
 
-/** The name for the lab where a design expects the name of a connection. */
+/** The value of an environment's `connection` that stands for the lab. */
 export const LAB = 'lab';
 
 /** The fields that identify a stream or consumer. An environment cannot override them. */
@@ -34,7 +34,10 @@ export function environmentNames({ environments = [] }: Design): string[] {
   return environments.map((environment) => environment.name);
 }
 
-/** Returns an item with the values of one environment. An item without environment values keeps its identity. */
+/**
+ * Returns the stream or consumer with the values of one environment applied. Returns the same object if it has no
+ * `environments`.
+ */
 export function valuesIn<T extends Configured>(item: T, name: string | null): T {
   if (item.environments === undefined) return item;
   const { environments: _all, ...common } = item;

@@ -49,7 +49,7 @@ export function makeCertificate(
   };
 }
 
-/** One value of ASN.1 in its binary form. */
+/** Encodes one ASN.1 value in DER: the tag, the length, then the concatenated `parts`. */
 function der(tag: number, ...parts: Buffer[]): Buffer {
   const body = Buffer.concat(parts);
   const { length } = body;

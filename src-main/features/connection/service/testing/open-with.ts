@@ -4,7 +4,10 @@ import { until } from '#broker/testing/index.ts';
 import { TestCore, testWorkspace } from '#core/testing/test-core.ts';
 import type { Host, ParamsOf, TopicName, ValueOf } from '#features/contracts.ts';
 
-/** A host for a user with these `nats` CLI contexts. A string or bytes are written to the file unchanged. */
+/**
+ * Starts a test host whose home folder has these `nats` CLI contexts. An object is written to its context file as JSON,
+ * a string or Buffer unchanged.
+ */
 export async function openWith(
   contexts: Record<string, object | string | Buffer>,
   options: { startsLab?: boolean } = {},

@@ -51,7 +51,11 @@ export function makeOperator(own: object = {}) {
       system_account: "${system.getPublicKey()}"
       resolver: MEMORY
       resolver_preload: { ${accounts.map(({ key, jwt }) => `${key.getPublicKey()}: "${jwt}"`).join(', ')} }`,
-    /** @param claims such as `exp` */
+    /**
+     * Creates a user of the account.
+     *
+     * @param claims additional JWT claims, such as `exp`
+     */
     user(claims: object = {}): { jwt: string; seed: string } {
       const user = nkeys.createUser();
       const jwt = makeJwt(user, account, { ...unlimited, type: 'user', version: 2 }, claims);

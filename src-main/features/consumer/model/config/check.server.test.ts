@@ -102,7 +102,7 @@ const BAD: Partial<ConsumerConfig>[] = [
   { deliver_subject: 'out', ack_policy: 'flow_control', max_ack_pending: -1 },
 ];
 
-/** On a work queue, next to a consumer with the filter queue.a. */
+/** Configurations to try on a work queue that already has a consumer with the filter `queue.a`. */
 const ON_QUEUE: Partial<ConsumerConfig>[] = [
   {},
   { filter_subject: 'queue.b' },
@@ -193,8 +193,8 @@ describe('the server and the check agree', () => {
 });
 
 /**
- * The server's refusal, or `null`. The request's subject cannot contain a name that is not a token, so it gets another
- * one.
+ * Asks the server to create the consumer, and returns its error or `null`. If the consumer's name is not a valid
+ * subject token, the request subject has `TOKEN` in its place.
  */
 async function create(
   connection: NatsConnection,

@@ -1,17 +1,16 @@
 import { z } from 'zod';
 
-/**
- * The configuration of a consumer: the 33 public fields of nats-server 2.15 with their wire names and units (durations
- * in nanoseconds). Leaves out `direct` and `sourcing`, which only servers use. Keeps unknown fields. A missing field
- * means the server's default value (`withConsumerDefaults`). But note: without `ack_policy`, the server uses the policy
- * none.
- */
 export const DeliverPolicy = z.enum(['all', 'last', 'new', 'by_start_sequence', 'by_start_time', 'last_per_subject']);
 export type DeliverPolicy = z.infer<typeof DeliverPolicy>;
 
 export const AckPolicy = z.enum(['none', 'all', 'explicit', 'flow_control']);
 export const PriorityPolicy = z.enum(['none', 'overflow', 'pinned_client', 'prioritized']);
 
+/**
+ * The configuration of a consumer: the 33 public fields of nats-server 2.15 with their wire names and units (durations
+ * in nanoseconds). Leaves out `direct` and `sourcing`, which only servers use. Keeps unknown fields. A missing field
+ * means the server's default value (`withConsumerDefaults`); for `ack_policy` that is `none`.
+ */
 export const ConsumerConfig = z.looseObject({
   name: z.string().optional(),
   durable_name: z.string().optional(),

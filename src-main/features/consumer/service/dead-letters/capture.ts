@@ -12,7 +12,7 @@ const Info = z.object({
   state: z.object({ messages: z.number(), first_seq: z.number(), last_seq: z.number() }),
 });
 
-/** The stream that stores the advisories, if there is one. */
+/** Finds the stream that stores the max-deliveries or terminated advisories, if there is one. */
 export async function findCapture(account: AccountSession): Promise<DeadLetterCapture> {
   try {
     for (const subject of Object.values(GIVEN_UP)) {

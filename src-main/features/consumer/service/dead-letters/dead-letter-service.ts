@@ -124,7 +124,7 @@ export class DeadLetterService {
     const request = `the deletion of message ${seq} of ${stream}`;
     const { account } = this.#target.run;
     await account.api.deleteMessage(stream, { seq, no_erase: true }, { request, stream }).catch((error: unknown) => {
-      // 10043 and 10057: there is no message of that sequence.
+      // Ignore the server errors 10043 and 10057, which mean that the message no longer exists.
       const isMissing = isJetlabError(error, 'server-refused') && [10043, 10057].includes(error.details.serverCode);
       if (!isMissing) throw error;
     });

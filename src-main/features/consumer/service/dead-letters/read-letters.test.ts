@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { parseLetter } from './read-letters.ts';
 
-/** An original message from nats-server 2.15.1. */
+/** A max-deliveries advisory as nats-server 2.15.1 sends it. */
 const sent = {
   type: 'io.nats.jetstream.advisory.v1.max_deliver',
   id: 'x',

@@ -57,7 +57,7 @@ export async function readLetters(
   options: { before: number | null; stream: string | null; consumer: string | null; limit: number },
 ): Promise<{ letters: Advisory[]; next: number | null }> {
   const letters: Advisory[] = [];
-  // A stream without messages reports 0 as its first sequence, which is not valid, so start at 1 or later.
+  // Never read below sequence 1. A stream without messages reports 0 as its first sequence, which is not valid.
   const first = Math.max(1, capture.firstSeq);
   let before = Math.min(options.before ?? Infinity, capture.lastSeq + 1);
   for (let window = 0; window < MAX_WINDOWS && before > first; window++) {

@@ -13,7 +13,7 @@ import { isGone, messageOf, readLetters, type Advisory, type Captured } from './
 const MAX_MESSAGES = 1_000;
 const AT_ONCE = 16;
 
-/** Reads the chosen dead letters, and the streams and consumers that a new message would reach. */
+/** Reads the chosen dead letters, and the streams and consumers that their messages would reach if republished. */
 export async function republishFacts(
   account: AccountSession,
   capture: Captured,

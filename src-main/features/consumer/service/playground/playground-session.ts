@@ -108,7 +108,7 @@ export class PlaygroundSession {
       );
     } else {
       connection.publish(reply, body);
-      // The server does not confirm this reply. The flush only proves that the server received it.
+      // The server sends no confirmation for this kind of answer, so flush to know at least that it arrived.
       await connection.flush();
       this.#sent(delivery, answer);
     }

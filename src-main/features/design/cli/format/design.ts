@@ -101,9 +101,7 @@ export function differenceLines(
   return [...lines, ...ended, ...keptLines({ renames, mappedAway }, { file, site }, style), end];
 }
 
-/**
- * Lists the items that an apply leaves unchanged, and the subjects that the lab does not store because of a mapping.
- */
+/** Lists the renames in progress, which an apply preserves, and the subjects that a mapping keeps from being stored. */
 export function keptLines(
   { renames, mappedAway }: Pick<OutputOf<'design.compare'>, 'renames' | 'mappedAway'>,
   { file, site }: { file: string; site: CommandTarget },
@@ -132,9 +130,9 @@ const OUTCOMES: Record<ApplyReport['outcome'], (what: string) => string> = {
 };
 
 /**
- * The result of an apply, step by step.
+ * Formats the result of an apply, step by step.
  *
- * @param what the applied item, worded for the end of a sentence: "the design"
+ * @param what names what was applied, for the end of a sentence: "the design"
  */
 export function reportLines({ outcome, steps }: ApplyReport, style: Style, what = 'the design'): string[] {
   const words: Record<ApplyReport['steps'][number]['state'], string> = {

@@ -116,7 +116,7 @@ describe('following all advice on an estate', () => {
   });
 });
 
-/** A plan as a user types it, without declared needs. */
+/** A design as a user first types it: subjects without declared storage needs. */
 const typed: Design = {
   ...emptyDesign('typed'),
   subjects: [

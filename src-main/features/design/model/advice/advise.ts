@@ -35,7 +35,7 @@ export interface Advice {
   assumed: string[];
   /** Subjects that no stream can store, because they begin with a wildcard. */
   impossible: string[];
-  /** The streams of the branch as they are planned now. `null` if there are none. */
+  /** The cost of the streams that the design has for this branch now; `null` if it has none. */
   now: PlanCost | null;
   /** The proposal that suits most designs comes first. Empty if no subject needs a stream. */
   proposals: Proposal[];
@@ -140,7 +140,7 @@ function describe({
 interface Before {
   /** Streams that a proposal may change: all their subjects belong to this branch and need a stream. */
   own: readonly PlannedStream[];
-  /** Subjects of all other streams. */
+  /** The subjects of the other streams, which a proposal must leave unchanged. */
   fixed: readonly string[];
 }
 
@@ -234,7 +234,8 @@ function reusedStreams(
     return [...stores(group.needs)].flatMap(([stream, needs]) => {
       if (retentionOf(group.retention) !== (stream['retention'] ?? 'limits')) return [];
       if (stream === same) return [{ at, stream, common: Infinity }];
-      // Do not reuse a stream named after one domain for a group of many domains.
+      // Reuse a stream for a group of more than two domains only if it stores at least half of the group's subjects.
+      // Otherwise the group could get the name of just one domain.
       const isAlike = group.domains.length <= 2 || needs.length * 2 >= group.needs.length;
       return isAlike ? [{ at, stream, common: needs.length }] : [];
     });

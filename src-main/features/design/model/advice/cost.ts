@@ -8,7 +8,7 @@ import type { Need, RetentionKind } from './needs.ts';
 export interface PlanCost {
   streams: number;
   consumers: number;
-  /** Each stream and each consumer with several replicas is a Raft group. */
+  /** The number of Raft groups: one for each stream or consumer that has more than one replica. */
   raftGroups: number;
   /** Bytes on the disks of all nodes. `null` if no subject has a rate and a size. */
   disk: number | null;
@@ -62,7 +62,10 @@ export interface Disk {
   isKnown: boolean;
 }
 
-/** The disk usage of a stream. Waiting jobs are not counted, because a design does not plan their number. */
+/**
+ * Estimates the disk usage of a stream. Work queues and interest streams count as 0, because a design does not say how
+ * many messages wait in them.
+ */
 export function diskOf({ config, needs, retention }: Costed, placeholders: ReadonlyMap<string, Placeholder>): Disk {
   const disk: Disk = { bytes: 0, perDay: 0, unknown: 0, isKnown: false };
   if (retention === 'queue' || retention === 'interest') return disk;

@@ -46,7 +46,7 @@ export function domainsOf(subjects: readonly PlannedSubject[], max: number): str
     if (group === null) break;
     const { members, depth } = group;
     const parts = Map.groupBy(members, (at) => words[at]?.[depth] ?? '');
-    // Do not split at the last word, which names the event.
+    // Count the subjects that go on after the split word. A split at a subject's last word would only separate events.
     const deep = members.filter((at) => (words[at]?.length ?? 0) > depth + 1).length;
     const isWhole = deep < members.length * 0.8 || members.length < parts.size * PER_PART;
     if (isWhole || inAlikeParts(parts, subjects, words, depth) * 2 > members.length) group.isWhole = true;

@@ -14,7 +14,7 @@ export interface Group {
   replicas: 1 | 3;
   /** Planned messages per second. */
   rate: number;
-  /** The rate in bytes, to compare groups. Subjects without figures count as average ones. */
+  /** Planned bytes per second, for comparing groups. A subject without a rate or a size counts as an average one. */
   bytes: number;
   owners: ReadonlySet<string>;
 }
@@ -30,11 +30,14 @@ export interface Group {
 export type Approach = 'balanced' | 'fewest' | 'separate';
 
 /**
- * The highest message rate to which Jetlab fills a stream with subjects, because a single leader writes all of a
- * stream's messages.
+ * The maximum planned messages per second up to which groups are merged into one stream, because a single leader writes
+ * all of a stream's messages.
  */
 export const MAX_PER_SECOND = 20_000;
-/** The age assumed for a log without an age limit when groups are compared, unless another log has a longer limit. */
+/**
+ * When disk usage is estimated, a log without an age limit counts as keeping messages this long, or as long as the
+ * longest age limit if that is longer.
+ */
 const LONG = nanos({ days: 365 });
 /** Subjects of one domain share a stream if that increases disk usage by at most this fraction. */
 const LITTLE_DISK = 0.1;
@@ -99,8 +102,8 @@ function joined(
     () => true,
     (a, b) => {
       const more = extra(a, b);
-      // Subjects whose messages may be lost, or that keep only their last message, need no limits of their own, so they
-      // can share a stream across domains.
+      // Also merge across domains if the groups have one replica, or keep only the last message and are in the same
+      // branch. Such subjects need no limits of their own.
       const isOne = a.domains[0] === b.domains[0] || a.replicas === 1 || (a.retention === 'last' && isBeside(a, b));
       return isOne && more <= LITTLE_DISK ? more : Infinity;
     },
@@ -190,7 +193,7 @@ function together(needs: readonly Need[]): number[][] {
   };
   for (;;) {
     const now = sets();
-    // Overlapping patterns are merged into a wider pattern, which can match further subjects.
+    // A stream replaces overlapping patterns with a wider one, so also add the subjects that the wider pattern matches.
     for (const members of now) {
       const own = members.flatMap((at) => needs[at]?.patterns ?? []);
       if (own.length < 2) continue;
@@ -203,14 +206,14 @@ function together(needs: readonly Need[]): number[][] {
   }
 }
 
-/** Strips the braces from the name of an order, because `{orderId}` and `orderId` mean the same. */
+/** Strips the braces from the value of a subject's `order` field, because `{orderId}` and `orderId` mean the same. */
 export function formatOrder(order: string): string {
   return order.replace(/^\{(.+)\}$/, '$1');
 }
 
 /**
- * The needs of subjects that share a stream. If their retention kinds differ, a log keeps them for the longest of their
- * times.
+ * Returns the retention, age limit and replicas for subjects that share a stream. A mix of `queue` and `interest`
+ * becomes `interest`; any other mix becomes a `log` with the longest of their age limits.
  */
 function sharedNeeds(needs: readonly Need[]): Pick<Group, 'retention' | 'maxAge' | 'replicas'> {
   const retentionKinds = new Set(needs.map((need) => need.retention));
@@ -295,7 +298,8 @@ function fit(a: Group, b: Group): boolean {
   const keepsTime = (group: Group): boolean =>
     group.maxAge === longest([a.maxAge, b.maxAge]) || group.needs.every((need) => need.planned.keep === undefined);
   const isAlike = a.retention === b.retention && a.replicas === b.replicas && a.rate + b.rate <= MAX_PER_SECOND;
-  // A declared retention time is kept even if a longer one would cost little: it can be a promise to delete the data.
+  // Do not merge logs if that changes a declared age limit, even at little cost: the limit can be a promise to delete
+  // the data.
   return isAlike && (a.retention !== 'log' || (keepsTime(a) && keepsTime(b)));
 }
 

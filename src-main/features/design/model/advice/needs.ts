@@ -26,8 +26,8 @@ export interface Need {
   patterns: readonly string[];
   retention: RetentionKind;
   /**
-   * The age limit if the retention is `log`; 0 means forever. It is the declared age or the default, so that a plan
-   * does not depend on the previous plan.
+   * The age limit if the retention is `log`; 0 means forever. It is the declared age or else the default, never the
+   * current stream's, so that a proposal does not depend on the previous one.
    */
   maxAge: Nanos;
   /** Like `maxAge`, but falls back to the current age limit of the subject's stream. */
@@ -47,15 +47,15 @@ export interface Needs {
   impossible: string[];
 }
 
-/** The default for subjects that do not declare how long their messages must stay. */
+/** The age limit for subjects that do not declare how long their messages must be kept. */
 export const USUAL_AGE = nanos({ days: 7 });
 /** The maximum number of values into which a placeholder at the start of a subject is expanded. */
 const MAX_VALUES = 50;
 const RESERVED = /^(?:\$|_INBOX(?:\.|$)|_R_(?:\.|$))/;
 
 /**
- * Determines what the subjects of a branch need. Declared needs win, then the settings of the stream that stores the
- * subject now, then the defaults for the subject's kind.
+ * Determines what the subjects of a branch need of a stream. Uses the subject's declared needs first, then the settings
+ * of the stream that stores it now, then the defaults for its kind.
  *
  * @param branch the path of the branch; empty for the whole design
  */
@@ -130,7 +130,10 @@ function assumptions(missing: { durability: number; log: number; last: number; q
   ];
 }
 
-/** The stream patterns for a subject. Returns `null` without a literal first token, which a stream needs. */
+/**
+ * Returns the patterns with which a stream captures a subject. A leading placeholder is expanded into its values; the
+ * result is `null` if the first token would remain a wildcard.
+ */
 function patternsOf(subject: string, placeholders: ReadonlyMap<string, Placeholder>): string[] | null {
   const pattern = toPattern(subject);
   if (!/^[*>](?:\.|$)/.test(pattern)) return [pattern];

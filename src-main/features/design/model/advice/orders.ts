@@ -4,11 +4,11 @@ import { formatOrder } from './groups.ts';
 import type { Need } from './needs.ts';
 
 /**
- * The subjects about one entity, such as an order, and the streams that store them. Their messages keep their order
- * only if that is a single stream.
+ * The subjects about one entity, such as a customer, and the streams that store them. Their messages stay in order only
+ * if one stream stores them all.
  */
 export interface KeptOrder {
-  /** The entity: a placeholder such as `{orderId}`, or the name of an order that the design declares. */
+  /** The entity: a placeholder such as `{orderId}`, or the value of the subjects' `order` field. */
   of: string;
   subjects: number;
   streams: string[];
@@ -28,8 +28,8 @@ export function describeOrder({ of, streams }: KeptOrder): string {
 }
 
 /**
- * Finds the entities whose messages should stay in order: the declared orders, and the placeholders that several
- * subjects share.
+ * Finds the entities whose messages should stay in order: those named in a subject's `order` field, and the
+ * placeholders that several subjects share.
  */
 export function ordersOf(streams: readonly { config: PlannedStream; needs: readonly Need[] }[]): KeptOrder[] {
   const found = new Map<string, KeptOrder & { isDeclared: boolean }>();

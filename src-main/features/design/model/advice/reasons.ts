@@ -13,7 +13,7 @@ const MAX_NAMED = 4;
 /** The size in bytes on one node above which a stream is slow to copy to a new node. */
 const LARGE_DISK = 2e12;
 
-/** Why these subjects are one stream with this configuration, in short sentences. */
+/** Explains in short sentences why the group's subjects share a stream, and why it has this configuration. */
 export function reasonsOf(group: Group & { config: PlannedStream }, disk: Disk): string[] {
   const { needs, domains, retention, replicas, config } = group;
   const maxAge = nanosFromWire(Number(config['max_age'] ?? 0));

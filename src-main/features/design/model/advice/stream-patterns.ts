@@ -59,8 +59,8 @@ export function streamPatterns(owned: readonly Owned[]): Map<number, string[]> {
 }
 
 /**
- * Replaces each pattern that matches a subject of a negative group with narrower patterns for the subjects of group 0.
- * The result matches nothing that `patterns` did not match.
+ * Narrows `patterns` so that they avoid the `subjects` with a negative group number: a pattern that matches one is
+ * replaced with patterns for the subjects of group 0. The result matches nothing that `patterns` did not match.
  */
 export function narrowPatterns(patterns: readonly string[], subjects: readonly Owned[]): string[] {
   return patterns.flatMap((own) => {

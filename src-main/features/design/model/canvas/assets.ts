@@ -15,8 +15,8 @@ export function withConsumer(design: Design, consumer: PlannedConsumer): Design 
 }
 
 /**
- * Why the server would refuse this new or changed stream in the design, or one of its consumers because of the change;
- * `null` if it would accept them.
+ * Returns why the server would refuse this new or changed stream, or would refuse one of its consumers after the
+ * change; `null` if it accepts them.
  */
 export function checkStream({ streams, consumers }: Design, stream: PlannedStream): Refused | null {
   const before = streams.find(({ name }) => name === stream.name);
@@ -29,7 +29,10 @@ export function checkStream({ streams, consumers }: Design, stream: PlannedStrea
   return newError(errorsOf(stream), () => (before ? errorsOf(before) : []));
 }
 
-/** Whether the consumer delivers to a subject. The server refuses it if its own stream stores that subject. */
+/**
+ * Whether the consumer is a push consumer of this stream. The server refuses one whose deliver subject the stream
+ * stores.
+ */
 export function isPushConsumerOf(consumer: PlannedConsumer, { name }: PlannedStream): boolean {
   return consumer.stream === name && Boolean(consumer['deliver_subject']);
 }
@@ -46,9 +49,9 @@ export function checkConsumer({ streams, consumers }: Design, consumer: PlannedC
 }
 
 /**
- * A faster `checkConsumer` for a consumer that is new and has the defaults, or that has only gained filters from
- * `joined`. Only a work queue or a stream with `max_consumers` can refuse such a consumer, so other streams are not
- * checked: the full check is too slow to run for every box during a drag.
+ * A faster `checkConsumer` for a new consumer with default settings, or for one that has only gained filters. Only a
+ * work queue or a stream with `max_consumers` can refuse such a consumer, so other streams are skipped: the full check
+ * is too slow to run for every box during a drag.
  */
 export function checkFilters(design: Design, consumer: PlannedConsumer): Refused | null {
   const stream = design.streams.find(({ name }) => name === consumer.stream);

@@ -76,7 +76,7 @@ export class Boxes {
     return this.#routes.get(subject) ?? [];
   }
 
-  /** The stream that stores the subject first, before any copies. */
+  /** The stream that stores the subject directly, not through a mirror or source; `null` if there is none. */
   storeOf(subject: Subject): Store | null {
     return this.routesOf(subject).find((route) => route.stores.length > 0)?.stores[0] ?? null;
   }

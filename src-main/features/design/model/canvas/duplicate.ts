@@ -201,8 +201,8 @@ class Copies {
     );
     const filters = consumerFilters(consumer.config);
     const copied = this.#stores.get(store);
-    // Put the copied consumer on the copied stream if it has no filter, or if that stream stores subjects for it.
-    // Otherwise put it on the original stream.
+    // If the stream was copied too, put the new consumer on the copy, provided that the consumer has no filter, or that
+    // it reads copied subjects and the copy stores some. Otherwise put it on the original stream.
     const stream =
       copied !== undefined && (filters.length === 0 || (read.length > 0 && this.#copiedInto(store).length > 0))
         ? copied

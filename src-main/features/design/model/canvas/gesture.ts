@@ -40,11 +40,14 @@ export interface Offer {
 export interface Refusal {
   reason: string;
   instead: string | null;
-  /** Whether the server would refuse the result. Otherwise Jetlab refuses, for example to widen a filter. */
+  /**
+   * Whether the server would refuse the result. If not, the refusal is Jetlab's own, for example because a filter would
+   * become wider.
+   */
   isOfServer: boolean;
 }
 
-/** The offers of a gesture, the usual one first, or its refusal. */
+/** The offers of a gesture, with the default offer first, or the reason why the gesture is refused. */
 export type Outcome = { offers: readonly [Offer, ...Offer[]] } | { refusal: Refusal };
 
 /**

@@ -33,8 +33,9 @@ import { renameBox } from './rename.ts';
 import { after, canvasOf, elementsOf, picker, randomGesture, START_TEXTS, WIRED } from './testing/gestures.ts';
 
 /*
- * Draws random designs, and asks a real server: it must accept each design, and refuse each line that the canvas
- * predicts it to refuse. `JETLAB_TEST_SEED=123 JETLAB_SITUATIONS=1` repeats one design.
+ * Builds random designs with canvas gestures, and checks them against a real server: it must accept each design, and
+ * refuse each line for which the canvas predicts a server refusal. `JETLAB_TEST_SEED=123 JETLAB_SITUATIONS=1` repeats
+ * one design.
  */
 const SITUATIONS = Number(process.env['JETLAB_SITUATIONS'] ?? 5);
 const FIRST_SEED = Number(process.env['JETLAB_TEST_SEED'] ?? 1);
@@ -152,8 +153,8 @@ test('the least roles let a service put into buckets, and another watch them', a
 const COPIED = 5;
 
 /**
- * Publishes each subject that has a publisher on a server with the design. Returns which messages each stream and each
- * subscriber gets, and how many each consumer has.
+ * Sets up the design on a new server, and publishes on each subject that has a publisher. Returns which messages each
+ * stream and each subscriber gets, and how many each consumer has.
  */
 async function deliveries(design: Design, expected: string[] | null): Promise<string[]> {
   const mappings = design.mappings.map(({ subject, to }) => `"${subject}": "${to[0]?.subject}"`);
@@ -278,7 +279,8 @@ async function force(connection: NatsConnection, canvas: Canvas, line: Line): Pr
       filter_subjects: [...new Set([...consumerFilters(to.consumer.config), ...patterns])],
     } as PlannedConsumer);
   }
-  // Every refused mapping has the same fault, so one example of each shape saves starting many servers.
+  // Replace the literal tokens with a fixed word, so that mappings with the same wildcards share one cached check
+  // instead of each starting a server. The literals do not affect the refusal.
   const shape = (subject: string, word: string): string =>
     [
       word,

@@ -43,7 +43,7 @@ export function freeStreamName({ subjects, streams }: Design, wanted: string): s
   return freeName(wanted, (name) => taken.has(name), '_');
 }
 
-/** The name that the consumers of a service get. */
+/** Derives a valid consumer name from the name of a service. */
 export function consumerNameFor(service: string): string {
   return service.replaceAll(/[^\p{L}\p{N}_-]+/gu, '-').slice(0, 60);
 }

@@ -52,7 +52,10 @@ export function serverRefuses(reason: string, instead: string | null = null): Re
   return { refusal: { reason, instead, isOfServer: true } };
 }
 
-/** Refuses with the first error that the item did not have before, so that a faulty item can still be edited. */
+/**
+ * Returns a refusal for the first error in `after` that is not in `before`; `null` if there is none. Old errors are
+ * ignored, so that a faulty item can still be edited.
+ */
 export function newError(after: readonly Wrong[], before: () => readonly Wrong[]): Refused | null {
   const known = new Set(after.length === 0 ? [] : before().map(({ text }) => text));
   const error = after.find(({ text }) => !known.has(text));
@@ -69,7 +72,7 @@ export function applied(design: Design, change: Pick<Change, 'steps'>): Design {
   return applyChange(design, { title: '', ...change }).design;
 }
 
-/** Changes fields of the named subjects. An empty list removes its field. */
+/** Applies `patch` to the named subjects. A field that the patch sets to an empty array is removed. */
 export function withSubjects(
   design: Design,
   names: readonly string[],

@@ -4,7 +4,10 @@ import { withPatch } from '../edit/items.ts';
 import type { Subject } from '../system/system.ts';
 import { toPattern } from '../tokens.ts';
 
-/** The positions of the tokens that name the subject's domain; empty if the domain is only a part of a token. */
+/**
+ * The indexes of the subject's tokens that form its domain. Empty if the domain is only part of a token, as `order` is
+ * in `order-created`.
+ */
 export function domainTokens({ name, domain }: Subject): number[] {
   const words = domain.split('.');
   const found: number[] = [];

@@ -12,7 +12,9 @@ import { canvasOf, elementsOf, picker, randomGesture, START_TEXTS, type Gesture 
 const SITUATIONS = Number(process.env['JETLAB_SITUATIONS'] ?? 12);
 const FIRST_SEED = Number(process.env['JETLAB_TEST_SEED'] ?? 1);
 const GESTURES = 30;
-/** The lint rules that say that the server refuses a design, or that it names something that is not there. */
+/**
+ * The lint rules that report a design that the server would refuse, or a reference to something that does not exist.
+ */
 const BROKEN = new Set([
   'overlap',
   'unknown-stream',
@@ -131,7 +133,7 @@ function brokenPromises(gesture: Gesture, before: Canvas, after: Canvas, effect:
   }
 }
 
-/** The concrete subjects that a stream or consumer takes only after the change. */
+/** The concrete subjects that a stream stores or a consumer delivers after the change, but did not before. */
 function widened(before: Design, after: Design): string[] {
   const patterns = [before, after].flatMap((design) => [
     ...design.subjects.map(({ subject }) => subject),

@@ -12,7 +12,7 @@ import { routedStream } from '../play/plan-assets.ts';
 import { coreReaders } from '../system/core-readers.ts';
 import { toPattern } from '../tokens.ts';
 
-/** The most concrete subjects that are tried for one planned subject. */
+/** The maximum number of concrete sample subjects that are tried for one planned subject. */
 const MAX_SAMPLES = 64;
 
 /** A stream, consumer or service that gets the messages of a subject only before a rename, or only after it. */
@@ -22,7 +22,10 @@ export interface ChangedRecipient {
   /** Such as "the consumer billing of ORDERS". */
   recipient: string;
   isLost: boolean;
-  /** How the messages get there, such as "the republish of ORDERS"; `null` if they keep their subject. */
+  /**
+   * The rule that renames the messages on their way to the recipient, such as "the republish of ORDERS"; `null` if they
+   * keep their subject.
+   */
   through: string | null;
   environment: string | null;
 }

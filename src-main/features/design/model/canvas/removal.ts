@@ -15,9 +15,8 @@ import { withFilters } from './patterns.ts';
 import { followOnMap, followService } from './references.ts';
 
 /**
- * Removes boxes and lines from a design. A stream or consumer that loses its last line is removed too. Otherwise the
- * server would use the stream's name as its subject, and would deliver every message to the consumer, which has no
- * filter left.
+ * Removes boxes and lines from a design. A stream or consumer that loses its last line is removed too, because a stream
+ * without subjects would store the subject of its own name, and a consumer without filters would get every message.
  */
 export class Removal {
   /**
@@ -38,7 +37,7 @@ export class Removal {
     this.#design = canvas.design;
   }
 
-  /** The design without what was removed. */
+  /** Returns the design after all removals, without the filters and notes that belonged to the removed parts. */
   finish(): Draft {
     this.#dropUnusedFilters();
     const isGone = (on: string): boolean =>
@@ -114,7 +113,7 @@ export class Removal {
     );
   }
 
-  /** Takes a consumer away from its reader. */
+  /** Removes the line from a consumer to the service that reads it. */
   reader(consumer: Consumer): void {
     this.#readers.set(consumerPath(consumer.config), null);
   }

@@ -45,8 +45,8 @@ export function renameSubjectsBox(canvas: Canvas, box: SubjectsBox, name: string
   const bySubjects = attempt(withSameLines(canvas, withDrawnMappings(canvas, named, renames), renames, isNew));
   const [from, to] = commonBranch(renames) ?? [];
   if (!('refusal' in bySubjects) || box.is === 'subject' || from === undefined || to === undefined) return bySubjects;
-  // Mappings and transforms can create subjects in the domain that are not planned. They are renamed too only if every
-  // pattern in the branch is renamed.
+  // The rename by subject was refused, so try renaming every pattern in the branch. That also covers the unplanned
+  // subjects that mappings and transforms create in the domain.
   const { subjects, placeholders } = named;
   const byBranch = attempt({
     ...applied(canvas.design, { steps: followRename(canvas.design, from, to) }),
@@ -56,7 +56,7 @@ export function renameSubjectsBox(canvas: Canvas, box: SubjectsBox, name: string
   return 'refusal' in byBranch ? bySubjects : byBranch;
 }
 
-/** The old and the new path of the branch that has all renamed subjects; `null` if there is none. */
+/** The old and the new path of the branch that contains all renamed subjects; `null` if they share no branch. */
 function commonBranch(renames: Renames): [from: string, to: string] | null {
   const [first] = renames;
   const from = first && branchOf(first[0]);
@@ -188,8 +188,8 @@ function withSameLines(canvas: Canvas, design: Design, renames: Renames, isNew: 
           return [pattern];
         const first = boxes.storeOf(subject);
         const isFree = (item: string): boolean => storesOf(item).every((other) => other === first);
-        // The wildcard also matches subjects that are not renamed. Add the new name beside it, unless another stream
-        // captures it, or the subject is new and has no line of its own.
+        // If the pattern also matches subjects that are not renamed, keep it and add the new name beside it. Add
+        // nothing if another stream captures the new name, or if the subject is new and has no publisher or subscriber.
         const { publishers = [], subscribers = [] } = subject.planned;
         if (isShared) return (!isNew || publishers.length + subscribers.length > 0) && exact.every(isFree) ? exact : [];
         const wide = wildcardFor(pattern, from, toPattern(part));

@@ -58,7 +58,7 @@ export function storings(
   const possible = wanted.filter((_, at) => reasons[at] === null);
   if (possible.length === 0)
     return reasons.find((reason) => reason?.refusal.isOfServer) ?? reasons[0] ?? refuse('There is no subject.');
-  // A line from a domain leaves out its loss-tolerant subjects, unless it has no others.
+  // Leave out the loss-tolerant subjects, unless all of the subjects are loss-tolerant.
   const lasting = possible.filter((subject) => !isTolerant(subject));
   const subjects = lasting.length > 0 ? lasting : possible;
   const isOwn = (subject: Subject): boolean => boxes.storeOf(subject)?.name === stream.name;
@@ -97,8 +97,9 @@ export function storings(
 }
 
 /**
- * Checks a stream with its new subjects. Runs the full check only if a quick check finds a problem or a field that
- * can form a cycle with the subjects, because a drag checks every stream.
+ * Returns why the server would refuse the stream with its new subjects, or `null`. A drag checks every stream, so the
+ * slow `checkStream` runs only if the subjects are invalid or overlap, or if a republish, mirror, source or push
+ * consumer could form a cycle.
  */
 function checkStoring(canvas: Canvas, { stream, patterns }: Storing): Refused | null {
   const { stores } = boxesOf(canvas);

@@ -55,8 +55,8 @@ export interface ApplyStep {
 
 /**
  * Plans the steps of an apply in an order that works: a stream gives up subjects before another stream takes them, and
- * streams come before their consumers. Deletions come last, when everything else has worked, unless their subjects are
- * needed.
+ * streams come before their consumers. Deletions come last, except that a stream whose subjects the plan needs is
+ * deleted first.
  *
  * @param remove items to delete that are only in the cluster: `stream:NAME`, `consumer:STREAM/NAME`, `mapping:…`,
  * `role:…`
@@ -97,7 +97,7 @@ export function planApply(design: Design, live: LiveAssets, remove: ReadonlySet<
           wanted.some((other) => subjectsCollide(item, other)),
         );
         (isBlocking ? first : last).push(deleteStream(name, live));
-        // Deleting a stream deletes its consumers too, so they need no steps of their own.
+        // A consumer needs a step of its own only if its stream stays, because deleting a stream deletes its consumers.
       } else if (kind === 'consumer' && !isDeleted('stream', name.split('/', 1)[0] ?? ''))
         last.push(deleteConsumer(name, live));
     } else if (state === 'silent') {
@@ -155,7 +155,7 @@ function putStream(plan: PlannedStream, there: PlannedStream | undefined, differ
     refused: difference.fields.flatMap((field) => field.refused ?? []),
     loses: difference.fields.flatMap((field) => field.loses ?? []),
     irreversible: null,
-    // An update replaces the whole configuration, so this adds the fields that the plan leaves out.
+    // An update replaces the whole configuration, so take the fields that the plan leaves out from the live stream.
     request: {
       do: 'put-stream',
       isNew,

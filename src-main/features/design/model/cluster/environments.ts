@@ -54,10 +54,10 @@ export type EnvironmentTable = z.infer<typeof EnvironmentTable>;
 export type Environment = { live: LiveAssets; knowsAccount: boolean; plan?: 'stated' | 'complete' } | null;
 
 /**
- * An environment of a design, prepared for a comparison.
+ * Returns the assets of one environment of a design, for `compareEnvironments`.
  *
- * @param plan `stated` when compared with a cluster: a field that the design does not set may then have any value, as
- * in an apply
+ * @param plan `stated` for a comparison with a cluster: a field that the design does not set may then have any value,
+ * as in an apply. `complete` for a comparison among designs
  */
 export function plannedEnvironment(
   design: Design,

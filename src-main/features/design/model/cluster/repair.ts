@@ -7,8 +7,8 @@ import { streamOfRow, elementsOf, type Environment, type EnvironmentRow } from '
 type Row = Pick<EnvironmentRow, 'kind' | 'name'>;
 
 /**
- * A design with only one asset, as an environment has it; empty if the environment lacks it. Applying it to another
- * cluster removes the difference.
+ * Returns a design that contains only the row's asset, configured as in the environment `from`; an empty design if
+ * `from` lacks the asset. Applying it to another cluster removes the difference.
  */
 export function partFor(row: Row, from: NonNullable<Environment>, name: string): Design {
   const part = emptyDesign(name);

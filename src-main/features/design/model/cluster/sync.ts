@@ -7,10 +7,12 @@ import type { ApplyStep } from './apply-plan.ts';
 import type { Difference } from './compare.ts';
 import type { LiveAssets } from './live.ts';
 
-/** Fields that a comparison covers even if the design leaves them out, or that name the asset. */
+/**
+ * Fields that `declaredBy` does not record: they name the asset, or are compared even if the design leaves them out.
+ */
 const ALWAYS_COMPARED = new Set(['name', 'durable_name', 'stream', 'subjects', 'filter_subject', 'filter_subjects']);
 const STREAM_DEFAULTS = new Map<string, unknown>(streamFields.map((field) => [field.name, field.default]));
-/** An apply creates a consumer with explicit acks if the design has no ack policy. */
+/** The defaults of a new consumer. Unlike the server, an apply uses explicit acks if the design has no ack policy. */
 const CONSUMER_DEFAULTS = new Map<string, unknown>([
   ...consumerFields.map((field) => [field.name, field.default] as const),
   ['ack_policy', 'explicit'],
@@ -33,7 +35,8 @@ export function declaredBy({ streams, consumers, mappings, roles }: Design): Dec
  * consumer would have.
  */
 export function withDefaults(design: Design, earlier: Declared, live: LiveAssets): Design {
-  // The server omits fields that have their default, so a field that the live asset lacks needs no change.
+  // Returns the default of each field that was removed from `item`. Skips fields that the live asset lacks: the server
+  // omits fields that already have their default.
   const removed = (
     id: string,
     item: object,
@@ -110,8 +113,7 @@ export function changeOf({ kind, name, state, fields }: Difference, step: ApplyS
     refused,
     ...(step?.isInvalid && { isInvalid: true }),
     loses,
-    // Ask even if there is a snapshot, because merely switching the git branch should not delete data without
-    // confirmation.
+    // Ask for confirmation even if a snapshot is taken, because merely switching the git branch should not delete data.
     question: isHarmless ? null : (irreversible ?? question),
     line: null,
   };

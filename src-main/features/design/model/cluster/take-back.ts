@@ -11,7 +11,7 @@ type Assets = Pick<Design, 'streams' | 'consumers' | 'mappings' | 'roles'>;
 export interface Touched {
   before: Assets;
   after: Assets;
-  /** The items that the apply created, as keys such as `stream:ORDERS`, the form of an apply's `remove`. */
+  /** The items that the apply created, as keys such as `stream:ORDERS`, which an apply accepts in its `remove` list. */
   created: string[];
 }
 
@@ -92,7 +92,9 @@ export function takeBackPlan(
   return { design: { ...emptyDesign('before'), streams, consumers, mappings, roles }, remove: new Set(created) };
 }
 
-/** The names of the items that have changed since the apply. Undoing the apply overwrites those changes too. */
+/**
+ * Describes each item that has been changed or deleted since the apply. Undoing the apply overwrites those changes too.
+ */
 export function changedSince({ after }: Touched, live: LiveAssets): string[] {
   return compareWithLive({ ...emptyDesign('after'), ...after }, live)
     .filter(({ state }) => state === 'differs' || state === 'plan-only')

@@ -10,7 +10,8 @@ import { followRename } from './follow.ts';
  */
 
 /**
- * Changes the last token of the path: `orders` -> `sales`. Streams, filters and permissions change too, if requested.
+ * Renames the last token of the path: `orders` -> `sales`. With `follow`, also updates streams, filters and
+ * permissions.
  */
 export function renameToken(design: Design, path: string, to: string, follow = true): Change {
   const target = join(parentOf(path), to);
@@ -65,7 +66,7 @@ export function splitBranch(design: Design, path: string, children: readonly str
   return { title: `Split ${children.join(', ')} off ${path}`, steps: [...steps, ...addPlaceholder(design, token)] };
 }
 
-/** Replaces a placeholder with known values by one branch for each value. */
+/** Replaces the placeholder at the end of the path with one branch for each of its listed values. */
 export function spreadPlaceholder(design: Design, path: string): Change {
   const token = tokenOf(lastOf(path));
   const values =
@@ -124,7 +125,10 @@ export function removeToken(design: Design, path: string): Change {
   return { title: `Take ${lastOf(path)} out`, steps };
 }
 
-/** Creates a placeholder that a token names, so that the user can set its type. */
+/**
+ * If the token is a `{placeholder}` that the design lacks, returns the step that adds it, so that the user can set its
+ * type.
+ */
 export function addPlaceholder(design: Design, token: string, values: readonly string[] = []): EditStep[] {
   const { is, name } = { name: '', ...tokenOf(token) };
   if (is !== 'placeholder' || design.placeholders.some((placeholder) => placeholder.name === name)) return [];

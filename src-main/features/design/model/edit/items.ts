@@ -6,8 +6,8 @@ import { replaceItems, type Change, type EditStep } from './change.ts';
 import { followUses } from './service-uses.ts';
 
 /**
- * Adds subjects next to those with which they share most tokens. Ignores existing ones, and creates missing
- * placeholders.
+ * Adds subjects as one block, next to the existing subject that shares the most leading tokens with the first of them.
+ * Skips subjects that the design already has, and creates missing placeholders.
  */
 export function addSubjects(design: Design, subjects: readonly PlannedSubject[]): Change {
   const taken = new Set(design.subjects.map((subject) => subject.subject));
@@ -101,7 +101,7 @@ function insertionIndex(design: Design, subject: string): number {
   return position;
 }
 
-/** Returns a copy with these fields; `undefined` removes a field. */
+/** Returns a copy of `item` with the fields of `patch`. A field that is `undefined` in `patch` is removed. */
 export function withPatch<T extends object>(item: T, patch: Partial<T>): T {
   const next: Record<string, unknown> = { ...item, ...patch };
   for (const key of Object.keys(patch)) if (next[key] === undefined) delete next[key];

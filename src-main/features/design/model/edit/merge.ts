@@ -42,7 +42,7 @@ export function mergeDesign(design: Design, other: Design): Change {
   return { ...items, steps: [...items.steps, ...changeBetween(merged, used, '').steps] };
 }
 
-/** Adds the consumers and buckets that the services of `other` use. */
+/** Copies the `reads`, `puts` and `watches` entries of the services of `other` into the design's services. */
 function addUses(design: Design, other: Design): Design {
   let next = design;
   for (const service of other.services ?? []) {
@@ -57,7 +57,9 @@ function addUses(design: Design, other: Design): Design {
   return next;
 }
 
-/** Adds the accounts of `other`. The design's existing roles stay in an account of their own. */
+/**
+ * Adds the accounts of `other`. If the design has roles or mappings but no account yet, first adds an account for them.
+ */
 function addAccounts(design: Design, other: Design): EditStep[] {
   const own = design.accounts ?? [];
   const added = (other.accounts ?? []).filter((account) => own.every(({ name }) => name !== account.name));

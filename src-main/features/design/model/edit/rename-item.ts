@@ -13,7 +13,7 @@ const API_PREFIX =
  * to it, and the `$JS` subjects that contain its name.
  */
 export function renameStream(design: Design, from: string, to: string): Change {
-  // An `external` origin is a different stream of the same name.
+  // Leave a mirror or source with `external` unchanged: it refers to another stream that only has the same name.
   const origin = (value: unknown): unknown => {
     const { name, external } = (value ?? {}) as { name?: unknown; external?: unknown };
     return name === from && external == null ? { ...(value as object), name: to } : value;
@@ -61,7 +61,10 @@ export function renameRole(design: Design, from: string, to: string): Change {
   return { title: `Rename role ${from} to ${to}`, steps: [...replaceItems('roles', roles), ...notes] };
 }
 
-/** Extends a change by rewriting the planned subjects and the subject fields of its result. */
+/**
+ * Extends a rename of a stream or consumer to the `$JS` subjects with its name, by applying `rewrite` to all planned
+ * subjects and subject fields.
+ */
 function withApiSubjects(design: Design, change: Change, rewrite: Rewrite): Change {
   const renamed = applyChange(design, change).design;
   const subjects = changedItems(renamed.subjects, (planned) => ({

@@ -87,7 +87,7 @@ function renamedSubjects(
     const after = renames.get(item.subject);
     if (after === undefined) continue;
     const subject = after.map((token) => token.text).join('.');
-    // Two subjects can get the same name. The first one keeps its fields.
+    // If two subjects get the same name, keep the first and remove the other.
     found.set(at, taken.has(subject) ? null : { ...item, subject });
     taken.add(subject);
   }

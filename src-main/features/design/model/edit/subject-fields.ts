@@ -11,7 +11,9 @@ export type Rewrite = (pattern: string) => readonly string[];
 type Fields = Record<string, unknown>;
 type Update = (value: unknown) => unknown;
 
-/** The subjects of the JetStream API that end with a subject of the stream. */
+/**
+ * Matches the JetStream API subjects that end with one of the stream's own subjects: consumer create and direct get.
+ */
 const API_WITH_SUBJECT = /^(\$JS\.API\.(?:CONSUMER\.CREATE\.[^.]+\.[^.]+|DIRECT\.GET\.[^.]+)\.)(.+)$/;
 
 /**
@@ -30,7 +32,8 @@ export function rewriteSubjectFields(design: Design, rewrite: Rewrite): EditStep
   const list: Update = (patterns) =>
     Array.isArray(patterns) && patterns.every(isSubject) ? disjoint(patterns) : patterns;
   const transform = fields({ src: single, dest: single });
-  // The filters of an external origin name subjects of another account or domain.
+  // For an external mirror or source, rewrite only the transform destinations. Its filters name subjects of another
+  // account or JetStream domain.
   const origin: Update = (value) =>
     isFields(value) && value['external'] != null
       ? fields({ subject_transforms: each(fields({ dest: single })) })(value)
@@ -71,7 +74,7 @@ export function rewriteSubjectFields(design: Design, rewrite: Rewrite): EditStep
   ];
 }
 
-/** Returns the items that `update` changes, by their positions. */
+/** Applies `update` to each item, and returns the results that differ from the original, by index. */
 export function changedItems<T>(items: readonly T[], update: (item: T) => unknown): Map<number, T> {
   return new Map(
     items.flatMap((item, at) => {
@@ -88,7 +91,7 @@ export function inAllEnvironments(update: Update): Update {
   return (item) => fields({ environments })(update(item));
 }
 
-/** Returns an update of the named fields of an object. It leaves out fields that the object does not have. */
+/** Returns a function that applies each of `updates` to the field of that name, if the object has the field. */
 export function fields(updates: Record<string, Update>): Update {
   return (value) => {
     if (!isFields(value)) return value;
@@ -97,12 +100,12 @@ export function fields(updates: Record<string, Update>): Update {
   };
 }
 
-/** Returns an update of each item of a list. */
+/** Returns a function that applies `update` to each item of a list. */
 export function each(update: Update): Update {
   return (items) => (Array.isArray(items) ? items.map(update) : items);
 }
 
-/** An entry "subject queue" keeps its queue group. */
+/** Rewrites the subject of a permission entry. An entry of the form "subject queue" keeps its queue group. */
 function rewritePermission(entry: string, rewrite: Rewrite): string[] {
   const [pattern = '', ...queue] = entry.split(' ');
   const [, api, subject] = API_WITH_SUBJECT.exec(pattern) ?? [];

@@ -3,7 +3,10 @@ import { placeholdersByName } from '../placeholder.ts';
 import { placeholderNames } from '../tokens.ts';
 import { camel, subjectModels } from './model.ts';
 
-/** The extension field for the parts of a design that AsyncAPI cannot express, in the structure of a design. */
+/**
+ * The AsyncAPI extension field that holds the parts of a design that AsyncAPI cannot express, in the design's own
+ * format.
+ */
 export const OWN_PARTS = 'x-jetlab';
 
 /** An AsyncAPI 3.0 document as JSON: a channel for each subject, and an operation for each publisher and subscriber. */

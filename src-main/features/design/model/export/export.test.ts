@@ -18,7 +18,7 @@ const sample = (name: string): Design => {
   return parseDesign(readFileSync(file, 'utf8')).design ?? emptyDesign('');
 };
 const orders = sample('orders');
-/** Names that could end strings, comments or code in some language. */
+/** A design whose names could break out of strings, comments or code in the generated files. */
 const hostile: Design = {
   ...emptyDesign('x */ """ `"\'${1} %{2} \\'),
   placeholders: [{ name: 'class', type: 'enum', values: ['a"b', "c'd", 'e\\f', '${g}', 'é'] }],
@@ -58,7 +58,6 @@ const has = (program: string, ...args: string[]): boolean => {
   }
 };
 
-/** Other tools start slowly on a busy machine. */
 describe('exports for people and other tools', () => {
   test.each([orders, sample('fleet-telemetry'), hostile])(
     'the official AsyncAPI parser accepts the export, and Jetlab imports it again',
@@ -143,7 +142,7 @@ describe('exports for people and other tools', () => {
 
   test.skipIf(process.platform === 'win32')('the CLI script runs, and adds each stream and consumer once', () => {
     const log = join(dir, 'nats.log');
-    // Replaces the nats command: records its arguments and its file.
+    // A fake `nats` command that logs its first two arguments and prints the file given with `--config`.
     writeFileSync(join(dir, 'nats'), `#!/bin/sh\necho "$1 $2" >> ${log}\n[ "$3" != --config ] || cat "$4"\n`, {
       mode: 0o755,
     });

@@ -2,7 +2,7 @@ import { formatCountOf } from '#domain/text/count.ts';
 import { bundled, type Hop } from '../system/drawing.ts';
 import { consumerElement, type Route, type System } from '../system/system.ts';
 
-/** Mermaid refuses more than 500 lines or 50,000 characters by default, so the export stays below both limits. */
+/** By default, Mermaid refuses more than 500 edges or 50,000 characters, so the export stays below both limits. */
 const MAX_LINES = 480;
 const MAX_TEXT = 49_000;
 

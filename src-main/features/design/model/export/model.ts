@@ -76,7 +76,7 @@ export const pascal = (words: readonly string[]): string => words.map(capital).j
 export const snake = (words: readonly string[]): string => words.join('_');
 export const screaming = (words: readonly string[]): string => words.join('_').toUpperCase();
 
-/** A string literal for languages like C: as in JSON, except for characters that some of them do not allow. */
+/** Returns a string literal for C-like languages: a JSON string in which all non-ASCII characters are escaped. */
 export function literal(text: string): string {
   return JSON.stringify(text).replace(
     /[\u007f-\uffff]/g,
@@ -84,7 +84,9 @@ export function literal(text: string): string {
   );
 }
 
-/** A string literal for Go and Python, where a lone surrogate is not a valid character. */
+/**
+ * Returns a string literal for Go and Python. They do not accept escaped surrogates, so it escapes whole code points.
+ */
 export function codePointLiteral(text: string): string {
   return JSON.stringify(text.toWellFormed()).replace(/[^ -~]/gu, (letter) => {
     const hex = (letter.codePointAt(0) ?? 0).toString(16);

@@ -103,12 +103,15 @@ function leftOut(what: string): string {
   return `# Left out: ${comment(what)}. A key of this file cannot have both kinds of quotes.`;
 }
 
-/** Quotes a key without escapes, because the server's lexer knows none in keys. */
+/** Quotes a key without escaping, because the server's lexer supports no escapes in keys. */
 function quoteKey(text: string): string {
   return text.includes('"') ? `'${text}'` : `"${text}"`;
 }
 
-/** Quotes a value. The server's lexer knows only these escapes and \xHH, which is one byte. */
+/**
+ * Quotes a value. Escapes only backslashes, quotes and ASCII control characters, because the server's lexer has no
+ * Unicode escapes and reads \xHH as one byte.
+ */
 function quote(text: string): string {
   const escaped = text
     .replace(/[\\"]/g, '\\$&')

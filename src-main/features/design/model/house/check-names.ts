@@ -39,7 +39,7 @@ export class HouseCheck {
 
   breachesOf(subject: string): Breach[] {
     const pattern = toPattern(subject);
-    // Skip subjects that the server and its clients define, and the exceptions of the rules.
+    // Skip reserved subjects, such as `$JS.…` and `_INBOX.…`, and those that the rules list under `except`.
     if (RESERVED.test(subject) || (this.#rules.except ?? []).some((item) => isSubset(pattern, item))) return [];
     const tokens = subject.split('.');
     return [...tokens.flatMap((_, at) => this.#ofToken(tokens, at)), ...this.#ofForm(tokens)];

@@ -56,7 +56,7 @@ const WRONG = 1.5;
  * Returns the shortest list of differences between a subject and a form. Positions are indexes of the subject's tokens.
  */
 export function differences(tokens: readonly string[], form: readonly FormToken[]): Difference[] {
-  // best[i][j] is the result for the tokens from i and the form from j.
+  // `best[i][j]` is the cheapest way to match the tokens from index i with the form from index j.
   const best: { count: number; first: Difference | null; next: [number, number] | null }[][] = [];
   for (let i = tokens.length; i >= 0; i -= 1) {
     const row: (typeof best)[number] = [];

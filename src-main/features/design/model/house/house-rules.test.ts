@@ -119,7 +119,7 @@ test('a fix renames a word everywhere, and lint counts each fault once', () => {
     { name: 'COPY', sources: [{ name: 'ORDERS', filter_subject: 'orders.customer.*.paid' }] },
   ]);
   expect(next.consumers[0]?.filter_subject).toBe('orders.customer.*.paid');
-  // Clients still publish on the old name.
+  // The mapping's source stays unchanged, because clients still publish on it. Only its destination is renamed.
   expect(next.mappings).toEqual([
     { subject: 'shop.client', to: [{ subject: 'orders.customer.{{wildcard(1)}}.paid' }] },
   ]);

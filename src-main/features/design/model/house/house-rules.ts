@@ -48,7 +48,10 @@ export interface RulesProblem {
   text: string;
 }
 
-/** `rules` is `null` if the text has a problem, because incomplete rules would accept wrong names. */
+/**
+ * Parses the text of a rules file. `rules` is `null` if the text has any problem, because incomplete rules would accept
+ * wrong names.
+ */
 export function parseHouseRules(text: string): { rules: HouseRules | null; problems: RulesProblem[] } {
   const read = readWholeYaml(text);
   const at = (offset: number, reported: string): RulesProblem => {

@@ -3,7 +3,7 @@ import { accountOf, describeEntry, type AccountEntry } from './account.ts';
 import { importDesign } from './index.ts';
 import { read } from './testing/read-import.ts';
 
-/** An input for each importer. Each value that a mutation changes is in ⟦brackets⟧. */
+/** A sample input for each importer. The tests change the values in ⟦brackets⟧, one at a time. */
 const INPUTS: Record<string, string> = {
   Commands: `AGE=⟦7d⟧
 for i in ⟦1⟧ 2; do

@@ -6,8 +6,7 @@ import type { Remark } from './remark.ts';
 const KINDS = ['assumed', 'left out', 'changed', 'taken'] as const;
 
 /**
- * One entry of an import's report of what it did with its input. That report is called its account; it is no NATS
- * account.
+ * One entry of the report on what an import did with its input. "Account" means this report here, not a NATS account.
  */
 export type AccountEntry = Omit<Remark, 'kind'> & { kind: (typeof KINDS)[number] };
 
@@ -28,7 +27,7 @@ function entriesOf({ part, line, found, is, became, why, whyIs = 'left out' }: R
   return [taken, { kind: whyIs, ...place, text: `${taken.text}: ${why.replace(/^Left out: /, '')}` }];
 }
 
-/** Whether the design differs from its input in more than form. */
+/** Whether the import had to assume something or leave something out. */
 export function hasGaps(account: readonly AccountEntry[]): boolean {
   return account.some(({ kind }) => kind === 'assumed' || kind === 'left out');
 }

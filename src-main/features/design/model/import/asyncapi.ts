@@ -124,7 +124,8 @@ export function importAsyncApi(document: unknown, lineOf: (id: string) => number
       );
       continue;
     }
-    // Jetlab's own export puts the service before the action: `billing.receive.ordersPaid`.
+    // Without `x-service`, take the service from the operation id, which Jetlab's own export writes as
+    // `billing.receive.ordersPaid`.
     const service = text(operation['x-service']) ?? /^(.+?)\.(?:send|receive)\./.exec(id)?.[1] ?? design.name;
     const queue = queueOf(operation, root) ?? queueOf(on.channel, root);
     for (const planned of on.planned) addService(planned, operation['action'] === 'send', service, queue);
@@ -151,7 +152,7 @@ const CONTENT_TYPES = [
   ...['publish', 'subscribe'].map((verb) => `channels/*/${verb}/message/contentType`),
 ];
 const OF_MESSAGES = [
-  // Identifiers for tools, which carry no further information.
+  // `name`, `title` and `messageId` only identify a message for tools, so they are not reported as left out.
   'name',
   'title',
   'messageId',
@@ -297,8 +298,8 @@ function natsBinding(owner: Fields, root: Fields): Fields {
 }
 
 /**
- * The addresses of a channel; `null` if the document has none. If channels are also named after a function, as in
- * FastStream, the protocol binding has the real address. FastStream separates several subjects with commas.
+ * Returns the addresses of a channel; `null` if the document has none. Prefers the protocol binding, because tools such
+ * as FastStream name the channel after a function. FastStream separates several subjects with commas.
  */
 function addressesOf(channel: Fields, root: Fields): string[] | null {
   const bindings = resolve(root, channel['bindings']);
@@ -355,7 +356,7 @@ function placeholderOf(name: string, parameter: Fields): Placeholder {
   };
 }
 
-/** Follows references inside the document, with a limit, because they can form a circle. */
+/** Follows `$ref` references inside the document, at most ten in a row, because they can form a cycle. */
 function resolve(root: Fields, value: unknown): Fields {
   let found = fields(value);
   for (let step = 0; step < 10; step += 1) {

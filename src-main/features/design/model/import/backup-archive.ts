@@ -34,8 +34,8 @@ export function archivedConsumers(bytes: Uint8Array, Text: Decoder): string | nu
 type Text = InstanceType<Decoder>;
 
 /**
- * Each record has the lengths of its name, headers and data, with the time and the sequence between them. The name,
- * headers and data follow.
+ * Reads the records of a `NATSARC1` archive, up to the first message. Each record starts with five varints (name
+ * length, time, sequence, header length, data length), followed by the name, headers and data.
  */
 function* records(archive: Uint8Array, text: Text): Generator<Entry> {
   for (let at = RECORDS.length; at < archive.length;) {

@@ -34,7 +34,7 @@ export const COLUMN_USE_IDS = Object.keys(COLUMN_USES) as ColumnUse[];
 export type ChosenColumns = Readonly<Record<string, ColumnUse>>;
 
 /**
- * Reads `Event=subject, Team=ignore`.
+ * Parses the value of `--columns`, such as `Event=subject, Team=ignore`.
  *
  * @throws JetlabError `invalid-config`
  */
@@ -130,7 +130,7 @@ export function formOf(table: TextTable, chosen: ChosenColumns): TableForm | nul
   const known = new Set<ColumnUse>(uses.filter((use) => use !== null));
   const isOnDisk = sizesOnDisk({ ...table, rows }, titles);
   const others = filled((title, at) => {
-    // `nats stream subjects` prints several columns of subjects.
+    // Columns with the same title as the subject column hold subjects too, as in the output of `nats stream subjects`.
     if (title === titles[subject]) return 'subject';
     const cells = rows.map((row) => plainCell(row.cells[at] ?? ''));
     const use = factIn(title, cells);
@@ -141,7 +141,7 @@ export function formOf(table: TextTable, chosen: ChosenColumns): TableForm | nul
   return { is: 'subjects', uses: others };
 }
 
-/** Whether the texts can be names of streams or consumers, and are not numbers or marks. */
+/** Whether all texts can be names of streams or consumers. Numbers and yes/no values such as `x` or `true` cannot. */
 function areNames(names: readonly string[]): boolean {
   return (
     names.length > 0 &&
@@ -165,7 +165,9 @@ function factIn(title: string, cells: readonly string[]): ColumnUse | null {
 /** Matches sizes that are larger than any message that a server can accept. */
 const NO_MESSAGE = /^[\d.,]+\s*[GTP]i?B?$|^(?:[1-9]\d{2,}|6[5-9]|[7-9]\d)(?:[.,]\d+)?\s*Mi?B?$/i;
 
-/** Whether the column Size is the size of the whole topic, as in the tables of Kafka's tools. */
+/**
+ * Whether the column "Size" holds the size of a whole topic, as in the tables of Kafka's tools, and not of one message.
+ */
 function sizesOnDisk({ rows }: TextTable, titles: readonly string[]): boolean {
   const at = titles.indexOf('size');
   const isCounted = titles.some((title) => /^(?:number of )?(?:messages|records)(?: count)?$/.test(title));
@@ -181,7 +183,7 @@ const BESIDE = /\b(?:partitions?|replication|qos|retain(?:ed)?|routing|publisher
 /** The index of the column with subjects, found by its title or else by its cells; -1 if there is none. */
 function subjectColumn({ heads, rows, isOnPage = false }: TextTable, uses: readonly (ColumnUse | null)[]): number {
   const titles = heads.map((head) => head.replaceAll(/[`*]|\(s\)/g, '').trim());
-  // Detects columns of figures with a title such as `Messages per topic`.
+  // Whether a column holds only numbers. Such a column has no subjects, even with a title like `Messages per topic`.
   const areFigures = (at: number): boolean => {
     const cells = rows.map((row) => plainCell(row.cells[at] ?? '')).filter((cell) => !isNothing(cell));
     return cells.length > 0 && cells.every((cell) => /^[~<>≈]?\s*\d[\d.,]*\s*%?$/.test(cell));
@@ -216,11 +218,13 @@ const MIN_SHARE = 0.7;
 /** Titles of columns that can hold names of messages. */
 const OF_MESSAGES =
   /\b(?:events?|messages?|commands?|names?|queues?|destinations?|address(?:es)?|signals?|streams?|patterns?)\b/i;
-/** Titles of columns that hold other dotted names. */
+/** Matches the titles of columns whose dotted names are not subjects, such as configuration keys, files or hosts. */
 const OF_OTHERS =
   /^(?:config(?:uration)? |environment )?(?:keys?|fields?|propert(?:y|ies)|param(?:eter)?s?|options?|settings?|variables?|attributes?|flags?|values?|paths?|files?|packages?|modules?|class(?:es)?|methods?|functions?|versions?|urls?|hosts?|domains?|metrics?|permissions?|roles?|columns?)$/i;
 
-/** Whether a cell has only names of several tokens, and no numbers, dates, files or hosts. */
+/**
+ * Whether every name in a cell looks like a subject: it has several tokens, and is not a number, date, file or host.
+ */
 function looksLikeSubject(cell: string): boolean {
   const names = cell.split(/[,;\n]\s*|<br\s*\/?>/).map((item) => item.replaceAll('`', '').trim());
   return names.every((name) => {

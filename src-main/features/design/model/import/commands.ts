@@ -87,12 +87,18 @@ export const importCommands: ImportFormat = (source) => {
 };
 
 const MAX_NAMED = 20;
-/** Matches the first word of `eval …`, and of `$command` with an unknown value or with a whole command as its value. */
+/**
+ * Matches the first word of a command that is only known at run time: `eval`, an unresolved `$variable`, or a variable
+ * that expanded to a whole `nats …` command.
+ */
 const COMPUTED_COMMAND = /^(?:eval$|\$\{?\w+(?:\[[@*]\])?\}?$|(?:\S*\/)?nats\s)/;
 const NOT_WORKED_OUT =
   'Jetlab cannot work out a command that the script puts together as it runs. Streams and consumers that it adds are missing.';
 
-/** Returns a remark for each `${NAME:-default}`, whose value the environment can replace. */
+/**
+ * Returns remarks that the import assumed the default in `${NAME:-default}`, which the environment can override. Skips
+ * variables for connecting and logging in.
+ */
 function usedDefaults(source: ImportSource): Remark[] {
   return [...source.text.matchAll(/^[^#\n]*?\$\{([A-Za-z_]\w*):?-([^{}$]+)\}/gm)]
     .filter(([, name = '']) => !/URL|SERVER|HOST|PORT|USER|PASS|TOKEN|CREDS/.test(name))
@@ -190,14 +196,17 @@ function bucketOf(is: 'kv' | 'object', options: readonly string[]): Asset {
   return { name: stream.name, config: { ...stream }, problems: [...problems, ...read.problems] };
 }
 
-/** A variable that a script does not set, such as `$STREAM`, or the output of a command; `null` if there is none. */
+/**
+ * Returns the first unresolved part of a text: a variable that the script does not set, such as `$STREAM`, or a command
+ * substitution. `null` if there is none.
+ */
 function unset(text: string): string | null {
   return /\$\{[^}]*\}|\$\([^)]*\)?|`[^`]*`?|\$\w+|%\w+%|\{\{.*?\}\}/.exec(text)?.[0] ?? null;
 }
 
 /**
- * Replaces each subject token that depends on an unset variable with a wildcard. Leaves out any other such value, and
- * the options that only the `nats` command has.
+ * Replaces each subject token that depends on an unset variable with `*`. Drops other fields that depend on one, and
+ * options that only the `nats` command has. Reports all of these in `problems`.
  */
 function withKnownValues(kind: 'stream' | 'consumer', config: Fields, problems: string[]): Fields {
   const known = (subject: string): string => {

@@ -14,7 +14,10 @@ export const importConfigs: ImportFormat = (source) => {
   const found = source.documents.flatMap(itemsIn).map(assetOf);
   const lines: ReadLine[] = [];
   const known = new Set<string>();
-  /** Each server reports its own replica, so skip duplicates. */
+  /**
+   * Records the name, and returns whether it was seen before. Duplicates occur because each server reports its own
+   * replica.
+   */
   const isKnown = (name: string): boolean => known.size === known.add(name).size;
   if (found.length === 0 || found.includes(null)) return null;
   const remarks: Remark[] = [];
@@ -102,7 +105,7 @@ const LISTS = ['streams', 'consumers', 'account_details', 'stream_detail', 'cons
 function itemsIn(value: unknown): unknown[] {
   if (Array.isArray(value)) return value.flatMap(itemsIn);
   const map = fields(value);
-  // `nats server request` wraps the response of each server.
+  // Unwrap the output of `nats server request`, which puts each server's response into `data`.
   if ('server' in map && 'data' in map) return itemsIn(map['data']);
   const lists = LISTS.flatMap((list) => items(map[list]));
   const isAnswer = text(map['type'])?.startsWith('io.nats.jetstream.api.') === true || 'account_details' in map;
@@ -116,7 +119,7 @@ function itemsIn(value: unknown): unknown[] {
 /** The configuration in a file of `nats account backup`. */
 function backupIn({ type, configuration }: Fields): unknown {
   if ((type !== 'stream' && type !== 'consumer') || typeof configuration !== 'string') return undefined;
-  // Every runtime of this code has `atob`, but this layer is compiled without its types.
+  // Declare `atob` by hand: Node and the browser both have it, but this layer is compiled without their types.
   const { atob } = globalThis as unknown as { atob(text: string): string };
   try {
     const bytes = [...atob(configuration)].map((item) => item.charCodeAt(0).toString(16).padStart(2, '0'));

@@ -4,13 +4,16 @@ import { stringify } from 'yaml';
 import { read } from './testing/read-import.ts';
 
 /*
- * An import loses nothing: each cell, field and line of a generated file is in the design, or named in a remark. Every
- * value in a file occurs only once, so that it can be found again.
+ * Tests that an import drops nothing silently: each cell, field and line of a generated file must end up in the design
+ * or be named in a remark. Every value in a file is unique, so that the test can find it again.
  */
 
 interface Column {
   titles: string[];
-  /** The cell of a row, and what it is in the design. */
+  /**
+   * Returns the cell's text for a row, and the text that the design's JSON must contain for it; empty if it is not
+   * imported.
+   */
   cell: (row: number) => [written: string, kept: string];
 }
 

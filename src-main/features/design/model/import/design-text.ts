@@ -14,7 +14,7 @@ export function isLabFile(text: string): boolean {
   return /^"?(?:jetlab"?: *"?lesson|hypothesis"?:)/m.test(text.slice(0, 5_000));
 }
 
-/** Whether the text is a design, without reading it whole. */
+/** Whether the text is recognizable as a Jetlab design by a quick pattern match, without parsing it. */
 export function isPlainlyDesign(text: string): boolean {
   return (WRITTEN.test(text) || LISTED.test(text)) && !isLabFile(text);
 }

@@ -41,7 +41,10 @@ function kindOf(own: Fields): CatalogPage['is'] | null {
 }
 
 const LINKS = ['sends', 'receives'].flatMap((list) => [`${list}/id`, `${list}/to/id`, `${list}/from/id`]);
-/** The fields that this importer reads. Version fields are listed too, although they only link the pages. */
+/**
+ * The fields that are not reported as left out: those that this importer reads, and the versions, which only link
+ * pages.
+ */
 const USED = [
   'id',
   'name',
@@ -56,8 +59,8 @@ const USED = [
 ];
 
 /**
- * The messages of an EventCatalog as subjects: by the address of their channel, or by their own id. The services that
- * send and receive them are publishers and subscribers.
+ * Imports the messages of an EventCatalog as subjects. A subject is the address of the message's channel, or else the
+ * message's id. The services that send and receive a message become its publishers and subscribers.
  */
 export function importCatalog(pages: readonly CatalogPage[], name: string): PartialImport {
   const found = new Found();

@@ -92,7 +92,10 @@ export class Found {
     return { kind, design, remarks: this.remarks, lines: this.lines, parts: [] };
   }
 
-  /** Builds the result for a file that also has stream or consumer configurations. Their subjects come first. */
+  /**
+   * Like `imported`, for a file that also has stream or consumer configurations. Subjects that occur only in those
+   * configurations are listed first.
+   */
   withConfigs(
     kind: string,
     name: string,

@@ -6,12 +6,12 @@ export interface GivenFile {
   bytes: Uint8Array | null;
 }
 
-/** Limits for a folder: the number of its files, and the bytes of each and of all. */
+/** The limits for importing a folder: the number of files, the size of one file, and the total size. */
 export const MAX_FILES = 1_000;
 export const MAX_BYTES = 5_000_000;
 export const MAX_TOTAL_BYTES = 50_000_000;
 
-/** Whether a file is the user's own, and not in a folder that belongs to a tool. */
+/** Whether a file should be imported: it is not hidden, and not inside a hidden folder or `node_modules`. */
 export function isOwnFile(path: string): boolean {
   return !path.split('/').some((part) => part.startsWith('.') || part === 'node_modules');
 }

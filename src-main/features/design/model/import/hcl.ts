@@ -23,7 +23,7 @@ export interface HclBlock {
   type: string;
   labels: string[];
   offset: number;
-  /** Evaluates the attributes on first use. `own` has the names that only this block knows, such as `each`. */
+  /** Evaluates the block's attributes. `own` holds the variables that exist only inside this block, such as `each`. */
   attributes(own?: HclObject): HclObject;
   blocks: HclBlock[];
 }
@@ -36,8 +36,8 @@ export interface HclBlock {
  */
 export function readHcl(text: string): HclBlock[] {
   const heredocs = new Map<number, string>();
-  // The parser needs many seconds for a long heredoc, so replace each with an empty one that has the same number of
-  // lines.
+  // Replace each heredoc with an empty string, padded to keep all offsets and lines, because the parser needs many
+  // seconds for a long heredoc.
   const plain = text.replaceAll(HEREDOC, (whole: string, _name: string, inner: string, at: number) => {
     heredocs.set(at, inner);
     return `""${whole.slice(2).replaceAll(/[^\n]/g, ' ')}`;

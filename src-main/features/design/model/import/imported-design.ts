@@ -63,7 +63,8 @@ export function designOf(parts: Partial<Design> & { name: string }, others: read
   const design = { ...emptyDesign(parts.name), ...parts };
   const named = [
     ...design.streams.flatMap(streamSubjects),
-    // A filter only selects from the subjects of its stream, so it adds no subject.
+    // Use the consumer filters only if there are no streams, because a filter merely selects from its stream's
+    // subjects.
     ...(design.streams.length === 0 ? design.consumers.flatMap(consumerFilters) : []),
     ...design.mappings.flatMap(({ subject, to }) => [
       subject,
@@ -72,7 +73,7 @@ export function designOf(parts: Partial<Design> & { name: string }, others: read
     ...design.roles.flatMap((role) => [...(role.publish?.allow ?? []), ...(role.subscribe?.allow ?? [])]),
     ...others,
   ];
-  // A permission to subscribe can name a queue group after the subject.
+  // Cut off the queue group that a subscribe permission can have after the subject.
   const subjects = new Set(named.map((item) => item.split(/\s/)[0] ?? '').filter((item) => !isSystemSubject(item)));
   return { ...design, subjects: [...subjects].map((subject) => ({ subject })) };
 }

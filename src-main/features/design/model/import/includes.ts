@@ -14,10 +14,10 @@ const INCLUDE = /^[ \t]*include[ \t]*[=:]?[ \t]*["']?([^\s"';]+)["']?[ \t]*;?[ \
 const MAX_LEVELS = 10;
 
 /**
- * Returns the files of a folder, without those that a nats-server configuration includes. An included file is read in
- * place of its `include` line.
+ * Returns the files of a folder, except those that a nats-server configuration includes. Such a file is read in place
+ * of its `include` line instead.
  *
- * @param included receives the parts of each configuration that includes others, by its path
+ * @param included an output: for each configuration with includes, its path is mapped to its parts in reading order
  */
 export function withoutIncluded(
   files: readonly GivenFile[],

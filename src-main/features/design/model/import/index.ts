@@ -132,7 +132,9 @@ export function isDesignText(text: string): boolean {
   return FORMATS.find((format) => format(source) !== null) === importDesignText;
 }
 
-/** Removes streams and consumers with duplicate names. A script can create the same one in each of its branches. */
+/**
+ * Keeps only the first stream or consumer of each name. A script can create the same one in both branches of an `if`.
+ */
 function withoutTwins(design: Design): { design: Design; twins: string[] } {
   const twins = new Set<string>();
   const unique = <T>(items: readonly T[], nameOf: (item: T) => string): T[] => {

@@ -1,7 +1,7 @@
 import { fields, items, text, type Fields } from './imported-design.ts';
 import { ImportSource } from './source.ts';
 
-/** A resource of Kubernetes, perhaps from a template of Helm that was not rendered. */
+/** A Kubernetes resource, possibly from a Helm template that was not rendered. */
 export interface Resource {
   apiVersion: string;
   kind: string;

@@ -46,7 +46,10 @@ export const importMosquitto: ImportFormat = (source) => {
   return found.imported('Mosquitto access control list', source.name, { roles: [...roles.values()].map(closed) });
 };
 
-/** Mosquitto denies what it does not allow, but NATS allows everything to a role without an allow list. */
+/**
+ * Adds `deny: '>'` where a role has no allow list. Mosquitto denies whatever it does not allow, but NATS would allow
+ * everything.
+ */
 function closed(role: PlannedRole): PlannedRole {
   const open = LISTS.filter((list) => role[list]?.allow === undefined);
   return {

@@ -88,7 +88,7 @@ function assetOf(
       remarks.push(
         assumed(`${name || own} sets no storage. NACK then uses memory, and so does the design.`, resource.line),
       );
-    // The resource's definition says that an empty maxAge means no limit.
+    // Leave out `max_age` if `maxAge` is empty, which in NACK means no limit.
     const { max_age: age, ...config } = read.config;
     return { stream: { ...config, ...(Boolean(spec['maxAge']) && { max_age: age as number }), name: own } };
   }
@@ -157,8 +157,8 @@ function bucketOf({ apiVersion, kind, name, spec, line }: Resource, remarks: Rem
 }
 
 /**
- * Completes a bucket that copies others, as the Go client does: it refers to their streams, and maps their keys to this
- * bucket's subjects.
+ * Completes the stream of a KV bucket that has a mirror or sources, as the Go client does: replaces bucket names with
+ * stream names, and maps the keys of sources to this bucket's subjects.
  */
 function copyingKv(bucket: string, stream: PlannedStream): PlannedStream {
   const { mirror, sources, ...own } = stream as PlannedStream & { mirror?: Origin; sources?: Origin[] };

@@ -13,7 +13,10 @@ const SHORT =
 const SEVERAL_TOKENS = /^(?![\d.]+$)[^\s.:]+(?:\.[^\s.]+)+$/;
 const TOKEN = /^[^\s.:/"'`]+$/;
 
-/** Keys that state how the names below them are used, and are not tokens of those names. */
+/**
+ * Matches keys such as `inputs` or `publish`. They say how the names below them are used, and are not tokens of those
+ * names.
+ */
 const SIDE = /^(?:read|write|in|out|inputs?|outputs?|publish\w*|subscri\w*|consum\w*|produc\w*)$/i;
 /** Matches keys that are typical of options. A map with such a key is not a tree of subjects. */
 const OPTION = /^(?:description|title|summary|type|name|value|default|\$ref)$/i;
@@ -75,7 +78,7 @@ function walk(value: unknown, source: ImportSource, found: Found, base: string):
   }
 }
 
-/** Imports the value of a key for topic names: a single name, a list, a map by name, or a tree. */
+/** Imports the value of a key such as `topics` or `subject`: a single name, a list, a map by name, or a tree. */
 function take(value: unknown, holder: Fields, key: string, source: ImportSource, found: Found, base: string): void {
   const line = source.lineOf(holder, Array.isArray(holder) ? Number(key) : key);
   if (typeof value === 'string') {
@@ -107,7 +110,8 @@ function take(value: unknown, holder: Fields, key: string, source: ImportSource,
     const dotted = leaves.filter(([, , name]) => SEVERAL_TOKENS.test(subjectOf(name)));
     for (const [inner, name, text] of dotted) found.subject(text, source.lineOf(inner, name));
     if (dotted.length > 0) return;
-    // The names are keys: `topics: { orders: { partitions: 3 } }`, or a tree.
+    // No value looks like a subject, so take the keys as names: `topics: { orders: { partitions: 3 } }`, or a tree of
+    // tokens.
     const tree = branchesIn(value, []);
     if (tree !== null && tree.length > 0)
       for (const branch of tree) found.subject(branch.path.join('.'), source.lineOf(branch.holder, branch.key));
@@ -163,6 +167,6 @@ function branchesIn(value: unknown, path: readonly string[]): Branch[] | null {
       branches.push(...below);
     }
   }
-  // A tree with a single level is only a list of options without values.
+  // Reject a tree with a single level, because that is only a list of options without values.
   return path.length === 0 && branches.every((branch) => branch.path.length < 2) ? null : branches;
 }

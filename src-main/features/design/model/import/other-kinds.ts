@@ -2,8 +2,8 @@ import { fields, type Fields } from './imported-design.ts';
 import type { ImportSource } from './source.ts';
 
 /**
- * Known kinds of files that have nothing to import, each with a test of the text or its first document, and an
- * explanation.
+ * Known kinds of file that have nothing to import. Each entry has a function that recognizes the kind, and the
+ * explanation for the user.
  */
 const KINDS: readonly [is: (source: ImportSource, first: Fields) => boolean, sentence: string][] = [
   [(_, { openapi, swagger }) => (openapi ?? swagger) !== undefined, 'It is an OpenAPI document. HTTP has no subjects.'],
@@ -40,14 +40,16 @@ const KINDS: readonly [is: (source: ImportSource, first: Fields) => boolean, sen
 const PRINTED =
   /^\s*\|?\s*(?:JetStream Summary.*|(?:\w+ )*Report|(?:Server|Cluster|\d+ Accounts) Overview|Streams(?: matching \S+)?|Consumers|Consumer report for .*|(?:Inaccessible|Offline) (?:Streams|Consumers)|Key-Value Buckets|Object Store Buckets|RAFT Meta Group Information|Server Statistics|Top \d+ Connections .*)\s*\|\s*$/m;
 
-/** Why a report of the `nats` command has nothing for a design; `null` for any other text. */
+/**
+ * If the text is a report printed by the `nats` command, explains why it cannot be imported; otherwise returns `null`.
+ */
 export function printedReport({ text }: ImportSource): string | null {
   return PRINTED.test(text) || /^\s*\|\s*Name\s*\|.*\|\s*Messages\s*\|/m.test(text)
     ? 'It is a report of the nats command, which has no configurations. Import what nats stream info NAME --json prints for each stream.'
     : null;
 }
 
-/** Explains a text that no importer reads; `null` if Jetlab does not recognize it at all. */
+/** Explains why a text that no importer accepts has nothing to import; `null` if Jetlab does not recognize its kind. */
 export function otherKind(source: ImportSource): string | null {
   const first = fields(source.documents[0]);
   return KINDS.find(([is]) => is(source, first))?.[1] ?? null;
@@ -74,7 +76,7 @@ const SIGNATURES: readonly [bytes: readonly number[], sentence: string][] = [
   [[0x53, 0x51, 0x4c, 0x69], 'It is an SQLite database.'],
 ];
 
-/** Explains a binary file; `null` if the file may be text. */
+/** Explains why a file in a known binary format cannot be imported; `null` if the file may be text. */
 export function binaryKind(bytes: Uint8Array): string | null {
   return SIGNATURES.find(([signature]) => signature.every((byte, at) => bytes[at] === byte))?.[1] ?? null;
 }

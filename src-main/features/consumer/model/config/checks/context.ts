@@ -16,7 +16,7 @@ export interface ConsumerCheckContext {
   version?: string | null;
   /** The limits of the account. */
   account?: AccountLimits | undefined;
-  /** Number of messages that match each filter now. A missing filter was not counted. */
+  /** The number of stored messages that match each filter. A filter without an entry was not counted. */
   matches?: Readonly<Record<string, number | null>>;
   /** All streams with their subjects, to check whether a stream would store the messages that the consumer pushes. */
   streams?: readonly { name: string; subjects: readonly string[] }[];

@@ -3,7 +3,7 @@ import { consumerFields } from '../fields/all.ts';
 import type { ConsumerConfig } from '../schema.ts';
 import { advised, keep, refused, type ConsumerCheckContext, type ConsumerProblem } from './context.ts';
 
-/** From this release on the server refuses unknown fields; older ones ignore them. */
+/** The first nats-server version that refuses unknown fields. Older versions ignore them. */
 const STRICT_SINCE = '2.12.0';
 
 /** Reports fields and values that this server version does not know. */

@@ -244,7 +244,7 @@ export function kafka(): Design {
     const isTable = kind < 0.1;
     const version = `v${1 + Math.floor(random() * 2)}`;
     const topic = `${division}.${name}.${pick(entities)}-${isTable ? 'table' : pick(verbs)}.${version}`;
-    // The key of a compacted topic is a token, because a stream compacts by subject.
+    // For a compacted topic, append the key as a subject token, because a stream keeps the last message per subject.
     const subject = isTable ? `${topic}.{key}` : kind > 0.95 ? `${topic}.dlq` : topic;
     subjects.set(subject, {
       subject,

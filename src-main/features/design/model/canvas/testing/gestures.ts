@@ -19,7 +19,10 @@ export type Gesture =
   | { is: 'remove-boxes'; text: string; outcome: Outcome; elements: ElementId[] }
   | { is: 'remove-lines'; text: string; outcome: Outcome; lines: Line[] };
 
-/** A design written by hand, with comments, a work queue, a placeholder as first token, and readers known by name. */
+/**
+ * A hand-written design with comments, a work queue, a placeholder as first token, and consumers that are assigned to
+ * services by name.
+ */
 const BY_HAND = `# Who owns this file: the platform team.
 version: 1
 name: by-hand
@@ -86,7 +89,7 @@ export function sampleText(name: string): string {
   return readFileSync(join(import.meta.dirname, '../../../../../../resources/designs', `${name}.yaml`), 'utf8');
 }
 
-/** The texts from which random gestures start. */
+/** The design texts to which the tests apply random gestures. */
 export const START_TEXTS = ['version: 1\nname: empty\n', BY_HAND, sampleText('shop'), sampleText('orders'), WIRED];
 
 export function canvasOf(part: Partial<Design>): Canvas {
@@ -113,7 +116,7 @@ export function elementsOf({ system }: Canvas): ElementId[] {
   ];
 }
 
-/** Returns a function that picks items, in the same order for the same seed. */
+/** Returns a function that picks a random item from a list. The same seed gives the same picks. */
 export function picker(seed: number): <T>(items: readonly T[]) => T {
   let state = Math.imul(seed, 2_654_435_761) >>> 0;
   return <T>(items: readonly T[]) => {
