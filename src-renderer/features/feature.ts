@@ -22,7 +22,7 @@ export interface Screen {
   isLabOnly?: true;
   /** A badge on the screen's icon in the rail. */
   badge?: ComponentType;
-  /** Other first path segments that also open this screen. */
+  /** Alternatives to `path`: other first segments of a URL path that open this screen. */
   also?: readonly string[];
 }
 
@@ -74,8 +74,8 @@ export interface WindowFeature {
   /** The component that fills the audience window of a presentation. */
   audience?: ComponentType<{ screen: ComponentType; title: string }>;
   /**
-   * Opens a text file that the user has opened from the operating system. It goes to the first feature whose `claims`
-   * returns true, else to the feature that has no `claims`.
+   * Handles a text file that the user opens from the operating system. The file goes to the first feature whose
+   * `claims` returns true, else to the feature that has no `claims`.
    */
   opens?: { claims?(text: string): boolean; open(host: HostClient, name: string, text: string): Promise<void> };
   /** Opens a file with this extension from the operating system. The feature reads the file itself. */

@@ -30,7 +30,8 @@ const NOT_KNOWN = {
 } as const;
 
 /**
- * The cluster at a past moment, with states and leaders from the timeline. Figures, routes and progress are not known.
+ * Returns the cluster at a past moment, with node states and leaders from the timeline's events. Measurements, link
+ * states and catch-up progress are left unknown.
  */
 export function pastCluster(lab: LabSnapshot, groups: readonly RaftGroup[], past: PastCluster): ShownCluster {
   const stateOf = (name: string) => past.nodes[name];

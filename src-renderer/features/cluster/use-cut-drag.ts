@@ -18,7 +18,7 @@ interface CutDrag {
   drawn: { from: Point; to: Point } | null;
   /** The links that the line crosses. */
   crossed: readonly string[];
-  /** What happens when the pointer is released; `null` for nothing. */
+  /** The faults to inject when the pointer is released; `null` if there are none. */
   cut: Cut | null;
   handlers: {
     onPointerDown: (event: PointerEvent<HTMLElement>) => void;

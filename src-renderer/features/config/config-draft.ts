@@ -7,13 +7,16 @@ import type { ConfigField } from '#domain/config/config-field.ts';
 export type Config = Readonly<Record<string, unknown>>;
 export type AnyField = ConfigField<string, string>;
 
-/** The configuration with one field set; `undefined` takes the field away. */
+/** Returns a copy of the configuration with one field set. A value of `undefined` removes the field. */
 export function withField(config: Config, name: string, value: unknown): Config {
   const { [name]: _old, ...rest } = config;
   return value === undefined ? rest : { ...config, [name]: value };
 }
 
-/** The effective value: the server's default if the field is absent, and one spelling of "no limit" where the server has two. */
+/**
+ * Returns a field's effective value: the server's default if the field is absent, and -1 for 0 where both mean "no
+ * limit".
+ */
 export function effective(field: AnyField, config: Config): unknown {
   const value = own(config, field.name);
   if (value === undefined || value === null || value === '') return field.default ?? null;
@@ -60,7 +63,7 @@ export function own(config: Config, name: string): unknown {
   return Object.hasOwn(config, name) ? config[name] : undefined;
 }
 
-/** Deep equality of JSON values; the order of names does not count. */
+/** Compares two JSON values deeply, ignoring the order of object keys. */
 export function sameValue(a: unknown, b: unknown): boolean {
   return Object.is(a, b) || canonical(a) === canonical(b);
 }

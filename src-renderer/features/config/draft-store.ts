@@ -17,7 +17,7 @@ export interface DraftState<Step extends string> {
   touched: ReadonlySet<string>;
   /** The error for each typed text that cannot be parsed, by the path of its field. */
   unreadable: Readonly<Record<string, string>>;
-  /** Advice that the user has dismissed. */
+  /** The `problemId` of each piece of advice that the user has dismissed. */
   kept: ReadonlySet<string>;
   /** The purpose of the stream or consumer, if the user chose one. */
   intent: string | null;
@@ -35,7 +35,10 @@ export interface DraftState<Step extends string> {
 
 export type DraftStore<Step extends string> = UseBoundStore<StoreApi<DraftState<Step>>>;
 
-/** Creates a draft. Keep it outside the component if it must survive a visit to another screen. */
+/**
+ * Creates the store for a form's draft. Create it outside the component if the draft must survive a visit to another
+ * screen.
+ */
 export function createDraft<Step extends string>(first: Step): DraftStore<Step> {
   const nothing = {
     hasBegun: false,
@@ -80,7 +83,10 @@ export function createDraft<Step extends string>(first: Step): DraftStore<Step> 
   }));
 }
 
-/** Removes the parse errors of these fields and of their nested values. Call it when the fields get a new value. */
+/**
+ * Removes the parse errors of these fields, but not those of their nested values. Call it when the fields get a new
+ * value.
+ */
 function without(unreadable: Readonly<Record<string, string>>, ...names: string[]): Record<string, string> {
   return Object.fromEntries(Object.entries(unreadable).filter(([path]) => !names.includes(path)));
 }

@@ -1,7 +1,7 @@
 /** An error in a field, or advice about its value. */
 export interface FormProblem {
   field: string;
-  /** An error blocks, advice does not. */
+  /** An error prevents submitting the form. Advice does not. */
   severity: 'error' | 'advice';
   /** The server's own code for the refusal. */
   code?: number | undefined;

@@ -29,7 +29,10 @@ export function openProblems(
   ];
 }
 
-/** The draft as the rows of a form need it. */
+/**
+ * Builds the `draft` prop of `FieldRow` from the form's state and its problems. Fields that differ from `options.base`
+ * are marked as changed.
+ */
 export function rowDraft<Step extends string>(
   draft: DraftState<Step>,
   options: { fields: readonly AnyField[]; problems: readonly FormProblem[]; mode: 'create' | 'update'; base: Config },

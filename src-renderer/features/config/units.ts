@@ -39,7 +39,7 @@ const usual: Record<string, string> = {
   duplicate_window: 'min',
 };
 
-/** The units for a number in a configuration; `null` if it is not a number. */
+/** Returns the units that the input of a numeric field offers; `null` if the field is not numeric. */
 export function numberUnits(unit: FieldUnit, field = ''): NumberUnits | null {
   const found = unitsOf(unit);
   const preferred = Object.hasOwn(usual, field) ? usual[field] : undefined;

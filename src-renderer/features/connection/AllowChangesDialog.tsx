@@ -7,7 +7,7 @@ import { ConfirmDialog } from '#renderer/ui/ConfirmDialog.tsx';
 
 const HOUR_MS = 3_600_000;
 
-/** Allows changes on servers outside the lab, for an hour unless the user chooses longer. */
+/** The dialog that allows changes on servers outside the lab. By default, they become read-only again after an hour. */
 export function AllowChangesDialog({ id, label, onClose }: Pick<Connection, 'id' | 'label'> & { onClose: () => void }) {
   const host = useHost();
   const [isShort, setShort] = useState(true);

@@ -16,7 +16,9 @@ import { removeConnection } from './RemoveDialog.tsx';
 import { TargetDot } from './TargetDot.tsx';
 import { UnlockedChip } from './UnlockedChip.tsx';
 
-/** Every connection to other servers: open one, test it, and decide whether Jetlab may change something there. */
+/**
+ * Lists the connections to other servers. The user can open or test each one, and allow Jetlab to make changes on it.
+ */
 export function ClusterList() {
   const connections = useTopic('connection.list', null);
   const own = currentTarget();

@@ -60,7 +60,7 @@ function FormDialog({ id, start, onClose }: { id: ConnectionId | null; start: Co
   };
   const pasted = async (event: ClipboardEvent<HTMLInputElement>) => {
     const { selectionStart, selectionEnd, value } = event.currentTarget;
-    // A paste that does not replace the whole address is treated as plain text.
+    // Extract connection settings from a paste only if it replaces the whole address. Otherwise paste it as plain text.
     if (selectionStart !== 0 || selectionEnd !== value.length) return;
     event.preventDefault();
     const [file] = event.clipboardData.files;

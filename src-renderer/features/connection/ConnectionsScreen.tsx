@@ -17,8 +17,8 @@ const TABS = [
 ] as const;
 
 /**
- * The Connect screen: how programs reach the lab, and how Jetlab reaches other clusters. A window on another cluster
- * shows only the other clusters.
+ * The Connect screen: how programs reach the lab, and how Jetlab reaches other clusters. In a window that is connected
+ * to another cluster, the part about the lab is left out.
  */
 export function ConnectionsScreen() {
   const [, part] = partsOf(usePath());

@@ -9,7 +9,7 @@ import { Icon } from '#renderer/ui/Icon.tsx';
 import { DiagnosisView } from './DiagnosisView.tsx';
 import { EnterSecret, neededSecret } from './secret-dialog.tsx';
 
-/** Tests a connection at once and shows what works. */
+/** Opens a dialog that immediately tests a connection and shows the result. */
 export function examineConnection({ id, label }: Pick<Connection, 'id' | 'label'>): void {
   openDialog((close) => <ExamineDialog id={id} label={label} onClose={close} />);
 }

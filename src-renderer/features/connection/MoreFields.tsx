@@ -19,7 +19,10 @@ interface MoreFieldsProps {
   onChange: (changes: Partial<OwnConnection>) => void;
 }
 
-/** Rarely needed fields: certificates, and where JetStream is. Expanded if any of them is set. */
+/**
+ * The collapsible section with rarely needed connection fields, such as certificates and the JetStream domain. It
+ * starts expanded if any of them is set.
+ */
 export function MoreFields({ own, onChange }: MoreFieldsProps) {
   const fields = Object.entries(TEXTS) as [keyof typeof TEXTS, { label: string; placeholder: string }][];
   const used = fields.filter(([name]) => own[name] !== '').length + (own.tlsFirst ? 1 : 0);

@@ -96,7 +96,7 @@ function Addresses({ lab }: { lab: LabSnapshot }) {
   );
 }
 
-/** Says if the cluster is stopped or uses other ports than usual. */
+/** Shows a note if the lab is not running, or if it does not use its usual ports. */
 function Ports({ lab }: { lab: LabSnapshot }) {
   const { moved, base } = lab.ports;
   return (

@@ -5,7 +5,7 @@ import { Button } from '#renderer/ui/Button.tsx';
 import { Dialog } from '#renderer/ui/Dialog.tsx';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
 
-/** Asks before it removes a connection that was made in Jetlab. */
+/** Asks for confirmation, then removes a connection that was created in Jetlab. */
 export function removeConnection(connection: Connection): void {
   openDialog((close) => <RemoveDialog connection={connection} onClose={close} />);
 }

@@ -8,7 +8,7 @@ interface SnippetsProps {
   snippets: readonly Snippet[];
 }
 
-/** Complete small programs, one tab for each language. */
+/** Shows sample programs that connect to the lab, with a tab for each language. */
 export function Snippets({ snippets }: SnippetsProps) {
   const [language, setLanguage] = useSampleLanguage();
   return (

@@ -14,7 +14,9 @@ const PREVIEW = [
   ['bookkeeping', 'INVOICES', '2,310', '100', '12', '4 min ago'],
 ];
 
-/** Consumers of all streams, worst first, below the bar of their screen. */
+/**
+ * Lists the consumers of all streams, those with the most severe problems first. `bar` is the title bar above the list.
+ */
 export function ConsumersScreen({ bar }: { bar: ReactNode }) {
   const consumers = useTopic('consumer.list', { stream: null });
   return (
@@ -31,7 +33,10 @@ export function ConsumersScreen({ bar }: { bar: ReactNode }) {
   );
 }
 
-/** Offers a consumer on one of the streams, or leads to the streams if there is none. */
+/**
+ * The button that creates a consumer on the first stream that is not a bucket. Without such a stream, it opens the
+ * Streams screen.
+ */
 function FirstConsumer() {
   const stream = useTopic('stream.list', null)?.find(({ name }) => !/^(KV|OBJ)_/.test(name))?.name;
   if (stream === undefined) return <Button onPress={() => navigate('/streams')}>Create a stream first</Button>;

@@ -182,7 +182,10 @@ export const deleteConsumer = defineAction<OnConsumer>({
   },
 });
 
-/** The palette's entries about consumers whose Raft groups are known. */
+/**
+ * Returns the command palette's entries for consumers: one per stream that creates a consumer, and the actions of each
+ * consumer whose Raft group is known.
+ */
 export function consumerOffers(world: World): Offer[] {
   const known = (world.groups ?? []).flatMap(({ stream, consumer }) =>
     stream !== null && consumer !== null ? [{ stream, consumer }] : [],

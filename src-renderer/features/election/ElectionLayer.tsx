@@ -18,14 +18,17 @@ interface ElectionLayerProps {
   cards: readonly (Point & { node: string; width: number; height: number })[];
   width: number;
   height: number;
-  /** Whether only the labels of links fit between the cards. A candidate's activity is then shown on its card. */
+  /**
+   * Whether the cards are so close that only the link labels fit between them. A candidate's vote count is then shown
+   * on its card.
+   */
   isTight: boolean;
 }
 
-/** The vertical offset of the row of roles on a card. */
+/** The distance from the top of a node's card to its row of role chips. */
 const ROLES_AT = 58;
 
-/** On the first render, only messages of at most this age are animated. */
+/** Only messages of at most this age are animated, so that the first render does not replay old ones. */
 const FRESH_MS = 1_500;
 
 /**

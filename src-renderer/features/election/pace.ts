@@ -10,7 +10,7 @@ const READ_MS = 1_800;
 /** The longest pause between steps. Without a limit, a few seconds between two steps would take minutes to replay. */
 const MAX_MS = 6_000;
 
-/** How long a message travels on the screen, and when the next step begins, in milliseconds. */
+/** Returns how long a step's message travels on the screen (`travelMs`), and how long the step is shown (`stayMs`). */
 export function paceOf(
   steps: readonly Pick<ElectionStep, 'at' | 'to'>[],
   index: number,

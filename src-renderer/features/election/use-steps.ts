@@ -6,8 +6,8 @@ import { announce } from '#renderer/ui/announcer.ts';
 import { paceOf, type Slowdown } from './pace.ts';
 
 /**
- * The shown step, and whether the replay advances by itself. The step is part of the URL, so the audience's window
- * follows.
+ * Holds the state of an election replay: the current step, and whether it is playing. The step is stored in the URL, so
+ * that the audience window shows the same one.
  */
 export function useSteps(steps: readonly ElectionStep[]) {
   const asked = Number(partsOf(usePath())[2] ?? 1) - 1;

@@ -2,7 +2,7 @@ import { navigate } from '#renderer/state/route.ts';
 import { Icon } from '#renderer/ui/Icon.tsx';
 import { LIST_PATH } from './lab-path.ts';
 
-/** A link back to the list, before a title. */
+/** The breadcrumb before a screen's title, which links back to the list of experiments. */
 export function LabCrumb() {
   return (
     <>

@@ -6,7 +6,7 @@ import { Menu } from '#renderer/ui/Menu.tsx';
 /** Maximum number of runs in the menu. */
 const MAX_RUNS = 12;
 
-/** Opens the report of a run as a recording. */
+/** A menu of the latest experiment runs. Choosing one opens its report as a recording. */
 export function RunsMenu({ onOpen }: SlotProps['recordings.open']) {
   const host = useLiveHost();
   const runs = useTopic('experiment.runs', null) ?? [];

@@ -98,7 +98,10 @@ export const showRun = defineAction<{ runId: string; name: string }>({
   run: ({ runId }) => navigate(pathOfRun(runId)),
 });
 
-/** Palette offers: stop or show the current run, run any file without problems. */
+/**
+ * Returns the command palette's entries that stop or show the current run, and that start an experiment whose file has
+ * no problems.
+ */
 export function experimentOffers(world: World): Offer[] {
   const activeRun = activeRunOf(world);
   return [

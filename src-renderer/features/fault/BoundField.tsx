@@ -3,7 +3,10 @@ import { parseBound, useFaultBound } from '#renderer/state/fault-bound.ts';
 import { Input } from '#renderer/ui/Input.tsx';
 import styles from './faults.module.css';
 
-/** The time after which new faults end automatically. There is always a limit: 1 s to 10 minutes. */
+/**
+ * The input for the time after which new faults end automatically. It accepts 1 s to 10 minutes, and cannot be turned
+ * off.
+ */
 export function BoundField({ isDisabled }: { isDisabled: boolean }) {
   const { boundMs, setBound } = useFaultBound();
   const [typed, setTyped] = useState<string | null>(null);

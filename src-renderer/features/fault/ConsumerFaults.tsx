@@ -132,7 +132,7 @@ function Wrongs({ stream, consumer }: { stream: string; consumer: string }) {
   );
 }
 
-/** A letter key presses the button of its row. Does not apply while a field has focus. */
+/** Clicks the button of the fault whose shortcut letter was pressed, unless the user is typing in an input. */
 function pressByLetter(event: KeyboardEvent<HTMLUListElement>): void {
   if (event.repeat || event.target instanceof HTMLInputElement) return;
   const buttons = [...event.currentTarget.querySelectorAll<HTMLButtonElement>('[data-letter] button')];

@@ -25,7 +25,10 @@ const effects: Record<How, string> = {
   delete: 'A block file is deleted.',
 };
 
-/** Chooses the stream, the kind of damage and the seed. Explains the consequences, and asks for the node's name. */
+/**
+ * The dialog that damages a block of a stream on a node's disk. The user chooses the stream, the kind of damage and the
+ * seed, and confirms by typing the node's name.
+ */
 export function DamageDialog({ node, streams, host, onClose }: DamageDialogProps) {
   const [stream, setStream] = useState(streams[0] ?? '');
   const [how, setHow] = useState<How>('flip');

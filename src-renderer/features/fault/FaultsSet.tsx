@@ -10,7 +10,10 @@ import styles from './FaultsSet.module.css';
 import { InjectionList } from './InjectionList.tsx';
 import { isSetFault } from './read-link.ts';
 
-/** "3 faults set · Clear all" in a screen's bar while any fault is set. A press opens the list. */
+/**
+ * Shows "3 faults set · Clear all" in a screen's title bar while any fault is set. A click on the count lists the
+ * faults.
+ */
 export function FaultsSet() {
   const set = (useTopic('fault.injections', null) ?? []).filter(isSetFault);
   const wasSet = useRef(false);

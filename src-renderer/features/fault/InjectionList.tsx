@@ -20,7 +20,7 @@ export function InjectionList({ label, injections }: InjectionListProps) {
   const list = useRef<HTMLUListElement>(null);
   const hadFocus = useRef(false);
   useLayoutEffect(() => {
-    // The focused row no longer exists, so the list gets the focus.
+    // If the focused row was removed, move the focus to the list.
     if (hadFocus.current && document.activeElement === document.body) list.current?.focus();
   }, [injections]);
   return (
@@ -33,7 +33,8 @@ export function InjectionList({ label, injections }: InjectionListProps) {
         hadFocus.current = true;
       }}
       onBlur={(event) => {
-        // No `relatedTarget` means that the focused element was removed, or that the window lost the focus.
+        // Keep `hadFocus` if there is no `relatedTarget`: the focused element was then removed, or the window lost the
+        // focus.
         if (event.relatedTarget) hadFocus.current = event.currentTarget.contains(event.relatedTarget);
       }}
     >

@@ -12,8 +12,8 @@ interface RollBackDialogProps {
 }
 
 /**
- * Replaces a node's stored data with the copy that was made earlier. Explains what this simulates, and asks for the
- * node's name.
+ * The dialog that replaces a node's stored data with the copy that was made earlier. It explains what this simulates,
+ * and the user confirms by typing the node's name.
  */
 export function RollBackDialog({ node, host, onClose }: RollBackDialogProps) {
   const [second, setSecond] = useState(false);

@@ -16,7 +16,7 @@ export const clearFault = defineAction<{ id: string; title: string }>({
   run: ({ id }, { host }) => host.call('fault.clear', { id }),
 });
 
-/** Ends every fault, from any state. */
+/** Ends every fault, whatever state the lab is in. */
 export const clearAllFaults = defineAction({
   id: 'fault.clearAll',
   icon: 'bolt',

@@ -6,7 +6,7 @@ export interface OnConsumer {
   consumer: string;
 }
 
-/** How many messages a client holds when it crashes, by default. */
+/** The default number of unacked messages that the faulty client holds when it crashes. */
 export const USUAL_BATCH = 10;
 
 export const isBatch = (messages: number): boolean => Number.isInteger(messages) && messages >= 1 && messages <= 1_000;

@@ -71,8 +71,8 @@ function cutEach(links: readonly Ends[], joins: readonly Ends[]): Cut {
 }
 
 /**
- * Returns the fault that partitions the nodes into these groups. It omits the largest group, because the host puts all
- * nodes that are not listed into one more group.
+ * Returns the fault that partitions the nodes into these groups, which must be sorted by size, largest last. The last
+ * group is omitted if it has several nodes, because the host puts all unlisted nodes into one more group.
  */
 export function splitOf(parts: readonly (readonly NodeName[])[]): FaultRecipe {
   const named = parts.length > 1 && (parts.at(-1)?.length ?? 0) > 1 ? parts.slice(0, -1) : parts;

@@ -7,8 +7,8 @@ const LONGEST_MS = 10_000;
 const TRACK_MS = 2_000;
 
 /**
- * Milliseconds added in one direction; 0 is none. The slider is finer for short delays: its middle is 500 ms. One step
- * is 1 ms.
+ * The slider scale for the delay in one direction, in milliseconds. It is finer for short delays: its middle is 500 ms.
+ * One step is 1 ms.
  */
 export const delayScale: SliderScale = {
   neutral: 0,

@@ -27,7 +27,7 @@ export function viewProof({ proof, endedAt }: Injection): ProofView {
   }
 }
 
-/** Whether the effect of an ended fault is gone; `null` if the fault had no effect to check. */
+/** Returns how to show the proof that an ended fault's effect is gone; `null` if there is no such proof. */
 export function viewHealed({ healed }: Injection): ProofView | null {
   switch (healed?.state) {
     case undefined:
@@ -51,7 +51,7 @@ function provedWhen({ at, tookMs }: FaultProof): string {
   return at === null ? took : `${took}, ${clock(at)}`;
 }
 
-/** "by you", "by command line", "by Jetlab". */
+/** Says who set a fault, such as "by you", "by command line" or "by Jetlab". */
 export function byWhom(actor: Actor): string {
   return { app: 'by you', cli: 'by command line', assistant: 'by the assistant', supervisor: 'by Jetlab' }[actor];
 }

@@ -11,7 +11,7 @@ export interface RaftEffect {
   sentence: string;
 }
 
-/** Maximum number of members in the text. */
+/** The maximum number of lagging or offline group members that `rows` lists. */
 const MAX_ROWS = 4;
 
 export function effectOnRaft(groups: readonly RaftGroup[], ends: readonly NodeName[]): RaftEffect {

@@ -4,8 +4,8 @@ import type { NodeName } from '#domain/lab/node.ts';
 import { siteLinksBetween } from '#domain/lab/port-block.ts';
 
 /**
- * A direction on the selected links. `forward`: from the first node to the second, from the applications to the node,
- * or out of the node.
+ * A direction on the selected links. `forward` is from the first node to the second on a route, from the applications
+ * to the node on a client link, and out of the node on all routes of a node.
  */
 export type Direction = 'forward' | 'backward';
 
@@ -141,8 +141,8 @@ function reaches(injection: Injection, target: LinkTarget): boolean {
 }
 
 /**
- * Returns the node from which a fault's `forward` direction starts. `null` for a client link, where it starts from the
- * applications.
+ * Returns the node or site from which a fault's `forward` direction starts. `null` for a client link, where it starts
+ * from the applications.
  */
 export function startOf(injection: Injection, link: LinkAim): NodeName | null {
   if ('client' in link) return null;

@@ -24,7 +24,7 @@ export function isSetFault(injection: Injection): boolean {
   return injection.endedAt === null;
 }
 
-/** Returns the faults that were active at a past moment, in the state that they had then. */
+/** Returns the faults that were active at a past moment, with `endedAt` reset to `null` so that they count as set. */
 export function setAt(injections: readonly Injection[], moment: number): Injection[] {
   return injections
     .filter((injection) => injection.startedAt <= moment && (injection.endedAt === null || injection.endedAt > moment))
@@ -78,7 +78,10 @@ export function stops({ recipe }: Injection): 'cut' | 'black-hole' | 'hold' | nu
   }
 }
 
-/** One figure for the chosen direction: `null` when nothing is set, `mixed` when the two directions differ. */
+/**
+ * Reads one setting, such as the delay, for the chosen direction. Returns `null` if it is not set, and `mixed` if both
+ * directions are chosen and differ.
+ */
 export function figureOf<T extends number>(
   faults: LinkFaults,
   direction: FaultDirection,

@@ -12,7 +12,9 @@ interface OnDisk {
   node: NodeName;
 }
 
-/** Available only while the node has no process, because a running server uses its disk. */
+/**
+ * Returns `true` if the node is stopped or has crashed, else the reason to show. A running server still uses its disk.
+ */
 function isFree({ node }: OnDisk, world: World): true | string {
   const at = nodeOf(world, node)?.state.at;
   return (

@@ -23,11 +23,14 @@ interface FileBrowserProps {
   /** The path of the open file. */
   open: string | null;
   isNarrow?: boolean;
-  /** The open file. */
+  /** The view of the open file, shown to the right of the list. */
   children: ReactNode;
 }
 
-/** Files at the left, the open one at the right. The list is one tab stop; arrows, Home and End move. */
+/**
+ * Shows a list of files on the left and the open file on the right. The list is one tab stop, in which the arrow keys,
+ * Home and End move between files.
+ */
 export function FileBrowser({ label, head, groups, open, isNarrow = false, children }: FileBrowserProps) {
   const drafts = useDrafts((state) => state.drafts);
   const paths = groups.flatMap(({ rows }) => rows.map(({ path }) => path));

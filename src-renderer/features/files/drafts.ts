@@ -5,7 +5,7 @@ import { storeDrafts } from '#renderer/state/stored-drafts.ts';
 interface Drafts {
   /** Unsaved texts, by the path of their file. They survive a visit to another screen and a reload. */
   drafts: Readonly<Record<string, string>>;
-  /** `null` discards the draft. */
+  /** Stores the unsaved text of a file. A `text` of `null` discards it. */
   change(path: string, text: string | null): void;
 }
 

@@ -1,6 +1,9 @@
 import type { KeyboardEvent } from 'react';
 
-/** Moves the focus among the rows of a list by arrows, Home and End. Returns the row, or `null` for any other key. */
+/**
+ * Moves the focus among a list's rows for the Up, Down, Home and End keys. Returns the index of the focused row, or
+ * `null` for any other key.
+ */
 export function focusByArrow(event: KeyboardEvent, selector: string): number | null {
   const rows = [...event.currentTarget.querySelectorAll<HTMLElement>(selector)];
   const here = rows.findIndex((row) => row === document.activeElement);

@@ -29,7 +29,7 @@ export interface FileText {
   change(text: string | null): void;
 }
 
-/** The text of a file with unsaved changes, and its problems as the host reports them. */
+/** Returns a file's text, including any unsaved changes, and the problems that the host finds in it. */
 export function useFileText(source: FileSource): FileText {
   const { path, entry } = source;
   const draft = useDrafts((state) => state.drafts[path]);
@@ -59,8 +59,8 @@ export function useFileText(source: FileSource): FileText {
     const timer = setTimeout(() => {
       check(draft)
         .then((problems) => setChecked({ path, problems }))
-        // Ignore the failure, which means that the host cannot be reached. The banner reports that, and so do running
-        // and saving.
+        // Ignore a failure, which means that the host cannot be reached. The connection banner already says so, and
+        // running or saving the file would report it too.
         .catch(() => {});
     }, CHECK_AFTER_MS);
     return () => clearTimeout(timer);

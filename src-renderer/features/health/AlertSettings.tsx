@@ -22,7 +22,9 @@ interface AlertSettingsProps {
   onChange: (part: Partial<Settings>) => void;
 }
 
-/** The minimum severity for notifications, and the permission that a browser needs. */
+/**
+ * The settings for notifications about findings: their minimum severity and, in a browser, the permission to show them.
+ */
 export function AlertSettings({ settings, onChange }: AlertSettingsProps) {
   const isBrowser = useTopic('window.value', null) === null;
   const { permission, ask } = useNotificationPermission();

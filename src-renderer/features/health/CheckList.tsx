@@ -12,7 +12,7 @@ const RESULTS: Record<Result, { icon: IconName; tone: string; word: string }> = 
   ok: { icon: 'check', tone: 'text-ok', word: 'Nothing found' },
 };
 
-/** Every check with its result, and the figures that it compared or the reason why it was not made. */
+/** Lists every health check with its result, and either the figures that it compared or why it could not run. */
 export function CheckList({ checks }: { checks: HealthReport['checks'] }) {
   const order = Object.keys(RESULTS);
   const sorted = checks.toSorted((a, b) => order.indexOf(a.result) - order.indexOf(b.result));

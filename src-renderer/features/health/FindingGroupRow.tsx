@@ -11,7 +11,7 @@ import { SEVERITIES, type FindingGroup } from './health-view.ts';
 /** How many more findings an open group shows at a time. */
 const PAGE = 50;
 
-/** Many findings of one check in one row, which opens to a list of them. */
+/** One row for many findings of the same check. It expands to list them. */
 export function FindingGroupRow({ group, now }: { group: FindingGroup; now: number }) {
   const { title, severity, findings } = group;
   const [shown, setShown] = useState(0);

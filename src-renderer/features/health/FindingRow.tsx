@@ -54,7 +54,7 @@ export function FindingRow({ finding, now, isOpenAtFirst }: FindingRowProps) {
 
 /** The cause as a sentence, in which the asset's name links to the asset. */
 function Cause({ finding: { cause, about, account } }: { finding: HealthFinding }) {
-  // This login cannot open the streams of another account.
+  // Show no link for an asset of another account, because this login cannot open it.
   if (account !== undefined) return <SafeText text={cause} />;
   const parts = splitCause(cause, about);
   if (parts === null)

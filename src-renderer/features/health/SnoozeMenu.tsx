@@ -9,7 +9,10 @@ import { nextMorning } from './format-snooze.ts';
 
 const HOUR_MS = 3_600_000;
 
-/** Takes a finding out of the list, the marks and the alerts: for a while, or for ever. */
+/**
+ * The menu that snoozes a finding, for a while or for ever. A snoozed finding is hidden from the list, and causes no
+ * health mark or alert.
+ */
 export function SnoozeMenu({ finding, now }: { finding: HealthFinding; now: number }) {
   const host = useHost();
   const { code, about, cause } = finding;

@@ -19,7 +19,7 @@ export interface LinkLine {
   label: Point;
 }
 
-/** A region or an edge, around its nodes. */
+/** The frame that is drawn around the nodes of one site (a region or an edge). */
 export interface SiteFrame extends Box {
   site: LabSite;
 }

@@ -14,7 +14,10 @@ const MIN_ROW_GAP = 64;
  */
 const FULL_CALLOUT_GAP = 184;
 
-/** The width for projector mode: two cards with a label between them, or one card with a figure at each side. */
+/**
+ * The minimum width in projector mode. It fits two cards with a label between them, or one card with a figure at each
+ * side.
+ */
 const PROJECTOR_WIDTH = 840;
 
 interface LinkEnds {
@@ -120,7 +123,10 @@ interface Rows {
   centre: number;
 }
 
-/** The corners of the triangle. A single node is at the top, and two nodes share the lower row. */
+/**
+ * Places up to three cards at the corners of a triangle. A single node is at the top, and two nodes share the lower
+ * row.
+ */
 function placeCards(nodes: string[], rows: Rows): TopologyGeometry['cards'] {
   const corners = [
     { x: rows.centre - CARD.width / 2, y: rows.top },

@@ -30,15 +30,15 @@ interface Slot extends Box {
   side: -1 | 0 | 1;
 }
 
-/** The least height of the frame for this many nodes. */
+/** Returns the minimum height that the cards of `count` nodes need. */
 export function ringHeight(count: number, frame: Omit<Frame, 'bottom'>): number {
   const cardHeight = lowHeight(frame);
   return (rowsOf(count) - 1) * (cardHeight + ROW_GAP) + lastRowHeight(count, cardHeight, frame);
 }
 
 /**
- * Four nodes or more, in reading order. Every node has a link to each other one. In a low frame the cards leave out
- * their charts.
+ * Lays out four or more nodes as a ring, in reading order, with a link between every pair. If the frame is too short,
+ * the cards leave out their charts.
  *
  *     raft groups  [ 1 ]  publish load      raft groups  [ 1 ]  publish load
  *          [ 2 ]         [ 3 ]                   [ 2 ]           [ 3 ]

@@ -26,7 +26,7 @@ interface Ends {
   to: string;
 }
 
-/** The scale at which all sites fit into the topology view, if it stays readable. */
+/** Returns the scale at which all sites fit into the topology view: at most 1, and at least 0.72 to stay readable. */
 export function sitesFit(size: { width: number; height: number }, sites: readonly LabSite[]): number {
   const minSize = leastSizeOf(sites, 16, MIDDLE.usual);
   return Math.max(0.72, Math.min(1, size.width / minSize.width, size.height / minSize.height));
@@ -166,8 +166,9 @@ function drawJoin(join: Ends, frames: readonly SiteFrame[], inner: { left: numbe
 }
 
 /**
- * Returns the two tallest spaces between the horizontal lines that connect the sites. The catch-up progress and the
- * election message are placed around the taller one.
+ * Returns the two tallest spaces above, between or below the horizontal lines that connect the sites, the upper one
+ * first. The Raft table and the load panel go there. The spaces beside the first line leave room for the catch-up
+ * progress and the election message.
  */
 function spacesBetween(top: number, bottom: number, levels: readonly number[]): Pick<Box, 'y' | 'height'>[] {
   const edges = [top, ...levels, bottom];

@@ -4,7 +4,9 @@ type Line = Omit<LinkLine, 'label'>;
 
 /** The width of a label with text, and of one with only an icon. */
 const WIDTHS = [110, 32];
-/** A label keeps this distance from other lines where it can, so that it is clear to which line it belongs. */
+/**
+ * The distances that a label keeps from other lines, tried in this order, so that it is clear to which line it belongs.
+ */
 const CLEARANCES = [28, 16, 0];
 /** The positions to try, as fractions of a line's length: the middle first, then further and further from it. */
 const SHARES = Array.from({ length: 45 }, (_, i) => 0.5 + (i % 2 === 0 ? 1 : -1) * Math.ceil(i / 2) * 0.02);

@@ -34,7 +34,7 @@ const LINK_KEYS: Record<string, typeof cutLink> = { x: cutLink, b: blackHoleLink
 export const NODE_SHORTCUTS = Object.keys(NODE_KEYS).join(' ').toUpperCase();
 export const LINK_SHORTCUTS = Object.keys(LINK_KEYS).join(' ').toUpperCase();
 
-/** Runs the action of a letter on the focused node or link, if there is one. */
+/** Runs the shortcut `key` on the focused node or link `id`. Does nothing if that key has no action there. */
 export function pressOnTopology(key: string, id: string, cluster: Cluster, tools: ActionTools): void {
   meaningOf(
     key.toLowerCase(),

@@ -17,7 +17,7 @@ const OPTIONS = [
   ...SERVER_LINES.toReversed().map((line) => ({ id: line, label: line })),
 ];
 
-/** Chooses the nats-server of one node, or of all, and restarts them with it. */
+/** The dialog that chooses the nats-server version for one node, or for all if `node` is `null`, and restarts them. */
 export function VersionDialog({ node, onClose }: { node: NodeName | null; onClose: () => void }) {
   const lab = useTopic('lab.snapshot', null);
   const change = useCall('lab.useVersion');

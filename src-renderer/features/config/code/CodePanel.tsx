@@ -17,7 +17,7 @@ export interface CodeTab {
 interface CodePanelProps {
   label: string;
   tabs: readonly CodeTab[];
-  /** How many tabs the bar shows. A list at the end of the bar has the other tabs. */
+  /** How many tabs the tab bar shows. The other tabs are in a list at its end. */
   inBar: number;
   selected: string;
   onSelect: (id: string) => void;

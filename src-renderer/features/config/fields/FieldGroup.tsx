@@ -15,7 +15,7 @@ interface FieldGroupProps {
   hints?: Readonly<Record<string, { text: string; tone?: 'plain' | 'late' } | undefined>>;
 }
 
-/** A list of fields. Leaves out the ones that the servers are too old for, and says so. */
+/** Shows a form row for each field. Fields that the servers are too old for are left out, with a note about them. */
 export function FieldGroup({ fields, draft, version, rows = {}, hints = {} }: FieldGroupProps) {
   const known = fields.filter((field) => isKnownTo(version, field));
   const hidden = fields.filter((field) => !isKnownTo(version, field));

@@ -21,7 +21,10 @@ export interface FieldRowDraft {
   setUnreadable: (path: string, text: string | null) => void;
   touch: (name: string) => void;
   onWay: (problem: FormProblem, patch: Readonly<Record<string, unknown>>) => void;
-  /** For a narrow panel: the general help is a tooltip, and the row has no notes about later changes. */
+  /**
+   * Set in a narrow panel. The help then becomes a tooltip, and the row does not say whether the field can be changed
+   * later.
+   */
   isCompact?: boolean;
 }
 
@@ -129,7 +132,7 @@ const nouns: Record<string, string> = {
   consumer_limits: 'consumer limits',
 };
 
-/** Shows a warning in the creation form that the field cannot be changed later. */
+/** Warns that a field cannot be changed after creation, or only in certain ways. Renders nothing for other fields. */
 function Later({ field }: { field: AnyField }) {
   if (field.editable === 'yes') return null;
   const text =

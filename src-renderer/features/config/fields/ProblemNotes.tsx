@@ -14,7 +14,7 @@ interface ProblemNotesProps {
 export function ProblemNotes({ problems, onWay, showErrors }: ProblemNotesProps) {
   const shown = problems.filter((problem) => showErrors || problem.severity === 'advice' || problem.ways?.length);
   return shown.map((problem) => {
-    // Draw the first remedy as an outlined button, and the remedy that keeps the current choice as a quiet one.
+    // Draw the first remedy as an outlined button, and the others as quiet ones.
     const remedies = problem.ways?.map((remedy, index) => (
       <Button
         key={remedy.label}

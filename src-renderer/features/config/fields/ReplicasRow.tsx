@@ -11,7 +11,7 @@ interface ReplicasRowProps {
   servers: number;
 }
 
-/** The number of replicas of a stream, with the number of servers that may be down. */
+/** The form row for a stream's number of replicas. Its hint says how many servers may be down. */
 export function ReplicasRow({ field, draft, servers }: ReplicasRowProps) {
   const replicas = Number(draft.config[field.name] ?? 1) || 1;
   const choose = (count: number) => {

@@ -132,7 +132,7 @@ export function asPlain(value: unknown): Plain {
   return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Plain) : {};
 }
 
-/** The value at a path of at most two names. */
+/** Reads the value at a path with one or two levels, such as `name` or `external.api`. */
 export function readPart(object: unknown, path: string): unknown {
   const [first = '', second] = path.split('.');
   const at = asPlain(object)[first];

@@ -47,7 +47,10 @@ export function readConfig(text: string, schema: ConfigSchema): ReadConfig {
   };
 }
 
-/** Locates the problems of a configuration in its text. A problem without a position goes to the beginning. */
+/**
+ * Finds the position of each problem's field in the JSON text. A problem whose field is not in the text is marked at
+ * the first character.
+ */
 export function locateProblems(text: string, problems: readonly FormProblem[]): EditorProblem[] {
   const { positions } = scanJson(text);
   return problems.map((problem) => {

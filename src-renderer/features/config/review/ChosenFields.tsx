@@ -3,7 +3,7 @@ import { Facts } from '#renderer/ui/Facts.tsx';
 import { isChanged, own, unknownNames, type AnyField, type Config } from '../config-draft.ts';
 import styles from './Review.module.css';
 
-/** Every field of a configuration that is not the server's default, in words. */
+/** Lists the fields of a configuration that differ from the server's defaults, with their formatted values. */
 export function ChosenFields({ fields, config }: { fields: readonly AnyField[]; config: Config }) {
   return (
     <>

@@ -15,7 +15,7 @@ interface ConfigFactsProps {
   fields: readonly AnyField[];
   shown?: readonly AnyField[];
   edit: ReactNode;
-  /** The class name of a full-width panel. */
+  /** The CSS class that gives the JSON panel the full width. */
   wide: string | undefined;
 }
 

@@ -52,7 +52,7 @@ export function SavedTemplates({ kind, onBegin }: SavedTemplatesProps) {
   );
 }
 
-/** Name and subjects or filters, on one line. */
+/** Summarizes a template in one line: the name of its stream or consumer, and up to three subjects or filters. */
 function summaryOf(config: Readonly<Record<string, unknown>>): string {
   const name = config['name'] ?? config['durable_name'];
   const subjects = config['subjects'] ?? config['filter_subjects'] ?? config['filter_subject'];

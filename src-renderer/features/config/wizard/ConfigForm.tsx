@@ -21,10 +21,7 @@ export interface FormProps<Step extends string> {
   review: (problems: readonly FormProblem[]) => ReactNode;
   submitLabel: string;
   isBusy: boolean;
-  /**
-   * A text that says why there is nothing to submit, for example because nothing was changed. Unset if the form can be
-   * submitted.
-   */
+  /** Why there is nothing to submit, for example because nothing was changed. Unset or `null` otherwise. */
   idle?: string | null;
   onSubmit: () => void;
 }

@@ -10,12 +10,12 @@ import styles from './WizardFrame.module.css';
 interface WizardFrameProps<T extends string> {
   /** The form's name: "New stream". */
   label: string;
-  /** The screen's bar. */
+  /** The title bar, which is shown above the steps and the form. */
   bar: ReactNode;
   steps: readonly Step<T>[];
   current: T;
   onGo: (step: T) => void;
-  /** Target of the main button, if it is not the next step. */
+  /** The step that the main button goes to. Defaults to the next one in `steps`. */
   next?: { id: T; label: string };
   stepsNote: string;
   /** The heading of the step. It gets the focus when the step opens. */

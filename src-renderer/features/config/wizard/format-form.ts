@@ -5,7 +5,7 @@ import { errorsOf, type FormProblem } from '../problem.ts';
 interface FormLabels {
   /** The note below the steps, which explains the bars that mark changed fields. */
   stepsNote: string;
-  /** The text beside the button: how many fields to correct, or how many warnings there are. */
+  /** The text beside the form's main button: how many fields to correct, or how many warnings there are. */
   summary: string;
   /** Why the last step cannot be submitted; `null` when it can, and on all other steps. */
   blocked: string | null;

@@ -17,7 +17,9 @@ interface Letters {
 
 const PAGE = 50;
 
-/** Dead letters, newest first; read again when more were captured. */
+/**
+ * Loads the dead letters that match the filter, newest first. Reloads them when the stream that captures them changes.
+ */
 export function useLetters(capture: DeadLetterCapture | undefined, filter: string): Letters {
   const host = useHost();
   const [read, setRead] = useState<{ letters: DeadLetter[]; next: number | null } | null>(null);

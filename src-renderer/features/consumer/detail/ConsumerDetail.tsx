@@ -33,11 +33,11 @@ interface ConsumerDetailProps {
   tab: string;
   /** `undefined`: the list has no consumer of that name. */
   consumer: ConsumerSummary | undefined;
-  /** Whether the list of consumers is known. */
+  /** Whether the list of consumers has been loaded. */
   isKnown: boolean;
 }
 
-/** One consumer: its bar with tabs and actions, and the current tab. */
+/** The page of one consumer: a header with its tabs and actions, and the content of the current tab. */
 export function ConsumerDetail({ stream, name, tab, consumer, isKnown }: ConsumerDetailProps) {
   if (!consumer)
     return isKnown ? (

@@ -13,7 +13,7 @@ import { useConsumerConfig } from './use-consumer-config.ts';
 
 /** One tab of a consumer. It fills the screen below the consumer's bar. */
 interface ConsumerTab {
-  /** The part of the address after the consumer's name. */
+  /** The segment of the URL path after the consumer's name. */
   id: string;
   label: string;
   component: ComponentType<{ consumer: ConsumerSummary }>;

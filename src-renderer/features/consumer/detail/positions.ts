@@ -8,11 +8,11 @@ export interface Mark {
   delivered: number;
   /** Whether the consumer uses acks. Without acks, only its last delivery is known. */
   acks: boolean;
-  /** Replaces the name, for example with a link. */
+  /** Shown instead of `name`, for example a link to the consumer. */
   link?: ReactNode;
 }
 
-/** A consumer's position as fractions of the line, 0 to 1. */
+/** A consumer's ack floor and last delivery as fractions from 0 (the stream's start) to 1 (its last sequence). */
 export interface Position {
   name: string;
   floor: number;

@@ -2,7 +2,9 @@ import type { InputOf } from '#features/contracts.ts';
 
 type To = InputOf<'consumer.reset'>['to'];
 
-/** Reads the typed position. Returns the problem if it is not valid. */
+/**
+ * Parses the position to which a consumer is reset. Returns an error text if the typed sequence or time is not valid.
+ */
 export function readReset(at: To['at'], sequence: string, time: string): { to: To } | { error: string } {
   switch (at) {
     case 'first':

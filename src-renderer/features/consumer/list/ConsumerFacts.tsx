@@ -3,7 +3,7 @@ import { Facts } from '#renderer/ui/Facts.tsx';
 import { count } from '#renderer/ui/figures.ts';
 import { lastAckAge } from './consumer-view.ts';
 
-/** The figures of a consumer, in the server's terms. */
+/** Lists a consumer's figures, such as its pending and unacked messages. */
 export function ConsumerFacts({ consumer, now }: { consumer: ConsumerSummary; now: number }) {
   if (consumer.untold) return <p className="text-2">No server reports this consumer, so its figures are unknown.</p>;
   const { figures } = consumer;

@@ -17,8 +17,8 @@ export function consumerKey({ stream, name }: { stream: string; name: string }):
 }
 
 /**
- * Returns the columns of the consumer list. The Stream column is left out within a single stream. `order` is the host's
- * order, worst first.
+ * Returns the columns of the consumer list. `withStream` adds the Stream column. `order` gives each consumer's position
+ * in the host's list, which has the most severe problems first.
  */
 export function consumerColumns(options: {
   withStream: boolean;

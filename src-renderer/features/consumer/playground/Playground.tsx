@@ -82,7 +82,7 @@ export function Playground({ stream, consumer }: PlaygroundProps) {
   );
 }
 
-/** The consumer's figures from its leader, twice a second. */
+/** Shows the consumer's figures, which the host reads from its leader twice a second. */
 function PlaygroundFigures({ state: { figures, config } }: { state: PlaygroundState }) {
   const shown = (value: number | undefined) => (value === undefined ? '–' : count(value));
   const wait = config.backoffMs.length > 0 ? config.backoffMs.map(length).join(', ') : length(config.ackWaitMs);

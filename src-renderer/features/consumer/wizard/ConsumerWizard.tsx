@@ -18,7 +18,9 @@ import { useDeadLetterPlan } from './use-dead-letter-plan.ts';
 const useNewConsumer = createDraft<ConsumerStep>('delivery');
 trackUnsaved('new consumer', useNewConsumer, ({ hasBegun }) => (hasBegun ? [{ name: 'The new consumer' }] : []));
 
-/** A new consumer: first its purpose, then the form with all fields. */
+/**
+ * The wizard that creates a consumer. It first asks for the consumer's purpose, then shows the form with all fields.
+ */
 export function ConsumerWizard({ stream }: { stream: string }) {
   const host = useHost();
   const draft = useNewConsumer();

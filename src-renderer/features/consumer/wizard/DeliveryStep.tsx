@@ -80,7 +80,7 @@ export function DeliveryStep({ draft, version, matches, onReplace }: DeliverySte
         draft={draft}
         version={version}
         rows={{
-          // The server has two name fields, which must not differ. The form shows one.
+          // Show only one of `name` and `durable_name`, because the server requires them to be equal.
           ...(isDurable ? { name: null } : { durable_name: null }),
           ...(policy === 'by_start_sequence' || draft.config['opt_start_seq'] !== undefined
             ? {}

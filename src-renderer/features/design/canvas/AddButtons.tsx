@@ -43,7 +43,7 @@ export function AddStrip({ scene, selection }: AddProps) {
   );
 }
 
-/** Undo and Redo, each with the title of its edit. */
+/** The Undo and Redo buttons. Each names the edit that it would undo or redo. */
 export function UndoButtons() {
   const history = useDesign((state) => state.history);
   const { undo, redo } = history ? nextTitles(history) : { undo: null, redo: null };

@@ -30,7 +30,8 @@ const KEYS = [
 ] as const;
 
 /**
- * The guide that takes the inspector's space while nothing is selected, so that selecting does not move the drawing.
+ * The help panel that replaces the inspector while nothing is selected. It keeps the canvas at the same width, so that
+ * selecting a box does not move the drawing.
  */
 export function CanvasGuide({ design }: { design: Design }) {
   const isPlayed = usePlay(isPlaying);

@@ -20,7 +20,7 @@ export type CardNodeType = Node<CardData, 'card'>;
 /** The diameter of the area in which a drag starts a line. */
 const HANDLE = 18;
 
-/** Describes a card for React Flow. All measures are given, so that nothing has to be measured on screen. */
+/** Converts a card to a React Flow node. It supplies all sizes, so that React Flow need not measure the DOM. */
 export function nodeOf(data: CardData): CardNodeType {
   const { key, x, y, width, height } = data.card;
   const handles = handlesOf(data).map(({ item, left, top }) => ({
@@ -85,8 +85,8 @@ export const CardNode = memo(
 );
 
 /**
- * Returns the handles of a card, relative to its corner. A subject shown as a short name or mark has a handle only
- * while it is selected. `isQuiet` means that the handle is visible only while the pointer is on its card.
+ * Returns a card's handles for dragging lines, relative to its corner. A part that is not drawn as a full row has a
+ * handle only while it is selected. An `isQuiet` handle is visible only while the pointer is on its card.
  */
 function handlesOf({ card, chosen }: CardData): { item: Item; left: number; top: number; isQuiet: boolean }[] {
   const hasRows = card.parts[0]?.form === 'row';

@@ -12,7 +12,7 @@ import type { Scene } from './scene.ts';
 
 type Difference = OutputOf<'design.compare'>['differences'][number];
 
-/** How long after the last edit the design is compared. */
+/** The delay between the last edit and the comparison of the design with the cluster. */
 const QUIET_MS = 600;
 /**
  * Designs with more subjects than this are not compared with the cluster, because doing so after every edit would keep

@@ -15,7 +15,9 @@ import type { Scene } from './scene.ts';
 const MAX_CALLOUTS = 2;
 /** The smallest y of a callout's centre at which the callout does not cover the column headings. */
 const MIN_CALLOUT_Y = 62;
-/** How far a mark moves down while the design plays, because the middle of its line then has a figure. */
+/**
+ * How far a violation's mark moves down while the design plays, to avoid the measured rate in the middle of its line.
+ */
 const FIGURE_CLEARANCE = 20;
 
 /** Shows each lint error and warning on the box or line that it concerns, with its fixes. */
@@ -106,7 +108,7 @@ function spotOf(scene: Scene, { target, service }: PlainViolation): Spot | null 
   const item = scene.item(from ?? '') ?? scene.item(`domain ${domain}`);
   if (!item) return null;
   const isCard = scene.cardOf(item)?.key === item.key;
-  // For a subject shown as a short name or mark, put the note on its card, because those items are too close together.
+  // If the subject is not drawn as a full row, put the note on its card, because such subjects are too close together.
   const box = isCard || item.height >= 22 ? item : (scene.cardOf(item) ?? item);
   return { key: box.key, x: box.x, y: box.y + (isCard ? 0 : 11), isOnLane: false, isOnLine: false };
 }

@@ -19,9 +19,9 @@ import { useCardNodes } from './use-card-nodes.ts';
 import { MAX_ZOOM, MIN_ZOOM, useKeepInView } from './viewport.ts';
 
 interface SystemCanvasProps extends Omit<KeyContext, 'onMenu'> {
-  /** The routes to highlight for the item that the user selects or points at; `null` for no such highlight. */
+  /** All routes of the system. Those through the selected or hovered item are highlighted; `null` turns that off. */
   routes: readonly Route[] | null;
-  /** The parts to highlight instead of `routes`. */
+  /** The parts to highlight. If set, it overrides the highlight from `routes`. */
   emphasis: Emphasis | null;
   drag: LineDrag | null;
   layOutWith: (positions: Positions) => Drawing;

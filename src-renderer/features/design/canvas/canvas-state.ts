@@ -6,8 +6,8 @@ import { announce } from '#renderer/ui/announcer.ts';
 import { useDesign } from '../document/design-state.ts';
 
 /**
- * A gesture can have several meanings (offers). This is the one that the last gesture applied. It is kept while the
- * user can still switch to another.
+ * The edit that the last gesture applied (`offer`), and the other edits that the gesture could have meant (`others`).
+ * It is kept while the user can still switch to one of those.
  */
 export interface Taken {
   offer: Offer;
@@ -25,7 +25,10 @@ interface CanvasState {
   isNamingNew: boolean;
   /** The key of the item from which the user drags a line. */
   source: string | null;
-  /** The elements that gestures have created or renamed. A zoomed-in view shows them too. */
+  /**
+   * The elements that gestures have created or renamed. They stay visible while the map is zoomed into another part of
+   * the system.
+   */
   created: readonly ElementId[];
   taken: Taken | null;
   refusal: Refusal | null;

@@ -69,7 +69,10 @@ export function outcomesFrom({ canvas, items }: Scene, from: ElementId): Map<Ite
   );
 }
 
-/** The menu that draws a line from an item without a pointer. Each entry begins with its target, for type-ahead. */
+/**
+ * Builds the menu with which a keyboard user draws a line from an item. Entries for existing targets begin with the
+ * target's name, for type-ahead.
+ */
 export function lineMenu(scene: Scene, source: Item): MenuGroup[] {
   const from = elementOf(source);
   if (from === null) return [];
@@ -99,7 +102,7 @@ export function lineMenu(scene: Scene, source: Item): MenuGroup[] {
   ];
 }
 
-/** The menu of the selection, or of the empty canvas. */
+/** Builds the context menu for the selection, or for the canvas if nothing is selected. */
 export function contextMenu(scene: Scene, selection: Selection, drawLine: () => void): MenuGroup[] {
   const [item, ...others] = selection.items;
   const element = item && others.length === 0 ? elementOf(item) : null;

@@ -5,7 +5,7 @@ export function requestCanvasFocus(): void {
   isRequested = true;
 }
 
-/** Whether a canvas that opens should take the focus. It is true once for each request. */
+/** Returns whether `requestCanvasFocus` was called, and clears that request. A canvas calls it when it opens. */
 export function takeFocusRequest(): boolean {
   const was = isRequested;
   isRequested = false;

@@ -34,12 +34,12 @@ export class Scene {
     return this.#byKey.get(key) ?? this.#byElement.get(key);
   }
 
-  /** The card itself, or the card that a part belongs to. */
+  /** Returns the card that contains the item, or the item itself if it is a card. */
   cardOf(item: Item): Card | undefined {
     return this.#cards.get(item.key);
   }
 
-  /** The box of an item without its rows. */
+  /** Returns the bounds of an item. For a card with rows, returns only those of its header. */
   headOf(item: Item): Box {
     const card = this.cardOf(item);
     return card?.key === item.key && card.parts[0]?.form === 'row' ? { ...item, height: card.head.height } : item;
@@ -92,7 +92,7 @@ export function elementOf({ holds, isUnplanned }: Item): ElementId | null {
   return holds.length > 1 || isUnplanned ? null : (holds[0] ?? null);
 }
 
-/** A position as the style of an element in the canvas. */
+/** Converts a box to the CSS position and size of an element on the canvas. */
 export function boxStyle({ x, y, width, height }: Box) {
   return { left: x, top: y, width, height };
 }

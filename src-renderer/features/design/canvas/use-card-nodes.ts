@@ -16,8 +16,8 @@ interface CardNodesOptions {
 }
 
 /**
- * Connects the cards of a drawing to React Flow, which drags them and selects them with a rectangle. Returns its props,
- * and the drawing as it is during a drag.
+ * Connects the cards of a drawing to React Flow, which drags them and selects them with a rectangle. Returns the props
+ * for React Flow, and the drawing with the dragged card at its current position.
  */
 export function useCardNodes({ drawing, chosen, emphasis, layOutWith, onMove }: CardNodesOptions) {
   const [held, setHeld] = useState<{ card: Card; position: number[] } | null>(null);

@@ -8,7 +8,10 @@ import { isPlaying, usePlay } from '../play/play-state.ts';
 import { useCanvas } from './canvas-state.ts';
 import { elementOf, type Selection } from './scene.ts';
 
-/** What the inspector shows for a selection on the canvas; `null` unless it is one part of the design. */
+/**
+ * Converts a selection on the canvas to what the inspector shows; `null` unless exactly one element of the design is
+ * selected.
+ */
 export function chosenIn(design: Design, { items: [item, ...others] }: Selection): Chosen | null {
   const element = item && others.length === 0 ? elementOf(item) : null;
   if (element === null) return null;

@@ -16,7 +16,7 @@ export function viewportFor(content: Size, frame: Size): Viewport {
   return { x: Math.round((frame.width - content.width * zoom) / 2), y: 0, zoom };
 }
 
-/** Pans the canvas when an item outside it becomes the selected one. */
+/** Pans the canvas to bring a newly selected item into view. */
 export function useKeepInView(item: Item | undefined, root: RefObject<HTMLElement | null>): void {
   const flow = useReactFlow();
   const reveal = useEffectEvent(() => {

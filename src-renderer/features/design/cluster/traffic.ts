@@ -13,7 +13,10 @@ export interface LiveRates {
   traffic: DesignTraffic | undefined;
 }
 
-/** The last sampled live rates, by index of the subject. */
+/**
+ * Returns the latest sampled message rates of a design, keyed by index in `design.subjects`, and the host's traffic
+ * report.
+ */
 export function useRates(id: string, design: Design | undefined): LiveRates {
   const isOn = useTraffic((state) => state.isOn);
   const traffic = useTopic(isOn ? 'design.traffic' : null, { id });

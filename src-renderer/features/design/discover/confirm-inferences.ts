@@ -11,7 +11,10 @@ interface Confirmed {
   literal: ReadonlySet<string>;
 }
 
-/** The discovered design with the user's decision on each inference. An invalid name falls back to the inferred one. */
+/**
+ * Applies the user's decisions to a discovered design: renames the inferred placeholders, or turns them back into
+ * literals. An invalid name falls back to the inferred one.
+ */
 export function confirmInferences(design: Design, inferences: readonly Inference[], confirmed: Confirmed): Design {
   const taken = new Set(inferences.map((inference) => inference.name));
   const names = new Map<string, string>();

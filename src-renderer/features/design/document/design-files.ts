@@ -38,7 +38,7 @@ export async function startDesign(host: HostClient, start: Start, title = start.
   await newDesign(host, title, start.design(), 'system');
 }
 
-/** Saves the open design as a file. */
+/** Downloads the open design as a YAML file. */
 export function saveToFile(): void {
   const state = useDesign.getState();
   if (state.id === null) return;

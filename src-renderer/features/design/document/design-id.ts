@@ -11,7 +11,7 @@ export function idOf(title: string): string {
   return plain.slice(0, 50).replace(/-+$/, '') || 'design';
 }
 
-/** The wanted name, with the first free number appended if it is taken. */
+/** Returns `wanted` if it is not taken, else the first free one of `wanted-2`, `wanted-3` and so on. */
 export function freeId(wanted: string, taken: readonly string[]): string {
   if (!taken.includes(wanted)) return wanted;
   for (let i = 2; ; i++) if (!taken.includes(`${wanted}-${i}`)) return `${wanted}-${i}`;

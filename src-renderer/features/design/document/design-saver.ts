@@ -53,8 +53,8 @@ class DesignSaver {
   }
 
   /**
-   * Loads the text of the file as one edit if another program has changed it, unless this window has unsaved changes.
-   * Returns whether it did.
+   * Reloads the design if another program has changed its file and this window has no unsaved changes. The reload
+   * counts as one edit. Returns whether it reloaded.
    *
    * @param version the current version of the file
    */
@@ -97,7 +97,7 @@ class DesignSaver {
     this.#running = null;
   }
 
-  /** Tries again after a refusal. */
+  /** Retries a failed save. */
   async again(): Promise<void> {
     useSaving.setState({ saving: { at: 'waiting' } });
     await this.flush();

@@ -3,7 +3,10 @@ import { emptyDesign, type Design } from '#features/design/model/document.ts';
 import { renameBranch } from '../map/branch-edits.ts';
 import { currentText, followed, useDesign } from './design-state.ts';
 
-/** Test files share modules, so no announcement may stay pending after a test. */
+/**
+ * Use fake timers and run them after each test. Test files share modules, so a pending screen reader announcement would
+ * leak into another test.
+ */
 beforeEach(() => vi.useFakeTimers({ now: 0 }));
 afterEach(() => {
   useDesign.getState().close();

@@ -22,13 +22,13 @@ export type Chosen =
 interface Named {
   name: string;
   /**
-   * The item's name when it was selected, if it has been renamed since. It keeps the item's form from being reset by
-   * the rename.
+   * The item's original name, if it was renamed while selected. The inspector uses it as the React key, so that a
+   * rename does not reset the form.
    */
   chosenAs?: string;
 }
 
-/** A text with its problems. */
+/** The YAML text of a design, with the problems found when parsing it. */
 export interface TypedText {
   text: string;
   problems: readonly DesignProblem[];
@@ -50,10 +50,13 @@ interface DesignState {
    * formatting survives.
    */
   source: DesignText | null;
-  /** The number of problems in the last text. Invalid values are kept, and are visible only in the Text view. */
+  /**
+   * The number of problems found when the YAML text was last parsed. Invalid values are kept, and are visible only in
+   * the Text view.
+   */
   textProblems: number;
   chosen: Chosen | null;
-  /** Further branches that are selected together with `chosen`, for edits of several. */
+  /** The paths of the selected branches while several are selected, so that one edit can apply to all of them. */
   also: ReadonlySet<string>;
   folded: ReadonlySet<string>;
 
@@ -61,9 +64,11 @@ interface DesignState {
   open(id: string, text: string): void;
   renamed(id: string): void;
   close(): void;
-  /** Takes the typed text as one change. An invalid text is kept, but does not change the design. */
+  /**
+   * Applies YAML text as one change of the design. An invalid text is kept in `typed`, but does not change the design.
+   */
   type(text: string): void;
-  /** Returns from an invalid text to the last valid one. */
+  /** Discards the invalid YAML text, and goes back to the last valid design. */
   dropTyped(): void;
   /** Applies a change. Consecutive changes with the same `mergeKey` are one step for undo. */
   change(change: Change, mergeKey?: string): void;
@@ -153,7 +158,10 @@ export const useDesign = create<DesignState>()((set, get) => ({
   foldAll: (folded) => set({ folded }),
 }));
 
-/** Whether both select the same item. Selecting it again must keep `chosenAs`, or its form would lose the focus. */
+/**
+ * Whether `a` and `b` are the same named item. Selecting an item again must keep its `chosenAs`, or its form would lose
+ * the focus.
+ */
 function isSameItem(a: Chosen | null, b: Chosen | null): boolean {
   const keyOf = (chosen: Chosen | null) =>
     chosen && 'name' in chosen ? [chosen.kind, 'stream' in chosen ? chosen.stream : '', chosen.name].join(' ') : null;
@@ -197,7 +205,10 @@ export function followed(chosen: Chosen | null, before: Design, after: Design): 
   };
 }
 
-/** The text of the open design: the original, or with its changes. Empty if no design is open. */
+/**
+ * Returns the YAML of the open design: the loaded or typed text, or after other edits a text generated from the design.
+ * Empty if no design is open.
+ */
 export function currentText({ typed, history, source }: Pick<DesignState, 'typed' | 'history' | 'source'>): string {
   if (typed) return typed.text;
   if (!history) return '';

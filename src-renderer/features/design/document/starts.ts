@@ -12,7 +12,7 @@ export interface Start {
   id: string;
   title: string;
   about: string;
-  /** The name of the design unless another is typed. */
+  /** The default name of a design that is created from it. */
   name: string;
   design: () => Design;
 }

@@ -4,8 +4,8 @@ import { DESIGN_PART, type TextEdit } from '#features/design/model/design.ts';
 const BLOCK = 16_384;
 
 /**
- * The edits that turn one text into another. They replace the smallest single range, split so that none exceeds the
- * size limit of a call, and are applied in order. Empty when the texts are the same.
+ * Returns the edits that turn `before` into `after`, to be applied in order. They replace the one range in which the
+ * texts differ, in pieces small enough for a host call. Empty if the texts are equal.
  */
 export function editsBetween(before: string, after: string, max = DESIGN_PART): TextEdit[] {
   if (before === after) return [];

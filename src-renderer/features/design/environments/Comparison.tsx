@@ -31,8 +31,8 @@ const WORDS: Record<EnvironmentRow['presence'][number], [word: string, tone: str
  */
 export function Comparison({ plan }: { plan: Plan | null }) {
   const all = sidesOf(plan, useTopic('connection.list', null) ?? []);
-  // The path can name the columns to compare. That preserves them when fixing a difference has switched the window to
-  // another cluster.
+  // Take the initial columns from the URL path, if it names any. That way the comparison keeps its columns when fixing
+  // a difference switches the window to another cluster.
   const named = partsOf(usePath()).slice(plan ? 3 : 2);
   const [chosen, setChosen] = useState<ReadonlySet<string>>(
     () =>

@@ -76,7 +76,7 @@ const partColumn: Column<Row> = {
   cell: (row) => <SafeText text={row.part} />,
 };
 
-/** What each line of the file became, and what was left out and why. */
+/** A table that shows what was imported from each line of the file, and which lines were left out and why. */
 export function ImportedLines({ title, lines }: { title: string; lines: readonly ReadLine[] }) {
   const [shown, setShown] = useState<Shown>('all');
   const [selected, setSelected] = useState<string | null>(null);

@@ -13,10 +13,13 @@ export interface Given {
   files: GivenFile[];
 }
 
-/** The size limit of a design file: about 500,000 subjects. Other files have a lower limit. */
+/**
+ * The size limit for a file that is opened alone, which is enough for a design of about 500,000 subjects. The limit is
+ * lower when several files are opened together.
+ */
 const MAX_OF_ONE = 100_000_000;
 
-/** Asks for a file of any kind, because a configuration can have any extension. */
+/** Opens the file picker. It accepts any file type, because a configuration file can have any extension. */
 export function chooseFile(use: (given: Promise<Given>) => void): void {
   const input = document.createElement('input');
   input.type = 'file';

@@ -12,7 +12,7 @@ export function openFile(host: HostClient): void {
   chooseFile((given) => void openGiven(host, given));
 }
 
-/** Like `openFile`, for a file that the user has opened already. */
+/** Like `openFile`, but for a given file, without the file picker. */
 export function openGivenFile(host: HostClient, file: File): Promise<void> {
   return openGiven(host, givenFiles([{ path: file.name, file }]));
 }

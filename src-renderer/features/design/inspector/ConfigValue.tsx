@@ -16,7 +16,10 @@ interface ConfigValueProps {
   onTake: (value: unknown) => void;
 }
 
-/** One value of a stream or consumer, in the unit of its field. */
+/**
+ * The input for one configuration field of a stream or consumer. It shows and parses values with their unit, such as
+ * `7d`.
+ */
 export function ConfigValue({ field, value, otherwise, onTake, ...rest }: ConfigValueProps) {
   const choices = field.choices?.map((choice) => choice.value);
   return (

@@ -16,7 +16,7 @@ interface DesignInspectorProps {
   chosen: Chosen;
 }
 
-/** The editable details of the selection. */
+/** The side panel that edits the selected part of the design. It chooses the inspector for that kind of part. */
 export const DesignInspector = memo(function DesignInspector({ model, chosen }: DesignInspectorProps) {
   const close = () => useView.getState().showInspector(false);
   switch (chosen.kind) {

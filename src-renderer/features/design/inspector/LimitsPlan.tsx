@@ -15,7 +15,7 @@ const FIELDS: readonly { name: LimitName; label: string; help: string }[] = [
   { name: 'distinct', label: 'Subjects', help: 'Maximum number of different subjects in a stream.' },
 ];
 
-/** The limits that lint checks. An empty field means the default. */
+/** Edits the limits against which the linter checks the design. An empty field uses the default limit. */
 export function LimitsPlan({ limits }: { limits: Design['limits'] }) {
   const take = (name: LimitName) => (text: string) => {
     const read = limitFrom(name, text);

@@ -13,7 +13,9 @@ interface NotesOfProps {
   on: string;
 }
 
-/** The notes of one item. Each can be edited, an emptied note is deleted, and an empty field adds a new one. */
+/**
+ * Edits the notes of one item. Clearing a note's text deletes the note, and typing into the blank last field adds one.
+ */
 export function NotesOf({ model, on }: NotesOfProps) {
   const notes = model.design.notes.flatMap((note, at) => (note.on === on ? [{ ...note, at }] : []));
   const take = (at: number | null) => (text: string) => {

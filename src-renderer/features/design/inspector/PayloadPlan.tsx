@@ -14,7 +14,10 @@ interface PayloadPlanProps {
   index: number;
 }
 
-/** The payload's JSON Schema, or the name of one of the design's schemas, and an example payload. */
+/**
+ * Edits a subject's payload schema and example payload. The schema is a JSON Schema, or the name of one of the design's
+ * schemas.
+ */
 export function PayloadPlan({ model, subject, index }: PayloadPlanProps) {
   const named =
     typeof subject.schema === 'string' ? model.design.schemas.find((schema) => schema.name === subject.schema) : null;

@@ -15,12 +15,12 @@ interface PlanFieldsProps<Item extends Configured> extends PlanDraftSource<Item>
   first: readonly string[];
   /** The names of fields that stay hidden even if their value differs from the default. */
   implied?: readonly string[];
-  /** The field for the name. */
+  /** The input for the item's name, which is shown above the other fields. */
   children: ReactNode;
 }
 
 /**
- * Shows the fields that are important, have a value or have a problem, in the same form rows as the wizards. A button
+ * Shows the fields in `first` and those that are set or have a problem, in the same form rows as the wizards. A button
  * reveals the others.
  */
 export function PlanFields<Item extends Configured>({

@@ -5,7 +5,7 @@ import { parseBytes } from '#domain/text/bytes.ts';
 import { parseDuration } from '#domain/text/duration.ts';
 import { valueInFile } from '#features/design/model/text/print.ts';
 
-/** A value of a configuration as it is typed: `7d`, `1.5 GB`, `a.>, b.>`. Empty for none. */
+/** Formats a configuration value for a text input: `7d`, `1.5 GB`, `a.>, b.>`. Empty if there is no value. */
 export function showConfig(value: unknown, unit: FieldUnit): string {
   if (value === undefined || value === null) return '';
   switch (unit) {
@@ -27,7 +27,7 @@ export function showConfig(value: unknown, unit: FieldUnit): string {
 
 export type ReadConfig = { value: unknown } | { wrong: string };
 
-/** The value for a typed text. `undefined` removes the field, so that the server uses its default value. */
+/** Parses typed text as a configuration value. Empty text gives `undefined`, so that the server's default applies. */
 export function readConfig(text: string, unit: FieldUnit): ReadConfig {
   const typed = text.trim();
   if (typed === '') return { value: undefined };
@@ -78,7 +78,10 @@ function whole(text: string): ReadConfig {
   return Number.isSafeInteger(value) ? { value } : { wrong: `“${text}” is not a whole number.` };
 }
 
-/** A number without a unit is the value itself, so that -1 means no limit. */
+/**
+ * Parses a quantity with `parse`. An integer without a unit is returned as it is, so that the user can type -1 for no
+ * limit.
+ */
 function readNumber(text: string, parse: (text: string) => number): ReadConfig {
   if (/^-?\d+$/.test(text)) return { value: Number(text) };
   try {

@@ -2,7 +2,7 @@ import { isJetlabError } from '#domain/errors.ts';
 import { parseBytes } from '#domain/text/bytes.ts';
 import type { LimitName } from '#features/design/model/lint/limits.ts';
 
-/** The typed limit; `null` for the default one. */
+/** Parses the text of a limit's input. An empty text gives the value `null`, which means the default limit. */
 export function limitFrom(name: LimitName, text: string): { value: number | null } | { wrong: string } {
   if (text.trim() === '') return { value: null };
   if (name === 'max_payload') {

@@ -16,7 +16,7 @@ export interface PlanDraftSource<Item extends Config> {
   fields: readonly AnyField[];
   item: Item;
   check: (item: Item) => readonly FormProblem[];
-  /** Edits the design. `undefined` removes a field. */
+  /** Applies changed fields to the item in the design. A field whose value is `undefined` is removed. */
   onPatch: (patch: Config) => void;
 }
 

@@ -12,8 +12,8 @@ interface MatrixProps {
 }
 
 /**
- * The maximum number of roles in the table, because more would be unreadable. The roles with the most accesses come
- * first.
+ * The maximum number of roles in the table, because more would be unreadable. Beyond it, the table keeps the roles with
+ * the most unplanned accesses.
  */
 const MAX_ROLES = 40;
 

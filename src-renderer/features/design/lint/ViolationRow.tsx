@@ -23,7 +23,9 @@ interface ViolationRowProps {
   onChoose: (index: number, violation: PlainViolation) => void;
 }
 
-/** One violation with its quick fix. Only drawn again if its text has changed. */
+/**
+ * The row of one lint violation, with its quick fix. It is memoized, so that unchanged violations do not render again.
+ */
 export const ViolationRow = memo(function ViolationRow({ violation, index, isCurrent, onChoose }: ViolationRowProps) {
   const rule = LINT_RULES[violation.rule];
   const [first, ...others] = violation.fixes;
@@ -80,7 +82,10 @@ export const ViolationRow = memo(function ViolationRow({ violation, index, isCur
   );
 });
 
-/** A sentence that shows subjects in the data font: every word with a dot between tokens, or with a placeholder. */
+/**
+ * Renders a sentence with its subjects highlighted. A word counts as a subject if it has a dot inside or is a
+ * `{placeholder}`.
+ */
 function WithSubjects({ text }: { text: string }) {
   return text.split(/(\s+)/).map((word, i) => {
     const [, subject = '', rest = ''] = /^(.*?)([.,:;]*)$/.exec(word) ?? [];

@@ -50,7 +50,7 @@ export function startLint(): () => void {
     }
     sent = { id, design: history.design };
   };
-  // Paint a large design first, and lint it afterwards.
+  // Send a newly opened design to the worker only after the next paint, so that a large one appears sooner.
   let frame = 0;
   let timer: ReturnType<typeof setTimeout> | undefined;
   const sendSoon = () => {

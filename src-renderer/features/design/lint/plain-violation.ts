@@ -7,14 +7,14 @@ export type PlainViolation = Omit<Violation, 'fixes'> & {
   fixes: Omit<Fix, 'change'>[];
 };
 
-/** The violations of lint for one revision of a design. */
+/** The linter's result for one revision of a design. */
 export interface LintReport {
   /** The revision of the design that was linted. With another revision the report is stale. */
   revision: number;
   counts: Record<Violation['severity'], number>;
   /** The number of errors that prevent applying the design. Violations of the house rules do not count. */
   blocking: number;
-  /** The first violations up to the limit, errors first. */
+  /** At most `MAX_VIOLATIONS` violations, errors first. */
   violations: readonly PlainViolation[];
   /** How many violations have a fix that can be applied without review. */
   safeFixes: number;

@@ -19,7 +19,7 @@ interface FrameProps {
   children: (error: string | null) => ReactNode;
 }
 
-/** A small dialog whose one action changes the design, or says why not. */
+/** A small dialog that performs one edit of the design. If the edit is refused, it stays open and shows the reason. */
 function EditDialog({ title, label, onDone, onClose, children }: FrameProps) {
   const [error, setError] = useState<string | null>(null);
   const submit = () => {

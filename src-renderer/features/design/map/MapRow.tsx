@@ -23,7 +23,7 @@ interface MapRowProps {
   lanes: readonly Lane[];
   measures: MapMeasures;
   rowHeight: number;
-  /** The middle of the token's box, from the top of all rows. */
+  /** The vertical centre of the token's box, in pixels from the top of the first row. */
   middle: number;
   facts: RowFacts | undefined;
   above: RowFacts | undefined;

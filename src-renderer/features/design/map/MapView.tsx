@@ -206,7 +206,9 @@ function clampZoom(zoom: number): number {
   return Math.min(ROW_HEIGHTS.length - 1, Math.max(0, zoom));
 }
 
-/** All tokens from the selected one to another one, in the order of the map. */
+/**
+ * Returns the paths for a range selection: `from`, `to`, and the tokens between them that have the same depth as `to`.
+ */
 function rangeOf(layout: MapLayout, from: string | null, to: string): string[] {
   const a = from === null ? undefined : layout.at(from);
   const b = layout.at(to);

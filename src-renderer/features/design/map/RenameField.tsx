@@ -6,7 +6,7 @@ import styles from './RenameField.module.css';
 interface RenameFieldProps {
   path: string;
   token: string;
-  /** Returns `null` if it worked. Otherwise returns the problem, and the field stays open. */
+  /** Renames the token. Returns `null` on success, or the problem, which the field then shows. */
   onDone: (to: string) => string | null;
   onCancel: () => void;
 }
@@ -24,7 +24,7 @@ export function RenameField({ path, token, onDone, onCancel }: RenameFieldProps)
 
   const done = (leaves: boolean) => {
     if (isOver.current) return;
-    // Set before `onDone`, which may move the focus. The blur would then rename a second time.
+    // Set the flag before calling `onDone`, which may move the focus. Otherwise the blur would rename a second time.
     isOver.current = true;
     const wrong = text.trim() === '' ? 'Enter at least one character.' : onDone(text.trim());
     if (wrong === null) return;

@@ -74,7 +74,7 @@ export function duplicate(path: string): string | null {
   });
 }
 
-/** Removes branches and selects the next one. */
+/** Removes branches, and then selects the branch at the path `next`. */
 export function removeBranches(paths: readonly string[], next: string | null): string | null {
   return withDesign((design) => {
     const tops = paths.filter((path) => !paths.some((other) => path.startsWith(`${other}.`)));

@@ -31,8 +31,8 @@ function expandAlternatives(trimmed: string): string[] {
 }
 
 /**
- * Returns the text of the field after a list was pasted into it; `null` if the pasted text is at most one subject.
- * Single tokens are appended to the branch in the field, and whole subjects replace that branch.
+ * Returns the input's new text after a list of subjects was pasted into it; `null` if fewer than two were pasted. If
+ * the input holds a prefix such as `orders.`, pasted single tokens are appended to it, and whole subjects replace it.
  */
 export function withPasted(text: string, pasted: string): string | null {
   const subjects = subjectsIn(pasted);

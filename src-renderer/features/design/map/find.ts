@@ -12,8 +12,8 @@ export interface Found {
 const MAX_MATCHES = 5_000;
 
 /**
- * Tokens that contain the words, in upper or lower case. If the text has a dot, searches the whole path, so `ders.{r`
- * finds `orders.{region}`. `null` for an empty search.
+ * Finds the tokens that contain the query, ignoring case. A query with a dot searches the whole path, so `ders.{r`
+ * finds `orders.{region}`. Returns `null` for an empty query.
  */
 export function findTokens(tree: TokenTree, query: string): Found | null {
   const wanted = query.trim().toLowerCase();

@@ -1,6 +1,6 @@
 import { matches } from '#renderer/actions/index.ts';
 
-/** The command of a key other than the navigation keys. */
+/** A keyboard command of the subject map. Navigation keys give a `MapMove` instead. */
 export type MapCommand =
   | { is: 'find'; letter: string }
   | { is: 'unfold-all' | 'fit' | 'rename' | 'duplicate' | 'paste' | 'move' | 'remove' | 'menu' }

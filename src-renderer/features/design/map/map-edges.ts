@@ -1,6 +1,6 @@
 import { middleOf, tokenWidth, type MapLayout, type Placed } from './map-layout.ts';
 
-/** The lines from one token to its children. */
+/** One line of the subject tree, between a token and its children. `path` is its SVG path. */
 export interface Branch {
   key: string;
   path: string;
@@ -14,7 +14,7 @@ interface Drawn {
   shown: readonly Placed[];
   rowHeight: number;
   view: { top: number; bottom: number };
-  /** The paths of the selection and of everything above it. */
+  /** The paths of the selected token and of its ancestors. */
   on: ReadonlySet<string>;
 }
 

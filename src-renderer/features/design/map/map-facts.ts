@@ -41,7 +41,7 @@ export const declaredLabels: Record<NonNullable<RowFacts['declared']>, string> =
   mixed: 'Mixed',
 };
 
-/** All of a row in words, for assistive technology. */
+/** Describes a row of the subject map in words, for screen readers. */
 export function describeRow(subject: string, facts: RowFacts, lanes: readonly Lane[]): string {
   const streams = facts.lanes.flatMap((take, i) => (take ? [lanes[i]?.stream ?? ''] : []));
   return [
@@ -57,7 +57,7 @@ export function describeRow(subject: string, facts: RowFacts, lanes: readonly La
   ].join(', ');
 }
 
-/** The step of the logarithmic heat scale for a rate: 0 for none, and the last step from about 2,000 a second. */
+/** Maps a message rate to a logarithmic heat level from 0 (no messages) to 5 (about 2,000 a second or more). */
 export function heatOf(rate: number): 0 | 1 | 2 | 3 | 4 | 5 {
   if (rate <= 0) return 0;
   return Math.min(5, Math.max(1, Math.floor((Math.log10(rate + 1) + 0.2) / 0.7))) as 1 | 2 | 3 | 4 | 5;

@@ -4,8 +4,8 @@ import type { MapLayout, Placed } from './map-layout.ts';
 export type MapMove = { to: Placed } | { fold: Placed } | { unfold: Placed };
 
 /**
- * The next token for an arrow key. Right opens a branch or goes to its first token; left closes it or goes to the token
- * before. Up and down stay in the column if possible. `null` if there is none.
+ * Returns the effect of a navigation key on the token `at`; `null` for none. Right unfolds it or goes to its first
+ * child. Left goes to its parent, or folds a top-level token. Up and Down stay in the column if possible.
  */
 export function moveOnMap(layout: MapLayout, at: Placed, key: string, pageRows = 10): MapMove | null {
   switch (key) {
@@ -38,8 +38,8 @@ export function moveOnMap(layout: MapLayout, at: Placed, key: string, pageRows =
 }
 
 /**
- * Finds the token above or below. From a token with its own row, that is the next row. Otherwise it is the next token
- * of the same or a smaller depth.
+ * Finds the token above or below `at`. If `at` has its own row, that is the token of the adjacent row. Otherwise it is
+ * the nearest token of the same depth or, failing that, of a smaller one.
  */
 function besides(layout: MapLayout, at: Placed, step: 1 | -1): Placed | null {
   if (at.hasRow) return layout.rows[at.firstRow + step] ?? null;

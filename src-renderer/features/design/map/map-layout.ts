@@ -20,7 +20,7 @@ export interface MapLayout {
   placed: Placed[];
   /** The token to which each row belongs. */
   rows: Placed[];
-  /** The token at a path; `undefined` where it is folded away or there is none. */
+  /** Returns the token at a path; `undefined` if it does not exist or is inside a folded branch. */
   at(path: string): Placed | undefined;
   /** Left edge of each depth, in CSS pixels. */
   columns: number[];
@@ -99,7 +99,7 @@ export function layOutMap(tree: TokenTree, folded: ReadonlySet<string>): MapLayo
   return { placed, rows, at, columns, width: x + MARGIN / 2 };
 }
 
-/** The tokens with a part in the rows from `first` to `last`, in reading order. */
+/** Returns the tokens that cover any of the rows from `first` to `last`, in reading order. */
 export function tokensInRows(layout: MapLayout, first: number, last: number): Placed[] {
   const from = layout.rows[Math.max(0, first)];
   const to = layout.rows[Math.min(layout.rows.length - 1, last)];
@@ -110,8 +110,8 @@ export function tokensInRows(layout: MapLayout, first: number, last: number): Pl
 }
 
 /**
- * The middle of a token's box, in CSS pixels from the top of all rows. A token with its own row is in that row. Others
- * are in the middle of their rows, and stay visible as long as any of these rows is.
+ * Returns the vertical centre of a token's box, in CSS pixels from the top of the first row. A token without its own
+ * row is centred on its children's rows, but is shifted to stay in view while any of them is visible.
  */
 export function middleOf(at: Placed, rowHeight: number, view: { top: number; bottom: number }): number {
   const half = rowHeight / 2;
@@ -122,7 +122,10 @@ export function middleOf(at: Placed, rowHeight: number, view: { top: number; bot
   return Math.min(Math.max(inView, top), bottom);
 }
 
-/** The branches to fold so that at most `max` rows are left. Folds whole depths, and no more of them than needed. */
+/**
+ * Returns the branches to fold so that at most `max` rows are left. It folds all branches at one depth: the deepest at
+ * which the map fits, else the top level.
+ */
 export function foldsThatFit(tree: TokenTree, max: number): Set<string> {
   let deepest = 0;
   for (const node of tree.nodes) deepest = Math.max(deepest, node.depth);

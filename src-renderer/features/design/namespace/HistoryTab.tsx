@@ -20,7 +20,7 @@ const OUTCOMES: Record<Applied['report']['outcome'], string> = {
   half: 'Failed, partly undone',
 };
 
-/** Lists each time that a design or a rename was applied to these servers, newest first. Each can be undone. */
+/** Lists the designs and renames that were applied to these servers, newest first, and offers to undo them. */
 export function HistoryTab() {
   const list = useTopic('applied.list', null);
   const [shown, setShown] = useState<string | null>(null);

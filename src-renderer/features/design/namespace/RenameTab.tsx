@@ -30,7 +30,7 @@ interface Names {
   to: string;
 }
 
-/** Renames subjects while clients run, phase by phase. */
+/** The tab that renames subjects on the running servers in several phases, while their clients keep running. */
 export function RenameTab({ from, to }: Names) {
   const [names, setNames] = useState<Names>({ from, to });
   const isNamed = from !== '' && to !== '';

@@ -24,7 +24,7 @@ interface ChoicesFormProps {
   onChange: (choices: PartitionChoices) => void;
 }
 
-/** The form for the user's wishes for the partitioning. An empty field shows the value that Jetlab chose. */
+/** The form with the partitioning options. An empty field shows the value that Jetlab chose. */
 export function ChoicesForm({ keys, choices, plan, onChange }: ChoicesFormProps) {
   const change = (part: PartitionChoices) => onChange({ ...choices, ...part });
   return (

@@ -10,7 +10,10 @@ import { Plate } from '#renderer/ui/Plate.tsx';
 import styles from './Partition.module.css';
 
 const STATES = { starting: 'Starting', up: 'Up', dead: 'Dead', ended: 'Ended' };
-/** The number of waiting messages that counts as a backlog. One or two wait in any busy partition. */
+/**
+ * The number of waiting messages that counts as a backlog. It is above two, because any busy partition has one or two
+ * waiting.
+ */
 const BEHIND = 3;
 
 /** Each worker with the partitions that it holds. */

@@ -14,7 +14,10 @@ import { isBacklog } from './row-lines.ts';
 /** How long a stream's box keeps showing that its publishers had to wait for acks, after that wait has ended. */
 const GAP_SHOWN_MS = 30_000;
 
-/** The measured figures of one box. A box without space for them gets only its state. */
+/**
+ * Draws the measured figures on one box of the canvas. A box without space for them is only styled to show its state,
+ * such as stopped.
+ */
 export function BoxFigures({ scene, item, status }: { scene: Scene; item: Item; status: PlayStatus }) {
   const [kind, name] = kindAndName(elementOf(item) ?? ' ');
   const box = { style: boxStyle(scene.headOf(item)), hasSpace: item.reserved > 0 };

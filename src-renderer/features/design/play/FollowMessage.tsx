@@ -18,7 +18,7 @@ const ICONS: Record<TraceStep['outcome'], IconName> = {
   unknown: 'info',
 };
 
-/** Sends one message of a planned subject, and lists the steps that it has really taken so far. */
+/** Publishes one message on a subject of the design, and lists the steps of its path that have been observed so far. */
 export function FollowMessage({ subjects }: { subjects: readonly string[] }) {
   const send = useCall('play.sendOne');
   const [wanted, setWanted] = useState<string | null>(null);

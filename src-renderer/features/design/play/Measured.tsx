@@ -4,7 +4,10 @@ import { Section } from '#renderer/ui/Inspector.tsx';
 import { fillText, Replicas } from './BoxFigures.tsx';
 import { isPlaying, usePlay } from './play-state.ts';
 
-/** The figures of a stream or bucket while the design plays. In a large design its box has no space for them. */
+/**
+ * The inspector's section with the figures of a stream or bucket while the design plays. In a large design, the box on
+ * the canvas has no space for them.
+ */
 export function MeasuredStream({ name }: { name: string }) {
   const stream = usePlayedStream(name);
   if (!stream) return null;

@@ -9,7 +9,10 @@ import { pathOfDesign } from '../designer-path.ts';
 import { useLint } from '../lint/lint-store.ts';
 import { isPlaying, startPlay, stopPlay, usePlay } from './play-state.ts';
 
-/** Plays the design on the lab, or stops it. Only one design plays at a time, so it also stops another one. */
+/**
+ * The button that plays or stops the design in the lab. Only one design can play at a time, so while another one plays,
+ * the button stops that one instead.
+ */
 export function PlayButton({ id }: { id: string }) {
   const host = useHost();
   const isOn = usePlay(isPlaying);

@@ -9,7 +9,7 @@ import styles from './Figures.module.css';
 import { usePlay } from './play-state.ts';
 import { linesOfRow } from './row-lines.ts';
 
-/** With more lines than this, their rates would cover each other. */
+/** The maximum number of lines that are labelled with their rate. More labels would cover each other. */
 const MAX_LABELLED = 40;
 /** The speed of the dots on the lines, in pixels per second. They advance in one step for each status update. */
 const DOT_SPEED = 24;
@@ -90,7 +90,10 @@ function TracePath({ trace, links }: { trace: MessageTrace; links: readonly Link
   );
 }
 
-/** The measured rate of a subject's row or of a domain's card. Short names and marks have no space for it. */
+/**
+ * Draws the measured rate on a subject's row or on a domain's card. Subjects that are not drawn as full rows have no
+ * space for it.
+ */
 function SubjectRate({ scene, item, status }: { scene: Scene; item: Item; status: PlayStatus }) {
   const card = scene.cardOf(item);
   const isCard = card?.key === item.key;
@@ -122,8 +125,8 @@ function endsAtReader({ to }: Link): boolean {
 }
 
 /**
- * Returns the number of lost messages to show on each link. For each row of the balance, it prefers a link that draws
- * only that row's line.
+ * Returns the number of lost messages to show on each drawn link. The losses of a balance row go on one of its links,
+ * preferably a lane that carries no other line, else the link into a reader.
  */
 function lostByLink({ balance }: PlayStatus, links: readonly Link[]): Map<Link, number> {
   const lost = new Map<Link, number>();

@@ -14,13 +14,19 @@ export const HISTORY_MS = 30_000;
 interface PlayState {
   /** The status of the open design while it plays, and afterwards until the user closes its balance. */
   status: PlayStatus | null;
-  /** The path of the last single message as the canvas highlights it: without the steps that cannot be observed. */
+  /**
+   * The path of the last message sent with `FollowMessage`, for the canvas to highlight. Steps that cannot be observed
+   * are left out.
+   */
   trace: MessageTrace | null;
   /** Recent samples, oldest first. Each maps the key of a balance row to its number of waiting messages. */
   history: readonly { at: number; waiting: ReadonlyMap<string, number | null> }[];
 }
 
-/** A copy of the host's status, so that each component renders only for the part that it selects. */
+/**
+ * A copy of the host's play status. It is in a store so that a component re-renders only when the part that it selects
+ * changes.
+ */
 export const usePlay = create<PlayState>()(() => ({ status: null, trace: null, history: [] }));
 
 export function isPlaying({ status }: Pick<PlayState, 'status'>): boolean {

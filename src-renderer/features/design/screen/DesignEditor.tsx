@@ -38,7 +38,7 @@ import styles from './DesignEditor.module.css';
 import { DesignerBar } from './DesignerBar.tsx';
 import { useDesignerKeys } from './use-designer-keys.ts';
 
-/** Views that need the inspector's space too. */
+/** The views that take the full width, and so have no inspector. */
 const WIDE: ReadonlySet<View> = new Set(['compare', 'audit', 'streams', 'isolation', 'partitions', 'environments']);
 
 interface DesignEditorProps {

@@ -19,7 +19,7 @@ interface DesignerBarProps {
   model: DesignModel;
 }
 
-/** The bar with the open design, the choice of its view, and its actions. */
+/** The title bar of the Designer, with the open design's name, the choice of its view, and its actions. */
 export const DesignerBar = memo(function DesignerBar({ id, view, model }: DesignerBarProps) {
   const isOn = useTraffic((state) => state.isOn);
   const isPlayed = usePlay(isPlaying);

@@ -3,7 +3,7 @@ import type { SlotProps } from '#renderer/state/slots.tsx';
 import { Button } from '#renderer/ui/Button.tsx';
 import { DESIGNS_PATH } from '../designer-path.ts';
 
-/** Leads a newcomer to the Designer, which offers an empty canvas and the samples. */
+/** The button for new users that opens the Designer, where they can start from an empty canvas or a sample. */
 export function DrawButton({ onDone }: SlotProps['steps.draw']) {
   const draw = () => {
     onDone();

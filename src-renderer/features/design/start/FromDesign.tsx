@@ -7,7 +7,10 @@ import { Select } from '#renderer/ui/Select.tsx';
 
 type Assets = OutputOf<'design.assets'>;
 
-/** Starts from a planned stream or consumer: the user chooses a design, then one of its entries. */
+/**
+ * Fills in the stream or consumer wizard from a design. The user chooses the design, then one of its streams or
+ * consumers.
+ */
 export function FromDesign({ what, stream, onBegin }: SlotProps['config.begin']) {
   const designs = useTopic('design.files', null) ?? [];
   const read = useCall('design.assets');
@@ -53,7 +56,7 @@ export function FromDesign({ what, stream, onBegin }: SlotProps['config.begin'])
   );
 }
 
-/** The design's entries that the form can use. */
+/** Returns the design's streams or, for the consumer wizard, its consumers of `stream`. */
 function plannedIn({ streams, consumers }: Assets, what: 'stream' | 'consumer', stream: string | undefined) {
   return what === 'stream' ? streams : consumers.filter((consumer) => consumer.stream === stream);
 }

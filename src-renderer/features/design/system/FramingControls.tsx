@@ -34,7 +34,7 @@ export function FramingControls({ system, by, onReframe }: FramingControlsProps)
   );
 }
 
-/** The parts that the user has zoomed into, with a way back to each. */
+/** A breadcrumb of the parts of the system that the user has zoomed into. A click goes back to that level. */
 export function Trail({ trail, onReframe }: Pick<Framing, 'trail'> & Pick<FramingControlsProps, 'onReframe'>) {
   if (trail.length === 0) return null;
   const steps = [{ label: 'Whole system' }, ...trail];

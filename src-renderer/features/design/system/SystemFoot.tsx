@@ -133,7 +133,10 @@ export function SystemFoot({ id, scene, system, selection, rates, onOpen, onStop
   );
 }
 
-/** The number of errors and warnings. It opens their list, which also has those that belong to no box. */
+/**
+ * The button with the number of lint errors and warnings. It opens the Table view, which also lists those that belong
+ * to no box.
+ */
 function LintCount({ id }: { id: string }) {
   const { error = 0, warning = 0 } = useLint((state) => state.report?.counts) ?? {};
   if (error + warning === 0) return null;

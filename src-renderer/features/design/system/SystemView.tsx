@@ -52,7 +52,7 @@ interface SystemViewProps {
 /** Up to this many subjects every line is easy to follow, so a selection dims nothing. */
 const FEW_SUBJECTS = 12;
 
-/** Shows the whole system in one picture, in which the user draws it and plays it. */
+/** The System view: a canvas with the whole system, on which the user draws the design and plays it. */
 export function SystemView(props: SystemViewProps) {
   useEffect(() => resetCanvas, []);
   return (

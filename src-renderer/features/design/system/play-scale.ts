@@ -9,7 +9,7 @@ const HEIGHT_TO_PLAY = 480;
 const USUAL_MIN_SCALE = 0.8;
 /** The scales to try. Below the last one, the text would be unreadable. */
 const SCALES = [1, 0.9, 0.8, 0.72, 0.65];
-/** More streams than this do not fit with their figures at any of the scales. */
+/** The maximum number of streams that can fit with their measured figures at one of the `SCALES`. */
 const MAX_STORES = 12;
 
 /**

@@ -11,11 +11,11 @@ export interface PastedCells {
 
 /** The changes that a paste makes. */
 export interface PastePlan {
-  /** New fields, by index of the subject. */
+  /** The changed fields of existing subjects, by the subject's index. */
   changes: Map<number, Partial<PlannedSubject>>;
   /** The subjects to add. */
   added: PlannedSubject[];
-  /** The cells that were left unchanged, with the reasons; at most 100. */
+  /** The reasons why pasted cells or rows were rejected; at most 100. */
   wrong: string[];
 }
 

@@ -26,7 +26,10 @@ export interface DesignModel {
 /** The last sampled rates, by index in the list of subjects; `null` while nothing is sampled. */
 export type Rates = ReadonlyMap<number, number> | null;
 
-/** Builds the view model of a design. Reuses the results of the earlier model for unchanged items. */
+/**
+ * Builds the view model of a design. Reuses the token tree, lanes and coverage of `before` if their inputs are
+ * unchanged.
+ */
 export function modelOf(design: Design, live: ReadonlySet<string>, rates: Rates, before?: DesignModel): DesignModel {
   const tree =
     before && sameSubjects(before.design.subjects, design.subjects) ? before.tree : tokenTreeOf(design.subjects);

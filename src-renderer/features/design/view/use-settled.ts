@@ -1,7 +1,8 @@
 import { useEffect, useState } from 'react';
 
 /**
- * Returns a new value only after it has not changed for the given time. For slow work that does not need every edit.
+ * Debounces a value: returns a new one only after it has not changed for `ms`. Use it for slow work that need not run
+ * on every edit.
  */
 export function useSettled<T>(value: T, ms: number): T {
   const [settled, setSettled] = useState(value);

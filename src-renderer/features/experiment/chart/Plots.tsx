@@ -10,7 +10,8 @@ interface PlotsProps {
 }
 
 /**
- * The two plots with one time axis. They are only visual: the figure's caption and its table have the same information.
+ * The latency plot and the ack rate plot, on one time axis. Screen readers get the same information from the figure's
+ * caption and table instead.
  */
 export function Plots({ view, size }: PlotsProps) {
   const { width, latencyHeight, rateHeight } = size;

@@ -60,7 +60,9 @@ export function RunCharts({ run, scales }: RunChartsProps) {
   );
 }
 
-/** The charts as a table: at most 200 rows. Each row has the worst values of its part of the run. */
+/**
+ * The charts as a table of at most 200 rows. Each row has the mean ack rate and the highest latencies of one interval.
+ */
 function ChartTable({ run }: { run: ChartedRun }) {
   return (
     <div className={styles.table} tabIndex={0} role="region" aria-label="Samples of the run">

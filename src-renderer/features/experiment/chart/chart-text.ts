@@ -11,7 +11,7 @@ export interface ChartRow {
   /** The highest value in the interval; `null` where nothing was acked. */
   p50Ms: number | null;
   p99Ms: number | null;
-  /** The faults that were active and the leaders that were missing during this interval, as text. */
+  /** The titles of the faults that were active during this interval, and "no leader" if there was none. */
   during: string;
 }
 

@@ -22,7 +22,7 @@ export interface ChartScales {
   /** Length of the time axis in milliseconds. */
   axisMs: number;
   latency: ReturnType<typeof latencyScale>;
-  /** Highest rate of the axis. */
+  /** The top of the ack rate axis, in messages per second. */
   rate: number;
 }
 
@@ -185,9 +185,9 @@ function widthOf(label: string): number {
 }
 
 /**
- * Places the marks and their labels. Each election and lost quorum gets a label that begins at its line, in the first
- * row with space. Client events get the remaining space in the first row. The election that created a stream happened
- * before the run, and is left out.
+ * Places the vertical lines (marks) for events, and their labels. The label of an election or a lost quorum goes beside
+ * its line, in the first row with space. Client events are labelled only where the first row has space left. The
+ * stream's first election, before the run, is left out.
  */
 function placeMarks(marks: readonly Mark[], x: (ms: number) => number, width: number): PlacedMark[] {
   const placed = marks

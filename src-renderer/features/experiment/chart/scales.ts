@@ -1,7 +1,7 @@
 import { scaleLog } from 'd3-scale';
 import { timeStep } from '#renderer/ui/times.ts';
 
-/** Positions of values on the two charts of a run. Pure functions. */
+/** Pure functions that compute the axes of a run's latency chart and ack rate chart. */
 
 /** The positions of ticks on the time axis, in milliseconds: at most about seven, on round seconds. */
 export function timeTicks(lengthMs: number): number[] {
@@ -21,7 +21,7 @@ export function timeLabel(ms: number): string {
 }
 
 export interface LogScale {
-  /** Milliseconds at the foot and at the top: powers of ten. */
+  /** The latencies at the bottom and at the top of the axis, in milliseconds. Both are powers of ten. */
   from: number;
   to: number;
 }

@@ -42,7 +42,7 @@ interface NewExperimentButtonProps {
   variant?: 'outline' | 'primary';
 }
 
-/** Creates a file in the workspace that runs without changes, and opens it. */
+/** The button that creates a ready-to-run example experiment in the workspace, and opens it. */
 export function NewExperimentButton({ entries, variant = 'outline' }: NewExperimentButtonProps) {
   const host = useHost();
   const create = async () => {

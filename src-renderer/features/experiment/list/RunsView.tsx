@@ -43,7 +43,7 @@ const columns: readonly Column<RunSummary>[] = [
   { id: 'at', title: 'Started', width: '168px', isNumber: true, cell: (run) => dateAndClock(run.startedAt) },
 ];
 
-/** Every run of this workspace. A press or Enter opens one. Two runs can be compared. */
+/** A table of all experiment runs in this workspace. The user can open a run, or compare two. */
 export function RunsView({ tabs }: { tabs: ReactNode }) {
   const runs = useTopic('experiment.runs', null);
   const [selected, setSelected] = useState<string | null>(null);

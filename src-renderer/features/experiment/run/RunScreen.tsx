@@ -34,7 +34,7 @@ export function RunScreen({ runId }: { runId: string }) {
   );
 }
 
-/** A page of the screen that has only a message to show so far. */
+/** The frame of the run's screen while there is no run to show, only a loading placeholder or an error. */
 function PlainRoute({ title, children }: { title: string; children: ReactNode }) {
   return (
     <div className={styles.screen}>

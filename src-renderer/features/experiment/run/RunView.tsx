@@ -80,7 +80,10 @@ function RunActions({ run }: { run: ExperimentRun }) {
   );
 }
 
-/** The button that stops the run. It disappears when the run ends, and then gives the focus back. */
+/**
+ * The button that stops the run. When the run ends and it disappears, the focus returns to the control that had it
+ * before.
+ */
 function StopButton() {
   useFocusBack(useRef(null));
   return <ActionButton action={stopExperiment} context={null} words="label" />;

@@ -52,7 +52,7 @@ export function textOf(tone: Reported['tone']): string {
   return tone === 'plain' ? 'text-3' : `text-${tone}`;
 }
 
-/** One of the five figures at the top. `–` where it is not known yet. */
+/** One of the five key figures above a run's charts. Its `value` is `–` while it is not known. */
 export interface Figure {
   value: string;
   label: string;
@@ -60,7 +60,7 @@ export interface Figure {
   icon: IconName | null;
 }
 
-/** A period without acks is highlighted from this length on. The load generator uses the same threshold. */
+/** The minimum length at which a period without acks is highlighted. The load generator uses the same threshold. */
 const NOTABLE_GAP_MS = 250;
 
 export function figuresOf(figures: ExperimentRun['figures']): Figure[] {
