@@ -6,7 +6,7 @@ export interface WebOptions {
   workspaceDir: string;
   /** The `jetlab.yaml` that chose the workspace. */
   project: string | null;
-  /** 0 uses any free port. */
+  /** The port for the pages. 0 uses the port of the last start, or any free one. */
   port: number;
   opensBrowser: boolean;
 }

@@ -21,7 +21,7 @@ const MAIN = fileURLToPath(new URL('../../out/main/web.js', import.meta.url));
 /** Removes the globals that Node 22, the oldest version that runs a lab, does not have. */
 const AS_NODE_22 = 'data:text/javascript,delete globalThis.AsyncDisposableStack; delete globalThis.DisposableStack';
 
-/** The web host as a user starts it: a separate process. The test uses its terminal and its socket. */
+/** Runs the web host in a separate process, as a user would. Tests read its output and connect to its socket. */
 class WebHost {
   readonly process: ChildProcess;
   output = '';

@@ -26,9 +26,7 @@ export function ActionButton<C>(props: ActionButtonProps<C>) {
 
 type DrawnButtonProps<C> = ActionButtonProps<C> & { title: string };
 
-/**
- * Memoized, because screens with figures render several times a second. A button renders only when its content changes.
- */
+/** A memoized `PlainButton`, because screens with live figures render several times a second. */
 const DrawnButton = memo(PlainButton, isSame) as typeof PlainButton;
 
 function isSame<C>({ context: a, ...before }: DrawnButtonProps<C>, { context: b, ...next }: DrawnButtonProps<C>) {

@@ -76,7 +76,10 @@ const OF_LAB = new Set(
   ),
 );
 
-/** Whether the action can run now. Never while the host is not connected, or while the window shows a past moment. */
+/**
+ * Returns `true` if the action can run now, or a sentence that says why not. No action can run while the host is
+ * disconnected, and only those with `worksInPast` while the window shows a past moment.
+ */
 export function availability<C>(action: Action<C>, context: C, world: World): true | string {
   if (!world.isConnected) return 'The connection to Jetlab’s host is lost.';
   if (!world.isLive && !action.worksInPast) return 'The timeline shows a past moment. Press Esc to return to live.';

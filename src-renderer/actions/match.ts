@@ -32,7 +32,7 @@ export function matchQuery(query: string, title: string, more = ''): Match | nul
   return { score, ranges: merged(ranges) };
 }
 
-/** Keeps a word of the query from matching letters that an earlier word has matched. */
+/** Returns `found`, or `null` if it overlaps the letters that an earlier word of the query has matched. */
 function apart<F extends { ranges: [number, number][] }>(
   found: F | null,
   taken: readonly [number, number][],

@@ -6,10 +6,7 @@ import type { Action } from './action.ts';
 export interface Offer {
   /** A key that is unique among all rows of the palette: `node.kill n1`. */
   key: string;
-  /**
-   * The section of the palette. Timeline events are in `places`, titled "Go to", with the word Timeline as their
-   * detail.
-   */
+  /** The section of the palette. `places` has the heading "Go to", and also holds the timeline events. */
   group: 'actions' | 'places';
   icon: IconName;
   title: string;
@@ -63,7 +60,7 @@ export function boundActions(): Action[] {
   return [...withKeys.values()];
 }
 
-/** A section in the table of all keys. */
+/** A section of the table of keyboard shortcuts. */
 export interface KeyGroup {
   title: string;
   /** The group lists the actions whose ids begin with one of these prefixes. */

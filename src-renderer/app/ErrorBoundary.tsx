@@ -8,7 +8,7 @@ import styles from './ErrorBoundary.module.css';
 interface ErrorBoundaryProps {
   /** What cannot be shown: "The Streams screen". */
   what: string;
-  /** When this value changes, such as to a new path, the children are rendered again. */
+  /** When this value changes, for example on navigation, the error is cleared and the children are rendered again. */
   resetKey?: string;
   children: ReactNode;
 }
@@ -65,7 +65,10 @@ export class ErrorBoundary extends Component<ErrorBoundaryProps, ErrorBoundarySt
   }
 }
 
-/** Offers a reload, because browsers remember a module that failed to load. */
+/**
+ * Shown if a screen's code could not be loaded. Offers to reload the page, because browsers do not retry a failed
+ * import.
+ */
 function NotLoaded({ what }: { what: string }) {
   return (
     <div className={styles.place}>

@@ -36,7 +36,7 @@ import { useLabAnnouncements } from './use-lab-announcements.ts';
 import { usePageReport } from './use-page-report.ts';
 import { useUnsavedGuard } from './use-unsaved-guard.ts';
 
-/** Every screen shows the active faults. */
+/** The indicator of active faults, which the toolbar of every screen shows. */
 const FAULTS_SET = <FaultsSet />;
 
 const Audience = OPTIONAL_FEATURES.find((app) => app.audience)?.audience;
@@ -215,6 +215,6 @@ function ShortcutSheet() {
 /** Draws the dialog that an action opened. */
 function DialogHost() {
   const open = useDialogs((state) => state.open);
-  // Most dialogs load their code when they open.
+  // `WhenLoaded` is needed because most dialogs load their code only when they open.
   return open && <WhenLoaded key={open.key}>{open.view(closeDialog)}</WhenLoaded>;
 }

@@ -67,7 +67,9 @@ export function TopBar() {
   );
 }
 
-/** The menu of the desktop app where the system shows none: the window has no title bar on Windows and Linux. */
+/**
+ * The desktop app's menu as a button in the top bar. Shown on Windows and Linux, where the window has no native menu.
+ */
 function AppMenu() {
   const tools = useActionTools();
   const { desktop } = tools.world;

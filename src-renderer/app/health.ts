@@ -41,8 +41,8 @@ export function liveHealth(lab: LabSnapshot | undefined): Health {
 }
 
 /**
- * Returns the content of the top bar's health indicator for a past moment, from timeline events. Names a leader only if
- * an event did.
+ * Returns the content of the top bar's health indicator for a past moment, from timeline events. The meta leader is
+ * shown only if an event names it.
  */
 export function pastHealth(past: PastCluster): Health {
   const nodes = Object.values(past.nodes);

@@ -8,7 +8,10 @@ const order = ['rail', 'top', 'lesson', 'screen', 'inspector', 'timeline'];
 const FOCUSABLE =
   'a[href], button:not([disabled]), input:not([disabled]), select:not([disabled]), textarea:not([disabled]), [tabindex]:not([tabindex="-1"])';
 
-/** Moves the focus to the next region: to the element that had it last, or to the first one. */
+/**
+ * Moves the focus to the next or previous region: to its link for the current page, or else to its first focusable
+ * element.
+ */
 function focusNextRegion(step: 1 | -1): void {
   const regions = order
     .flatMap((name) => [...document.querySelectorAll<HTMLElement>(`[data-region="${name}"]`)])
@@ -46,7 +49,7 @@ export function useGlobalKeys(): void {
     // Global shortcuts are off while a modal dialog is open.
     if (document.querySelector('[data-modal]')) return;
     commitTypedText();
-    // runAction has already shown the refusal.
+    // Ignore the rejection: `runAction` has already shown the refusal.
     runAction(action, null, tools()).catch(() => {});
   });
   useEffect(() => {

@@ -25,7 +25,7 @@ function guardInBrowser(): () => void {
 function guardInApp(host: HostClient): () => void {
   const report = (): void => {
     const work = unsavedWork().map(({ name, survivesReload = false }) => ({ name, survivesReload }));
-    // The call fails only while the desktop app quits.
+    // Ignore a failure, which happens only while the desktop app quits.
     host.call('window.setUnsaved', { work }).catch(() => undefined);
   };
   report();

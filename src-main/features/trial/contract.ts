@@ -17,7 +17,10 @@ export type TrialRun = z.infer<typeof TrialRun>;
 export const trial = {
   /** The latest trial of a window; `null` before the first, and after one was stopped. */
   'trial.run': topic({ past: 'live', params: z.null(), value: TrialRun.nullable() }),
-  /** Starts the short set of `jetlab try --client` for a connected program. It runs no command of jetlab.yaml. */
+  /**
+   * Starts `jetlab try --client` for a connected program, with the default situations. It does not run the `drive` and
+   * `check` commands of jetlab.yaml.
+   */
   'trial.start': command({ effect: 'write', input: z.object({ program: ProgramName }), output: z.null() }),
   /** Stops the running trial, which ends its faults. */
   'trial.stop': command({ effect: 'write', input: z.null(), output: z.null() }),

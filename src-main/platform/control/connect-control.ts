@@ -11,11 +11,11 @@ import { openLine, parseFrame } from './open-line.ts';
 
 /** A client for the host of another process. Reconnects by itself, even if the host has restarted on another port. */
 export interface ControlClient extends Host {
-  /** Returns the API with which that same host works on a connection to other servers. */
+  /** Returns the host's API for another target than the lab: a saved connection to other servers. */
   hostOf(target: ConnectionId): Host;
   /**
-   * Adds a listener that gets `false` when the connection is lost, and `true` when it is back. All watches then start
-   * again.
+   * Adds a listener that gets `false` when the connection is lost, and `true` when it is back. After a reconnect, all
+   * subscriptions start again.
    */
   onConnection(notify: (isConnected: boolean) => void): () => void;
   close(): void;

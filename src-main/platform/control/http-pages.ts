@@ -4,7 +4,10 @@ import { pageFile } from '../pages/page-file.ts';
 import { securityHeaders } from '../pages/security-headers.ts';
 import { checkSource } from './same-origin.ts';
 
-/** Answers an HTTP request with a built file. Refuses everything else with a status and a short text. */
+/**
+ * Answers an HTTP request with a file of the built user interface. Refuses any other request with a status and a short
+ * text.
+ */
 export async function answerPage(
   request: IncomingMessage,
   response: ServerResponse,

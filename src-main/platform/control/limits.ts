@@ -1,4 +1,4 @@
-/** Limits for one connection. A window uses only a small part of them. */
+/** Limits for one client's connection to the host. Normal use by a window stays far below them. */
 export const limits = {
   /**
    * The size limit of one incoming WebSocket message, in bytes. A longer frame arrives in pieces

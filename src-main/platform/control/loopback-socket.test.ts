@@ -27,7 +27,7 @@ function dial(path = '/control') {
   return { socket, got, accepted, closed: closed.promise };
 }
 
-/** The lengths around which the header of a frame changes. */
+/** Texts with the lengths at which a WebSocket frame header changes its size, and one that is not ASCII. */
 const texts = ['ü €', ...[0, 125, 126, 65_535, 65_536, 3_000_000].map((length) => 'x'.repeat(length))];
 
 test('sends and receives texts of every size, complete and in order', async () => {

@@ -64,7 +64,7 @@ export class LoopbackSocket {
     else this.#sendFrame(BINARY, message);
   }
 
-  /** Closes without waiting. Data that was written in the same tick is not sent any more. */
+  /** Closes without waiting, and discards data that was written in the same tick. */
   close(): void {
     this.onText = () => {};
     this.#socket.destroy();
@@ -91,7 +91,7 @@ export class LoopbackSocket {
     return this.#readFrames(bytes.subarray(end + 4));
   }
 
-  /** Reads all complete frames. Returns the rest. */
+  /** Reads all complete frames, and returns the remaining bytes. */
   #readFrames(bytes: Buffer): Buffer {
     for (let at = 0; ;) {
       const frame = frameAt(bytes, at);

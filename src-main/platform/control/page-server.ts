@@ -16,7 +16,9 @@ export interface PageServer {
   /** The address of the previous start. `null` if there was none, or if this host serves no pages. */
   last: LastAddress | null;
   servesPages: boolean;
-  /** Hands the WebSockets that were held back during the start to the handler that now serves them. */
+  /**
+   * Passes the WebSocket upgrades that were held back while the host started to the server's current `upgrade` handler.
+   */
   admitSockets(): void;
   close(): Promise<void>;
 }

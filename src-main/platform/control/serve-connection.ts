@@ -31,7 +31,7 @@ export interface Connection {
   receive(frame: unknown): void;
   /** Call this when a slow transport can accept data again. */
   drained(): void;
-  /** Ends all subscriptions, and sends no later answers. */
+  /** Ends all subscriptions. Answers to calls that are still running are not sent. */
   close(): void;
 }
 

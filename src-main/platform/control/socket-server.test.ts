@@ -187,7 +187,7 @@ describe('limits of a connection', () => {
 
       await soon(() => expect(frames.length).toBe(2));
       const output = frames[1]?.['output'] as Partial<typeof texts>;
-      // Compares them here, so that a failure does not print megabytes.
+      // Compare with `===` and not in `expect`, so that a failure does not print megabytes.
       expect([output.text === texts.text, output.other === texts.other]).toEqual([true, true]);
       socket.close();
     }

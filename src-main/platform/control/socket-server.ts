@@ -20,7 +20,10 @@ import { isSameToken, proofOf } from './token.ts';
 export interface SocketServerOptions {
   hostFor(actor: Actor, target?: ConnectionId): Host;
   token: string;
-  /** Whether a token is from the host's previous run, as a browser tab that stayed open would send it. */
+  /**
+   * Whether a token is that of the host's previous run. A browser tab that stayed open across a restart sends that
+   * token.
+   */
   knowsTab(token: string): boolean;
   version: string;
   timeouts: Required<SocketTimeouts>;

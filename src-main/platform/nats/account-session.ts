@@ -3,8 +3,9 @@ import { ACCOUNT_SUBJECTS } from './advisory.ts';
 import { NodeConnections, type SessionOptions } from './node-connections.ts';
 
 /**
- * Jetlab's connections to the account for applications, one to each node, without proxies. Used for JetStream requests,
- * and for the events that only this account gets: created and deleted streams and consumers.
+ * Jetlab's connections to the applications' account (not the system account), one to each node, without proxies. Used
+ * for JetStream requests, and for the events that only this account gets, such as created and deleted streams and
+ * consumers.
  */
 export class AccountSession extends NodeConnections {
   /** The address of the server that answers, and the prefix of its JetStream API if that is not `$JS.API`. */

@@ -41,8 +41,9 @@ export const SYSTEM_SUBJECTS = [
 ];
 
 /**
- * The advisories that only the account itself gets. Two are left out on purpose, because there are too many: the API
- * audit, which is sent for each request including Jetlab's own, and MSG_NAKED, which is sent for each nak.
+ * The advisories that only the applications' account gets, and not the system account. Two are left out because they
+ * are too frequent: the API audit, which is sent for each request including Jetlab's own, and MSG_NAKED, which is sent
+ * for each nak.
  */
 export const ACCOUNT_SUBJECTS = [
   `${ADVISORY}STREAM.CREATED.>`,

@@ -19,7 +19,7 @@ let isDone = false;
  * @returns whether it is worth trying to connect again
  */
 export function trustSystemAuthorities(): boolean {
-  // Node 22.12 does not have these functions.
+  // Do nothing on Node 22.12, which has no `setDefaultCACertificates`.
   if (isDone || typeof setDefaultCACertificates !== 'function') return false;
   isDone = true;
   setDefaultCACertificates([...getCACertificates('default'), ...getCACertificates('system')]);

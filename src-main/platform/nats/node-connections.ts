@@ -48,7 +48,9 @@ const POLL_MS = 25;
  * if possible, else to any connected one.
  */
 export class NodeConnections {
-  /** The JetStream API. Its calls go through `request`, so they reject and wait for elections in the same way. */
+  /**
+   * The JetStream API. Its calls go through `request`, which turns failures into JetlabErrors and waits for elections.
+   */
   readonly api = new JetStreamApi<RequestContext>((subject, body, context) => this.request(subject, body, context));
   #connections: readonly PinnedConnection[] = [];
   readonly #seen = new RecentIds();
@@ -177,7 +179,7 @@ export class NodeConnections {
     return fields;
   }
 
-  /** Returns a refusal with what the owner of the session knows about its cause. `request` does this by itself. */
+  /** Adds to a refusal what the `explain` option knows about its cause. Errors from `request` are already explained. */
   explain(refusal: JetlabError): JetlabError {
     return this.#options.explain?.(refusal) ?? refusal;
   }

@@ -6,7 +6,7 @@ const SOON = { withinMs: 200, everyMs: 1 };
 const refusal = (description: string) =>
   natsError('no-suitable-peers', { stream: 'JOBS', serverCode: 10005, description, advice: [] });
 
-/** Succeeds after this many refusals, and counts the requests. */
+/** A fake request that is refused `refusals` times and then succeeds. `asked.times` counts the attempts. */
 function server(refusals: number, description = 'no suitable peers for placement, peer offline') {
   const asked = { times: 0 };
   const ask = async () => {

@@ -6,7 +6,10 @@ import { dial } from './dial.ts';
 
 const MESSAGES = 1_000;
 const MESSAGE_BYTES = 4_000;
-/** Node reads 64 kB at a time, which are 17 messages. Without a pause, it reads up to 32 times in one turn. */
+/**
+ * The most messages that may arrive in one turn of the event loop. One read of 64 kB holds 17 messages, and without a
+ * pause Node reads up to 32 times in one turn.
+ */
 const MAX_IN_ONE_TURN = 100;
 
 test.for([false, true])('a burst arrives whole, over many turns (after a reconnect: %s)', async (reconnects) => {

@@ -5,7 +5,7 @@ import { isJetlabError, JetlabError } from '#domain/errors.ts';
 export const TIMEOUT_MS = 40_000;
 export const RETRY_MS = 250;
 
-/** Repeats a request while there is no leader, for the time of an election. */
+/** Repeats a request while it fails with a transient error, such as a missing leader, for up to `TIMEOUT_MS`. */
 export async function retryDuringElection<T>(signal: AbortSignal | null, ask: () => Promise<T>): Promise<T> {
   const attempt = (): Promise<T> => {
     signal?.throwIfAborted();

@@ -168,7 +168,7 @@ describe('nodes that stop and start', () => {
     await lab.cluster.resumeNode(frozen, null);
     await lab.waitForState(frozen, 'ready');
     expect(answer['streams']).toContain('ORDERS');
-    // Waiting for an answer of the paused node would take several seconds.
+    // Closing must not wait for the paused node, which would take several seconds.
     expect(closedAfter).toBeLessThan(3_000);
   });
 });

@@ -20,7 +20,8 @@ test('a subscription with a limit leaves the messages of other subscribers on it
       listener.subscribe('orders', { ...takeUpTo(10), callback: () => undefined }),
     );
     await listener.flush();
-    // The other servers may learn of the last subscriptions only after the first messages.
+    // Keep publishing until every limit is reached, because the other servers may learn of the last subscriptions only
+    // after the first messages.
     const isReached = () => {
       if (limited.every((subscription) => subscription.isClosed())) return true;
       for (let i = 0; i < 20; i += 1) for (const publisher of publishers) publisher.publish('orders', 'many');

@@ -17,9 +17,8 @@ const ANSWER_MS = 2_000;
 const asked = new WeakMap<NatsConnection, Promise<UserInfo | null>>();
 
 /**
- * The user, account and permissions of a connection; `null` if its server does not report them (before 2.10). Servers
- * behind a leaf connection receive the request too, and answer with their own account, so the first answer can be
- * wrong.
+ * The user, account and permissions of a connection; `null` if its server does not report them (before 2.10). Only the
+ * answer of the connection's own server is used: servers behind a leaf connection answer too, with their own account.
  */
 export function userInfo(connection: NatsConnection, withinMs = ANSWER_MS): Promise<UserInfo | null> {
   const answer =

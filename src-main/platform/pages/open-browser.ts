@@ -17,8 +17,8 @@ export function browserOpener(
 }
 
 /**
- * Opens the address if there is a desktop. Other users of the machine can read it in the list of processes. Ignores
- * errors, because the address is also printed.
+ * Opens the URL in a browser if there is a desktop. Other users of the machine can read the URL in the process list.
+ * Ignores errors, because the URL is also printed.
  */
 export function openBrowser(url: string): void {
   const opener = browserOpener(process.platform, process.env);

@@ -18,7 +18,7 @@ test('splits a long answer and joins it, even between two surrogates; other fram
   await vi.waitFor(() => expect(read).toHaveLength(2), { timeout: 10_000 });
 
   expect(split?.parts.length).toBeGreaterThan(1);
-  // Compares them here, so that a failure does not print megabytes.
+  // Compare with `===` and not in `expect`, so that a failure does not print megabytes.
   expect([read[0]?.t, JSON.stringify(read[1]) === JSON.stringify(before)]).toEqual(['value', true]);
 });
 

@@ -1,11 +1,11 @@
 import type { Host, InputOf, OutputOf } from '#features/contracts.ts';
 
 /*
- * Uploads data that is too large for one call, for windows and commands. Short commands load this file, so it imports
- * only types from the contract.
+ * Uploads data that is too large for one call, from a window or the command line. This file imports only types from the
+ * contract, so that short CLI commands start quickly.
  */
 
-/** The size of one piece of a file. Every command that takes pieces accepts this much in base64. */
+/** The size of one piece of a file. Every command that takes pieces accepts this many bytes, encoded as base64. */
 export const PIECE_BYTES = 384 * 1024;
 /** The length of one part of a text. */
 const PART_CHARACTERS = 400_000;

@@ -15,8 +15,8 @@ interface Subscription {
 
 /**
  * Turns calls and subscriptions into the frames of `wire.ts`, and matches the host's answers to them. Used by windows
- * and commands. The caller owns the connection, and must report its events to this class. Every short command loads
- * this file, so it imports only types from the contract.
+ * and the command line. The caller owns the connection, and must report its events to this class. This file imports
+ * only types from the contract, so that short CLI commands start quickly.
  */
 export class WireClient {
   readonly #send: (frame: ClientFrame) => void;

@@ -63,7 +63,7 @@ export const HostFrame = z.discriminatedUnion('t', [
   z.object({ t: z.literal('value'), id, value: z.unknown() }),
   /** A heartbeat with the host's time. If it arrives late, the client knows that it is showing old data. */
   z.object({ t: z.literal('beat'), at: z.number() }),
-  /** Sent to a window that uses the lab of another process, when the connection to that process is lost or back. */
+  /** Sent to a window that uses the lab of another process, when the connection to that process is lost or restored. */
   z.object({ t: z.literal('reach'), isOpen: z.boolean() }),
   z.object({ t: z.literal('batch'), id, items: z.array(z.unknown()), dropped: z.number(), restarted: z.boolean() }),
 ]);

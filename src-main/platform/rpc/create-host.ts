@@ -23,7 +23,7 @@ export interface AnsweredCall {
 
 type HostOptions = Parameters<typeof createHost>[1];
 
-/** Like `createHost`, for some parts of the contract. Other names are refused with `unknown-command`. */
+/** Like `createHost`, but serves only some parts of the contract. Other names are refused with `unknown-command`. */
 export function createPartOfHost(served: Partial<Served<Contract>>, options: HostOptions): Host {
   return createHost(served as Served<Contract>, options);
 }

@@ -13,7 +13,7 @@ const part = {
   'test.adds': feed({ params: z.object({ from: z.number() }), item: z.number() }),
 };
 
-// Only the clock is fake, because these tests check when values are delivered.
+// Fake the timers, because these tests check when values are delivered.
 beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] }));
 afterEach(() => void vi.useRealTimers());
 
@@ -35,7 +35,7 @@ function testHost(sum = new Cell(0), adds = new ItemFeed<number>({ held: () => [
     actor: 'cli',
     onBug: (_, error) => bugs.push(error),
   });
-  // The host under test serves a small contract of its own.
+  // Cast to untyped functions, because the host under test serves a small contract of its own.
   const call = host.call.bind(host) as unknown as (name: string, input: unknown) => Promise<unknown>;
   const watch = host.watch.bind(host) as unknown as (name: string, p: unknown, on: (v: unknown) => void) => () => void;
   return { call, watch, callers, bugs };

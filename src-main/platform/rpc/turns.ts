@@ -6,8 +6,8 @@ const MAX_MS = 10;
 let lastTurn: Promise<void> = Promise.resolve();
 
 /**
- * Resolves in a turn of the event loop that no other caller gets, so that the host reads its sockets between any two
- * pieces of work. Timers cannot ensure that, because all timers that are due run in the same turn.
+ * Resolves in a later turn of the event loop, a separate one for each caller, so that the host reads its sockets
+ * between any two pieces of work. Timers cannot ensure that, because all timers that are due run in the same turn.
  */
 export function nextTurn(): Promise<void> {
   return (lastTurn = lastTurn.then(() => setImmediate()));

@@ -13,7 +13,7 @@ export type TimelineAction =
   | { kind: 'lab.resize'; by: Actor; size: LabShape }
   | { kind: 'recovery.takeOver'; by: Actor; stream: string; copy: string }
   | { kind: 'lab.setPersistence'; by: Actor; persistence: 'persistent' | 'ephemeral' }
-  /** Actions that break a running node are faults, which are added to the timeline separately. */
+  /** Actions that break a running node, such as a kill, are not listed here. They reach the timeline as faults. */
   | { kind: 'node.start' | 'node.stop' | 'node.resume' | 'node.wipe'; by: Actor; node: NodeName }
   | {
       kind: 'stream.create' | 'stream.update' | 'stream.purge' | 'stream.seal' | 'stream.restore' | 'stream.remove';

@@ -65,8 +65,7 @@ function openSound(path: string, migrations: readonly Migration[]): Database.Dat
 }
 
 /**
- * Whether an error means a damaged file header. SQLite gives that only its general error code, so this checks the
- * message.
+ * Whether an error means a damaged file header. Checks the message, because SQLite has no specific error code for it.
  */
 function isUnsupportedFormat(error: unknown): boolean {
   return error instanceof Database.SqliteError && error.message === 'unsupported file format';

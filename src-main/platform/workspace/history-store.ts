@@ -5,7 +5,7 @@ import type { HeldValues, Span } from '#features/history/model/stretches.ts';
 import { DeferredWrites } from './deferred-writes.ts';
 import { parseJson } from './state-rows.ts';
 
-/** The maximum number of deleted assets, and of observed changes, that are kept. */
+/** The most deleted assets that the history keeps. `MAX_CHANGES` is the same limit for observed changes. */
 const MAX_GONE = 5_000;
 const MAX_CHANGES = 20_000;
 const LONGEST_MS = Math.max(...RESOLUTIONS.map((resolution) => resolution.keptMs));
@@ -44,7 +44,7 @@ export class HistoryStore {
     );
   }
 
-  /** Writes everything in one transaction. Values of an asset that was never stored are left out. */
+  /** Writes the batch in one transaction. Skips values whose asset is neither in `things` nor already stored. */
   write(batch: { kept: readonly Kept[]; things: readonly KeptAsset[]; changes: readonly SeenChange[] }): void {
     const put = this.#database.prepare<[string, string, number | null], { id: number }>(
       'INSERT INTO history_things (thing, about, gone_at) VALUES (?, ?, ?) ' +
@@ -105,7 +105,10 @@ export class HistoryStore {
       .flatMap(({ change }) => parseJson(SeenChange, change) ?? []);
   }
 
-  /** Deletes values that are too old. Keeps an old value if it has not changed since, and so is still true. */
+  /**
+   * Deletes values that are too old. Keeps an asset's newest value before the cutoff, because it still applied after
+   * it.
+   */
   prune(now: number): void {
     const values = this.#database.prepare<[{ id: number; resolution: number; before: number }]>(
       `DELETE FROM history_values WHERE thing_id = @id AND resolution = @resolution AND at <

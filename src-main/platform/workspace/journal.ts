@@ -8,7 +8,7 @@ import { parseJson } from './state-rows.ts';
 const Operation = z.object({
   /** The notice for the user: what was interrupted, what may be left, and what to do. */
   notice: z.string(),
-  /** A fixed id for the notice, so that a repeat of the operation can dismiss it. */
+  /** A fixed id for the notice, so that running the operation again can dismiss the notice. */
   noticeId: z.string().optional(),
   /** Temporary files to delete. */
   partFiles: z.array(z.string().endsWith('.part')).optional(),
@@ -152,7 +152,10 @@ export class JournalEntry implements Disposable {
     });
   }
 
-  /** Leaves the entry for the next start of the lab, because the operation could not clean up. */
+  /**
+   * Closes the entry but keeps its file, so that the next start of the lab does the cleanup that the operation could
+   * not.
+   */
   abandon(): void {
     this.#isClosed = true;
     this.#running.delete(this.path);

@@ -27,7 +27,10 @@ const LabSetup = z
     persistence: Persistence,
     /** The lab's topology: the number of nodes, or its regions and edges. */
     size: LabShape,
-    /** The topology of the persistent data. Set only if the lab is ephemeral and its members have changed since. */
+    /**
+     * The topology that the persistent data belongs to. Set only while the lab is ephemeral, and its members have
+     * changed since it became so.
+     */
     'persistent-size': z.strictObject({ size: LabShape.optional() }),
     /** The versions of nats-server that the user chose. */
     versions: LabVersions,
@@ -37,7 +40,7 @@ const LabSetup = z
     access: LabAccess,
     /** Lines that the user adds to the configuration of the servers. */
     'own-config': z.string(),
-    /** WebSocket, MQTT and the network, with the password for the network. */
+    /** The listeners for WebSocket, MQTT and access from the network, with the password for that access. */
     listeners: LabListeners,
   })
   .partial();
@@ -125,7 +128,7 @@ export class LabSetupStore {
     this.#setup = next;
   }
 
-  /** Writes the file at the first start of the lab, when every value may still be the default. */
+  /** Writes setup.json if it does not exist yet, as at the first start of a lab whose settings are all defaults. */
   ensureSaved(): void {
     if (this.#setup !== null && !existsSync(this.#files.setup)) this.#save(this.#setup, null);
   }
@@ -162,8 +165,8 @@ export class LabSetupStore {
   }
 
   /**
-   * Saves the database's values next to setup.json if they differ from it, because the file's values will overwrite
-   * them.
+   * If the database's values differ from those of setup.json, saves them to `setup.json.earlier`, because the file's
+   * values will overwrite them.
    */
   #keepOverwritten(copy: LabSetup, file: LabSetup): void {
     const differing = KEYS.filter((key) => key in copy && key in file && !isDeepStrictEqual(copy[key], file[key]));
@@ -184,7 +187,10 @@ export class LabSetupStore {
     return { valid: Object.fromEntries(valid), isWhole: valid.length === stored.length };
   }
 
-  /** @param present the text of the file, if it was just read */
+  /**
+   * @param present the current text of setup.json, if it was just read. The file is not written if its text would not
+   * change
+   */
   #save(setup: LabSetup, present: string | null): void {
     const text = textOf(setup);
     if (text !== present) {

@@ -58,7 +58,7 @@ const shapes = {
   'experiment-stream': z.object({ runId: z.string(), name: z.string(), stream: z.string() }).nullable(),
   /** Poison messages that Jetlab must delete. */
   'poison-messages': z.array(z.object({ stream: z.string(), sequence: z.number().int(), mark: z.string() })),
-  /** Messages that streams deleted because of a change of a consumer, newest first. */
+  /** Messages that a stream deleted because one of its consumers was changed, newest first. */
   'consumer-losses': z.array(KeptLoss),
   /** The health problems that the user was notified of, so that they are not reported again after a restart. */
   alerts: z.array(Reported),

@@ -35,7 +35,8 @@ function oneCluster(nodes: readonly NodeName[]): unknown {
 }
 
 /**
- * Parses a node's nats-server.conf without the lines that the user has added, which can have leaf nodes of their own.
+ * Parses a node's nats-server.conf. Leaves out the lines that the user has added, because a `leafnodes` block there
+ * would make the node look like an edge.
  */
 function readConfig(path: string): ConfNode | null {
   try {

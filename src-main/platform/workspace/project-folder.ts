@@ -17,8 +17,8 @@ import { basename, dirname, join } from 'node:path';
 export const PROJECT_FILE = 'jetlab.yaml';
 
 /**
- * Matches a project file by its first line that is not a comment, because other programs may have a file of the same
- * name.
+ * Recognises a project file by `jetlab: project` as its first line after any comments. The file name is not enough,
+ * because other programs may use it too.
  */
 const IS_PROJECT = /^(?:\s|#[^\n]*\n|---[^\n]*\n)*["']?jetlab["']?\s*:\s*["']?project\b/;
 const HEAD_BYTES = 16_384;
@@ -85,8 +85,8 @@ function readableName(folder: string): string {
 }
 
 /**
- * The path with the letter case that it has on disk. Only the system's own function finds that, and it fails on some
- * drives.
+ * The path with the letter case that it has on disk. Only `realpathSync.native` finds that. It fails on some drives,
+ * and the path is then returned unchanged.
  */
 function canonicalPath(path: string): string {
   try {
@@ -153,8 +153,8 @@ export function linkedProject(workspace: string): string | null {
 }
 
 /**
- * The name of a file in the workspace's designs folder. It lists the paths of the designs that live in the project's
- * folder instead.
+ * The file in the workspace's designs folder that lists the paths of the designs that are stored in the project's
+ * folder.
  */
 const ELSEWHERE = 'elsewhere.json';
 

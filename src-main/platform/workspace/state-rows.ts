@@ -41,7 +41,7 @@ export class StateRows {
   }
 }
 
-/** The value in a JSON text; `null` if there is no text, or if it is not valid. */
+/** Parses a JSON text with a schema; `null` if there is no text, or if it is not valid. */
 export function parseJson<T>(schema: z.ZodType<T>, text: string | null): T | null {
   if (text === null) return null;
   try {

@@ -6,7 +6,7 @@ export function writeRunFile(path: string, run: RunFile): void {
   replaceFile(path, `${JSON.stringify(run, null, 2)}\n`);
 }
 
-/** Deletes the file if it still belongs to this process. */
+/** Deletes the run file if it still belongs to this process. */
 export function removeRunFile(path: string): void {
   if (readRunFile(path)?.pid === process.pid) rmSync(path, { force: true });
 }

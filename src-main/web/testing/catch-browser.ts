@@ -2,7 +2,10 @@ import { readFileSync, watch, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 import { tempFolder } from '#core/testing/temp-folder.ts';
 
-/** A Linux desktop without a browser. A host that runs with `env` calls `onAddress` with the URL that it would open. */
+/**
+ * Fakes `xdg-open` on Linux. When a host that runs with the returned `env` opens a browser, `onAddress` gets the URL
+ * instead.
+ */
 export function catchBrowser(onAddress: (url: string) => void): { env: object } & Disposable {
   const folder = tempFolder();
   const opened = join(folder.path, 'opened');

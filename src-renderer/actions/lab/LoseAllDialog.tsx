@@ -8,7 +8,7 @@ interface LoseAllDialogProps {
   word: string;
   confirmLabel: string;
   streams: readonly StreamSummary[];
-  /** What happens next, and what is kept. */
+  /** The dialog's text on what happens after the deletion, and what is kept. */
   after: string;
   run: (typed: string) => Promise<unknown>;
   onClose: () => void;

@@ -4,7 +4,7 @@ import type { IconName } from '#renderer/ui/Icon.tsx';
 import { ActionButton } from '../ActionButton.tsx';
 import { startAll } from './lab-actions.tsx';
 
-/** Whether an empty list really means that there is nothing. If the cluster does not respond, the list is unknown. */
+/** Whether the cluster responds in this phase. If it does not, an empty list means "unknown" and not "none". */
 export function isReadable(phase: LabPhase | undefined): boolean {
   return phase === 'ready' || phase === 'degraded';
 }

@@ -6,7 +6,10 @@ import { lazyPart } from '#renderer/ui/lazy-part.tsx';
 
 const ConfirmDialog = lazyPart(async () => (await import('#renderer/ui/ConfirmDialog.tsx')).ConfirmDialog);
 
-/** Runs an action that stops servers, all at once unless `stops` is given. Asks first if that empties streams in memory. */
+/**
+ * Runs an action that stops servers, and asks for confirmation first if memory streams would lose their messages.
+ * `stops` says how the servers stop; by default all at once.
+ */
 export async function confirmStop(
   world: World,
   { title, cause = 'This stops the lab', stops = 'all' }: { title: string; cause?: string; stops?: Stops },

@@ -8,7 +8,10 @@ import { copyUrls, makeEphemeral, makePersistent, resetLab, startAll, stopAll } 
 import { killNode, lameDuckNode, nodeActions, pauseNode, stopNode } from './node-actions.tsx';
 import { killLeader, stepDown } from './raft-actions.ts';
 
-/** With more consumer groups than this, only the Raft table lists them, so that the palette stays readable. */
+/**
+ * If there are more consumer Raft groups than this, the palette leaves them out to stay readable. The Raft table still
+ * lists them.
+ */
 const MAX_CONSUMER_GROUPS = 20;
 
 /** Returns the command palette's rows for all actions that can run now on nodes, Raft groups and the cluster. */

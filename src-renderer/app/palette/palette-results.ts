@@ -12,7 +12,7 @@ export interface ResultGroup {
   results: readonly Result[];
 }
 
-/** The first character of the text can limit the search to one kind of result. */
+/** The parsed input of the palette. A leading `>`, `#` or `@` sets the `scope`, which limits the kind of results. */
 export interface Query {
   text: string;
   scope: 'all' | 'commands' | 'sequence' | 'node';

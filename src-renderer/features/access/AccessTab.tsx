@@ -20,7 +20,9 @@ import { UserTable } from './UserTable.tsx';
 
 const useAccessDraft = createFormDraft<Access>('The changes of the logins');
 
-/** Who may connect to the lab, and what they may do. Edits take effect together. */
+/**
+ * The tab for editing who may connect to the lab, and what they may do. Edits stay in a draft and are saved together.
+ */
 export function AccessTab() {
   const state = useTopic('access.state', null);
   if (!state) return <Skeleton height={240} />;

@@ -169,8 +169,8 @@ interface MappingsProps {
 }
 
 /**
- * The mappings, with one destination per row. Mappings from a design can have several weighted destinations, and are
- * kept unchanged.
+ * The table of subject mappings, one per row. A mapping from a design can have several weighted destinations, which are
+ * shown but cannot be edited.
  */
 function Mappings({ accounts, onChange }: MappingsProps) {
   const replace = (home: number, at: number, next: AccessAccount['mappings']) =>

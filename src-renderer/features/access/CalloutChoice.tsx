@@ -26,7 +26,9 @@ const KEYS = [
   },
 ] as const;
 
-/** The switch for the auth callout, with which the servers ask the user's service about logins, and its keys. */
+/**
+ * The switch and the key fields for auth callout, with which the servers let the user's own service decide on logins.
+ */
 export function CalloutChoice({ callout, onChange }: CalloutChoiceProps) {
   return (
     <section className={styles.block} aria-labelledby="callout">

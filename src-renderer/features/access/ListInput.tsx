@@ -5,7 +5,7 @@ interface ListInputProps {
   label: string;
   placeholder: string;
   values: readonly string[] | undefined;
-  /** `undefined` for an empty list, which the server takes as no limit. */
+  /** Gets `undefined` if the input is empty, which the server treats as no restriction. */
   onChange: (values: string[] | undefined) => void;
 }
 

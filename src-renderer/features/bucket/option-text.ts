@@ -4,7 +4,7 @@ import { parseBytes, writeBytes } from '#domain/text/bytes.ts';
 import { nanosFromWire, parseDuration, writeDuration } from '#domain/text/duration.ts';
 import { parsePairs, writePairs } from './pairs.ts';
 
-/** The value of an option as the user would type it. No limit is an empty text. */
+/** Formats the value of an option as the user would type it. An unlimited duration or size gives an empty string. */
 export function writeOption(unit: FieldUnit, value: unknown): string {
   if (unit === 'metadata') return writePairs(value as Record<string, string>);
   if (unit === 'nanos') return Number(value) > 0 ? writeDuration(nanosFromWire(Number(value))) : '';
@@ -15,7 +15,7 @@ export function writeOption(unit: FieldUnit, value: unknown): string {
 /**
  * Parses the typed text of an option.
  *
- * @param none the value of an empty text
+ * @param none the value to return if the text is empty
  * @throws JetlabError `invalid-config`
  */
 export function readOption(unit: FieldUnit, text: string, none: unknown): unknown {

@@ -21,8 +21,8 @@ interface BucketFormOptions<Draft> {
   first: Partial<Draft>;
   checkContext: BucketCheckContext;
   /**
-   * Returns the draft without the values of fields that the form currently hides. The values are restored when those
-   * fields are shown again.
+   * Removes from the draft the values of fields that the form currently hides. The form remembers those values, and
+   * uses them again when the fields reappear.
    */
   shape?: (draft: Draft) => Draft;
 }
@@ -59,7 +59,7 @@ export function useBucketForm<Draft extends BucketDraft>(
   const problems = [
     ...Object.entries(unreadable).flatMap(([name, text]) => (text === null ? [] : [error(name, text)])),
     ...changes.flatMap(({ field, refused }) => (refused === undefined ? [] : [error(field, refused)])),
-    // Skip fields with unparsable text, because the rules checked their previous value.
+    // Drop the problems of fields whose text cannot be parsed, because `checkBucket` saw only their previous value.
     ...checkBucket(kind, draft, { ...checkContext, account }).filter(
       ({ field }) => (unreadable[field] ?? null) === null,
     ),
@@ -83,7 +83,10 @@ export function useBucketForm<Draft extends BucketDraft>(
     id,
     /** How many options the user must correct, once they have tried to save. */
     toCorrect: isTried ? wrong : 0,
-    /** The error of an option. An empty or unfinished text shows none until the user tries to save. */
+    /**
+     * The error of an option. Until the user tries to save, none is shown for the field being typed in, or for an
+     * untouched field of a new bucket.
+     */
     errorOf(name: OptionName<Draft>): string | undefined {
       const isDue = isTried || (typingIn !== name && (now !== null || name in edits || name in unreadable));
       return isDue ? errors.find(({ field }) => field === name)?.text : undefined;

@@ -18,7 +18,7 @@ import { GroupPicker } from './GroupPicker.tsx';
 import { runElsewhere } from './ProductionDialog.tsx';
 import type { Cluster } from './use-cluster.ts';
 
-/** The bar of the Cluster screen: title, group picker, load, and actions on the whole cluster. */
+/** The toolbar of the Cluster screen: title, group picker, load controls, and actions on the whole cluster. */
 export function ClusterBar({ cluster }: { cluster: Cluster }) {
   const path = usePath();
   const stream = cluster.group?.stream ?? null;

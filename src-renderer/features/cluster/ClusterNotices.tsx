@@ -9,8 +9,8 @@ import type { Cluster } from './use-cluster.ts';
 import { useIsProjected } from './use-is-projected.ts';
 
 /**
- * Notices in their own row above the topology view: a past moment is shown, ports have moved, or the start had
- * warnings.
+ * The row of notices above the topology view. They say that a past moment is shown, that ports have moved, or that the
+ * lab started with warnings.
  */
 export function ClusterNotices({ cluster }: { cluster: Cluster }) {
   const { notices } = cluster.lab;

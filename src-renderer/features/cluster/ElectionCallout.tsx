@@ -21,7 +21,8 @@ export function ElectionCallout({ cluster, box }: ElectionCalloutProps) {
   const events = useTimeline((state) => state.log.events);
   const [hidden, hide] = useState<number | null>(null);
   const viewed = viewElection(cluster.group, events, cluster.now);
-  // Without an event about the leader, the leader is only unknown and not absent, so show no callout.
+  // In a past moment without a recording, show no callout if no event mentions the leader. The leader is then only
+  // unknown, which does not mean that the group had none.
   const isGuess = !cluster.hasFigures && viewed?.at === 'electing' && viewed.since === null;
   const callout = isGuess ? null : viewed;
   if (!callout || (callout.at === 'elected' && callout.eventId === hidden)) return null;
@@ -109,8 +110,8 @@ function rowsOf(callout: Callout, now: number): [name: string, value: string, to
 }
 
 /**
- * The callout on one line, for a topology view with little height. The load panel next to it shows how long publishers
- * waited.
+ * The callout's text on one line, for a topology view with little height. It leaves out how long publishers waited,
+ * which the load panel beside it shows.
  */
 function stripOf(callout: Callout, now: number): string {
   switch (callout.at) {

@@ -1,7 +1,7 @@
 import { Icon } from '#renderer/ui/Icon.tsx';
 import styles from './Legend.module.css';
 
-/** Explains the lines and icons of the topology view. `inset` is in px from both sides. */
+/** Explains the lines and icons of the topology view. `inset` is its distance from the left and right edges, in px. */
 export function Legend({ inset, isLive }: { inset: number; isLive: boolean }) {
   return (
     <div className={styles.legend} style={{ left: inset, right: inset }} aria-label="Legend" role="group">

@@ -13,7 +13,7 @@ interface LinkLabelProps {
   link: { id: string; from: string; to: string };
   at: Point;
   view: LinkView;
-  /** Among many links, one that no fault affects shows only its icon. */
+  /** Set when there are many links. The label then shows only its icon, unless the link is cut or has a fault. */
   isBrief: boolean;
   isSelected: boolean;
   isTabStop: boolean;

@@ -13,7 +13,7 @@ interface LinkLinesProps {
   height: number;
 }
 
-/** The gap between a label and the end stops of a cut line. */
+/** The space, in px, between a link's label and the short crossbars that end a cut line on both sides of it. */
 const BESIDE = 9;
 const LABEL_HEIGHT = 24;
 

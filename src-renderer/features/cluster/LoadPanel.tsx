@@ -28,7 +28,10 @@ interface LoadPanelProps {
   cluster: Pick<Cluster, 'isLive' | 'hasFigures'>;
 }
 
-/** The load as its client sees it: acks per second, latency, failures and gaps. */
+/**
+ * The panel with the figures of the publish load, as its client measures them: acks per second, latency, failures and
+ * gaps.
+ */
 export function LoadPanel({ box, stream, cluster: { isLive, hasFigures } }: LoadPanelProps) {
   const load = useTopic(hasFigures ? 'load.status' : null, null);
   const streams = useTopic(hasFigures ? 'stream.list' : null, null);
@@ -74,7 +77,7 @@ export function LoadPanel({ box, stream, cluster: { isLive, hasFigures } }: Load
   );
 }
 
-/** The links that the load panel shows in a lab without streams. */
+/** The buttons that the load panel shows in a lab without streams. */
 function EmptyLab({ withFailover }: { withFailover: boolean }) {
   return (
     <>
@@ -173,7 +176,7 @@ function ActionIcon<C>({ action, context }: ActionIconProps<C>) {
       label={action.title(context)}
       size="sm"
       isDisabled={available !== true}
-      // runAction has already shown the refusal.
+      // Ignore the rejection: `runAction` has already shown the refusal.
       onPress={() => void runAction(action, context, tools()).catch(() => {})}
     />
   );

@@ -41,7 +41,8 @@ export function NodeCard({ ref, node, box, cluster, history, isRoom, isSelected,
     : unknownNode;
   const member = cluster.group?.members.find((m) => m.node === node.name);
   const isGone = view.presence === 'gone';
-  // The Raft group does not report that a node is cut off, so the card shows the cut itself.
+  // Raft reports a node that is cut off as `offline`, although it runs. Leave that role out of the card's accessible
+  // name, which names the cut instead.
   const isMissing =
     member?.role === 'offline' && isCutOff(node.name, cluster.group?.leader ?? null, cluster.links, cluster.faults);
   const marks = markNode(node.name, cluster.links, cluster.faults);
@@ -55,7 +56,7 @@ export function NodeCard({ ref, node, box, cluster, history, isRoom, isSelected,
       className={styles.place}
       style={{ left: Math.round(box.x), top: Math.round(box.y), width: box.width }}
     >
-      {/* A group with buttons inside. A press selects the node, and so does Enter while the card itself has the focus. */}
+      {/* The role is `group` because the card contains buttons. A click selects the node, as does Enter on the card itself. */}
       <div
         ref={ref}
         role="group"

@@ -14,7 +14,7 @@ interface NodeMetricsProps {
 
 const WIDTHS = { cpu: 50, memory: 88, messages: 114 };
 const HEIGHT = 26;
-/** The minimum top of each chart's scale, so that the noise of a quiet node does not fill the chart. */
+/** Each chart's y-axis reaches at least this value, so that the noise of an idle node does not fill the chart. */
 const MIN_TOP = { cpu: 20, memory: 1, messages: 10 };
 
 /**

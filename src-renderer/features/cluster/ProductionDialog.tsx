@@ -28,7 +28,10 @@ export const runElsewhere = defineAction({
   run: () => openDialog((close) => <ProductionDialog onClose={close} />),
 });
 
-/** A dialog that shows, one at a time, the files that run the same cluster elsewhere. */
+/**
+ * A dialog with the generated files that run this cluster with Docker Compose, systemd or Helm. It shows one file at a
+ * time.
+ */
 function ProductionDialog({ onClose }: { onClose: () => void }) {
   const [target, setTarget] = useState<(typeof TARGETS)[number]['id']>('compose');
   const [chosen, setChosen] = useState<string | null>(null);

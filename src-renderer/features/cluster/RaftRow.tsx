@@ -87,7 +87,7 @@ const icons: Record<RaftMember['role'], IconName> = {
 function Role({ member, isCutOff }: { member: RaftMember | undefined; isCutOff: boolean }) {
   const words = formatMember(member);
   if (!member) return <span className={styles.none} aria-label={words} role="img" title={words} />;
-  // The node's process may be running, but a cut link separates it from the group.
+  // Show "cut off" instead of offline, because the node may still be running behind a cut link.
   if (isCutOff && (member.role === 'offline' || member.role === 'unknown'))
     return (
       <span className={cx(styles.role, 'text-cut')} title="cut off">

@@ -21,7 +21,10 @@ const ROW = 25;
 /** With at least this many groups the table has a filter. */
 const FILTER_FROM = 8;
 
-/** All Raft groups by node. A row chooses the group whose roles the topology view shows. */
+/**
+ * The table of Raft groups, with a row per group and a column per node. Clicking a row shows that group's roles in the
+ * topology view.
+ */
 export function RaftTable({ cluster, box }: RaftTableProps) {
   const scroll = useRef<HTMLDivElement>(null);
   const [text, setText] = useState('');
@@ -37,7 +40,7 @@ export function RaftTable({ cluster, box }: RaftTableProps) {
     getScrollElement: () => scroll.current,
     estimateSize: () => ROW,
     overscan: 12,
-    // Short tables are drawn whole, so that nothing depends on scrolling.
+    // Virtualize only long tables. In a short one, all rows are rendered whatever the scroll position.
     enabled: shown.length > 50,
   });
   const items = shown.length > 50 ? virtual.getVirtualItems() : shown.map((_, index) => ({ index }));

@@ -28,7 +28,7 @@ interface TopologyScreenProps {
   isFromEvents?: boolean;
 }
 
-/** The running cluster: bar, topology view, inspector. */
+/** The Cluster screen while the lab runs: toolbar, topology view and inspector. */
 export function TopologyScreen({ lab, isFromEvents = false }: TopologyScreenProps) {
   const cluster = useCluster(lab, isFromEvents);
   useRttRecorder();

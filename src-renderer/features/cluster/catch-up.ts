@@ -10,7 +10,7 @@ export interface CatchUp {
   acksWait: boolean;
 }
 
-/** The member of a group that is furthest behind, `null` when none catches up. */
+/** Returns the catch-up state of the group's member that is furthest behind; `null` if no member is catching up. */
 export function viewCatchUp(group: RaftGroup | null): CatchUp | null {
   if (!group) return null;
   const late = group.members

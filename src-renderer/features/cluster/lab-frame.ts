@@ -18,7 +18,7 @@ export function useLabFrame(): LabSnapshot | null {
   return useMemo(() => (isForeign ? frameOf(namesIn(events)) : live), [isForeign, events, live]);
 }
 
-/** Builds the list of Raft groups from the timeline events that mention them. */
+/** Builds the list of the streams' Raft groups from the timeline events that mention them. */
 export function groupsIn(events: readonly TimelineEvent[], nodes: readonly string[]): RaftGroup[] {
   const ids = new Set(events.flatMap((event) => (event.group?.startsWith('stream/') ? [event.group] : [])));
   return [...ids].map((id) => {

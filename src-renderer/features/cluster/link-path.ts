@@ -9,8 +9,8 @@ export function linePath(from: Point, to: Point): string {
 }
 
 /**
- * A line with a gap around the label and a stop across each end of the gap.
- * `gap` is the length of the gap along the line, in px.
+ * SVG path data for a cut link: the two halves of the line (`ends`), and a short crossbar on each side of the gap
+ * between them (`stops`). The gap is `gap` px long, and centred on `middle`.
  */
 export function cutPath(from: Point, to: Point, middle: Point, gap: number): { ends: string; stops: string } {
   const unit = direction(from, to);
@@ -21,7 +21,7 @@ export function cutPath(from: Point, to: Point, middle: Point, gap: number): { e
   return { ends: `${linePath(from, before)} ${linePath(after, to)}`, stops: `${stop(before)} ${stop(after)}` };
 }
 
-/** A wavy line of half waves 14 px long and 10 px high; the pattern of a delay. */
+/** SVG path data for the wavy line of a delayed link. Each half wave is about 14 px long and 10 px high. */
 export function wavePath(from: Point, to: Point): string {
   const unit = direction(from, to);
   const across = { x: -unit.y, y: unit.x };

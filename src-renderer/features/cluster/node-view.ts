@@ -112,7 +112,7 @@ export function describeNode(
   ].join(', ');
 }
 
-/** Returns "by you", "by the command line", or an empty string if the cause is not known. */
+/** Returns a suffix such as " by you" or " by command line"; empty if the actor is not known. */
 export function byWhom(actor: Actor | null): string {
   switch (actor) {
     case 'app':

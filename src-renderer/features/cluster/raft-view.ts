@@ -12,7 +12,7 @@ function sortKey(group: RaftGroup): string {
   return `${rank} ${group.stream ?? ''} ${group.kind === 'consumer' ? `1 ${group.consumer ?? group.label}` : '0'}`;
 }
 
-/** Groups whose label, stream or consumer contains the text, in upper or lower case. */
+/** Returns the groups whose label, stream or consumer contains the text, ignoring case. */
 export function filterGroups(groups: readonly RaftGroup[], text: string): RaftGroup[] {
   const wanted = text.trim().toLowerCase();
   if (wanted === '') return [...groups];
@@ -76,7 +76,7 @@ function reportedQuorumSentence(groups: readonly RaftGroup[], isWhole: boolean):
   return { text: same.size === 1 && only ? `Quorum ${only} in ${every}` : `Quorum held in ${every}`, held: true };
 }
 
-/** "Quorum 2 of 3, 2 online" for one row. */
+/** Describes the quorum of one group, such as "Quorum held: needs 2 of 3, 2 online". */
 export function formatGroupQuorum(group: RaftGroup): string {
   if (!isReported(group)) return 'No server tells of it now';
   if (group.replicas === 1) return group.quorum.held ? 'One replica, online' : 'One replica, offline';

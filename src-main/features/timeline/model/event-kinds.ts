@@ -4,7 +4,7 @@ import { NODE_OPERATIONS, type NodeAction } from '#domain/lab/node-operations.ts
 export interface EventKindInfo {
   /** The event's icon; `lane` means the icon of its lane. */
   icon: 'lane' | 'check' | 'down' | 'leader' | 'pause' | 'play' | 'send' | 'streams' | 'trash';
-  /** The importance for captions, from 0 to 100. The most important event is shown; one with 0 never is. */
+  /** Decides which event a caption shows, from 0 to 100: the highest wins, and an event with 0 is never shown. */
   importance: number;
   /**
    * How the event can cause an election; `null` if it cannot.
@@ -16,7 +16,7 @@ export interface EventKindInfo {
   election: 'leaves' | 'partitions' | 'steps-down' | null;
   /** Whether the event breaks something. It is then drawn hatched. */
   isFault?: boolean;
-  /** Set if the event is a job, which has no known end if its host is killed. */
+  /** Set if the event is a job. If the host is killed during a job, its event is closed without an end time. */
   isJob?: true;
   /** Set if the event starts every node. */
   startsLab?: true;
@@ -62,7 +62,7 @@ const EVENT_KINDS = {
   'recovery.takeOver': PLAIN,
   'computer.slept': { ...PLAIN, icon: 'pause', inHistory: 'lab' },
 
-  // Changes of the members.
+  // Changes of the cluster's members.
   'member.add': MEMBERS,
   'member.evacuate': { ...MEMBERS, election: 'leaves' },
   'member.remove': { ...MEMBERS, election: 'leaves', icon: 'trash' },

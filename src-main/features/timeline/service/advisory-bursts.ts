@@ -11,7 +11,7 @@ interface Burst {
   isRecorded: boolean;
 }
 
-/** An equal advisory within this time belongs to the same burst. */
+/** A repeat of an advisory belongs to the same burst if it comes within this time after the previous one. */
 const QUIET_MS = 2_000;
 /** A burst of equal advisories is counted in one timeline event for at most this long. */
 const LONGEST_MS = 30_000;
@@ -60,7 +60,7 @@ export class AdvisoryBursts {
     this.#forgetOld(advisory.at);
   }
 
-  /** Reports the counts that have changed. */
+  /** Writes the current count of each burst that has grown into its timeline event. */
   flush(): void {
     if (this.#timer !== null) clearTimeout(this.#timer);
     this.#timer = null;

@@ -30,7 +30,7 @@ export function describeNodeOperation({ title, didHow }: NodeOperation, node: No
   return { title: `${node} ${title}`, text: `${node} ${didHow}${byWords(by)}.` };
 }
 
-/** The event on the timeline for an action that has begun. */
+/** Returns the title and the text of the timeline event for an action. */
 export function formatAction(action: TimelineAction, groupLabel: (id: string) => string): ActionLabels {
   const by = byWords(action.by);
   switch (action.kind) {

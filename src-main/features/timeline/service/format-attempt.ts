@@ -68,7 +68,7 @@ export function formatInterrupted(attempt: string): string {
   return `Jetlab stopped during the ${attempt.charAt(0).toLowerCase()}${attempt.slice(1)}.`;
 }
 
-/** What an interrupted action may have left, and what to do. */
+/** Tells the user in which state an interrupted action may have left things, and what to do about it. */
 export function formatUnknownResult(kind: string): string {
   switch (kind) {
     case 'lab.reset':

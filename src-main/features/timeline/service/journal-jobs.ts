@@ -3,8 +3,8 @@ import type { Journal } from '#platform/workspace/journal.ts';
 import { formatInterruptedJob } from './format-attempt.ts';
 
 /**
- * Returns a listener that keeps each job in the journal while it runs. Remote servers have no timeline, so this is
- * their only listener.
+ * Returns a listener that keeps each job in the journal while it runs. For remote servers it is the only action
+ * listener, because they have no timeline.
  */
 export function journalJobs(journal: Journal): ActionListener {
   return {

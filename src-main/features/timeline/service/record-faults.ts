@@ -17,8 +17,8 @@ export class FaultRecorder {
   }
 
   /**
-   * Adds a fault's event. Call it before the fault begins, so that the events of its first effects can already be
-   * linked to it as their cause.
+   * Adds a fault's event. Call it before the fault begins, so that the events of its first effects can name it as their
+   * cause. Returns a function to call if injecting the fault fails.
    */
   begun(injection: Injection): (error: unknown) => void {
     this.changed(injection);
@@ -49,7 +49,7 @@ export class FaultRecorder {
       // Give a fault without proof the severity `late`. Events with that severity are never taken as the cause of
       // another event.
       severity: proof.state === 'unproved' ? ('late' as const) : ('info' as const),
-      // Merge with the event's earlier facts, to keep how the process ended, which the node's state change has added.
+      // Keep the event's earlier facts: the node's state change may have added how its process ended.
       facts: { ...before, ...factsOf(injection) },
     };
     if (known !== undefined) {
@@ -82,7 +82,7 @@ function titleOf({ recipe, title, proof, startedAt, endedAt }: Injection): strin
   return lasts && endedAt !== null ? `${title} ${formatLength(endedAt - startedAt)}` : title;
 }
 
-/** The Raft group that the fault is about. A fault of a node or a link affects all groups there. */
+/** The Raft group that the fault targets; `null` if it targets no single group, like a fault of a node or a link. */
 function groupOf(recipe: FaultRecipe): string | null {
   if ('program' in recipe) return null;
   if ('consumer' in recipe) return consumerGroupId(recipe.stream, recipe.consumer);

@@ -84,8 +84,8 @@ export class GroupRecorder {
   }
 
   /**
-   * Adds the explanation of a surprising election to its event, and to the event for the period without publish acks
-   * around it. The explanation is based on observed Raft messages.
+   * Adds the explanation of a surprising election, derived from observed Raft messages, to two events: the election's
+   * own, and the `publish.gap` during which it happened.
    */
   explain(election: Election): void {
     const { won, group, messages } = election;

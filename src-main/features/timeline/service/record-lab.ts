@@ -254,7 +254,10 @@ export class LabRecorder implements LabListener {
     });
   }
 
-  /** Adds to the action's event how the process ended. The end of lame duck mode gets its own event. */
+  /**
+   * Adds how a node's process ended to the event of the action that stopped it. An exit after lame duck mode gets its
+   * own event.
+   */
   #completeStop(node: NodeName, state: Extract<NodeState, { at: 'stopped' }>): void {
     const facts = { pid: state.lastPid, exitCode: state.exitCode, signal: state.signal };
     if (state.how === 'lame-duck') {

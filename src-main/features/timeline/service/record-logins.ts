@@ -2,7 +2,10 @@ import { formatRefusedClient, type RefusedLogin } from '#features/access/model/c
 import { storedReason } from '#features/access/model/refusal-reason.ts';
 import type { Recorder } from './recorder.ts';
 
-/** How many refused logins are remembered. It exceeds the number for which the callout service counts repeats. */
+/**
+ * For how many refused logins the timeline event is remembered, so that a repeat can update it. It is more than the
+ * number of logins whose repeats the auth callout service counts.
+ */
 const MAX_REMEMBERED = 200;
 
 /** Returns a function that adds refused logins to the timeline. A repeat changes the count of the first event. */

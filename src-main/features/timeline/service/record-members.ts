@@ -25,8 +25,8 @@ export function recordMemberChange(
   const started = `${attempt}, started${byWords(by)}.`;
   const node = nodeOfChange(change);
   const facts = {
-    // The nodes that give up leaders or clients in this change. A node that is already down lost them earlier, for
-    // another reason.
+    // The node that gives up its leaderships or clients in this change. Empty if that node is already down, because it
+    // then lost them earlier, for another reason.
     nodes: isGone ? '' : (node ?? ''),
     newNode,
     ...(change.kind === 'balance' && { groups: groups.map(({ id }) => id).join(' ') }),

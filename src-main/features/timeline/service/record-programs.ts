@@ -29,8 +29,8 @@ export class ProgramRecorder {
     const isThere = nodes.length > 0 || gaps.at(-1)?.endedAt === null;
     if (!isThere || notWatched !== null) return this.#endOf(name);
     const known = this.#known(name);
-    // After a reconnect, keep the previous node for a moment: its failure may have caused missing acks, and those are
-    // reported a second late.
+    // After a reconnect, keep the previous node for a moment. A gap is reported a second late, and must name the node
+    // whose failure may have caused it.
     if (nodes[0] !== undefined && (known.node === null || Date.now() - connectedAt > MIN_CONNECTED_MS))
       known.node = nodes[0];
     if (known.run !== null || Date.now() - known.since < MIN_CONNECTED_MS || total.published + total.taken === 0)

@@ -49,7 +49,9 @@ export class Recorder {
     return added;
   }
 
-  /** Changes an event; `null` if it no longer exists. Looks again for a missing cause. */
+  /**
+   * Changes an event, and looks for its cause again if it has none yet. Returns `null` if the event no longer exists.
+   */
   change(id: number, change: Partial<NewEvent>): TimelineEvent | null {
     const before = this.get(id);
     if (before === null) return null;
@@ -70,7 +72,10 @@ export class Recorder {
     return this.#recent.findLast(fits) ?? null;
   }
 
-  /** Closes the events that a crashed host left open, at the last time when that host was known to be running. A job gets no end. */
+  /**
+   * Closes the events that a crashed host left open. They end at `lastAlive`, the last time that host was known to be
+   * running. The event of a job is closed without an end time.
+   */
   endSpansOf(lastAlive: number): void {
     for (const span of this.#store.open()) {
       if (kindInfo(span.kind).isJob) {

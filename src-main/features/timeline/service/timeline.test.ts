@@ -52,7 +52,7 @@ const advisory = (over: Partial<Advisory>): Advisory => ({
   ...over,
 });
 
-/** The lab is running, and n1 has led ORDERS for a while. */
+/** Records that the lab is running, and that n1 has led ORDERS for a minute. */
 function running(): void {
   lab.onLab('started', 'app', '');
   lab.onLab('ready', null, 'n1, n2, n3 take work.');

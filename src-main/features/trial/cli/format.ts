@@ -43,7 +43,7 @@ function formatOutcome({ outcome }: SituationResult, style: Style): string {
   return outcome === 'pass' ? style.good(outcome) : outcome === 'fail' ? style.bad('FAIL') : style.late(outcome);
 }
 
-/** The command that repeats one situation or, without one, the whole trial. */
+/** The command line that repeats the situation `id`, or the whole trial if `id` is `null`. */
 export function againCommand(id: string | null, { command, client, again }: TrialPlan): string {
   const program = command === null ? ['--client', client ?? ''] : ['--', ...command.words];
   return ['jetlab', 'try', ...(id === null ? [] : ['--only', id]), ...again, ...program].map(shellWord).join(' ');

@@ -3,7 +3,7 @@ import { CliLab } from '#cli/testing/run-cli.ts';
 import { tryGenerated } from './testing/generated-trial.ts';
 import type { Parts } from './testing/parts.ts';
 
-/* Programs of all combinations: npm test -- long generated. */
+/* Tests `jetlab try` on a few generated programs. To run many more: `npm test -- long generated`. */
 
 let lab: CliLab;
 beforeAll(async () => void (lab = await CliLab.up('--ephemeral')));

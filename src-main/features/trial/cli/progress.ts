@@ -6,8 +6,8 @@ const BAR = 20;
 const CLEAR_LINE = '\r\u001B[K';
 
 /**
- * Reports the progress of a trial on standard error: a bar in a terminal, a line for each situation elsewhere, and with
- * --json one object a line.
+ * Reports the progress of a trial on standard error: as a progress bar in a terminal, otherwise as a line for each
+ * situation. With --json, each line is a JSON object.
  */
 export class Progress {
   readonly #out: Output;

@@ -14,7 +14,7 @@ import type { TrialReport } from '../model/report.ts';
 import { againCommand } from './format.ts';
 import type { TrialPlan } from './run/plan.ts';
 
-/** A trial as a single page to share. It has no script, and loads nothing. */
+/** Renders the report of a trial as a single HTML page to share. The page has no script, and loads nothing. */
 export function trialPage(report: TrialReport, plan: TrialPlan): string {
   const { programs, lab, startedAt, endedAt, outcome, allowed } = report;
   const played = report.situations.filter((situation) => situation.outcome !== 'skipped');

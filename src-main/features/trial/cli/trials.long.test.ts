@@ -10,7 +10,8 @@ const isWhole = process.env['JETLAB_TRIALS'] === 'all';
 const ROUNDS = isWhole ? [1] : [1, 2, 3];
 
 /**
- * Each program with the mistake that the trial must find. A careless program can make more mistakes with the same harm.
+ * Each program with the mistake that the trial must find; `null` for a correct program. The trial may find further
+ * mistakes in a careless program.
  */
 const PROGRAMS: [file: string, mistake: string | null][] = [
   ['careful-publisher.ts', null],

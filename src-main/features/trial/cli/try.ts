@@ -111,7 +111,8 @@ function planOf(words: string[], options: TryOptions, { project, actor, site: { 
     });
   const showsOutput = options.showOutput === true;
   const lineOf = (name: 'drive' | 'check') => {
-    // An assistant must give these commands itself, so that the user is asked about them.
+    // Ignore the shell commands of jetlab.yaml if an assistant runs the trial. It must pass them as options, so that
+    // the user is asked about them.
     const line = options[name] ?? (actor === 'assistant' ? undefined : settings[name]);
     return line ? ({ words: [line], showsOutput, isShellLine: true } as const) : null;
   };
@@ -147,9 +148,7 @@ function settingsOf(project: string | null): TrySettings {
   return file.try;
 }
 
-/**
- * Runs the work in the running lab. If there is none and Jetlab starts the program, it also starts a lab for the trial.
- */
+/** Runs `work` in the running lab. If no lab is running and `mayStart` is set, starts one for the trial. */
 async function inLab<T>(cli: Cli, mayStart: boolean, work: (lab: Lab) => Promise<T>): Promise<T> {
   if (cli.context !== null)
     throw connectionError('lab-only', { what: 'links on which Jetlab can watch and trip a program' });

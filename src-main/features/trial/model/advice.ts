@@ -212,7 +212,7 @@ const ADVICE: Record<MistakeKind, [why: string, mend: string, code?: Lines]> = {
   ],
 };
 
-/** Advice for a write of a key, which has no Nats-Msg-Id and no use for one. */
+/** Advice for a failed write of a key. Unlike a publish, such a write needs no Nats-Msg-Id. */
 const WRITE_AGAIN = 'Write the key again after a growing pause, until the write is acked.';
 const FOR_KEYS: Partial<Record<MistakeKind, string>> = {
   'not-sent-again': WRITE_AGAIN,

@@ -1,6 +1,9 @@
 const UUID = /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i;
 const ID_FIELD = /^(?:id|uuid|key)$|[_-]id$|[a-z]I[dD]$/;
-/** A placeholder for a numeric template field. It is replaced in the JSON text, because such a field has no quotes. */
+/**
+ * Marks where a numeric template field goes. The field has no quotes, so it is put in only after the JSON is
+ * serialized.
+ */
 const NUMBER = '\u0000number';
 
 /**
@@ -36,7 +39,7 @@ export function templateOf(payload: string, firstNumber: number): string | null 
     .replace(JSON.stringify(NUMBER), () => field);
 }
 
-/** The strings and numbers of an object, those at its top first. */
+/** Lists the string and number fields of an object at any depth, with its top-level fields first. */
 function fieldsOf(value: unknown): { owner: Record<string, unknown>; name: string }[] {
   if (typeof value !== 'object' || value === null) return [];
   const owner = value as Record<string, unknown>;

@@ -44,10 +44,7 @@ export function partsOf({ message, count, did, why, mend }: ExplainedMistake): [
   return [...example, ['What', did], ['Why', why], ['Mend', mend]];
 }
 
-/**
- * Lists each distinct mistake once, with the first situation that shows it and the titles of the other situations that
- * do.
- */
+/** Lists each distinct mistake once, with the first situation that shows it and the ids of the others (`alsoIn`). */
 export function mistakesOf({ situations }: TrialReport) {
   const all = situations.flatMap((situation) => situation.mistakes.map((mistake) => ({ situation, mistake })));
   const groups = [...Map.groupBy(all, ({ mistake }) => `${mistake.program} ${mistake.kind}`).values()];
@@ -58,7 +55,7 @@ export function mistakesOf({ situations }: TrialReport) {
 
 /** Notes beside the table: situations that were skipped, and what could not be observed. */
 export function remarksOf({ situations, fed, notes }: TrialReport): string[] {
-  // These two situations apply to few programs, so nearly every report would list them as skipped.
+  // Do not list these two situations as skipped: they apply to few programs, so nearly every report would name them.
   const usual = situations.filter(({ id }) => id !== 'holder-stalled' && id !== 'node-killed');
   const skipped = Map.groupBy(situations.length > 2 ? usual : situations, (situation) => situation.skipped);
   const unknown = Map.groupBy(

@@ -47,7 +47,10 @@ export function harmsOf(allowed: readonly Allowed[]): Harm[] {
   ];
 }
 
-/** Compares what happened with what is allowed, and explains each mistake in the language of its program. */
+/**
+ * Decides the outcome of a situation from its mistakes and the allowed harms. Adds advice to each mistake, with code in
+ * the program's programming language.
+ */
 export function resultOf(
   played: Played,
   { allowed, programs, isJob }: Pick<TrialReport, 'allowed' | 'programs' | 'isJob'>,

@@ -15,7 +15,10 @@ interface Line {
   error?: ErrorValue;
 }
 
-/** Runs `jetlab try` as a child process, one trial at a time. The trial ends with the host, because its input closes. */
+/**
+ * Runs `jetlab try` as a child process, one trial at a time. If the host exits, the child's standard input closes,
+ * which cancels the trial.
+ */
 export class TrialProcess implements Disposable {
   readonly run = new Cell<TrialRun | null>(null);
   readonly #entry: string;
@@ -35,7 +38,8 @@ export class TrialProcess implements Disposable {
         wayOut: 'Wait for its end, or stop it.',
       });
     const { JETLAB_CONTEXT: _, ...env } = process.env;
-    // The window does not show the shell commands of jetlab.yaml, so a click must not run them.
+    // Pass `--no-drive` and `--no-check`: the window does not show the shell commands of jetlab.yaml, so a click must
+    // not run them.
     const args = ['--json', '--workspace', this.#workspace, 'try', `--client=${program}`, '--no-drive', '--no-check'];
     const child = spawn(process.execPath, [this.#entry, ...args], {
       windowsHide: true,

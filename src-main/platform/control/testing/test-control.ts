@@ -146,7 +146,7 @@ export function partHost() {
   };
 }
 
-/** Waits until the expectation is true. */
+/** Retries the assertions until they pass, for up to 30 s. */
 export function soon(expectation: () => void): Promise<void> {
   return vi.waitFor(expectation, { timeout: 30_000 });
 }

@@ -22,7 +22,7 @@ export function safeSegment(text: string): string {
   return shortened(named);
 }
 
-/** The file name for one object: the part after the last slash of its name. */
+/** The file name for an object of an object store: the part of its name after the last slash, made safe. */
 export function safeFileName(objectName: string): string {
   const last = objectName.split('/').findLast((part) => part !== '');
   return safeSegment(last ?? '');

@@ -44,7 +44,7 @@ export function isBelow(folder: string, path: string, paths: typeof nodePath = n
   return !paths.isAbsolute(rest) && rest.split(paths.sep)[0] !== '..';
 }
 
-/** The path without links; the path itself if it does not exist. */
+/** Resolves the symbolic links in a path. Returns the path unchanged if it does not exist. */
 export function realPathOf(path: string): string {
   try {
     return realpathSync(path);

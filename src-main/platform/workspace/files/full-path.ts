@@ -3,8 +3,8 @@ import { isAbsolute } from 'node:path';
 import { fileError } from '#domain/text/file-errors.ts';
 
 /**
- * A path from the user; `~` is the home folder. Refuses relative paths, because the user does not know in which folder
- * this process runs.
+ * Expands a leading `~` in a path that the user typed. Refuses relative paths, because the user does not know in which
+ * folder this process runs.
  *
  * @throws JetlabError `path-not-full`
  */

@@ -54,7 +54,11 @@ export class NewFile {
     }
   }
 
-  /** Gives the file its name, or the next free one with a number. @returns the path */
+  /**
+   * Finishes the file and gives it its name. If that is taken, adds a number, as in `report (2).pdf`.
+   *
+   * @returns the path
+   */
   async keep(): Promise<string> {
     try {
       await this.#handle.sync();

@@ -8,7 +8,7 @@ import styles from './BootScreen.module.css';
 import { BootSteps } from './BootSteps.tsx';
 import { BootTopology } from './BootTopology.tsx';
 
-/** The cluster is starting: five steps with their times, the nodes, and the log of the node that is starting. */
+/** Shown while the cluster starts: five steps with their times, the nodes, and the log of the node that is starting. */
 export function BootScreen({ lab }: { lab: LabSnapshot }) {
   const now = useShownMoment(250);
   return (

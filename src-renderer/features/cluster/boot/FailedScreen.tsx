@@ -10,7 +10,7 @@ import boot from './BootScreen.module.css';
 import { BootSteps } from './BootSteps.tsx';
 import styles from './FailedScreen.module.css';
 
-/** The start failed: the step, the reason, what to do, and the last log lines of the servers. */
+/** Shown if the lab failed to start: the failed step, the reason, what to do, and the last log lines of the servers. */
 export function FailedScreen({ lab }: { lab: LabSnapshot }) {
   const now = useNow(1_000);
   const { failure } = lab;

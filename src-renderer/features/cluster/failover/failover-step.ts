@@ -17,8 +17,8 @@ interface Seen {
 }
 
 /**
- * Returns the current step of the failover that began at `begunAt`. `null` while the stream has no leader yet, or
- * without a load.
+ * Returns the current step of the failover that began at `begunAt`. `null` if the stream has no leader yet, or if there
+ * is no load.
  */
 export function failoverStep(begunAt: number, { group, faults, load }: Seen): FailoverStep | null {
   if (!group || !load || load.at === 'idle') return null;

@@ -1,6 +1,6 @@
 import { lazyPart } from '#renderer/ui/lazy-part.tsx';
 
-/** What the first screen offers a newcomer. */
+/** The "Get started" steps that the Cluster screen offers to a new user. */
 export { FirstStepsStrip } from './FirstStepsStrip.tsx';
 
 /** Loaded lazily, only while a step is offered, because it imports the code of the sample programs. */

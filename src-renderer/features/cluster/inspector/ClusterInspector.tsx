@@ -17,7 +17,8 @@ export function ClusterInspector({ cluster }: { cluster: Cluster }) {
   const close = () => showInspector(false);
   const operation = useTopic(cluster.hasFigures ? 'member.operation' : null, null);
   const isGone = selection.at === 'node' && !cluster.nodes.some(({ name }) => name === selection.node);
-  // Show a recent change of members in the empty panel, even if it was started from the command line or a lesson.
+  // Show the change of members if it is selected, or if the selected node has been removed. With nothing selected, show
+  // a recent change too, even one started from the command line or a lesson.
   if (
     operation &&
     (selection.at === 'change' || isGone || (selection.at === 'nothing' && isRecent(operation, cluster.now)))

@@ -10,7 +10,7 @@ import type { Cluster } from '../use-cluster.ts';
 import styles from './inspector.module.css';
 import { LabAddress } from './LabAddress.tsx';
 
-/** The inspector without a selection: the first steps that are left, the address for programs, and the nodes. */
+/** The inspector without a selection: the remaining "Get started" steps, the address for programs, and the nodes. */
 export function NothingChosen({ cluster, onClose }: { cluster: Cluster; onClose: () => void }) {
   const host = useHost();
   const select = useClusterView((state) => state.select);

@@ -14,7 +14,7 @@ interface PointRingProps {
    * screen gets the ring.
    */
   points: readonly PointName[];
-  /** The label at the ring: "Step 3". */
+  /** The label on the ring, such as "Step 3". */
   label: string;
   onTaken: (point: PointName | null) => void;
 }

@@ -64,7 +64,7 @@ test('shows only the last 40 entries in the tail view', () => {
 
   expect(axis).toMatchObject({ from: 213, to: 252 });
   expect(bars[2]?.bar?.committed).toBeCloseTo(39 / 40);
-  // The last index that the leader knows is before the visible part.
+  // The leader knows n3 to be at index 201, which is before the visible entries, so no marker is drawn.
   expect(bars[2]?.acknowledged).toBeNull();
 });
 

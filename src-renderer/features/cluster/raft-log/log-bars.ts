@@ -16,7 +16,10 @@ export interface LogBar {
     committed: number;
     applied: number;
   } | null;
-  /** The last index that the leader knows this peer to have. */
+  /**
+   * The position on the axis (0 to 1) of the last entry that the leader knows this peer to have; `null` if that is
+   * unknown or before the axis.
+   */
   acknowledged: number | null;
   /** Whether entries before the start of the log were compacted into a snapshot. */
   hasSnapshot: boolean;
@@ -72,7 +75,7 @@ function reportOf(peer: RaftPeer) {
   return peer.word.at === 'told' ? peer.word.peer : null;
 }
 
-/** A few round indexes between both ends. */
+/** Returns a few round indexes between `from` and `to`, as the ticks of the axis. */
 function ticksOf(from: number, to: number): number[] {
   const span = to - from + 1;
   const raw = span / 5;
@@ -121,7 +124,7 @@ export function describeVote(log: RaftLog): string {
   return `${votes}${rest}`;
 }
 
-/** One peer in words, for the row and for assistive technology. */
+/** Describes the state of a peer in sentences, for its row and for assistive technology. */
 export function peerSentence(log: RaftLog, peer: RaftPeer): string {
   const observed = describeLeaderReport(log, peer);
   if (peer.word.at === 'down')

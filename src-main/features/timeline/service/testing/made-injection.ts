@@ -1,7 +1,7 @@
 import type { Injection } from '#domain/lab/fault.ts';
 import type { NodeName } from '#domain/lab/node.ts';
 
-/** The injection of a kill that has just begun, like one from the fault service. */
+/** Builds an `Injection` like the one that the fault service reports when it has just begun to kill a node. */
 export function madeKill(node: NodeName, more: Partial<Injection> = {}): Injection {
   return {
     id: `kill-${node}`,

@@ -24,8 +24,9 @@ export function consumersOf({ consumers }: WatchedProgram): WatchedProgram['cons
 }
 
 /**
- * Returns the targets of a situation's faults: each program that does what the situation needs, such as publishing,
- * once for each of its consumers, streams or kinds of subject. If there is none, returns the reason.
+ * Returns what a situation's faults are aimed at: each program that does what the situation needs, such as publishing.
+ * A program can get several aims, one per consumer, stream or kind of subject. If no program fits, returns the reason
+ * as a sentence.
  */
 export function aimsOf(situation: Situation, context: TrialContext, leases: readonly Lease[]): SituationAim[] | string {
   const { view, underTest } = context;
@@ -40,8 +41,8 @@ export function aimsOf(situation: Situation, context: TrialContext, leases: read
     );
     const [target] = targets;
     const worker = consumersOf(program).at(-1);
-    // A watcher's consumer is used only if the program neither works on a consumer nor publishes, because it may get no
-    // messages during the trial.
+    // Fall back to the consumer of a key or object watcher only if the program has no other consumer and does not
+    // publish, because a watcher may get no messages during the trial.
     const consumer = worker ?? (target === undefined ? program.consumers.at(-1) : undefined);
     const waits = target !== undefined && streams.length > 0;
     const takes = consumer !== undefined && total.taken > 0;
@@ -80,7 +81,7 @@ export function aimsOf(situation: Situation, context: TrialContext, leases: read
     if (!['takes', 'acks', 'work'].includes(situation.needs) || acked.length === 0) return [aim];
     return acked.map(({ consumer: own, resultsIn }) => ({
       ...aim,
-      // A program may recreate its consumer at each start.
+      // With a single consumer, use its current name, because a program may recreate its consumer at each start.
       consumer: acked.length === 1 ? aim.consumer : own,
       subject: targets.find((each) => resultsIn.includes(each.stream))?.subject,
     }));
@@ -89,8 +90,8 @@ export function aimsOf(situation: Situation, context: TrialContext, leases: read
 }
 
 /**
- * The streams whose publishes get faults, each with its matching subject: the first stream that the program publishes
- * to, and those that get its results. Streams come before buckets.
+ * The streams on which the program's publishes get faults, each with the stream subject that matches them. These are
+ * the first stream that it publishes to, and those in `resultsIn`. A bucket is first only if there is no plain stream.
  */
 function targetsOf({ subjects }: WatchedProgram, view: LabView, resultsIn: readonly string[]) {
   const found = view.streams

@@ -8,13 +8,14 @@ import { RESUME_TIMEOUT_MS } from './program-under-test.ts';
 import { settle } from './verdicts.ts';
 
 /**
- * How long a kill waits for the running `--drive` command. A call that takes longer is waiting for the lost publish.
+ * How long to wait for the running `--drive` call to end before the kill. A call that takes longer is stuck on the
+ * publish that the trip dropped.
  */
 const CALL_ENDS_MS = 1_000;
 
 /** What `crash` needs from the running situation. */
 interface RunningSituation {
-  /** Whether the feed is paused, so that the programs get only the messages that the crash gives them. */
+  /** Whether the `Feed` is paused, so that the programs get only the messages that `crash` sends them. */
   isOneAtATime: boolean;
   /** Waits until the programs have finished the messages of the feed. */
   quiet(): Promise<unknown>;
@@ -22,8 +23,8 @@ interface RunningSituation {
 }
 
 /**
- * The targets whose crash can be judged. For a worker, its consumer shows what must be done again. A publisher can be
- * judged only with `--drive` or `--check`.
+ * The aims whose program can be judged after a kill. A worker always can, because its consumer shows what must be done
+ * again. A publisher can only with `--drive` or `--check`.
  */
 export function killableOf(aims: readonly SituationAim[], { drive, check }: TrialContext): SituationAim[] {
   return aims.filter((aim) => !isPublisher(aim) || drive !== null || check !== null);
@@ -52,8 +53,8 @@ export async function crash(
     if (!(await killAt(trip, context, situation))) return;
   }
   if (check === null || underTest.isJob || aims.every(({ subject }) => subject !== undefined)) return;
-  // The lost ack caused a redelivery, which would hide that the program acks before it works. So kill it once more,
-  // right after an ack.
+  // Kill the program once more, right after an ack. The kill above dropped the ack, so the message was redelivered,
+  // which hides the loss in a program that acks before it works.
   await recover();
   const acked = underTest.sum('acked');
   await giveWork(context, situation);
@@ -77,13 +78,13 @@ function tripsOf(aim: SituationAim, { underTest }: TrialContext): FaultRecipe[] 
   return waits ? [...first, { kind: 'program.lose-ack', program, subject, count: 1 }] : first;
 }
 
-/** Returns `false` if the program ended by itself before the kill. */
+/** Kills the program when the trip hits, and restarts it. Returns `false` if it ended by itself before the kill. */
 async function killAt(trip: FaultRecipe, context: TrialContext, situation: RunningSituation): Promise<boolean> {
   const { view, underTest, drive, work } = context;
   await using faults = new Faults(view);
   await using retries = new Faults(view);
   await faults.inject([trip]);
-  // Retries are lost too, so that a quick one does not store the result before the kill.
+  // Drop the retries too, so that a quick retry does not store the result before the kill.
   if (trip.kind === 'program.lose-publish') await retries.inject([{ ...trip, count: MAX_HITS }]);
   const isHit = () => faults.areProved || underTest.ended !== undefined;
   // If only some inputs lead to a result, the worker gets one input after the other until one does.
@@ -95,8 +96,8 @@ async function killAt(trip: FaultRecipe, context: TrialContext, situation: Runni
     await giveWork(context, situation);
     await view.until(() => isHit() || (skipsSomeInputs && underTest.sum('acked') > acked), deadline - Date.now());
   } while (!isHit() && Date.now() < deadline);
-  // Let the `--drive` call that caused this work finish first. If the kill failed that call, losing the work would not
-  // count as a mistake.
+  // Let the `--drive` call that caused this work finish first. If the kill made that call fail, its caller would know,
+  // and the lost work would not count as a mistake.
   if (drive !== null && !work.some(({ acked }) => acked > 0)) {
     const { finished } = drive;
     await view.until(() => drive.finished > finished, CALL_ENDS_MS);

@@ -30,7 +30,10 @@ export class Faults implements AsyncDisposable {
     await view.until(() => this.#injections().length === this.#ids.length, RESUME_TIMEOUT_MS);
   }
 
-  /** Clears the faults and waits until the lab is whole. Returns their proofs, and a sentence for each that has none. */
+  /**
+   * Clears the faults and waits until the lab is healthy. Returns the faults' proofs, and in `unknown` a sentence for
+   * each fault without a proof.
+   */
   async heal(): Promise<{ proofs: string[]; unknown: string[] }> {
     const view = this.#view;
     const touchesLab = this.#injections().some(({ recipe }) => !isTrip(recipe));

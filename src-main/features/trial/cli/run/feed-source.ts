@@ -8,12 +8,15 @@ const DEFAULT_PAYLOAD = '{"id":"{{uuid}}"}';
 
 /** Makes the messages that Jetlab sends on one subject, which can have wildcards. */
 export interface FeedSource {
-  /** Where the payload is from, for the report; `null` for the user's own and the default. */
+  /** Where the payload is from, for the report; `null` for the user's own payload and for the default payload. */
   origin: string | null;
   make(index: number): { subject: string; body: Buffer; headers: [string, string][] };
 }
 
-/** Takes the payload from the first of: the user, the subject's schema, the newest stored message, the default. */
+/**
+ * Returns the source of messages for a subject. It uses the first payload that exists: the user's, a sample of the
+ * subject's schema, that of the newest stored message, or the default.
+ */
 export async function sourceOf(view: LabView, pattern: string, payload: string | null): Promise<FeedSource> {
   const isKey = pattern.startsWith('$KV.');
   const subjectAt = (index: number) =>
@@ -29,7 +32,7 @@ export async function sourceOf(view: LabView, pattern: string, payload: string |
   };
   if (payload !== null) return fromText(payload, null);
 
-  // Numeric ids must differ from those of earlier trials, and fit 32 bits.
+  // Start numeric ids at a random number, so that they differ from those of earlier trials. They still fit 32 bits.
   const firstNumber = 100_000_000 + Math.floor(Math.random() * 800_000_000);
   const stored = await newestOn(view, pattern);
   const sample = isKey && stored ? null : await view.host.call('payload.sample', { subject: subjectAt(0) });

@@ -15,8 +15,8 @@ const EVERY_MS = 140;
 const AHEAD = 3;
 const SLOW_MS = 1_000;
 /**
- * The next message is sent after this time, or twice the program's processing time, even if the last one is unfinished:
- * it may be lost.
+ * If the program has not finished a message after this time (or twice its processing time, if that is longer), the next
+ * one is sent anyway, because the message may be lost.
  */
 const INPUT_TIMEOUT_MS = 2_000;
 /** Like `INPUT_TIMEOUT_MS`, until the program has finished its first message. */
@@ -30,7 +30,9 @@ export interface FeedPlan {
   how: 'jetstream' | 'request';
   /** Whether a consumer of the programs waits for acks. */
   needsAcks: boolean;
-  /** Whether the subjects are those of the programs' consumers, and change with them. */
+  /**
+   * Returns the programs' current consumers, so that `subjects` can change with them. `null` if `subjects` is fixed.
+   */
   follows: (() => Consumers) | null;
 }
 
@@ -47,7 +49,9 @@ export class Feed implements Disposable {
   readonly origins = new Map<string, string>();
   /** The payloads that were stored, in Base64, by stream and sequence. A work queue does not keep them. */
   readonly payloads = new Map<string, string>();
-  /** The periods of the requests that got an error or no answer from a service that answers others. */
+  /**
+   * The start and end of each request that got an error or no answer, after the service had answered an earlier one.
+   */
   readonly failed: { from: number; to: number }[] = [];
   readonly #view: LabView;
   readonly #underTest: ProgramUnderTest;
@@ -80,7 +84,7 @@ export class Feed implements Disposable {
     }, EVERY_MS);
   }
 
-  /** Sends one message, on each subject in turn. This can fail while a fault is active. */
+  /** Sends one message, on the next of `subjects`. Never rejects, because failures are expected during a fault. */
   async send(): Promise<void> {
     const index = this.#sent++;
     const from = Date.now();
@@ -128,8 +132,9 @@ export class Feed implements Disposable {
   }
 
   /**
-   * Follows consumers that move to a new stream, as some do at each start. Sends nothing to a later stage of a
-   * pipeline, which gets its messages from the stage before it.
+   * Updates `subjects`. It follows consumers that move to a new stream, as some do at each start. It drops subjects on
+   * which the programs publish themselves, because a later stage of a pipeline gets its messages from the stage before
+   * it.
    */
   #follow(): void {
     if (this.#plan.follows === null) return;
@@ -145,7 +150,7 @@ export class Feed implements Disposable {
   }
 }
 
-/** Returns one subject for each of these consumers that the consumer reads. */
+/** Returns, for each of these consumers, one subject that it reads. */
 export async function subjectsOf(view: LabView, consumers: Consumers): Promise<string[]> {
   const subjects = await Promise.all(
     consumers.map(async ({ stream, name }) => {

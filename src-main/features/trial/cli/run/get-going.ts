@@ -6,11 +6,11 @@ import { listenersOf } from './listeners.ts';
 import type { TrialContext, TrialPlan } from './plan.ts';
 import { RESUME_TIMEOUT_MS, notTried } from './program-under-test.ts';
 
-/** A worker that receives nothing for this long has no publisher. */
+/** A worker that receives nothing for this long is assumed to have no publisher. */
 const IDLE_MS = 1_200;
 /** The official clients renew an idle pull request after 30 s. */
 const NEXT_PULL_MS = 35_000;
-/** How many messages wait for each run of a job that takes messages. */
+/** How many messages Jetlab publishes on each subject before each run of a job that consumes messages. */
 const JOB_INPUTS = 5;
 
 /**
@@ -28,13 +28,13 @@ export async function getGoing(context: TrialContext, plan: TrialPlan): Promise<
 
   const earlier = plan.client === null ? null : await listenersOf(plan.client, view);
   if (earlier) underTest.earlier = earlier;
-  // A running worker reveals its consumer only with its next pull request, so publishing on a given subject starts at
-  // once.
+  // A worker that was already running reveals its consumer only with its next pull request, so wait for that. With
+  // `--feed` the subject is known, so there is no need to wait.
   if (earlier?.mayPull && plan.feed === null && !drive)
     await underTest.until(() => isActive() || consumes(), Math.max(NEXT_PULL_MS, patienceMs));
   else if (plan.feed === null || plan.command !== null)
     await underTest.until(() => isActive() || (!drive && listens()), patienceMs);
-  // One run of the `--drive` command can be a whole test suite.
+  // Wait longer with `--drive`, because one run of that command can be a whole test suite.
   if (drive) await underTest.until(() => isActive() || drive.finished > 0, RESUME_TIMEOUT_MS);
   const fed = await feedPlanOf(context, plan);
   if (fed !== null) {
@@ -84,7 +84,7 @@ async function feedPlanOf(context: TrialContext, plan: TrialPlan): Promise<Omit<
   // Waits a moment first, because a program may begin by filling its own stream.
   if (plan.feed === null || all().length === 0) await letRun();
   if (plan.feed !== null) {
-    // A project's `try.feed` setting is meant for its workers, not for its publishers.
+    // Send nothing to a program that only publishes: a project's `try.feed` setting is meant for its workers.
     const onlyPublishes =
       plan.command !== null && all().length + subscriptions().length === 0 && underTest.sum('published') > 0;
     const isRequest = !isStored(plan.feed.replaceAll(/[*>]/g, 'a'), view) && all().length === 0;

@@ -11,7 +11,7 @@ const isWindows = process.platform === 'win32';
 export interface ProgramCommand {
   words: readonly string[];
   showsOutput: boolean;
-  /** Set if the only word is a line for the shell. */
+  /** Set if `words` has one entry, which is a whole command line to run in a shell. */
   isShellLine?: true;
 }
 
@@ -27,7 +27,7 @@ export class Instance {
   #output = '';
   #isKilled = false;
 
-  /** @param input for its standard input, which otherwise stays open */
+  /** @param input the text to write to the command's standard input. Without it, standard input stays open */
   constructor(command: ProgramCommand, variables: Record<string, string>, input?: string) {
     const {
       words: [file = '', ...args],
@@ -52,7 +52,7 @@ export class Instance {
     const watch = () => (this.#stopWatchdog = pid === undefined || this.#isKilled ? null : startWatchdog(pid));
     if (isShellLine) setTimeout(watch, WATCH_LINE_AFTER_MS).unref();
     else watch();
-    // The write fails if the command does not read its input.
+    // Ignore write errors, which occur if the command does not read its input.
     if (input !== undefined) stdin?.on('error', () => undefined).end(input);
     for (const stream of [this.#child.stdout, this.#child.stderr]) {
       stream?.setEncoding('utf8').on('data', (text: string) => {

@@ -65,7 +65,7 @@ export class LabView implements Disposable {
     return valueOf(this.#lab, 'consumer.list', { stream: null });
   }
 
-  /** Whether the condition became true within this time. Rejects when the trial is stopped. */
+  /** Waits for a condition, and returns whether it became true in time. Rejects when the trial is stopped. */
   async until(isTrue: () => boolean, withinMs: number): Promise<boolean> {
     const deadline = performance.now() + withinMs;
     while (!isTrue()) {

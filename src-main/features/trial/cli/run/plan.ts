@@ -17,7 +17,7 @@ export interface TrialPlan {
   allowed: Harm[];
   feed: string | null;
   payload: string | null;
-  /** Whether Jetlab may write keys for a watcher without being told to. */
+  /** Whether Jetlab may write keys to a bucket that the program watches, even without `--feed`. */
   mayFeedKeys: boolean;
   drive: ProgramCommand | null;
   check: ProgramCommand | null;

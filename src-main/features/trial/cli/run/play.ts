@@ -25,7 +25,9 @@ const NO_SUCCESSOR_MS = 5_000;
 const SECOND_INSTANCE_MS = 1_000;
 /** The most redeliveries that are caused while looking for a message that leads to a result. */
 const MAX_REDELIVERIES = 8;
-/** The delay of each ack of a job until a fault of the lab has begun, so that a short job is still running then. */
+/**
+ * Slows a job by this much per message until a fault of the lab has begun, so that a short job does not end before it.
+ */
 const JOB_PACE_MS = 200;
 
 /**
@@ -36,7 +38,7 @@ const JOB_PACE_MS = 200;
 export class Play {
   /** The judged part of the trial; `null` if the situation was not played. */
   period: Period | null = null;
-  /** Whether the situation applies to the program, and Jetlab cannot play it. */
+  /** Set if the situation applies to the program, but Jetlab cannot play it. */
   isUntried = false;
   readonly #id: SituationId;
   readonly #context: TrialContext;
@@ -97,12 +99,13 @@ export class Play {
     const period = { from, to: Date.now() };
     const noWork = whyNoWork(await verdictOf(period, context), context);
     if (noWork === null) this.#verdict = await settle((this.period = period), context);
-    // A slow worker, or one that collects a batch, answers its first message only now.
+    // Learn the activity again, because a slow or batching worker may publish its first result only now.
     if (this.#verdict) await underTest.learnLateWork();
     const blocked = noWork ?? (this.#verdict && whyNoWork(this.#verdict, context));
     context.work = this.#verdict?.work ?? [];
     context.alternating = this.#verdict?.alternating ?? [];
-    // The other situations can be played, but they do not test the publishes on this subject.
+    // A subject without a stream makes this situation inconclusive, because its publishes cannot be tested. It does not
+    // block the other situations.
     const missing = blocked === null && this.#verdict ? missingStream(this.#verdict) : null;
     if (missing !== null) this.leaveOpen(missing);
     if (blocked !== null) this.leaveOpen(blocked);
@@ -153,8 +156,8 @@ export class Play {
       return this.#cannotPlay('Only --drive or --check shows what a killed publisher must send again.');
     if (underTest.isJob && process === 'one-of-two-killed') return this.skip('The program is a job that ends.');
 
-    // A worker that combines several inputs into one result needs other messages beside the redelivered one, or no
-    // duplicate would show.
+    // Do not send one message at a time to a worker that combines several inputs into one result. It needs other
+    // messages beside the redelivered one, or no duplicate would show.
     const isAlone = this.#situation.isOneAtATime === true && !context.work.some((work) => work.combinesInputs);
     const isOneAtATime = isAlone && !underTest.isJob && (await this.#quiet());
     const period: Period = { from: this.period?.from ?? Date.now(), to: Infinity };
@@ -197,8 +200,8 @@ export class Play {
   }
 
   /**
-   * Refuses the publishes of one target after the other, because a worker has nothing to publish while its producer's
-   * publishes are refused.
+   * Injects the situation's faults. Faults that refuse publishes for a set time are injected for one aim after the
+   * other, because a worker has nothing to publish while its producer's publishes are refused.
    */
   async #injectInTurn(aims: readonly SituationAim[], isOneAtATime: boolean): Promise<void> {
     const { needs, lasts } = this.#situation;
@@ -288,7 +291,10 @@ export class Play {
     this.skip(reason);
   }
 
-  /** What the verdict leaves open, and why the situation has not tested what it is for. */
+  /**
+   * Lists why the situation is inconclusive: what the verdict leaves open, and signs that the fault missed what it
+   * should test.
+   */
   #openQuestions({ unknown, open, work, published }: ProgramVerdict): string[] {
     const { needs } = this.#situation;
     const questions = [...unknown, ...(open === 0 ? [] : [`Jetlab stopped waiting for ${open} of the messages.`])];

@@ -18,7 +18,10 @@ const CONNECTS_MS = 120_000;
  */
 export const RESUME_TIMEOUT_MS = 45_000;
 
-/** An activity that a program performs at longer intervals than this, beside its other work, is not tested. */
+/**
+ * How long `learn` waits for each kind of activity to recur. If a program has other work, a rarer activity is not
+ * tested.
+ */
 const SELDOM_MS = 10_000;
 
 /**
@@ -48,7 +51,10 @@ function countsOf({ total, other }: WatchedProgram): Record<Count, number> {
   return { ...total, ...other };
 }
 
-/** The counters that show the programs' work: all that are above zero, or those that have grown `since`. */
+/**
+ * The counters that show the programs' work: those above zero, or, if `since` is given, those that have grown beyond
+ * it.
+ */
 function activitiesOf(
   programs: readonly WatchedProgram[],
   since?: ReadonlyMap<string, Record<Count, number>>,
@@ -162,16 +168,18 @@ export class ProgramUnderTest {
     );
   }
 
-  /** Waits for a condition, or for the end of the command. The figures of a command that has ended are then complete. */
+  /**
+   * Waits for a condition, or for the end of the command. If the command has ended, also waits for its final counters.
+   */
   async until(isTrue: () => boolean, withinMs: number): Promise<void> {
     await this.#view.until(() => this.adopt() && (isTrue() || this.ended !== undefined), withinMs);
-    // A short job can do all its work between two updates of the figures.
+    // Wait for fresh counters, because a short job can do all its work between two updates.
     if (this.ended) await this.#view.refresh();
   }
 
   /**
-   * Watches the programs for at least this time, and remembers their recurring activity. Activity that occurs only at
-   * the start, such as filling a stream, is not expected later. `false` if they do nothing.
+   * Watches the programs for at least `leastMs`, and remembers their recurring activity. Activity that occurs only at
+   * the start, such as filling a stream, is not expected later. Returns `false` if they do nothing.
    */
   async learn(leastMs: number): Promise<boolean> {
     const start = new Map(this.programs.map((program) => [program.name, countsOf(program)]));
@@ -181,7 +189,7 @@ export class ProgramUnderTest {
     await this.until(() => signs(start).length > 0, RESUME_TIMEOUT_MS - SELDOM_MS);
     if (this.ended?.exitCode === 0) {
       this.isJob = true;
-      // The subjects of a program are listed a second after its publishes.
+      // Wait for the programs' subjects, which the host lists a second after their publishes.
       await this.#view.until(
         () => this.programs.every(({ total, subjects }) => total.published === 0 || subjects.length > 0),
         3_000,
@@ -192,7 +200,7 @@ export class ProgramUnderTest {
     return this.#signs.length > 0;
   }
 
-  /** Learns again if the programs have begun another activity since, such as publishing their first result. */
+  /** Runs `learn` again if the programs have begun a new kind of activity, such as publishing their first result. */
   async learnLateWork(): Promise<void> {
     if (this.isJob || this.ended) return;
     await this.#view.refresh();
@@ -203,8 +211,8 @@ export class ProgramUnderTest {
   }
 
   /**
-   * Waits until each program has resumed the activity that `learn` observed. A job must end with 0. Returns `null` if they
-   * all have, and otherwise the mistake that explains why not.
+   * Waits until each program has resumed the activity that `learn` observed; a job must exit with code 0 instead.
+   * Returns `null` on success, and otherwise the mistake that explains why not.
    */
   async whyNotGoingOn(withinMs = RESUME_TIMEOUT_MS): Promise<Mistake | null> {
     if (this.isJob) return this.#whyNotFinished(withinMs);
@@ -226,8 +234,8 @@ export class ProgramUnderTest {
   }
 
   /**
-   * Finds out whether a command that has just ended with 0 is a job: it is if it also ends without a fault. A program
-   * that is meant to keep running can end with 0 too, when its connection closes.
+   * Finds out whether a command that has just exited with code 0 is a job, by running it again without a fault. The
+   * exit code alone is no proof: a long-running program can exit with 0 too, when its connection closes.
    */
   async endsByItself(): Promise<boolean> {
     const { exitCode, startedAt = 0, endedAt } = this.ended ?? {};
@@ -238,7 +246,7 @@ export class ProgramUnderTest {
     return this.isJob;
   }
 
-  /** Starts the command in place of all instances, and does not wait for it. */
+  /** Kills all instances and starts the command again, without waiting for it to connect. */
   runAgain(): void {
     while (this.#instances.length > 0) this.kill();
     this.starts.push(Date.now());
@@ -250,7 +258,7 @@ export class ProgramUnderTest {
     this.#instances[0]?.setStalled(isStalled);
   }
 
-  /** Adds the programs that have connected since the command began. */
+  /** Adds the programs that have connected since the command began. Returns whether there is any program to test. */
   adopt(): boolean {
     if (this.#command === null) return true;
     for (const { name, connectedAt } of this.#view.programs) {
@@ -311,8 +319,8 @@ export class ProgramUnderTest {
   }
 
   /**
-   * The URL for the program. It gets only one, because not every client accepts a list, and learns the others from that
-   * node.
+   * The `NATS_URL` for the program. It names one node, because not every client accepts a list. The client discovers
+   * the other nodes from that one.
    */
   #url(): string {
     return clientUrls(this.#view.lab)[0] ?? '';

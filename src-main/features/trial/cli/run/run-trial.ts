@@ -19,7 +19,7 @@ const WHOLE_MS = 30_000;
 
 /**
  * Runs a program through situations, one at a time. Leaves the lab without faults, and stops what it has started.
- * `null` if the user stopped it.
+ * Returns `null` if the user stopped the trial.
  *
  * @throws JetlabError `program-not-tried`, `program-unknown`
  */

@@ -4,7 +4,7 @@ import type { TrialContext } from './plan.ts';
 import { RESUME_TIMEOUT_MS } from './program-under-test.ts';
 import { verdictOf } from './verdicts.ts';
 
-/** A key that is written this often counts as a lease. */
+/** A key that is written at least this many times counts as a lease. */
 const MIN_WRITES = 3;
 /** How long the stalled instance gets to write its lease again after it continues. */
 const RESUMES_MS = 3_000;
@@ -18,7 +18,9 @@ export async function leasesOf(context: TrialContext): Promise<Lease[]> {
   return leases.filter(({ writes }) => writes >= MIN_WRITES);
 }
 
-/** Waits until one of these leases is written. Returns it, or `null` if none is in time. */
+/**
+ * Waits until one of these leases is written, and returns it. Returns `null` after a timeout, or if the program ends.
+ */
 export async function nextWrite(leases: readonly Lease[], context: TrialContext): Promise<Lease | null> {
   const from = Date.now();
   while (Date.now() - from < RESUME_TIMEOUT_MS && context.underTest.ended === undefined) {

@@ -31,7 +31,10 @@ export function whyNoWork(verdict: ProgramVerdict, context: TrialContext): strin
   return `${subjects.length > 0 ? `No stream takes ${subjects.join(', ')}.` : 'It uses no stream, and answers no requests.'} ${core}`;
 }
 
-/** Names a subject on which publishes are refused because no stream takes it, with the command that makes one. */
+/**
+ * If publishes are refused because no stream listens on their subject, returns a message with the command that creates
+ * the stream or bucket. Otherwise `null`.
+ */
 export function missingStream({ unanswered: [subject], unread }: ProgramVerdict): string | null {
   if (subject === undefined || unread.length > 0) return null;
   const [first = '', second = ''] = subject.split('.');

@@ -18,7 +18,10 @@ interface CheckContext {
   startedAt: number;
 }
 
-/** Runs the user's `--check` command after each situation, with the inputs that were done since its last run. */
+/**
+ * Runs the user's `--check` command after each situation. Its standard input lists the messages that the programs have
+ * finished since the previous check.
+ */
 export class UserCheck {
   readonly #command: ProgramCommand;
   #checkedUntil: number | null = null;
@@ -62,7 +65,10 @@ export class UserCheck {
   }
 }
 
-/** Adds the payload of each input as text. It is `null` if the stream no longer has a message that Jetlab did not send. */
+/**
+ * Adds the payload of each input as text. The payload is `null` if the message is no longer in its stream, unless
+ * Jetlab sent it and so still has a copy.
+ */
 async function withPayloads(inputs: readonly DoneInput[], { view, feed }: CheckContext) {
   const payloads = new Map(feed?.payloads);
   for (const [stream, own] of Map.groupBy(inputs, (input) => input.stream)) {

@@ -12,7 +12,7 @@ const AUDIT_SETTLES_MS = 20_000;
  * at all traffic.
  */
 const LEARNS_MS = 60_000;
-/** How often a job is run again for the messages that its consumer delivers again. */
+/** How many times `settle` may run a job again, so that it takes the messages that its consumer redelivers. */
 const MAX_RERUNS = 2;
 
 /** The time span of the trial that belongs to one situation. */
@@ -37,8 +37,9 @@ export async function settle(period: Period, context: TrialContext): Promise<Pro
 }
 
 /**
- * Judges all periods again with one reading of the streams. Each period now lasts until the next begins or until now, so that every
- * message of the trial counts once. A retry that came late, and a stream that lost old messages, show only now.
+ * Judges all periods again at the end of the trial, with one reading of the streams. Each period is extended to the
+ * start of the next (the last one until now), so that every message counts once. Only this finds late retries, and old
+ * messages that a stream lost afterwards.
  */
 export async function audit(periods: readonly Period[], context: TrialContext): Promise<(ProgramVerdict | null)[]> {
   const { view, startedAt, patienceMs } = context;
@@ -63,7 +64,7 @@ function isDecided(verdicts: readonly ProgramVerdict[], waitedMs: number, maxMs:
 
 /** Triggers the redeliveries that the verdict waits for, so that it need not wait for ack_wait. */
 async function triggerRedeliveries({ from }: Period, { view, underTest, startedAt }: TrialContext): Promise<void> {
-  // Look back before the period too, because the ack that it lost can belong to a delivery of an earlier period.
+  // Look back before the period too, because an ack that was lost in it can belong to a delivery of an earlier period.
   const since = Math.max(startedAt, from - AUDIT_SETTLES_MS);
   await view.host.call('program.redeliver', {
     programs: underTest.names,
@@ -78,7 +79,7 @@ function questionOf(period: Period, { underTest, feed, drive, patienceMs, starte
   return {
     ...period,
     programs: underTest.names,
-    // A job that has ended sends nothing again.
+    // Do not wait for the retries of a publishing job that has ended, because none can come.
     patienceMs: hasEndedJob && underTest.sum('taken') === 0 ? 0 : patienceMs,
     since: Math.max(startedAt, period.from - LEARNS_MS),
     kills: underTest.kills,

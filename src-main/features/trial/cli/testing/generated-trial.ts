@@ -10,7 +10,10 @@ import { isWorker, usesTable, type BookLine, type Parts } from './parts.ts';
 import { tryProgram } from './programs.ts';
 
 const PROGRAM = join(import.meta.dirname, 'generated-program.ts');
-/** A piece of work this close to the end of the trial may count or not, because the link sees it a moment later. */
+/**
+ * The report may or may not count work that began this close to the end of the trial, because the link sees it a moment
+ * later.
+ */
 const EDGE_MS = 300;
 
 export interface Comparison {
@@ -49,7 +52,7 @@ export async function tryGenerated(lab: CliLab, parts: Parts, situations: readon
   if (report.outcome === 'pass' && least.lost + least.twice > 0) contradictions.push('passed, and the books show harm');
   if (report.outcome === 'fail' && most.lost + most.twice === 0) contradictions.push('failed, and the books show none');
   const isWhole = report.situations.every(({ unknown }) => unknown.length === 0);
-  // A client drops publishes while its connection is cut, so no link sees them.
+  // Allow the report to miss a few losses: a client drops publishes while its connection is cut, so no link sees them.
   const unseen = { lost: parts.onError === 'ignores' && !isWorker(parts) ? parts.concurrency : 0, twice: 0 };
   for (const harm of usesTable(parts) ? [] : (['lost', 'twice'] as const)) {
     if (reported[harm] > most[harm] || (isWhole && reported[harm] < least[harm] - unseen[harm]))
@@ -65,7 +68,10 @@ export async function tryGenerated(lab: CliLab, parts: Parts, situations: readon
   return { outcome: report.outcome, contradictions, story };
 }
 
-/** Counts the finished pieces of work without a result, and those with several, among those begun before `end`. */
+/**
+ * Counts the finished pieces of work that have no result (`lost`) or several (`twice`). Ignores those begun after
+ * `end`.
+ */
 function harmsUntil(end: number, lines: readonly BookLine[], results: readonly string[]) {
   const copies = Map.groupBy(results, (piece) => piece);
   const counts = [...Map.groupBy(lines, ({ piece }) => piece)].flatMap(([piece, own]) => {
@@ -90,7 +96,7 @@ async function makeStreams(manager: JetStreamManager, parts: Parts): Promise<voi
   await manager.consumers.add(`${name}_IN`, { durable_name: 'worker', ack_policy: 'explicit', ack_wait: 8e9, ...push });
 }
 
-/** Returns the piece of work of each stored result, and deletes the streams. */
+/** Reads the `Piece` header of each stored result, which names its piece of work, and then deletes the streams. */
 async function takeResults({ streams }: JetStreamManager, parts: Parts): Promise<string[]> {
   const { name } = outputOf(parts);
   const { last_seq: length } = (await streams.info(name)).state;

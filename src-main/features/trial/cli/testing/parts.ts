@@ -2,9 +2,9 @@ import { seededRandom } from '#domain/lab/seeded-random.ts';
 
 /** The parts from which `generated-program.ts` builds a program. */
 export interface Parts {
-  /** Names its connection, streams and subjects. */
+  /** The name of the program's connection, from which the names of its streams and subjects are derived. */
   name: string;
-  /** How it gets work: it makes its own, endlessly or as a job, or it reads a consumer. */
+  /** How the program gets work. With `loop` (endless) and `job` it makes its own; the other values read a consumer. */
   takes: 'loop' | 'job' | 'consume' | 'next' | 'push';
   /** Who publishes for its consumer: Jetlab, its own connection, or a second one. */
   fedBy: 'jetlab' | 'itself' | 'sibling';
@@ -15,7 +15,10 @@ export interface Parts {
   onError: 'retries' | 'ignores' | 'naks';
   workMs: number;
   concurrency: number;
-  /** `stamped` has the time, `numbered` only a counter of the program and nothing of its input. */
+  /**
+   * The form of its results. A `stamped` payload contains the time. A `numbered` one contains only a counter, and
+   * nothing that identifies its input.
+   */
   results: 'plain' | 'stamped' | 'numbered' | 'bucket' | 'table' | 'unique-table';
 }
 

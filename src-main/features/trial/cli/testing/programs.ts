@@ -15,14 +15,14 @@ export function commandOf(file: string): [string, string] {
   return [file.endsWith('.py') ? 'python3' : process.execPath, join(FOLDER, file)];
 }
 
-/** `jetlab try --json` with its exit code. */
+/** Runs `jetlab try --json`, and returns the report with the exit code. */
 export async function tryProgram(lab: CliLab, ...args: string[]): Promise<TrialReport & { code: number | null }> {
   const { code, out, err } = await lab.run('try', '--json', ...args);
   if (out === '') throw new Error(`jetlab try ended with ${code}: ${err}`);
   return { ...(JSON.parse(out) as TrialReport), code };
 }
 
-/** "ack-lost: retry-without-id" for each mistake that fails its situation. */
+/** Lists each mistake that fails its situation, in the form "ack-lost: retry-without-id". */
 export function accusations({ situations }: TrialReport): string[] {
   return situations.flatMap(({ id, mistakes }) =>
     mistakes.flatMap(({ kind, isAllowed }) => (isAllowed ? [] : `${id}: ${kind}`)),

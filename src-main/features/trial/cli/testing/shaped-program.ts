@@ -32,7 +32,10 @@ const SHAPES: Record<string, () => Promise<unknown>> = {
       message.ack();
     });
   },
-  /** Reads and writes its counter until that works. With the argument `careful`, it skips a message that it has counted. */
+  /**
+   * Counts messages in a key, and retries each read and write until it succeeds. With the argument `careful`, it skips
+   * a message that it has already counted.
+   */
   async tally() {
     const bucket = await new Kvm(js).create(`tally-${argument}`);
     const count = async ({ seq }: JsMsg) => {
@@ -62,7 +65,10 @@ const SHAPES: Record<string, () => Promise<unknown>> = {
     await js.publish('lab.invoices.new', crypto.randomUUID()).catch(() => null);
     await nc.close();
   },
-  /** Publishes for each call, and reports a failure to its caller. Writes its address into the file of its argument. */
+  /**
+   * Publishes a message for each HTTP request, and answers 503 if that fails. Writes its address into the file that the
+   * argument names.
+   */
   async http() {
     listen((request, response) => {
       const id = request.url ?? '';
@@ -73,8 +79,8 @@ const SHAPES: Record<string, () => Promise<unknown>> = {
     });
   },
   /**
-   * An outbox: stores each call as a row in a file, and publishes from there. With the argument `marks-first` it marks
-   * a row as sent before its ack. With `new-id` a restarted process gives the rows new ids.
+   * An outbox: stores each HTTP request as a row in a file, and publishes from there. With the argument `marks-first`
+   * it marks a row as sent before the publish is acked. With `new-id` a restarted process gives the rows new ids.
    */
   async outbox() {
     const rows = (kind: string) => readFileSync(`${argument}.${kind}`, { encoding: 'utf8', flag: 'a+' }).split('\n');
@@ -91,7 +97,7 @@ const SHAPES: Record<string, () => Promise<unknown>> = {
       if (flaw !== 'marks-first') mark();
     }
   },
-  /** Skips what it has done, but remembers that only in memory. */
+  /** Skips messages that it has already processed, but remembers them only in memory. */
   async forgetful() {
     const done = new Set<number>();
     await work(async (message) => {
@@ -118,8 +124,8 @@ const SHAPES: Record<string, () => Promise<unknown>> = {
     });
   },
   /**
-   * Publishes one result for three messages, with an id that follows from them. With the argument `careful`, it leaves
-   * out the messages that it has done.
+   * Publishes one result for every three messages, with an id built from their sequences. With the argument `careful`,
+   * it skips messages that it has already processed.
    */
   async summary() {
     const [batch, done]: [JsMsg[], Set<number>] = [[], new Set()];
@@ -143,7 +149,10 @@ const SHAPES: Record<string, () => Promise<unknown>> = {
   },
   /** A worker with a pull consumer. */
   pulling: () => work((message) => message.ack()),
-  /** Two stages pass the same id on. With the argument `careless`, the second gives its results no Nats-Msg-Id. */
+  /**
+   * A pipeline of two workers, which both use the payload's `id` as Nats-Msg-Id. With the argument `careless`, the
+   * second sets no Nats-Msg-Id.
+   */
   async pipeline() {
     const [first, second] = [`first-${argument}`, `second-${argument}`];
     const pass = (subject: string, hasId: boolean) => async (message: JsMsg) => {

@@ -65,7 +65,10 @@ function withReadings(document: Document): Document {
   return copy;
 }
 
-/** The value of a number or a boolean in a place that takes any value. */
+/**
+ * Interprets what YAML read as a number or a boolean, for a field whose schema allows any value. A number keeps its
+ * digits, and one that is not valid JSON, such as `007`, stays a string.
+ */
 function freeValueOf(value: number | boolean, source: string): unknown {
   if (typeof value === 'boolean' || SHORT_DECIMAL.test(source)) return value;
   if (!JSON_NUMBER.test(source)) return source;

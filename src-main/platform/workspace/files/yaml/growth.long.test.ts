@@ -70,6 +70,6 @@ test.each<[string, (count: number) => () => unknown]>([
   const few = Math.max(cost(make(FEW)), MIN_US);
   const many = cost(make(FEW * TIMES));
 
-  // With quadratic growth it would be 64 times as much.
+  // With quadratic growth, 8 times the text would cost 64 times as much.
   expect(many / few).toBeLessThan(TIMES * 2.5);
 });

@@ -64,7 +64,7 @@ export function parseSyntax(given: string): YamlSyntax {
 }
 
 /**
- * The line of a field in a YAML text, or of the nearest field above it that exists.
+ * The line number of a field in a YAML text. If the field is missing, that of its nearest ancestor that exists.
  *
  * @public for optional features
  */
@@ -93,7 +93,8 @@ function checkDocument<T>(
     const { line, col } = lines.linePos(offset);
     return { line: Math.max(1, line), column: Math.max(1, col) };
   };
-  // The parser reports an exhausted stack as an error at each bracket.
+  // The parser reports a stack overflow as an error at each bracket. Throw instead, so that `unlessTooDeep` reports it
+  // once.
   if (document.errors.some(({ message }) => message.startsWith('Maximum call stack'))) throw new RangeError();
   if (document.errors.length > 0) {
     return refused(document.errors.map((error) => ({ ...at(error.pos[0]), field: '', text: error.message })));

@@ -27,7 +27,10 @@ export function unknownFields(
   });
 }
 
-/** The name of the field at a path, and the names that the schema has beside it. */
+/**
+ * Returns the name of the field at a path, the names that the schema allows in that place, and the most similar other
+ * one.
+ */
 export function namesAt(schema: z.ZodType, path: readonly PropertyKey[]): Omit<UnknownField, 'path' | 'value'> {
   const name = String(path.at(-1));
   const known = [...new Set(fieldsAt(schema, path.slice(0, -1)))];

@@ -34,7 +34,7 @@ interface KnownFile<T> {
   content: { syntax: YamlSyntax } | { read: ReadYaml<T> };
 }
 
-/** The names that the contract allows. The store ignores all other files. */
+/** The file names that the contract allows. The store ignores all other files. */
 const NAME = /^[a-z0-9][a-z0-9-]{0,60}\.yaml$/;
 /** A larger file is not read. It is listed with a problem instead. */
 const MAX_BYTES = 800_000;
