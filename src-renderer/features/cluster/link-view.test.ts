@@ -121,7 +121,7 @@ test('says which nodes have no route to each other', () => {
   expect(formatApart([pair('n3', 'n1')])).toBe('n1 and n3 have no route.');
   expect(formatApart([pair('n2', 'n3'), pair('n3', 'n1')])).toBe('n3 has no route to n1 and n2.');
   expect(formatApart([pair('n1', 'n2'), pair('n2', 'n3'), pair('n3', 'n1')])).toBe(
-    'No node has a route to another node.',
+    'These routes are missing: n1–n2, n1–n3, n2–n3.',
   );
 });
 

@@ -168,7 +168,10 @@ export function formatApart(without: readonly Pick<LinkSnapshot, 'from' | 'to'>[
   if (!first) return '';
   if (without.length === 1) return `${[first.from, first.to].toSorted().join(' and ')} have no route.`;
   const alone = [first.from, first.to].find((node) => without.every(({ from, to }) => from === node || to === node));
-  if (alone === undefined) return 'No node has a route to another node.';
+  if (alone === undefined) {
+    const pairs = without.map(({ from, to }) => [from, to].toSorted().join('–')).toSorted();
+    return `These routes are missing: ${pairs.join(', ')}.`;
+  }
   const others = without.map(({ from, to }) => (from === alone ? to : from)).toSorted();
   return `${alone} has no route to ${others.join(' and ')}.`;
 }
