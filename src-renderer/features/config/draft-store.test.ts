@@ -36,3 +36,15 @@ test('clears the error of a field when it is set elsewhere', () => {
 
   expect(draft.getState().unreadable).toEqual({});
 });
+
+test('forgets the parse errors inside an object only when the object is removed', () => {
+  const draft = createDraft<'a'>('a');
+  draft.getState().begin({ config: { mirror: { name: 'A' } } });
+  draft.getState().setUnreadable('mirror.opt_start_seq', 'Not a number.');
+
+  draft.getState().set('mirror', { name: 'B' });
+  expect(Object.keys(draft.getState().unreadable)).toEqual(['mirror.opt_start_seq']);
+
+  draft.getState().set('mirror', undefined);
+  expect(draft.getState().unreadable).toEqual({});
+});

@@ -57,7 +57,14 @@ export function createDraft<Step extends string>(first: Step): DraftStore<Step> 
     begin: ({ config, base = {}, intent = null }) =>
       set({ ...nothing, hasBegun: true, config, base, intent, atStep: config }),
     set: (name, value) =>
-      set((state) => ({ config: withField(state.config, name, value), unreadable: without(state.unreadable, name) })),
+      set((state) => {
+        const before = own(state.config, name);
+        const isRemoved =
+          value == null || (Array.isArray(value) && Array.isArray(before) && value.length < before.length);
+        // A removed object or list item takes its inputs with it, so the user could not correct their errors.
+        const nested = isRemoved ? Object.keys(state.unreadable).filter((path) => path.startsWith(`${name}.`)) : [];
+        return { config: withField(state.config, name, value), unreadable: without(state.unreadable, name, ...nested) };
+      }),
     replace: (config) => set({ config }),
     setUnreadable: (path, text) =>
       set((state) => {
