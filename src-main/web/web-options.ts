@@ -14,7 +14,7 @@ export interface WebOptions {
 export const WEB_USAGE = `Usage: web [--workspace DIR] [--port N] [--no-open]
 
   --workspace DIR   where settings, timeline and stored data are (default: the folder for user data)
-  --port N          port of the pages on 127.0.0.1 (default: any free one)
+  --port N          port of the pages on 127.0.0.1 (default: the last one, or any free one)
   --no-open         do not open a browser`;
 
 /** Parses the arguments of the web host. Throws an `Error` whose message is meant for the terminal. */
