@@ -16,8 +16,8 @@ declare global {
 }
 
 /**
- * The transport over Electron's IPC. It is open while the window lives, unless another process runs the lab and exits
- * first.
+ * The transport over Electron's IPC. It is normally open for the window's whole life. The connection is lost only if
+ * the lab runs in another process and that process exits.
  */
 export function bridgeTransport(bridge: JetlabBridge): Transport {
   return {

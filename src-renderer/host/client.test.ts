@@ -22,7 +22,7 @@ function line() {
     open: () => listener?.onConnection({ at: 'open', since: 0 }),
     lose: () => listener?.onConnection({ at: 'lost', since: 0, retryAt: 0 }),
     say: (frame: HostFrame) => listener?.onFrame(frame),
-    /** Id of the newest watch of a name. */
+    /** Returns the newest `watch` frame that the client sent for this name. */
     watchOf: (name: string) => sent.findLast((frame) => frame.t === 'watch' && frame.name === name),
   };
 }

@@ -37,7 +37,8 @@ export function createHostClient(
     onConnection(next) {
       connection = next;
       if (next.at === 'open') {
-        // Reset only on reopening: while the connection is lost, this time shows how old the data on screen is.
+        // Reset `newsAt` only when the connection reopens. While it is lost, `newsAt` tells how old the data on screen
+        // is.
         newsAt = null;
         wire.opened();
       } else wire.lost();

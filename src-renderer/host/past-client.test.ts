@@ -4,7 +4,7 @@ import { createHostClient } from './client.ts';
 import { createPastClient, type PastSource } from './past-client.ts';
 import type { Transport } from './transport.ts';
 
-/** A live host that records its calls, and a past with values from the test. */
+/** Creates a fake live host that records its calls, and a `PastSource` that returns the given topic values. */
 function setUp(values: Record<string, unknown>, isForeign = false) {
   const asked: string[] = [];
   const listeners = new Set<() => void>();

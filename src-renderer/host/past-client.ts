@@ -10,9 +10,9 @@ import type { HostClient } from './client.ts';
 export interface PastSource {
   /** The value of a recorded topic; `undefined` where nothing was recorded. */
   read(topic: string): unknown;
-  /** Lines of the nodes up to the moment, oldest first. */
+  /** Returns the nodes' log lines up to the shown moment, oldest first. */
   log(nodes: readonly string[]): Promise<Batch<LogLine>>;
-  /** Called when the moment changes or its values arrive. */
+  /** Calls `listener` whenever the moment changes or its values arrive. Returns a function that unsubscribes. */
   subscribe(listener: () => void): () => void;
   /** Whether the moment belongs to another workspace, whose timeline this host does not have. */
   isForeign(): boolean;

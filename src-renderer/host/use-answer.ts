@@ -13,10 +13,11 @@ interface Answer<K extends CommandName> {
 }
 
 /**
- * The result of a read-only command. Calls it again when the input changes; `undefined` makes no call.
+ * Calls a read-only command and returns its result. Calls it again when the input changes. An input of `undefined`
+ * makes no call.
  *
- * @param options.again calls it again when this value changes
- * @param options.quietMs how long the input must stay the same, for text that the user types
+ * @param options.again the command is also called again when this value changes
+ * @param options.quietMs a debounce delay, for input that the user types
  */
 export function useAnswer<K extends CommandName>(
   name: K,

@@ -6,7 +6,7 @@ import { toErrorData } from '#domain/to-error-data.ts';
  * Tracks an asynchronous operation that the user waits for: whether it is running, and why it failed. `run` resolves
  * with `undefined` after a failure.
  *
- * @param name of the command, for errors without a code
+ * @param name the name of the command, used to describe errors that have no code
  */
 export function useWork(name: string) {
   const [isBusy, setBusy] = useState(false);

@@ -12,7 +12,10 @@ interface PathLinkProps {
   'data-point'?: string | undefined;
 }
 
-/** A link within the window. It does not reload the page, and opens a new tab if the user holds the keys for that. */
+/**
+ * A link that navigates within the window without reloading the page. A click with Ctrl, Cmd or Shift is left to the
+ * browser, which opens a new tab or window.
+ */
 export function PathLink({
   to,
   onGo,

@@ -31,7 +31,7 @@ function targetOf(targetState: TargetState | undefined): CommandTarget | undefin
   const { workspace = null } = targetState;
   if (targetState.kind === 'lab') return { context: null, workspace };
   const { id, label } = targetState.connection;
-  // If two connections have the same name, a context of the `nats` command line wins, so prefix the name of any other
-  // connection.
+  // Prefix the name with the connection's kind, unless it is a context of the `nats` command line. Without a prefix, a
+  // context of the same name would be chosen instead.
   return { context: id.startsWith('context/') ? label : `${id.split('/')[0]}/${label}`, workspace };
 }

@@ -4,8 +4,8 @@ import { hasUnsaved, setUnsaved } from '#renderer/ui/unsaved.ts';
 export const DRAFTS_KEY_PREFIX = 'jetlab.drafts.';
 
 /**
- * Counts the drafts that survived a reload as unsaved work, even if their screens have not loaded yet. When a screen
- * loads, its store replaces the entry.
+ * Registers the drafts that survived a reload as unsaved work, even if their screens have not loaded yet. When a screen
+ * loads, its own store takes over that registration.
  */
 export function registerStoredDrafts(): void {
   for (const key of Object.keys(sessionStorage)) {

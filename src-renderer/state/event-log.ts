@@ -14,7 +14,7 @@ export interface EventLog {
 
 export const EMPTY_LOG: EventLog = { events: [], byId: new Map(), completeFrom: null };
 
-/** Maximum number of events in one window. Removes the oldest; they can be loaded again. */
+/** The maximum number of events that a window keeps. Beyond it the oldest are dropped; they can be loaded again. */
 export const MAX_EVENTS = 120_000;
 
 /**

@@ -2,7 +2,7 @@ import { create } from 'zustand';
 import { DEFAULT_BOUND_MS, LONGEST_BOUND_MS } from '#domain/lab/fault-bound.ts';
 
 interface BoundState {
-  /** After how long faults of this window heal by themselves, in milliseconds. */
+  /** How long a fault started from this window lasts before it heals by itself, in milliseconds. */
   boundMs: number;
   setBound: (boundMs: number) => void;
 }

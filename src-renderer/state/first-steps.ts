@@ -4,7 +4,10 @@ import { isSlotFilled } from './slots.tsx';
 
 const STEPS: readonly FirstStep[] = ['connect', 'draw', 'failover'];
 
-/** The first steps that the user has neither taken nor hidden. None until the host has sent the settings. */
+/**
+ * Returns the getting-started steps that the user has neither completed nor hidden. Empty until the host has sent the
+ * settings.
+ */
 export function useFirstSteps(): FirstStep[] {
   const done = useTopic('settings.value', null)?.firstStepsDone ?? STEPS;
   return STEPS.filter((step) => !done.includes(step) && (step !== 'draw' || isSlotFilled('steps.draw')));

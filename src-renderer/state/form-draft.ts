@@ -2,8 +2,9 @@ import { create } from 'zustand';
 import { trackUnsaved } from '#renderer/ui/unsaved.ts';
 
 /**
- * Creates a hook that holds the unsaved changes of a form that exists only once per window. The changes survive a visit
- * to another screen, and are kept only in memory, so they may contain secrets. `null` means no changes.
+ * Creates a hook that holds the unsaved changes of a form that exists only once per window; `null` means no changes.
+ * The changes survive a visit to another screen. They are kept only in memory, so it is safe for them to contain
+ * secrets.
  *
  * @param name shown in the confirmation before the changes are lost
  */

@@ -12,7 +12,8 @@ export function confirmLeavingWith(ask: Confirm | null): void {
 }
 
 /**
- * Whether the page itself has started a navigation that loses no work. Returns `true` once for each such navigation.
+ * Whether `leavePage` has started a navigation that loses no work, so that `beforeunload` need not ask. Reading the
+ * flag resets it.
  */
 export function takeSafeLeave(): boolean {
   const answer = isLeavingSafely;

@@ -8,7 +8,7 @@ export function nextMorning(now: number): number {
   return new Date(at.getFullYear(), at.getMonth(), at.getDate() + 1, MORNING_HOUR).getTime();
 }
 
-/** "until 15:04:10", "until 2026-12-24 08:00:00", "always". */
+/** Formats when a snooze ends: "until 15:04", with the date if that is not today, or "always" for `null`. */
 export function formatUntil(until: number | null, now: number): string {
   if (until === null) return 'always';
   const isToday = new Date(until).toDateString() === new Date(now).toDateString();

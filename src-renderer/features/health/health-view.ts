@@ -50,7 +50,10 @@ export function groupByCheck(findings: readonly HealthFinding[], checks: HealthR
 /** Characters that can continue a name. */
 const IN_NAME = /[\w-]/;
 
-/** Splits the sentence around the asset's name; `null` if it does not contain the name. */
+/**
+ * Splits the text of a finding's cause into the parts before, at and after the asset's name; `null` if it does not
+ * contain the name.
+ */
 export function splitCause(cause: string, about: Asset): [before: string, name: string, after: string] | null {
   const names = about.kind === 'consumer' ? [nameOfAsset(about), about.consumer] : [nameOfAsset(about)];
   for (const name of names) {
@@ -62,7 +65,7 @@ export function splitCause(cause: string, about: Asset): [before: string, name: 
   return null;
 }
 
-/** "2 critical findings, 1 warning". */
+/** Counts the findings by severity, in words: "2 critical findings, 1 warning". */
 export function describeCount(findings: readonly HealthFinding[]): string {
   const of = (severity: Severity) => findings.filter((finding) => finding.severity === severity).length;
   const [critical, warnings, infos] = [of('critical'), of('warning'), of('info')];
@@ -78,8 +81,8 @@ export function describeCount(findings: readonly HealthFinding[]): string {
 const marks = new WeakMap<HealthReport, Map<string, HealthFinding[]>>();
 
 /**
- * Returns the findings about one node, stream or consumer, worst first. Leaves out those of the lowest severity, which
- * are not marked in lists.
+ * Returns the findings that lists mark on one node, stream or consumer, worst first. Leaves out findings of severity
+ * `info`, and those that have an `account`.
  */
 export function findingsAbout(report: HealthReport, about: Asset): readonly HealthFinding[] {
   const known = marks.get(report) ?? new Map<string, HealthFinding[]>();

@@ -70,7 +70,7 @@ function ofConsumers(
 
 function ofReplicas(groups: Lists['groups']): Description {
   const streams = groups?.filter(({ kind }) => kind === 'stream') ?? [];
-  // Unknown if there are no streams: the account has none, or may not list them.
+  // Without streams the lag is unknown: the account may have none, or may lack permission to list them.
   if (streams.length === 0) return UNKNOWN;
   const members = streams.flatMap(({ stream, members: all }) =>
     all.filter(({ role }) => role !== 'leader').map((member) => ({ ...member, stream: stream ?? '' })),

@@ -23,7 +23,7 @@ interface ChartsProps {
   onMoment: (moment: number | null) => void;
 }
 
-/** Height of a chart in its own units. */
+/** The height of a chart's SVG `viewBox`. */
 const HEIGHT = 100;
 /** The horizontal pixels per data point, few enough that the curve looks smooth. */
 const STEP = 3;

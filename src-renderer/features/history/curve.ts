@@ -11,8 +11,8 @@ export interface Curve {
 }
 
 /**
- * Returns the curve of one figure, with gaps where nothing is known. A size is scaled to its own range, because a small
- * change of a large stream would not show otherwise. Other figures are scaled from zero.
+ * Returns the curve of one figure, with gaps where nothing is known. For a size, such as stored bytes, the y axis
+ * starts at the lowest value, so that a small change of a large stream shows. For other figures it starts at zero.
  */
 export function curveOf(
   figure: Figure,
@@ -24,7 +24,8 @@ export function curveOf(
   const high = known.reduce((a, b) => Math.max(a, b));
   const low = figure.folds === 'last' ? known.reduce((a, b) => Math.min(a, b)) : 0;
   const step = size.width / values.length;
-  // A constant figure is drawn at half height, but a constant zero at the bottom.
+  // Widen the range of an all-zero figure to 0..1, so that it is drawn at the bottom. d3 draws an empty range at half
+  // height.
   const y = scaleLinear([low, low === 0 && high === 0 ? 1 : high], [size.height, 0]);
   const points = values.map((value, i) => ({ x: (i + 0.5) * step, y: value === null ? null : y(value) }));
   return { line: linePath(points), area: areaPath(points, size.height), low, high };

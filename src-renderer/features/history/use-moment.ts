@@ -49,7 +49,9 @@ export function useMomentPointer(span: Span, width: number, onMoment: OnMoment) 
   };
 }
 
-/** Arrows move the moment, + and - show a shorter or longer range around it. */
+/**
+ * Returns the key handler for the charts. The arrow keys move the shown moment, and + and - zoom in and out around it.
+ */
 export function useMomentKeys(options: { span: Span; now: number; moment: number | null; onMoment: OnMoment }) {
   const choose = useRange((state) => state.choose);
   return (event: KeyboardEvent) => {

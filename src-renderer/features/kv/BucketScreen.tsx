@@ -33,7 +33,7 @@ import { useKeySelection } from './keys/use-key-selection.ts';
 import { useKeys } from './keys/use-keys.ts';
 import { useKvView } from './kv-view.ts';
 
-/** The path segment that means "all buckets". No bucket can have this name. */
+/** The id of the "All buckets" option in the bucket chooser. No bucket can have this name. */
 const ALL_BUCKETS = '*';
 
 interface BucketScreenProps {
@@ -330,7 +330,10 @@ function useReveal(store: KeyStore, selected: string | null): void {
   }, [isThere, selected]);
 }
 
-/** Returns the prefix to propose for a new key, which is the selected branch of the key tree. */
+/**
+ * Returns the prefix to propose for a new key: the current branch of the key tree, or else the branch of the selected
+ * key.
+ */
 function prefixOf(current: string | null, selected: string | null, delimiter: string): string {
   const path = current === null ? null : branchPath(current);
   if (path !== null) return `${path}${delimiter}`;

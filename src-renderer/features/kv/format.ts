@@ -9,7 +9,7 @@ export const operationLabels: Record<KvOperation, string> = {
   expired: 'Expired',
 };
 
-/** Maps the operation letters of rows to labels: `p` put, `d` delete, `g` purge, `x` expired. */
+/** The label for each one-letter operation code in the host's key rows. */
 export const letterLabels: Record<string, string> = { p: 'put', d: 'del', g: 'purge', x: 'expired' };
 
 export const goneLabels: Record<string, string> = { d: 'deleted', g: 'purged', x: 'expired' };
@@ -18,7 +18,7 @@ export function formatTtl(nanos: number): string {
   return nanos === 0 ? 'none' : formatDuration(nanosFromWire(nanos));
 }
 
-/** Describes the replicas of a bucket, such as "3, all current" or "1 of 3 answers". */
+/** Describes the replicas of a bucket, such as "3, all up to date" or "3, no leader". */
 export function describeReplica(bucket: KvBucketSummary, current: number | null): string {
   const { replicas } = bucket.config;
   if (bucket.leader === null) return `${replicas}, no leader`;

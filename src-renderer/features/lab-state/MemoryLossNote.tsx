@@ -10,7 +10,7 @@ interface MemoryLossNoteProps {
   note?: string;
 }
 
-/** Warns that a stop of servers empties streams in memory. Shows nothing if it empties none. */
+/** Warns if stopping these servers would empty streams with memory storage. Otherwise renders nothing. */
 export function MemoryLossNote({ cause, stops, note }: MemoryLossNoteProps) {
   const lab = useTopic('lab.snapshot', null);
   const streams = useTopic('stream.list', null) ?? [];

@@ -23,7 +23,7 @@ type ReplaceDialogProps = { onClose: () => void; onDone: () => void } & (
 
 /**
  * Confirms replacing the lab's data with a saved state, and says what is lost. If the current lab is not saved first,
- * the user must type a name and hold the button down.
+ * the user must type the state's name and hold the button down.
  */
 export function ReplaceDialog({ kind, state, onClose, onDone }: ReplaceDialogProps) {
   const name = kind === 'restore' ? state.name : state.title;

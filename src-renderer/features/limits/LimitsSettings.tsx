@@ -26,7 +26,7 @@ const BY_HAND: LimitOrigin = { from: 'hand' };
 
 const useLimitsDraft = createFormDraft<Draft>('The changes of the limits');
 
-/** The limits of the lab's account and servers. Edits take effect together. */
+/** The settings for the limits of the lab's account and servers. All edits are saved together, not field by field. */
 export function LimitsSettings() {
   const state = useTopic('limits.state', null);
   return state ? <Editor state={state} /> : <Skeleton height={200} />;

@@ -34,7 +34,9 @@ interface ListenerSectionProps {
   field?: ReactNode;
 }
 
-/** One listener: its switch, and while it is open its addresses, its login and a sample. */
+/**
+ * The on/off switch of one listener. While the listener is on, also shows its URLs, its login and sample client code.
+ */
 export function ListenerSection({ state, name, text, opened, closed, field }: ListenerSectionProps) {
   const tools = useToolsNow();
   const write = useCall('listener.write');

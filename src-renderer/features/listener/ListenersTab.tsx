@@ -9,7 +9,10 @@ import styles from './listener.module.css';
 import { AddressField, OriginsField } from './ListenerFields.tsx';
 import { ListenerSection } from './ListenerSection.tsx';
 
-/** The switches for browser apps, MQTT clients, and containers or other devices. */
+/**
+ * The tab that switches the lab's listeners on and off: for browser apps, for MQTT clients, and for containers or other
+ * devices.
+ */
 export function ListenersTab() {
   const state = useTopic('listener.state', null);
   return (

@@ -4,7 +4,7 @@ import { navigate } from '#renderer/state/route.ts';
 import { Chip } from '#renderer/ui/Chip.tsx';
 import styles from './listener.module.css';
 
-/** Shows on every screen that other machines can reach the lab, and leads to the switch. */
+/** A warning chip, shown on every screen while other machines can reach the lab. A click opens the Listeners tab. */
 export function NetworkChip() {
   const openOn = useTopic('listener.state', null)?.openOn;
   if (!openOn) return null;

@@ -12,7 +12,7 @@ interface LoadFieldsProps {
   onChange: (draft: LoadDraft) => void;
 }
 
-/** Subjects, rate, size and first node of the load. */
+/** The fields of the load dialog: subjects, rate, message size, and the node to connect to first. */
 export function LoadFields({ draft, errors, nodes, onChange }: LoadFieldsProps) {
   return (
     <>

@@ -17,7 +17,7 @@ interface ChangeDialogProps {
   change: MemberChange;
   /** The dialog's title. By default it is the description of the change. */
   title?: string;
-  /** The fields that choose the change. */
+  /** The form fields with which the user specifies the change, such as where a replica moves. */
   children?: ReactNode;
   onClose: () => void;
 }
@@ -25,8 +25,8 @@ interface ChangeDialogProps {
 const explain = (thrown: unknown): ErrorData => toErrorData(thrown, 'member.change');
 
 /**
- * Shows what a change would do, and starts it. A change that deletes a node or may lose data needs the same
- * confirmation as a wipe.
+ * Previews a change of the cluster's members, and starts it. A change that deletes a node or may lose data needs the
+ * same confirmation as wiping a node.
  */
 export function ChangeDialog({ change, title = formatChange(change), children, onClose }: ChangeDialogProps) {
   const host = useHost();

@@ -15,7 +15,10 @@ interface ChangeInspectorProps {
   onClose: () => void;
 }
 
-/** A running or ended change: its result, the replicas that move, and its steps with their commands. */
+/**
+ * The side panel for a running or finished change of members: its result, the replicas that move, and its steps with
+ * their commands.
+ */
 export function ChangeInspector({ operation, now, onClose }: ChangeInspectorProps) {
   const { plan, state, steps, moves, startedAt, endedAt } = operation;
   const title = formatChange(plan.change);

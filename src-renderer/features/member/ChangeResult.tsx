@@ -12,7 +12,10 @@ import { verdictOf } from './operation-view.ts';
 
 const MAX_ROWS = 100;
 
-/** How a change has ended: the verdict on the load, and the members that the servers report for each group. */
+/**
+ * Shows the result of a change of members: its outcome, what happened to the load's messages, and the members that the
+ * servers report for each Raft group.
+ */
 export function ChangeResult({ operation }: { operation: MemberOperation }) {
   const { result, load, error, endedAt } = operation;
   const { kind, text } = verdictOf(operation);

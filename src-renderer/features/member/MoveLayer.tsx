@@ -5,7 +5,10 @@ import { SafeText } from '#renderer/ui/SafeText.tsx';
 import styles from './MoveLayer.module.css';
 import { journeysOf, tagsOf } from './operation-view.ts';
 
-/** The centre of a card's label, from the card's left edge. It lies between the points where links end on the card. */
+/**
+ * The distance in px from a card's left edge to the centre of its label, chosen so that the label lies between the ends
+ * of the card's links.
+ */
 const TAG_X = 104;
 
 interface Point {
@@ -29,8 +32,8 @@ interface MoveLayerProps {
 
 /**
  * Draws a running change over the cluster diagram: a label on each affected node, and the moving replicas on the link
- * between their old and their new node. They advance with each report of the servers. The inspector shows the same as
- * text.
+ * from their old to their new node. A replica advances along the link as the servers report progress. Hidden from
+ * screen readers, because the inspector has the same as text.
  */
 export function MoveLayer({ operation, groups, links, geometry }: MoveLayerProps) {
   const { cards, width, height } = geometry;

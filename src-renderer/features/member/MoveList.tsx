@@ -9,7 +9,10 @@ import { copiedShare, isEmptied } from './operation-view.ts';
 
 const MAX_ROWS = 100;
 
-/** The replicas of a change, each with its two nodes, its messages, and the steps that the server has reported. */
+/**
+ * Lists the replicas that a change moves, each with its old and new node, its copied messages, and the steps that the
+ * server has reported.
+ */
 export function MoveList({ operation }: { operation: MemberOperation }) {
   const { moves } = operation;
   return (

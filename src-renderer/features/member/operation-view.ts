@@ -9,7 +9,7 @@ export interface Journey {
   to: string;
   /** Their progress, from 0 to 1. */
   share: number;
-  /** The first of them, and how many more there are: "ORDERS 64% +2". */
+  /** Names one moving replica with its progress, and counts the others: "ORDERS 64% +2". */
   label: string;
 }
 
@@ -47,7 +47,10 @@ export function journeysOf(
   });
 }
 
-/** A move that has copied everything still has to change the members, so it is not shown as complete. */
+/**
+ * Returns the progress of a move from 0 to 1. Copying counts for only 70%, because the group's members must still
+ * change after it.
+ */
 function shareOf(move: ReplicaMove): number {
   return move.state === 'done' ? 1 : move.state === 'waiting' ? 0 : 0.7 * (copiedShare(move) ?? 0);
 }
@@ -60,7 +63,10 @@ export function tagsOf({ plan: { change, newNode } }: MemberOperation): { node: 
   ];
 }
 
-/** The present step of a running change, and the server's own words for what it waits for. */
+/**
+ * Returns the progress of a running change. `step` is a text such as "2 of 5". `detail` is the server's status text for
+ * a moving replica, or else the title of the current step.
+ */
 export function progressOf({ steps, moves }: MemberOperation): { step: string; detail: string; share: number } {
   const done = steps.filter(({ state }) => state !== 'waiting' && state !== 'running').length;
   const running = steps.find(({ state }) => state === 'running') ?? steps[done];

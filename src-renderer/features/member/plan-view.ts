@@ -19,7 +19,7 @@ export function worstFirst({ groups }: MemberPlan): MemberPlan['groups'] {
   return groups.toSorted((a, b) => order.indexOf(a.outcome) - order.indexOf(b.outcome));
 }
 
-/** What a plan will do, in a few sentences. `kind` is that of the worst outcome. */
+/** Summarizes what a plan will do in a few sentences. `kind` is the severity of the worst outcome for any group. */
 export function summarizePlan(plan: MemberPlan): { kind: 'down' | 'late' | 'plain'; title: string; text: string } {
   const { change, groups, newNode } = plan;
   const node = 'node' in change ? change.node : 'from' in change ? change.from : '';

@@ -10,8 +10,8 @@ export function inspectChange(): void {
 }
 
 /**
- * Shows a change that has just begun. The inspector is not opened if it would cover the cluster diagram
- * (Inspector.module.css).
+ * Goes to the Cluster screen to show a change that has just begun. Opens the inspector only if the window is wide
+ * enough for it not to cover the cluster diagram. The widths match Inspector.module.css.
  */
 export function watchChange(): void {
   const isNarrowed = document.documentElement.matches('[data-projector], [data-narrowed], [data-presenting]');

@@ -7,8 +7,8 @@ import { announce } from '#renderer/ui/announcer.ts';
 import { watchChange } from './show-change.ts';
 
 /**
- * Starts a change, and shows it on the Cluster screen. Resolves when it has begun, so that its dialog can close and
- * the user sees it run. Rejects if the host refuses it.
+ * Starts a change of members, and shows it on the Cluster screen. Resolves as soon as the change has begun, so that the
+ * dialog can close while it runs. Rejects if the host refuses the change.
  */
 export async function startChange(host: HostClient, change: MemberChange, confirm: string | null): Promise<void> {
   const begun = Promise.withResolvers<void>();

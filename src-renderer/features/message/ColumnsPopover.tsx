@@ -13,7 +13,7 @@ interface ColumnsPopoverProps {
   onChange: (settings: ViewSettings) => void;
 }
 
-/** Chooses extra columns: JSON paths of the payload, and its first characters. */
+/** Lets the user add columns to the message list: values at JSON paths of the payload, and a preview of the payload. */
 export function ColumnsPopover({ settings, onChange }: ColumnsPopoverProps) {
   const [path, setPath] = useState('');
   const problem = pathProblem(path, settings.columns);

@@ -169,7 +169,7 @@ export function Messages({ facts, wanted }: MessagesProps) {
 
 /** The number of messages that match the filter. `undefined` while counting, `null` if no replica can count. */
 function useFilterCount(stream: string, filter: string | null, lastSeq: number): number | null | undefined {
-  // Counts again only after ten thousand new messages.
+  // Count again only once per 10,000 new messages.
   const epoch = Math.floor(lastSeq / 10_000);
   const asked = filter === null ? undefined : { stream, filter };
   const { answer, error } = useAnswer('message.count', asked, { again: epoch });

@@ -1,4 +1,4 @@
-/** `14:32:12.8837`: the clock with four decimals, as stored. */
+/** Formats a stored time as a local time of day with four decimals: `14:32:12.8837`. */
 export function storedClock(time: string): string {
   const at = new Date(time);
   if (Number.isNaN(at.getTime())) return time;

@@ -25,7 +25,7 @@ const levels = [
   { id: 'errors', label: 'ERR+' },
 ] as const;
 
-/** The bar of a log: a search with buttons to step between matches, and the choice of levels. */
+/** The toolbar of a log: a search field with buttons to step between matches, and a filter by level. */
 export function LogBar({ filter, onFilter, matches, current, onStep, isNarrow = false }: LogBarProps) {
   const onKeyDown = (event: KeyboardEvent) => {
     if (event.key === 'Enter') {

@@ -20,7 +20,7 @@ interface LogListProps {
 
 const ROW = 18;
 
-/** Log lines, only those in view drawn. Long lines wrap. */
+/** A virtualized list of log lines. Long lines wrap. */
 export function LogList({ ref, label, lines, search, current, isFollowing, withNode }: LogListProps) {
   const virtual = useVirtualizer({
     count: lines.length,
@@ -33,7 +33,7 @@ export function LogList({ ref, label, lines, search, current, isFollowing, withN
   const lastKey = lines[last]?.seq;
   useEffect(() => {
     if (isFollowing && last >= 0) virtual.scrollToIndex(last, { align: 'end' });
-    // Listing `virtual` never reruns the effect, because it stays the same object.
+    // `virtual` is always the same object, so this dependency never reruns the effect.
   }, [isFollowing, last, lastKey, virtual]);
   useEffect(() => {
     if (current !== null) virtual.scrollToIndex(current, { align: 'center' });

@@ -16,7 +16,7 @@ import { LogList } from './LogList.tsx';
 import styles from './LogView.module.css';
 import { useLogSearch } from './use-log-search.ts';
 
-/** The maximum number of lines in a view: 5,000 for each of three nodes, as in the host. */
+/** The maximum number of lines in a view: enough for three nodes, for each of which the host keeps 5,000. */
 const MAX_LINES = 15_000;
 
 /**

@@ -1,4 +1,4 @@
-/** A line of two texts side by side: in both, or in one of them only. */
+/** One line of a diff, which is in both texts or in only one. */
 export interface DiffLine {
   in: 'both' | 'left' | 'right';
   text: string;

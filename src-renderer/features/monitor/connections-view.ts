@@ -62,7 +62,10 @@ export function formatClient(c: ClientConnection): string | null {
   return [c.language ?? c.kind, c.version].filter(Boolean).join(' ') || null;
 }
 
-/** A duration from the server as the screens write it: "9.056354ms" -> "9.1 ms". An unreadable one stays as it is. */
+/**
+ * Formats the round-trip time of a connection: "9.056354ms" -> "9.1 ms". A value that cannot be parsed is returned
+ * unchanged.
+ */
 export function formatRtt(c: ClientConnection): string {
   const ms = goDuration(c.rtt);
   return ms === null ? (c.rtt ?? '–') : latency(ms);

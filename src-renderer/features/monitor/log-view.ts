@@ -59,7 +59,7 @@ export interface TextPart {
   isMatch: boolean;
 }
 
-/** Splits the text at every match, in upper or lower case. */
+/** Splits the text into the parts that match the search and the parts between them, ignoring case. */
 export function markMatches(text: string, search: string): TextPart[] {
   if (search === '') return [{ text, isMatch: false }];
   const lower = text.toLowerCase();

@@ -5,7 +5,7 @@ import { filterLog, type FilteredLog, type LogFilter } from './log-view.ts';
 interface LogSearch extends FilteredLog {
   filter: LogFilter;
   setFilter: (filter: LogFilter) => void;
-  /** Index of the current match, from 0, and its line. */
+  /** The 0-based index of the current match among all matches. `line` is its index in `lines`. */
   match: number | null;
   line: number | null;
   step: (by: 1 | -1) => void;
@@ -13,7 +13,7 @@ interface LogSearch extends FilteredLog {
 
 const NONE: LogFilter = { levels: 'all', search: '', onlyMatches: false, showNoise: false };
 
-/** Filter and search over lines; `onStep` is called before the first jump to a match. */
+/** Filters and searches log lines, and tracks the current match. `onStep` is called before each jump to a match. */
 export function useLogSearch(lines: readonly LogLine[], onStep: () => void): LogSearch {
   const [filter, set] = useState<LogFilter>(NONE);
   const [match, setMatch] = useState<number | null>(null);

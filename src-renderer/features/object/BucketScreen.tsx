@@ -57,7 +57,8 @@ export function BucketScreen({ bucket, selected }: BucketScreenProps) {
   const [filter, setFilter] = useState('');
   const [sort, setSort] = useState<Sort>({ column: 'name', isDescending: false });
   const [isOver, setOver] = useState(false);
-  // Restore a lost focus only within the header, not in the table, which removes its rows while it scrolls.
+  // If the focused element disappears, restore the focus only in the header. The table is left out, because it unmounts
+  // rows while it scrolls.
   const head = useRef<HTMLDivElement>(null);
   useFocusStays(head);
   // Plain inputs instead of FileButton, because a shortcut and a menu item open these file choosers too.
@@ -216,8 +217,8 @@ export function BucketScreen({ bucket, selected }: BucketScreenProps) {
                     variant="primary"
                     isDisabled={isSealed}
                     onPress={() => {
-                      // This button disappears with the first object, so move the focus to the Upload button in the
-                      // bar.
+                      // This button disappears when the first object is uploaded, so move the focus to the Upload
+                      // button in the header.
                       head.current?.querySelector<HTMLElement>('[data-upload]')?.focus();
                       picker.current?.click();
                     }}

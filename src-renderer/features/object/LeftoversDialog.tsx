@@ -15,7 +15,10 @@ interface LeftoversDialogProps {
   onClose: () => void;
 }
 
-/** Finds and removes chunks that belong to no object. The chunks of another program's running upload look the same. */
+/**
+ * Finds and removes chunks that belong to no object. It warns the user that these may be from another program's upload
+ * that is still running.
+ */
 export function LeftoversDialog({ host, bucket, onClose }: LeftoversDialogProps) {
   const [found, setFound] = useState<OutputOf<'object.orphans'> | null>(null);
   const [error, setError] = useState<ErrorData | null>(null);

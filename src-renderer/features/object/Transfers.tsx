@@ -131,7 +131,7 @@ export function Transfers({ bucket, onShow }: TransfersProps) {
 
 interface TransferRowProps {
   transfer: Transfer;
-  /** The name in the list. */
+  /** The name to show in the row. In a list of all buckets it includes the bucket. */
   name: string;
   /** The file of a failed upload, for a retry. */
   failedFile: QueuedFile | null;

@@ -1,7 +1,10 @@
 /** The maximum number of cells that a user can distinguish in the inspector. */
 const MAX_CELLS = 1_000;
 
-/** The cells for a drawing of chunks. With more than a thousand chunks, one cell represents several. */
+/**
+ * Returns the cells that picture an object's chunks, `true` where the chunks are stored. With more than `MAX_CELLS`
+ * chunks, each cell represents `perCell` of them.
+ */
 export function cellsOf(stored: number, chunks: number): { cells: boolean[]; perCell: number } {
   const total = Math.max(stored, chunks);
   const perCell = Math.max(1, Math.ceil(total / MAX_CELLS));

@@ -58,7 +58,10 @@ export function objectColumns(inFolders: boolean): readonly Column<ObjectRow>[] 
   ];
 }
 
-/** Shows the target of a link, or the start and end of the digest, which are enough to tell two digests apart. */
+/**
+ * Shows the target of a link. For any other object, shows the start and end of its digest, which are enough to tell two
+ * digests apart.
+ */
 function lead({ link, digest }: Extract<ObjectRow, { kind: 'object' }>['entry']) {
   if (link)
     return <SafeText text={`→ ${link.name === null ? `bucket ${link.bucket}` : `${link.bucket}/${link.name}`}`} />;

@@ -1,6 +1,6 @@
 /**
- * Returns the path of a bucket, such as `/objects/assets`. An object's name can contain slashes, so it follows as one
- * encoded segment.
+ * Returns the path of a bucket, such as `/objects/assets`. `objectPath` appends an object's name as one encoded
+ * segment, because the name can contain slashes.
  */
 export function bucketPath(bucket: string): string {
   return `/objects/${encodeURIComponent(bucket)}`;

@@ -5,12 +5,15 @@ import { useHost } from '#renderer/host/index.ts';
 
 export interface ObjectsState {
   entries: ReadonlyMap<string, ObjectEntry>;
-  /** Number of objects that are still missing in the first list; `null` when it is complete. */
+  /** How many objects of the initial listing have yet to arrive; `null` once the listing is complete. */
   pending: number | null;
   error: ErrorData | null;
 }
 
-/** The update interval for long lists. Sorting a hundred thousand rows for each delivery would freeze the page. */
+/**
+ * How often the list is updated during the initial listing. Sorting 100,000 rows after each batch would freeze the
+ * page.
+ */
 const SHOWN_EVERY_MS = 200;
 const NOTHING: ObjectsState = { entries: new Map(), pending: 0, error: null };
 

@@ -7,7 +7,10 @@ import { SafeText } from '#renderer/ui/SafeText.tsx';
 import { clock } from '#renderer/ui/times.ts';
 import styles from './ConnectedPrograms.module.css';
 
-/** Says whether a program has reached the lab, and names the latest one. A sample that has already ended counts too. */
+/**
+ * Says whether a program has connected to the lab, and names the latest one. A program that has disconnected since
+ * counts too.
+ */
 export function ConnectedPrograms() {
   const host = useHost();
   const programs = useTopic('program.list', null);

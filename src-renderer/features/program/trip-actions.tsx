@@ -13,7 +13,7 @@ interface OnProgram {
   program: WatchedProgram['name'];
 }
 
-/** One action for each kind of trip, which hits the next message with default values. */
+/** One action for each kind of trip. Each sets up its trip with default values, for the program's next message. */
 export const TRIP_ACTIONS = Object.entries(TRIP_LABELS).map(([kind, { label, of }]) => ({
   label,
   of,

@@ -26,7 +26,8 @@ export function MocksView({ tabs }: { tabs: ReactNode }) {
   const found = useTopic('mock.files', null);
   const running = useTopic('mock.running', null) ?? [];
   const files = found?.files ?? [];
-  // Mocks that were started on the command line, or whose file is gone, need a switch too.
+  // Also list running mocks that have no file in the folder, so that the user can switch them off. They were started on
+  // the command line, or their file is gone.
   const fileless = running.filter(({ file }) => found && !files.some(({ path }) => path === file));
   const drafts = useMockDrafts((state) => state.drafts);
   const isFile = (path: string) => files.some((file) => file.path === path);

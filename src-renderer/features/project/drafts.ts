@@ -1,7 +1,7 @@
 import { create } from 'zustand';
 import { storeDrafts } from '#renderer/state/stored-drafts.ts';
 
-/** An unsaved text. `base` is the file as it was at the first change; `null` for a new file. */
+/** The unsaved text of a request or mock. `base` is its file as it was when editing began; `null` for a new file. */
 interface Draft {
   text: string;
   base: { text: string; version: string } | null;

@@ -1,6 +1,6 @@
 import type { TreeRow } from '#renderer/ui/tree/Tree.tsx';
 
-/** The order in which a folder's files are sent: `10` comes before `2`. */
+/** Compares names as plain strings, so `10` comes before `2`. A folder's requests are sent in the same order. */
 const byName = (a: string, b: string): number => (a < b ? -1 : Number(a > b));
 
 interface Folder {

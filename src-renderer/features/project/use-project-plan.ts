@@ -6,8 +6,8 @@ import { useAnswer, useTopic } from '#renderer/host/index.ts';
 const QUIET_MS = 300;
 
 /**
- * Returns how the lab differs from the project's files. Compares again when the files change, and after each start and
- * set-up.
+ * Returns how the lab differs from the project's files. Compares again when the files change, when the lab has started,
+ * and after each `project.setUp`.
  */
 export function useProjectPlan() {
   const project = useTopic('project.value', null);

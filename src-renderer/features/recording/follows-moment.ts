@@ -1,6 +1,6 @@
 /**
- * Whether the screen of a path can show a past moment. `always`: it does not depend on the cluster. `recorded`: it shows
- * recorded topics. `never`: it reads the running cluster.
+ * Whether the screen at a path can show a past moment. `always`: yes, because it does not depend on the cluster.
+ * `recorded`: yes, from recorded topics. `never`: no, because it reads the running cluster.
  */
 export function followsMoment(parts: readonly string[]): 'always' | 'recorded' | 'never' {
   const [screen = 'cluster', , tab] = parts;

@@ -24,7 +24,7 @@ export function About() {
   const program = useTopic('lab.snapshot', null)?.program;
   const [info, setInfo] = useState<AppInfo | null>(null);
   useEffect(() => {
-    // If the call fails there are no rows. The connection banner shows the reason.
+    // Ignore a failure, which only leaves out the rows that need this info. The connection banner shows the reason.
     host.call('app.info', null).then(setInfo, () => {});
   }, [host]);
   return (

@@ -2,7 +2,10 @@ import { stopsReplicas, type NodeStops } from '#features/teaching/model/lesson/n
 import { confirmStop } from '#renderer/actions/index.ts';
 import type { World } from '#renderer/state/world.ts';
 
-/** Starts a lesson or lecture. Asks first if the nodes that it stops can empty the user's streams in memory. */
+/**
+ * Starts a lesson or lecture. If it stops nodes, and that could empty the user's memory streams, asks for confirmation
+ * first.
+ */
 export function confirmNodeStops(
   world: World,
   { what, title, stops }: { what: 'lesson' | 'lecture'; title: string; stops: NodeStops },

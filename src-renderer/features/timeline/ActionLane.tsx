@@ -10,7 +10,8 @@ interface ActionLaneProps {
 }
 
 /**
- * The timeline's lane for the user's actions. Faults and changes of the members are bars as long as they last; other actions are ticks.
+ * The timeline's lane for the user's actions. Faults and changes of members are drawn as bars that span their duration,
+ * and other actions as ticks.
  */
 export function ActionLane({ marks, overflow, selected }: ActionLaneProps) {
   return (

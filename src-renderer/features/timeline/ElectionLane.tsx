@@ -10,7 +10,10 @@ interface ElectionLaneProps {
   selected: number | null;
 }
 
-/** Elections as flags with group and new leader, and lost and regained quorums. */
+/**
+ * The timeline's lane for elections. It draws a flag for each election, with the group and its new leader, and for each
+ * quorum that is lost or regained.
+ */
 export function ElectionLane({ flags, selected }: ElectionLaneProps) {
   return (
     <div aria-hidden="true">

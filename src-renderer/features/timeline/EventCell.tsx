@@ -27,7 +27,7 @@ export function EventCell() {
         Your actions, elections and publish gaps appear here. Choose an event to see its cause and its effects.
       </aside>
     );
-  // Selects the displayed event while the pointer or the focus is in the panel, so that a newer event does not replace
+  // Selects the displayed event when the pointer or the focus enters the panel, so that a newer event does not replace
   // it.
   const pin = () => {
     if (selected === null) select(event.id);

@@ -8,8 +8,8 @@ import { chooseEvent, momentAfter, neighbour } from './step-events.ts';
 import { timeEnd, useTimeView } from './time-view.ts';
 
 /**
- * How many options around the selected one are rendered. The others only count towards the position in the list and its
- * size.
+ * How many events on each side of the selected one are rendered as options. `aria-posinset` and `aria-setsize` still
+ * count all events.
  */
 const AROUND = 30;
 

@@ -10,7 +10,7 @@ interface MarksProps {
   marks: readonly RecordingMark[];
   window: TimeWindow;
   width: number;
-  /** The centre of the playhead's time label, in px. No name may cover it. */
+  /** The centre of the playhead's time label, in px. The names of marks must not cover that label. */
   clear: number;
 }
 

@@ -13,7 +13,7 @@ interface ZoomButtonsProps {
   children: ReactNode;
 }
 
-/** Shows more or less time. The wheel with Ctrl and the keys + and − do the same. */
+/** The buttons that zoom the timeline in and out. Ctrl with the wheel, and the keys + and −, do the same. */
 export function ZoomButtons({ span, label, onZoom, children }: ZoomButtonsProps) {
   return (
     <div className={cx(styles.zoom, 'press-only')} role="group" aria-label={`Timeline shows ${label}`}>

@@ -34,8 +34,8 @@ const COUNT_WIDTH = 24;
 const MERGE = 3;
 
 /**
- * Lays out the timeline's Actions lane in at most two rows. The events' marks are placed first, newest first, and those
- * that do not fit are replaced by a count. Then the labels take the remaining space in the same order.
+ * Lays out the timeline's Actions lane in at most two rows. It first places the events' marks, newest first, and
+ * replaces those that do not fit by a count. It then fits the labels into the remaining space, also newest first.
  */
 export function layoutActions(
   placed: readonly Placed[],
@@ -122,7 +122,10 @@ function labelPosition(
   return 'none';
 }
 
-/** The occupied pixels of a row. A query takes time proportional to the mark's length, however many marks there are. */
+/**
+ * Tracks which pixels of a row are occupied. The time to check a range depends on its length, not on the number of
+ * marks.
+ */
 class PixelRow {
   readonly #taken: Uint8Array;
 

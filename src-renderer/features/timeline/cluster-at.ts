@@ -42,7 +42,7 @@ function stateAfter(kind: EventKind): Pick<PastNode, 'at' | 'how'> | null {
   };
 }
 
-/** For each event of the whole cluster: the nodes that are in one of the states `from` change to the state `to`. */
+/** How each event of the whole cluster changes the nodes: a node in one of the `from` states gets the `to` state. */
 const CLUSTER_TRANSITIONS: Partial<
   Record<EventKind, { from: readonly PastNode['at'][]; to: Pick<PastNode, 'at' | 'how'> }>
 > = {

@@ -4,7 +4,7 @@ import { endOf } from './plot.ts';
 import type { TimeWindow } from './time-window.ts';
 
 export const PROGRAM_LANE_HEIGHT = 20;
-/** The maximum number of lanes for programs. Further programs share the last lane. */
+/** The maximum number of lanes for programs. If there are more programs, the last lane is shared by all that remain. */
 const MAX_LANES = 3;
 
 /** The lane of one or more programs, below the Publish lane. */
@@ -20,7 +20,10 @@ export function programOf({ kind, facts }: TimelineEvent): string | null {
   return kind === 'program.run' || kind === 'program.gap' ? String(facts['program']) : null;
 }
 
-/** Returns a lane for each program that has an event in the visible time range, sorted by name. */
+/**
+ * Returns the lanes for the programs that have an event in the visible time range, sorted by name. There are at most
+ * `MAX_LANES`.
+ */
 export function programLanes(events: readonly TimelineEvent[], window: TimeWindow, now: number): ProgramLane[] {
   const shown = events.filter((event) => event.at <= window.to && endOf(event, now) >= window.from);
   const names = [...new Set(shown.flatMap((event) => programOf(event) ?? []))].toSorted();

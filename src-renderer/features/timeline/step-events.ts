@@ -28,7 +28,10 @@ function isNews({ kind, lane, at, endedAt }: TimelineEvent): boolean {
   return lane !== 'advisories' && traffic !== 'run';
 }
 
-/** Returns the event before or after the one with this id; `null` at either end of the list. */
+/**
+ * Returns the event before or after the one with this id; `null` past either end of the list. If no event has this id,
+ * returns the newest.
+ */
 export function neighbour(events: readonly TimelineEvent[], id: number | null, by: 1 | -1): TimelineEvent | null {
   const index = events.findIndex((e) => e.id === id);
   if (index < 0) return events.at(-1) ?? null;
@@ -36,8 +39,8 @@ export function neighbour(events: readonly TimelineEvent[], id: number | null, b
 }
 
 /**
- * How long after an event its effect is in the recording. The event itself is dated when it is requested or first
- * observed, which is earlier.
+ * The time to allow for an event's effect to appear in the recording. An event's own time is too early, because that is
+ * when it was requested or first observed.
  */
 const JUST_AFTER_MS = 500;
 
@@ -55,7 +58,7 @@ export function momentAfter(
   return Math.min(event.at + JUST_AFTER_MS, (next?.at ?? Number.POSITIVE_INFINITY) - 1);
 }
 
-/** Chooses an event and brings it into the plot. */
+/** Selects an event, and scrolls the plot so that it is visible. */
 export function chooseEvent(event: Pick<TimelineEvent, 'id' | 'at'>): void {
   useTimeline.getState().select(event.id);
   useTimeView.getState().show(event.at, timeEnd());

@@ -14,8 +14,8 @@ interface TimeViewState {
   zoomBy(factor: number, around: number): void;
   panBy(ms: number, now: number): void;
   /**
-   * Shows a past moment on all screens. A moment in the future returns to live. In an opened recording the moment stays
-   * within it.
+   * Shows a past moment on all screens. A time in the future returns to live. If a recording is open, the time is
+   * clamped to its range instead.
    */
   scrubTo(time: number, now: number): void;
   /** Scrolls the plot as little as needed to show a time. The screens stay live. */

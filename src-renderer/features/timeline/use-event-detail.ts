@@ -9,8 +9,8 @@ export interface EventDetail {
 }
 
 /**
- * Returns the cause and effects of an event. They come first from the events that this window has, and then from the
- * host once it responds.
+ * Returns the cause and effects of an event. Uses the events that this window has loaded until the host's response
+ * arrives.
  */
 export function useEventDetail(event: TimelineEvent | null): EventDetail {
   const log = useTimeline((state) => state.log);

@@ -3,7 +3,10 @@ import { useMoment } from '#renderer/state/moment.ts';
 import { useTimeView } from './time-view.ts';
 import { spanOf, type TimeWindow } from './time-window.ts';
 
-/** Keys of the playhead: arrows scrub, Shift and the page keys by ten steps, Home to the left edge, End to live. */
+/**
+ * Returns the key handler for the playhead. Arrows move it by one step; Page Up, Page Down and Shift+arrow move it by
+ * ten. Home goes to the left edge, End returns to live, and + and - zoom.
+ */
 export function usePlayheadKeys({ window, now }: { window: TimeWindow; now: number }) {
   return (event: KeyboardEvent) => {
     const { moment } = useMoment.getState();

@@ -22,8 +22,8 @@ interface Press {
 }
 
 /**
- * A press on an event chooses it; a drag, or a press on the axis, scrubs. The wheel pans, with Ctrl it zooms around the
- * pointer.
+ * Pointer handling for the plot. A click on an event selects it, and a drag or a click on the axis moves the playhead.
+ * The wheel pans, or with Ctrl zooms around the pointer.
  */
 export function usePlotPointer({ ref, window, width, now, hits, onHover }: PlotPointer) {
   const press = useRef<Press | null>(null);

@@ -9,10 +9,10 @@ export function useTimelineFeed(): void {
   useFeed('timeline.live', null, (batch, restarted) => receive(batch.items, restarted));
 }
 
-/** How long the view must stay at a period before its events are requested. */
+/** A debounce delay: how long the visible time range must stay the same before its events are requested. */
 const REST_MS = 150;
 
-/** Loads the events from `from` on that this window does not have yet. */
+/** Loads the events since the time `from` that this window does not have yet. */
 export function useHistory(from: number): void {
   const host = useHost();
   const completeFrom = useTimeline((state) => state.log.completeFrom);

@@ -11,8 +11,8 @@ import { Meter } from '#renderer/ui/Meter.tsx';
 import { TrialResult } from './TrialResult.tsx';
 
 /**
- * Starts a trial of a connected program, and shows its progress and its report. The trial continues when the dialog is
- * closed.
+ * Starts a trial, which puts a connected program through several situations like `jetlab try`, and shows its progress
+ * and report. The trial continues when the dialog is closed.
  */
 export function TrialDialog({ program, onClose }: { program: string; onClose: () => void }) {
   const latest = useTopic('trial.run', null);

@@ -3,7 +3,7 @@ import { openDialog } from '#renderer/state/dialogs.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { TrialDialog } from './TrialDialog.tsx';
 
-/** Opens the trial of a program, and shows how far a running one is. */
+/** The button that opens `TrialDialog` for a program. It shows the progress while that program's trial is running. */
 export function TryButton({ program }: { program: string }) {
   const run = useTopic('trial.run', null);
   const progress = run?.at === 'running' && run.program === program ? run.progress : null;

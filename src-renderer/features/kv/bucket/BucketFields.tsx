@@ -12,7 +12,7 @@ import type { useKvForm } from './use-kv-form.ts';
 
 type BucketFieldsProps = ReturnType<typeof useKvForm> & { others: readonly string[] };
 
-/** Every option of a bucket, with advice under the choice that caused it. */
+/** The form fields for all options of a bucket. Advice about a value appears below its field. */
 export function BucketFields({
   form,
   origin,

@@ -25,7 +25,7 @@ interface BucketFormProps {
   bucket: string | null;
 }
 
-/** The form for a new bucket, or for the options of a bucket that can change. It checks the input while the user types. */
+/** The form that creates a bucket or edits an existing one. It checks the input while the user types. */
 export function BucketForm({ bucket }: BucketFormProps) {
   const buckets = useTopic('kv.buckets', null);
   const servers = useServerCount();

@@ -14,7 +14,7 @@ import { DeleteBucketDialog } from './DeleteBucketDialog.tsx';
 interface BucketMenuProps {
   bucket: string;
   summary: KvBucketSummary | undefined;
-  /** The selected key, used in the explanations. */
+  /** The selected key, whose messages "Show bucket as a stream" shows first. */
   selected: string | null;
   size?: 'sm' | 'md';
 }

@@ -5,8 +5,8 @@ import type { KvBucketDraft } from '#features/kv/model/kv-config.ts';
 import { useBucketForm } from '#renderer/features/bucket/index.ts';
 
 /**
- * The state of the form for a KV bucket: its options, and the choices of origin and republishing, which show or hide
- * some options.
+ * Holds the state of the form for a KV bucket. Besides the options, it has two choices that show or hide fields:
+ * `origin` (own keys, a mirror or sources) and `republishes`.
  */
 export function useKvForm(now: KvBucketDraft | null, checkContext: BucketCheckContext) {
   const [origin, setOrigin] = useState(originOf(now));

@@ -16,7 +16,7 @@ import { PlanView } from './PlanView.tsx';
 
 interface CopyDialogProps {
   from: string;
-  /** `count` is `null` for the whole bucket. */
+  /** The keys to copy, and their number. `count` is `null` for the whole bucket. */
   chosen: Chosen & { count: number | null };
   onClose: () => void;
 }

@@ -13,7 +13,10 @@ import { TableHead } from '#renderer/ui/TableHead.tsx';
 import { toast } from '#renderer/ui/toasts.ts';
 import styles from './bulk.module.css';
 
-/** Bulk writes of one bucket or all: how many keys were stored, refused, or have no result. */
+/**
+ * Lists the bulk writes of a bucket, or of all buckets for `null`. Each row counts the keys that were stored, were
+ * refused, or have no result.
+ */
 export function JobList({ bucket }: { bucket: string | null }) {
   const jobs = useTopic('kv.jobs', null) ?? [];
   const [hidden, setHidden] = useState<ReadonlySet<string>>(new Set());

@@ -9,7 +9,10 @@ import { Segmented } from '#renderer/ui/Segmented.tsx';
 
 interface MarkersDialogProps {
   bucket: string;
-  /** Preselects markers of any age, for a bucket that needs the space now. */
+  /**
+   * Whether the bucket needs space at once. The dialog then preselects all markers, not only those older than 30
+   * minutes.
+   */
   isUrgent: boolean;
   onClose: () => void;
 }

@@ -12,7 +12,7 @@ interface DifferenceTableProps {
   onTaken: (taken: Taken) => void;
 }
 
-/** Keys that differ, with a choice for each key and each field of a JSON document. */
+/** Lists the keys whose values differ. The user chooses which keys, or which fields of a JSON value, to copy. */
 export function DifferenceTable({ found: { counts, differences, remarks }, taken, onTaken }: DifferenceTableProps) {
   const all = counts.differs + counts.onlyHere + counts.onlyThere;
   const isAll = differences.length > 0 && differences.every(({ key }) => taken.get(key) === 'whole');

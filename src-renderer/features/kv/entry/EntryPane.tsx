@@ -36,7 +36,10 @@ interface EntryPaneProps {
   revisions: readonly number[];
 }
 
-/** Shows and edits the value of one key. By default, a write only replaces the revision that was read. */
+/**
+ * Shows and edits the value of one key. By default, a write succeeds only if the key is still at the revision that was
+ * read.
+ */
 export function EntryPane(props: EntryPaneProps) {
   const { summary, bucket, keyName, entry, compareWith, onCompare, revisions } = props;
   const [guarded, setGuarded] = useState(true);

@@ -15,7 +15,7 @@ import { Input } from '#renderer/ui/Input.tsx';
 
 interface NewKey {
   bucket: string;
-  /** What the key begins with. */
+  /** The initial text of the key field. */
   prefix: string;
   onMade: (key: string) => void;
 }

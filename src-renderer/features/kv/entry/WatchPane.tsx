@@ -23,7 +23,7 @@ interface WatchPaneProps {
   onOpen: (key: string) => void;
 }
 
-/** The height of a line, as in the style sheet, and the space above the first. */
+/** In px: the height of a log line, which must match the style sheet, and the padding above the first line. */
 const LINE = 20;
 const PADDING = 8;
 
@@ -33,7 +33,7 @@ export function WatchPane({ store, pattern, selected, scope, onScope, onOpen }: 
   const rate = store.rate(now);
   const lines = store.log.filter(({ key }) => scope === '>' || subjectMatches(key, scope));
   const log = useRef<HTMLOListElement>(null);
-  // At thousands of changes a second, every line is new each time, so only those in view are drawn.
+  // Render only the lines in view, because at thousands of changes a second each update replaces all lines.
   const virtual = useVirtualizer({
     count: lines.length,
     getScrollElement: () => log.current,

@@ -2,7 +2,7 @@ import { diffArrays } from 'diff';
 import { mergeFields, readDocument } from '#domain/text/json-fields.ts';
 import { formatJson } from '#domain/text/json-text.ts';
 
-/** A three-way merge line by line, as `diff3` does it. */
+/** The result of a line-by-line three-way merge, like that of `diff3`. */
 export interface Merged {
   text: string;
   /**
@@ -15,7 +15,7 @@ export const MARKS = { mine: '<<<<<<< mine', theirs: '=======', end: '>>>>>>> th
 
 /** One side's change to a range of lines of the base. */
 interface Hunk {
-  /** Lines of the base from `from` up to but without `to` are replaced. */
+  /** The base's lines from `from` (inclusive) to `to` (exclusive) are replaced by `lines`. */
   from: number;
   to: number;
   lines: string[];

@@ -70,7 +70,7 @@ export function useEntry(options: { bucket: string; key: string; from: 'any' | '
     return () => clearTimeout(timer);
   }, [bucket, key, from]);
 
-  // Show other clients' writes at once, unless the user is editing.
+  // Reload the value shortly after another client has written the key, unless the user is editing it.
   const follow = useEffectEvent(() => {
     if (!hasEdit && newest > baseRevision && reading.at !== 'loading') void load();
   });
@@ -153,7 +153,7 @@ export function useEntry(options: { bucket: string; key: string; from: 'any' | '
       changeEdit(name, (now) => now && { ...now, draft: draftOfBytes(bytes) });
       return send({ bytes, over: revision, ttl, headers, writeId: newWriteId() });
     },
-    /** Sends the same value again, without later edits. */
+    /** Retries a write that got no ack. Sends the value as it was then, without later edits. */
     putAgain: () => (trouble?.at === 'unknown' ? send(trouble.sent) : Promise.resolve()),
     findOut: async () => {
       if (trouble?.at !== 'unknown') return;

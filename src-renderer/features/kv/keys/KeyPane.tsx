@@ -35,7 +35,7 @@ interface KeyPaneProps {
   onCopy: () => void;
 }
 
-/** Keys as a tree or a list with a filter, and with deleted keys if wanted. */
+/** Shows a bucket's keys as a tree or a flat list, with a filter field. Deleted keys can be shown too. */
 export function KeyPane(props: KeyPaneProps) {
   const { store, bucket, pattern, onPattern, selected, onOpen, current, onCurrent, selection } = props;
   const { layout, showsGone, change } = useKvView();

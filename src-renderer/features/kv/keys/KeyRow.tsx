@@ -7,7 +7,7 @@ import type { KeyStore } from './key-store.ts';
 import type { Child } from './key-tree.ts';
 import styles from './KeyPane.module.css';
 
-/** How long a change is marked on its row. */
+/** How long a key's row stays marked after the key has changed. */
 const MARKED_MS = 3_000;
 
 interface KeyRowProps {

@@ -3,8 +3,7 @@ import type { KeyStore } from './key-store.ts';
 import type { Child } from './key-tree.ts';
 
 /**
- * The visible rows in the form that the tree component needs. A key's id is `k:` and the key, a branch's `b:` and its
- * path.
+ * Gives the tree component access to the visible rows. A row's id is `k:<key>` for a key, and `b:<path>` for a branch.
  */
 export interface KeyRows {
   count: number;

@@ -26,7 +26,8 @@ const DRAW_MS = 250;
 
 /**
  * Holds this window's copy of one bucket's keys. Rows from the host go into a table, from which the tree on screen is
- * built. The store also keeps a log of the changes, their rate, and exact counts of hidden and lost changes.
+ * built. The store also logs the changes, measures their rate, and counts those that were lost or arrived during a
+ * pause.
  */
 export class KeyStore {
   table = new KeyTable();
@@ -60,7 +61,7 @@ export class KeyStore {
   /** The ids of all keys sorted by name, cached for `flat`. `version` is the number of keys at that time. */
   #flat: { version: number; ids: number[] } = { version: -1, ids: [] };
 
-  /** The bucket and filter. */
+  /** The bucket whose keys are stored, and the pattern that they match. */
   readonly of: { bucket: string; pattern: string };
 
   constructor(context: { bucket: string; pattern: string }) {

@@ -68,7 +68,10 @@ export class KeyTree {
     this.#rows = null;
   }
 
-  /** Updates the counts after a key was deleted or written again. */
+  /**
+   * Updates the `live` and `gone` counts of a key's branches after the key was deleted, or written again after a
+   * delete.
+   */
   turned(id: number, isLive: boolean): void {
     for (let at: Branch | null = this.#parents[id] ?? null; at !== null; at = at.parent) {
       count(at, !isLive, -1);
@@ -180,7 +183,7 @@ function count(at: Branch, isLive: boolean, by: number): void {
   else at.gone += by;
 }
 
-/** The index of the next delimiter that is followed by more text. */
+/** Returns the index of the next delimiter at or after `from`; -1 if there is none, or if it ends the key. */
 function next(key: string, delimiter: string, from: number): number {
   const cut = key.indexOf(delimiter, from);
   return cut < 0 || cut + delimiter.length >= key.length ? -1 : cut;

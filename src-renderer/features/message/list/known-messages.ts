@@ -13,10 +13,13 @@ export type Known = readonly KnownRange[];
 
 export const NOTHING: Known = [];
 
-/** The most rows to keep. Beyond that, the ranges furthest from `near` are dropped first. */
+/** The maximum number of rows to keep. Beyond it, the ranges furthest from the view are dropped first. */
 const MAX_ROWS = 20_000;
 
-/** Adds a page, which replaces the older rows within its range. */
+/**
+ * Adds a page, which replaces any rows already loaded in its range. If there are then too many rows, drops those
+ * furthest from the sequence `near`.
+ */
 export function learn(known: Known, page: Pick<MessagePage, 'from' | 'to' | 'rows'>, near: number): Known {
   if (page.to < page.from) return known;
   let merged: KnownRange = { from: page.from, to: page.to, rows: page.rows };

@@ -58,7 +58,10 @@ export function marksOf(positions: readonly ConsumerPosition[]): Mark[] {
     .toSorted((a, b) => a.seq - b.seq || a.consumer.localeCompare(b.consumer));
 }
 
-/** Lines from a sequence to the end of the stream: each message, then the consumers positioned after it. */
+/**
+ * Yields the list's lines from a sequence to the end of the stream. Each message is followed by the markers of the
+ * consumers at that sequence.
+ */
 export function* linesFrom(source: Source, seq: number): Generator<ListItem> {
   let at = Math.max(seq, source.first);
   while (at <= source.last) {
@@ -69,7 +72,7 @@ export function* linesFrom(source: Source, seq: number): Generator<ListItem> {
   }
 }
 
-/** The same lines in the opposite order, from a sequence to the start of the stream. */
+/** Like `linesFrom`, but backwards: from a sequence to the start of the stream. */
 export function* linesBack(source: Source, seq: number): Generator<ListItem> {
   let at = Math.min(seq, source.last);
   while (at >= source.first && at > 0) {

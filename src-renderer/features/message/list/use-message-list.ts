@@ -147,7 +147,7 @@ export function useMessageList(options: {
     };
   }, [isFollowing]);
 
-  // Fixes the view's position when following ends, so that new messages no longer move it.
+  // Stops following new messages, and freezes the view at its current position.
   const hold = () => {
     if (isFollowing) setAnchor(standing);
     setFollowing(false);
@@ -168,7 +168,7 @@ export function useMessageList(options: {
     setHeight,
     scrollBy(px) {
       setFollowing(false);
-      // Several wheel events can come before the next frame, so each continues from the last one.
+      // Use an updater function, so that several wheel events before the next render add up.
       setAnchor((old) => scrolled(source, order, within(source, order, old, height), px, height));
     },
     jump: (seq) => move(around(source, order, seq, height)),

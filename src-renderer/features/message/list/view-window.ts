@@ -21,7 +21,7 @@ export interface PlacedItem {
   top: number;
 }
 
-/** Lines are drawn for this many more pixels on both sides, so that they are ready when the user scrolls. */
+/** Lines are also rendered this many pixels above and below the view, so that they are ready when the user scrolls. */
 const OVERDRAW_PX = 250;
 
 /** The lines in view, top to bottom, with some above and below. */
@@ -84,7 +84,7 @@ export function revealed(source: Source, order: Order, anchor: Anchor, seq: numb
   return scrolled(source, order, anchor, placed.top < 0 ? placed.top : bottom - height, height);
 }
 
-/** The position of the view as a share: 0 at the first sequence, 1 at the last. */
+/** Returns the scroll position as a fraction: 0 at the top of the list, 1 at the bottom. */
 export function fractionOf(source: Source, order: Order, anchor: Anchor): number {
   const span = source.last - source.first;
   if (span <= 0) return 0;
@@ -122,7 +122,7 @@ function* before(source: Source, order: Order, anchor: Anchor): Generator<ListIt
   yield* order === 'newest' ? linesFrom(source, edge + 1) : linesBack(source, edge - 1);
 }
 
-/** Whether the line that the scroll position refers to still exists among the first lines of its sequence. */
+/** Whether one of the lines at `anchor.seq` still has the key `anchor.key`. */
 function holdsKey(source: Source, order: Order, anchor: Anchor): boolean {
   if (anchor.key === null) return false;
   const lines = order === 'newest' ? linesBack(source, anchor.seq) : linesFrom(source, anchor.seq);
@@ -134,7 +134,7 @@ function holdsKey(source: Source, order: Order, anchor: Anchor): boolean {
   return false;
 }
 
-/** Maximum number of consumers that are marked at one sequence. */
+/** The maximum number of consumer markers at one sequence that `holdsKey` searches. */
 const MAX_MARKS = 1_000;
 
 function firstLine(source: Source, order: Order, anchor: Anchor): ListItem | null {

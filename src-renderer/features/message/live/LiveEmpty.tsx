@@ -23,7 +23,7 @@ interface LiveEmptyProps {
 
 const EVERYTHING: LiveSource = { kind: 'core', subject: '>', queue: null };
 
-/** Explains the screen, and offers to restart a tail that ended. */
+/** The empty state of the Live screen. It offers to subscribe to all subjects, or to restart a tail that has ended. */
 export function LiveEmpty({ onTail, ended, isUp }: LiveEmptyProps) {
   const sources = useLive((state) => state.sources);
   const [refusal, setRefusal] = useState<string | null>(null);

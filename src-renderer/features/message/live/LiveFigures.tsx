@@ -54,7 +54,10 @@ function skippedOf({ skipped }: Pick<LiveStatus, 'skipped'>): number {
   return skipped.ring + skipped.paused + skipped.cleared;
 }
 
-/** The rates of up to 60 seconds as a line that ends at the right edge, with the baseline at zero. */
+/**
+ * Returns the SVG path of a sparkline of the rates in the last 60 seconds. The newest is at the right edge, and the y
+ * axis starts at zero.
+ */
 function rateLine(history: readonly number[], width: number, height: number): string {
   const top = Math.max(1, ...history);
   const step = width / 59;

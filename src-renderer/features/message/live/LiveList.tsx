@@ -48,7 +48,7 @@ export function LiveList({ status, isFollowing, onFollow }: LiveListProps) {
   }, [first, from, to]);
   useEffect(() => {
     if (isFollowing && end > first) virtual.scrollToIndex(end - first - 1, { align: 'end' });
-    // Listing `virtual` never reruns the effect, because it stays the same object.
+    // `virtual` is always the same object, so this dependency never reruns the effect.
   }, [isFollowing, first, end, virtual]);
 
   const select = (index: number) => {

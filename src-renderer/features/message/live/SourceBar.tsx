@@ -18,7 +18,7 @@ interface SourceBarProps {
 export function SourceBar({ live }: SourceBarProps) {
   const { status, add, remove } = live;
   const [isAdding, setAdding] = useState(false);
-  // The button replaces the form, so it takes the focus that the form had.
+  // Set when the form closes, so that the "Add source" button, which replaces it, gets the focus.
   const [wasInForm, setWasInForm] = useState(false);
   const leaveForm = () => {
     setAdding(false);

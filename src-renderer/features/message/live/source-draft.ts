@@ -1,7 +1,7 @@
 import { checkSubject, describeSubjectProblem } from '#domain/subject/subject.ts';
 import type { LiveSource } from '#features/message/model/live.ts';
 
-/** The typed fields of the form that adds a subject or stream to the tail. */
+/** The fields, as the user typed them, of the form that adds a subject or stream to the tail. */
 export interface SourceDraft {
   kind: LiveSource['kind'];
   subject: string;
@@ -23,7 +23,7 @@ export const EMPTY_SOURCE: SourceDraft = {
   answers: '',
 };
 
-/** The source, or the problem with the form. */
+/** Converts the form's fields to a source for the tail, or returns what is wrong with them. */
 export function parseSource(draft: SourceDraft): { source: LiveSource } | { problem: string } {
   const subject = draft.subject.trim();
   if (draft.kind === 'stream') {

@@ -19,10 +19,10 @@ const MAX_HELD = 1_200;
 
 /**
  * Returns the visible rows of the tail. While the list follows new messages, these are the newest rows, updated with
- * each status. While it is paused, rows are requested as the user scrolls to them. Rows that the host no longer keeps
- * are missing.
+ * each status. Otherwise rows are requested as the user scrolls to them. Rows that the host no longer keeps are
+ * missing.
  *
- * @param range the visible indexes, used while paused
+ * @param range the visible indexes, used while the list does not follow
  */
 export function useLiveRows(
   status: LiveStatus | undefined,

@@ -24,7 +24,8 @@ export function useLiveSession(): LiveControls {
   const isOpen = useConnection().at === 'open';
   const status = useTopic(id === null ? null : 'live.status', { id: id ?? '' });
 
-  // Check whether the tail ended while the user was on another screen. The host then refuses this call.
+  // Check whether the tail ended while the user was on another screen. If it did, the host refuses this request for one
+  // row.
   useEffect(() => {
     if (id === null || !isOpen) return;
     host.call('live.rows', { id, from: 'end', count: 1 }).catch((error: unknown) => {

@@ -6,7 +6,7 @@ import styles from './PayloadView.module.css';
 
 interface FindBarProps {
   text: string;
-  /** The 0-based index among the `total` lines with a match. */
+  /** The 0-based index of the current match, among the `total` lines that match. */
   at: number;
   total: number;
   /** Only a part of the payload is loaded and can be searched. */

@@ -44,7 +44,7 @@ interface PayloadEditorProps {
   forms?: readonly DraftForm[];
   /** The text can have fields such as `{{n}}`, which are filled in when it is sent. */
   hasFields?: boolean;
-  /** The subject that the payload goes to. Its schema checks the payload. */
+  /** The subject that the payload is for. If the subject has a schema, the payload is checked against it. */
   subject?: string;
   /** The caller's own notes; shown unless the text itself has a problem. */
   children?: ReactNode;

@@ -11,7 +11,7 @@ import styles from './PayloadText.module.css';
 interface PayloadTextProps {
   label: string;
   text: string;
-  /** `values`: keys, strings and numbers have their colours, levels can be folded. `hex`: no line numbers. */
+  /** `values` has syntax highlighting and folding. `text` has neither, and `hex` also has no line numbers. */
   variant: 'values' | 'text' | 'hex';
   /** The search text in lower case; empty for none. */
   search: string;
@@ -39,7 +39,7 @@ export function PayloadText({ label, text, variant, search, current }: PayloadTe
   });
   useEffect(() => {
     if (current !== null) virtual.scrollToIndex(shown.indexOf(current), { align: 'center' });
-    // Listing `virtual` never reruns the effect, because it stays the same object.
+    // `virtual` is always the same object, so this dependency never reruns the effect.
   }, [current, shown, virtual]);
   const toggle = (row: number) => {
     const rows = new Set(folded);

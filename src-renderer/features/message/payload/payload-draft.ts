@@ -83,7 +83,10 @@ export function draftOfBytes(bytes: Uint8Array): PayloadDraft {
   }
 }
 
-/** The same bytes in another format if possible, otherwise the unchanged text. */
+/**
+ * Converts a draft to another format with the same bytes. If that is not possible, the draft gets the new format but
+ * keeps its text.
+ */
 export function convertDraft(draft: PayloadDraft, form: Exclude<DraftForm, 'file'>): PayloadDraft {
   const bytes = draftBytes(draft);
   if (bytes === null) return { form, text: draft.text };

@@ -11,7 +11,10 @@ interface InlinePayloadProps {
   subject?: string;
 }
 
-/** The maximum payload length for one request, rounded to a whole number of base64 groups. */
+/**
+ * The most base64 characters that fit into one call to the host. A multiple of 4, so that a truncated payload is still
+ * valid base64.
+ */
 const MAX_CHARACTERS = 899_996;
 
 /** Shows a payload that the window already holds in memory. */

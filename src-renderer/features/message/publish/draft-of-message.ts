@@ -9,7 +9,10 @@ export interface PublishedMessage {
   payload?: string;
 }
 
-/** Headers to leave out of a copy. Either the server wrote them, or they would make it refuse or skip the copy. */
+/**
+ * Headers to leave out when a message is published again: those that the server wrote, and those that would make the
+ * server refuse the copy or drop it as a duplicate.
+ */
 const ONCE =
   /^Nats-(Msg-Id|Expected-.*|Batch-.*|Stream|Subject|Sequence|Time-Stamp|Last-Sequence|Num-Pending|Schedul.*)$/i;
 

@@ -44,7 +44,7 @@ export function markSaved(draft: PublishDraft): void {
 
 export const publishDrawer = {
   open,
-  /** Closes the drawer, which covers part of the screen. */
+  /** Closes the drawer, so that it no longer covers part of the screen. */
   close: (): void => usePublish.getState().close(),
 };
 

@@ -1,7 +1,10 @@
 import type { PublishDraft, PublishCheckContext } from '#features/message/model/publish-draft.ts';
 import { useAnswer, useTopicPart } from '#renderer/host/index.ts';
 
-/** From this body size on, the server's limit is checked. Smaller bodies are below the limit of every usual server. */
+/**
+ * A body with more characters than this is checked against the server's current `max_payload`. Shorter bodies are below
+ * any usual limit.
+ */
 const LARGE_CHARACTERS = 48_000;
 const UNKNOWN: PublishCheckContext = { maxPayload: null, version: null };
 

@@ -36,8 +36,8 @@ export function ExportDialog({ stream, onClose }: ExportDialogProps) {
   const [from, setFrom] = useState('');
   const [to, setTo] = useState('');
   /**
-   * The id of the export job. While it is `undefined`, the dialog picks up an export that continued after it was
-   * closed, if there is one.
+   * The id of the export job. Initially `undefined`, which shows any export of this stream that is left from an earlier
+   * opening of the dialog.
    */
   const [id, setId] = useState<string | null | undefined>();
   const [refusal, setRefusal] = useState<ErrorData | null>(null);

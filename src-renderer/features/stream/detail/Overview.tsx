@@ -25,7 +25,7 @@ import { Schedules } from './Schedules.tsx';
 import { SubjectCounts } from './SubjectCounts.tsx';
 import { useStreamInfo } from './use-stream-info.ts';
 
-/** Draws the positions of at most this many consumers. */
+/** The maximum number of consumers whose positions are drawn. */
 const MAX_LINES = 12;
 
 /**

@@ -23,7 +23,7 @@ import styles from './StreamDetail.module.css';
 import { StreamMenu } from './StreamMenu.tsx';
 import { useRate } from './use-rate.ts';
 
-/** One tab of a stream. It fills the screen below the stream's bar and figures. */
+/** One tab of a stream's screen. Its content fills the space below the stream's title bar and figures. */
 interface StreamTab {
   /** The tab's segment in the URL, after the stream's name. */
   id: string;
@@ -33,7 +33,7 @@ interface StreamTab {
   component: ComponentType<{ stream: string; rest: readonly string[] }>;
 }
 
-/** The tabs of a stream, in the order of its bar. To add a tab, add a row here. */
+/** The tabs of a stream's screen, from left to right. To add a tab, add a row here. */
 const streamTabs: readonly StreamTab[] = [
   { id: 'overview', label: 'Overview', component: Overview },
   { id: 'messages', label: 'Messages', component: MessagesTab },
@@ -47,7 +47,7 @@ interface StreamDetailProps {
   route: readonly string[];
 }
 
-/** One stream: its bar with tabs and actions, its figures, and the current tab. */
+/** The screen of one stream: a title bar with tabs and actions, the stream's figures, and the current tab. */
 export function StreamDetail({ name, route }: StreamDetailProps) {
   const streams = useTopic('stream.list', null);
   const groups = useTopic('raft.groups', null);

@@ -16,7 +16,10 @@ import { IconButton } from '#renderer/ui/IconButton.tsx';
 import { backupStream, copyStreamCode, deleteStream, editStream, openPurge, openSeal } from '../stream-actions.tsx';
 import styles from './StreamMenu.module.css';
 
-/** The actions in a stream's bar. Destructive ones open a dialog that says what is lost and asks for the stream's name. */
+/**
+ * The actions in the title bar of a stream's screen. Destructive ones open a dialog that says what is lost and asks for
+ * the stream's name.
+ */
 export function StreamMenu({ stream }: { stream: StreamSummary }) {
   const context = { stream: stream.name };
   const isRemote = useTopicPart('site.state', null, (target) => target?.kind === 'remote');

@@ -4,7 +4,7 @@ import { formatDuration, nanosFromWire } from '#domain/text/duration.ts';
 import { formatUptime } from '#domain/text/elapsed.ts';
 import { withStreamDefaults, type StreamConfig } from '#features/stream/model/config/index.ts';
 
-/** How much of a limit is used. Without a limit there is no share. */
+/** How much of one stream limit is used. `share` is `null` if the limit is not set. */
 export interface LimitUse {
   label: string;
   share: number | null;

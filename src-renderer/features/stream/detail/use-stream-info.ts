@@ -8,11 +8,11 @@ const EVERY_MS = 5_000;
 
 interface StreamInfo {
   detail: StreamDetail | null;
-  /** Why the stream's leader does not respond. The last response stays visible. */
+  /** Why the last request failed. `detail` then keeps the previous response. */
   error: ErrorData | null;
 }
 
-/** The report of the stream's leader, updated every 5 s while it is visible. */
+/** Returns a stream's configuration and state from its leader. Polls every 5 s while the component is mounted. */
 export function useStreamInfo(name: string): StreamInfo {
   const host = useHost();
   const [info, setInfo] = useState<StreamInfo>({ detail: null, error: null });

@@ -15,12 +15,12 @@ const byNumber = (read: (stream: StreamSummary) => number) => (a: StreamSummary,
 
 const retentionLabels: Record<string, string> = { limits: 'Limits', interest: 'Interest', workqueue: 'Work queue' };
 
-/** The retention policy as the form names it; an unknown policy as the server writes it. */
+/** Returns the label that the stream form uses for a retention policy. An unknown policy is returned unchanged. */
 export function formatRetention(retention: string): string {
   return retentionLabels[retention] ?? retention;
 }
 
-/** Creates a reader for one figure of a stream. The reader returns `null` if no server has reported the stream. */
+/** Wraps the getter of a stream's figure, so that it returns `null` if no server has reported the stream's figures. */
 function figure(read: (stream: StreamSummary) => number) {
   return (stream: StreamSummary): number | null => (stream.untold ? null : read(stream));
 }

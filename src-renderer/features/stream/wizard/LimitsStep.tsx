@@ -62,7 +62,10 @@ const retentions = [
   },
 ] as const;
 
-/** For the thirteen messages in the picture: how many are deleted, and how many are acked but still stored. */
+/**
+ * For each retention policy, how many of the 13 messages in `RetentionFigure` are deleted, and how many are acked but
+ * still stored.
+ */
 const shares: Record<Retention, { gone: number; acked: number }> = {
   limits: { gone: 2, acked: 4 },
   interest: { gone: 3, acked: 2 },

@@ -15,9 +15,12 @@ interface StartPageProps {
   isBusy: boolean;
 }
 
-/** The first page for a new stream: a purpose, a template, or a stream to copy. Each opens the same form, filled in. */
+/**
+ * The first page of the wizard for a new stream. The user chooses a purpose, a template or a stream to copy, and the
+ * form opens with those values.
+ */
 export function StartPage({ servers, streams, onBegin, onCopy, isBusy }: StartPageProps) {
-  /** Limits the replicas to the number of servers. */
+  /** Opens the form with this configuration, reduced to no more replicas than there are servers. */
   const begin = (config: Config, intent: string | null) => {
     const { num_replicas } = config;
     const fits = typeof num_replicas === 'number' ? { num_replicas: Math.min(servers, num_replicas) } : {};

@@ -28,7 +28,9 @@ import { SubjectsStep } from './SubjectsStep.tsx';
 
 interface StreamFormProps extends FormProps<StreamStep> {
   checkContext: StreamCheckContext;
-  /** Additional problems that the rules for creation do not cover: the refusals of an update. */
+  /**
+   * When a stream is edited, the changes that the server would refuse. They are shown with the form's other problems.
+   */
   more?: readonly FormProblem[];
   measured: Traffic | null;
 }

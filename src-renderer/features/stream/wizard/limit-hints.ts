@@ -12,7 +12,7 @@ type Hint = { text: string; tone?: 'plain' | 'late' } | undefined;
 const NANOS_PER_SECOND = 1e9;
 
 /**
- * Returns, for each limit field, a hint about its effect on the expected traffic. A field gets no hint if its general
+ * Returns hints, by field name, on what each limit means at the expected traffic. A field gets no hint if its general
  * help is enough.
  */
 export function limitHints(config: StreamConfig, traffic: Traffic): Record<string, Hint> {

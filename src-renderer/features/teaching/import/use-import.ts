@@ -26,12 +26,15 @@ export interface Import {
   outcome: ImportOutcome;
   isBusy: boolean;
   take: (file: File) => Promise<void>;
-  /** Replaces the file that has the same id. */
+  /** Repeats the import, and overwrites the existing lesson or lecture with the same id. */
   replace: () => Promise<void>;
   dismiss: () => void;
 }
 
-/** Reads a file and sends it to the host. Shows the saved file, or the problems that the host reports. */
+/**
+ * Imports the file of a lesson or lecture. On success it navigates to the imported item; otherwise `outcome` has the
+ * problems.
+ */
 export function useImport(kind: Import['kind'], pathOf: (id: string) => string): Import {
   const host = useHost();
   const [outcome, setOutcome] = useState<ImportOutcome>({ at: 'none' });

@@ -1,6 +1,6 @@
 import type { Takes } from '#features/teaching/model/lecture/lecture.ts';
 
-/** Formats the measured duration on this machine, such as "9 to 14 s"; "not tried" without a measurement. */
+/** Formats the measured time of a scene or its set-up, such as "9 to 14 s"; "not tried" without a measurement. */
 export function formatTakes(takes: Takes): string {
   if (takes === null) return 'not tried';
   const [from, to] = [takes.from, takes.to].map((ms) => Math.round(ms / 1_000));

@@ -3,7 +3,7 @@ import type { LessonRun, LessonStepKind, LessonSummary } from '#features/teachin
 import { pointOf, roleIn } from '#features/teaching/model/lesson/points.ts';
 import type { IconName } from '#renderer/ui/Icon.tsx';
 
-/** A kind of step as a word, with its icon. */
+/** The label and icon for each kind of lesson step. */
 export const KIND_LABELS: Record<LessonStepKind, { word: string; icon: IconName }> = {
   explain: { word: 'Explain', icon: 'book' },
   predict: { word: 'Predict', icon: 'split' },
@@ -89,7 +89,7 @@ export function pathOfPoint(point: PointName, places: LessonRun['places']): stri
   return path.join('/');
 }
 
-/** Maps first path segments that have no entry in the rail to the rail entry of the screen that shows them. */
+/** The rail entry to highlight for a screen that has no entry of its own, by the first segment of the screen's path. */
 const WITHIN: Record<string, PointName> = { 'dead-letters': 'rail.streams' };
 
 /**

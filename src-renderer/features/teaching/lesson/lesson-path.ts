@@ -1,4 +1,6 @@
-/** The path of the list of lessons. `pathOfLesson` also opens one lesson in the inspector. */
+/**
+ * The path of the list of lessons. `pathOfLesson` gives the path of that list with one lesson open in the inspector.
+ */
 export const LESSONS = '/lab';
 
 export function pathOfLesson(id: string): string {

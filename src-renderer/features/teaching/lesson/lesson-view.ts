@@ -12,8 +12,8 @@ interface LessonViewState {
   /** The width of the panel in CSS pixels, without scaling. */
   width: number;
   /**
-   * The leaders at the start of the lesson's current step. The step keeps highlighting these nodes even if a new leader
-   * is elected.
+   * Which nodes were leader and follower at the start of the lesson's current step. The step keeps highlighting these
+   * nodes even if a new leader is elected.
    */
   held: { step: string; places: LessonRun['places'] } | null;
   hold: (run: LessonRun) => void;

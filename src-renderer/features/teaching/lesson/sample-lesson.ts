@@ -1,6 +1,6 @@
 import type { LessonSummary } from '#features/teaching/model/lesson/lesson.ts';
 
-/** A lesson of the list for tests. The test can change any field. */
+/** Creates a `LessonSummary` for tests. `over` overrides any of its fields. */
 export function sampleLesson(over: Partial<LessonSummary> = {}): LessonSummary {
   return {
     id: 'kill-the-leader',

@@ -25,7 +25,8 @@ export function StateNotes() {
         Notes <span>{state ? `of “${state.name}”` : ''}</span>
       </h3>
       {state ? (
-        // Until there are notes, show the note that was written when the state was saved.
+        // Until the presenter has written notes, start with the description (`note`) that was entered when the state
+        // was saved.
         <Editor
           key={state.id}
           notes={state.notes || state.note}

@@ -85,7 +85,10 @@ export function useClicker(isArmed: boolean, isPresenting: boolean): void {
   }, [host, isPresenting]);
 }
 
-/** The audience's window forwards the keys to the presenter's window. Without a presenter it handles them itself. */
+/**
+ * Listens for the clicker in the audience's window, and forwards its presses to the presenter's window. If no window is
+ * presenting, handles them here.
+ */
 export function useAudienceClicker(hasPresenter: boolean): void {
   const host = useHost();
   const own = useMoves();

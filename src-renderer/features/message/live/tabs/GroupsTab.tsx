@@ -5,7 +5,7 @@ import { count, percent } from '#renderer/ui/figures.ts';
 import { Section } from '#renderer/ui/Inspector.tsx';
 import styles from './tabs.module.css';
 
-/** The cluster's queue groups with their members and each member's share. */
+/** Lists the cluster's queue groups with their members, and each member's share of the delivered messages. */
 export function GroupsTab() {
   const groups = useTopic('live.queueGroups', null);
   const own = groups?.filter(isOwn) ?? [];

@@ -15,7 +15,7 @@ interface MessageTabProps {
   index: number | null;
 }
 
-/** One message. It stays on screen even after the tail has dropped it. */
+/** The tab that shows the selected message. The message stays on screen even after the tail has dropped it. */
 export function MessageTab({ session, index }: MessageTabProps) {
   const asked = index === null ? undefined : { id: session, index };
   const { answer, error, isCurrent } = useAnswer('live.message', asked);

@@ -19,7 +19,7 @@ const FORMS = ['json', 'text', 'base64', 'file'] as const;
  */
 export function BodyField({ draft, problems, onChange }: BodyFieldProps) {
   const { body, encoding } = draft;
-  /** Until the user chooses, a text that begins like JSON is JSON. */
+  /** The text format that the user has chosen. While it is `null`, the format is JSON if the body begins like JSON. */
   const [chosen, setChosen] = useState<'json' | 'text' | null>(null);
   const text = chosen ?? (looksLikeJson(body) ? 'json' : 'text');
   const value: PayloadDraft = { form: encoding === 'base64' ? 'base64' : text, text: body };

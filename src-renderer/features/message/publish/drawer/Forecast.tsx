@@ -9,8 +9,8 @@ import styles from '../PublishDrawer.module.css';
 const QUIET_MS = 400;
 
 /**
- * Predicts what the stream will do with the message, such as store or refuse it. Shows the text `meanwhile` until the
- * prediction has arrived.
+ * Predicts what the stream will do with the message, such as store or refuse it. `meanwhile` is the text to show until
+ * the prediction arrives.
  */
 export function Forecast({ draft, meanwhile }: { draft: PublishDraft; meanwhile: string }) {
   const { answer, isCurrent } = useAnswer('doctor.publish', firstMessageOf(draft), { quietMs: QUIET_MS });

@@ -29,7 +29,7 @@ export function HeaderFields({ headers, problems, onChange }: HeaderFieldsProps)
         </Button>
       </div>
       {headers.map(([name, value], i) => (
-        // The index is the key, because names may repeat.
+        // Use the index as the React key, because header names may repeat.
         <div key={i}>
           <div className={styles.line}>
             <Input

@@ -17,7 +17,7 @@ interface ResultNoteProps {
   draft: PublishDraft;
 }
 
-/** The result of the last message. */
+/** Shows the result of the last publish, or why it was refused. */
 export function ResultNote({ result, refusal, draft }: ResultNoteProps) {
   if (refusal !== null) return <ErrorNote error={refusal} />;
   if (result === null) return null;

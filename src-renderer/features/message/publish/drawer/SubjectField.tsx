@@ -106,7 +106,8 @@ export function SubjectField({ draft, problems, onChange, isAckWanted = false }:
 }
 
 /**
- * Keeps the typed text until the field is left, because clamping after each digit would change the number being typed.
+ * The input for the reply timeout. It shows the text as typed until it loses the focus, because clamping after each
+ * digit would change the number being typed.
  */
 function TimeoutInput({ timeoutMs, onChange }: { timeoutMs: number; onChange: (timeoutMs: number) => void }) {
   const [typed, setTyped] = useState<string | null>(null);

@@ -3,7 +3,7 @@ import { cx } from '#renderer/ui/cx.ts';
 import { Icon } from '#renderer/ui/Icon.tsx';
 import styles from '../PublishDrawer.module.css';
 
-/** An error in a field, or a probable mistake. */
+/** Shows the error or warning for one field of the message, if it has one. */
 export function FieldProblem({
   problems,
   field,

@@ -22,8 +22,8 @@ interface LessonListProps {
 }
 
 /**
- * Lessons by chapter. One tab stop; arrows, Home and End move, Space shows a lesson, Enter starts or continues it (ARIA
- * listbox, focus in it).
+ * Lists the lessons by chapter, as an ARIA listbox with one tab stop. Arrows, Home and End move the focus. Space shows
+ * the focused lesson, and Enter starts or continues it.
  */
 export function LessonList({ groups, shown, onSelect, onOpen }: LessonListProps) {
   const tools = useToolsNow();
@@ -31,7 +31,7 @@ export function LessonList({ groups, shown, onSelect, onOpen }: LessonListProps)
   const rows = groups.flatMap(({ lessons }) => lessons);
   const tabStop = rows.some(({ id }) => id === shown?.id) ? shown?.id : rows[0]?.id;
   const begin = (lesson: LessonSummary) =>
-    // runAction has already shown the refusal.
+    // Ignore a rejection, because `runAction` has already shown it to the user.
     void runAction(startLesson, onLesson(lesson), tools()).catch(() => {});
 
   const onKeyDown = (event: KeyboardEvent) => {

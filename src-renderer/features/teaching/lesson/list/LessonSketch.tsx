@@ -12,7 +12,10 @@ const POSITIONS = [
   { name: 'n3', x: 222, y: 103 },
 ];
 
-/** The nodes of a lesson and what it does to them. Only a sketch: the real leader is not known yet. */
+/**
+ * Draws the nodes that a lesson uses, and names the faults that it causes. This is only a sketch, because the real
+ * leader is not known before the lesson starts.
+ */
 export function LessonSketch({ lesson }: { lesson: LessonSummary }) {
   const nodes = lesson.nodes === 1 ? POSITIONS.slice(0, 1) : POSITIONS;
   const { cluster } = lesson.changes;

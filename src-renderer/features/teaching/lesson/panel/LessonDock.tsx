@@ -20,7 +20,7 @@ export function LessonDock() {
   );
 }
 
-/** After a lesson was left: says that the lab is restored, and moves the focus from the panel to the screen. */
+/** When the user has left a lesson, says that the lab is restored, and moves the focus from the panel to the screen. */
 function useEnd(run: LessonRun | null | undefined): void {
   const last = useRef<LessonRun | null>(null);
   useEffect(() => {

@@ -121,8 +121,8 @@ function FoldButton() {
 const MIN_WIDTH_FOR_BOTH = 1640;
 
 /**
- * Keeps inspectors closed while the lesson panel is open, unless the user opens them. The panel narrows the screen, and
- * an inspector would cover the rest.
+ * In a narrow window, closes the inspector when the lesson panel opens, and reopens it when the panel closes. Otherwise
+ * the two would leave no room for the screen.
  */
 function useClassroom(isOpen: boolean): void {
   useRootMark('data-narrowed', isOpen);

@@ -12,8 +12,8 @@ import styles from './StepMarks.module.css';
 const STATE_LABELS = { 'to-come': 'to come', now: 'now', done: 'done', skipped: 'skipped' };
 
 /**
- * The progress in the lesson: a mark for each step, or all steps with their titles. A step is a button if the learner
- * can enter it.
+ * Shows the progress in the lesson as a numbered mark for each step, or expanded, as a list with the steps' titles. A
+ * click goes to a step if the learner can enter it.
  */
 export function StepMarks({ run }: { run: LessonRun }) {
   const host = useHost();

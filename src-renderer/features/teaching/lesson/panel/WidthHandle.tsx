@@ -4,7 +4,10 @@ import styles from './WidthHandle.module.css';
 
 const STEP = 20;
 
-/** The right edge of the panel: dragged, or moved with the arrows (ARIA window splitter). */
+/**
+ * The handle at the right edge that resizes the lesson panel, by dragging or with the arrow keys (ARIA window
+ * splitter).
+ */
 export function WidthHandle() {
   const { width, resize } = useLessonView();
   const from = useRef<{ x: number; width: number; scale: number } | null>(null);

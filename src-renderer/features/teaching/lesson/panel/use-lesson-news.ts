@@ -5,8 +5,8 @@ import { announce } from '#renderer/ui/announcer.ts';
 import { stepSentence } from '../format.ts';
 
 /**
- * Announces each new step, each completed step, and the restored lab to assistive technology. If the focus was in the
- * panel, or was lost with the old step, it moves to the title of the new step. A focus outside the panel stays.
+ * Announces each new step, each completed step, and the restored lab to assistive technology. Also moves the focus to
+ * the title of a new step, unless the focus is on an element outside the panel.
  */
 export function useLessonNews(run: LessonRun, panel: RefObject<HTMLElement | null>): void {
   const stepKey = `${run.id} ${run.at} ${run.step.id}`;

@@ -7,7 +7,7 @@ import { findPoint } from '#renderer/state/points.ts';
 import { navigate } from '#renderer/state/route.ts';
 import { pathOfPoint, resolvedPoint } from '../format.ts';
 
-/** Time for a screen to load and to show its figures. */
+/** How long to wait for the element to appear while its screen loads. */
 const TIMEOUT_MS = 5_000;
 
 /** Goes to the screen of the element, opens its drawer if needed, and focuses the element when it appears. */
@@ -23,7 +23,7 @@ export function goToPoint(point: PointName, places: LessonRun['places']): void {
   const from = document.activeElement;
   const poll = () => {
     const active = document.activeElement;
-    // The user has gone to another screen in the meantime: do not move the focus.
+    // Give up if the user has moved the focus elsewhere in the meantime.
     if (active !== from && active !== document.body && active?.tagName !== 'H1') return;
     const element = findPoint(name);
     if (element) focusPoint(element);
