@@ -57,7 +57,7 @@ export function textWidth(text: string): number {
 /** The event that represents a group of events: the newest of the most severe ones. */
 export function mostImportant<T extends { event: TimelineEvent }>(items: readonly T[]): T {
   const [first, ...rest] = items;
-  if (!first) throw new Error('mostTelling needs at least one event');
+  if (!first) throw new Error('mostImportant needs at least one event');
   return rest.reduce((best, item) => (rank(item.event) >= rank(best.event) ? item : best), first);
 }
 
