@@ -11,20 +11,24 @@ export const limits = {
     params: z.null(),
     value: LabLimits.extend({ summary: z.string().nullable() }),
   }),
-  /** Reads the limits back from the servers. Returns a sentence for each that they do not use, or that is used up. */
+  /**
+   * Reads the limits back from the servers. Returns a sentence for each limit that the servers do not apply as it was
+   * set, and for each storage limit that the streams already exceed.
+   */
   'limits.remarks': command({ effect: 'read', input: z.null(), output: z.array(z.string()) }),
   /** Lists the streams and consumers that do not fit these limits, as sentences. Such limits cannot be set. */
   'limits.conflicts': command({ effect: 'read', input: z.object({ values: Limits }), output: z.array(z.string()) }),
   /**
-   * Replaces all limits. Those that change get `origin`. The servers reload them; for another `sync_interval` they
-   * restart one by one. A lab that is off can only have limits removed.
+   * Replaces all limits, and records `origin` as the origin of those that change. The servers reload their
+   * configuration, or restart one by one if `sync_interval` changes. While the lab is off, limits that would have to be
+   * checked against its streams cannot be added or lowered.
    */
   'limits.write': command({
     effect: 'write',
     input: z.object({ values: Limits, origin: LimitOrigin }),
     output: z.object({
       how: z.enum(['kept', 'reloaded', 'restarted']),
-      /** Sentences about limits that the servers do not use, with the reason. */
+      /** Sentences about limits that the servers do not apply, that the streams already exceed, or that break MQTT. */
       remarks: z.array(z.string()),
     }),
   }),

@@ -7,14 +7,14 @@ export const member = {
   /** What a change would do, from what the servers report now. An impossible change has a `refusal`. */
   'member.preview': command({ effect: 'read', input: z.object({ change: MemberChange }), output: MemberPlan }),
   /**
-   * Makes a change, and returns when it has ended. If its plan has a `confirm`, the input must have the same. Only one
-   * change runs at a time.
+   * Makes a change, and returns when it has ended. If the change's plan has a `confirm` text, the input must repeat it.
+   * Only one change runs at a time.
    */
   'member.change': command({
     effect: 'write',
     input: z.object({ change: MemberChange, confirm: z.string().optional() }),
     output: MemberOperation,
   }),
-  /** The running change, else the last one of this start of the lab. */
+  /** The running change, or else the last change since the lab was started. */
   'member.operation': topic({ past: 'recorded', params: z.null(), value: MemberOperation.nullable() }),
 };

@@ -7,7 +7,7 @@ import { ConfiguredServer, until } from '#broker/testing/index.ts';
 import { CliLab } from '#cli/testing/run-cli.ts';
 import type { ShownReport, ShownVerdict } from '#features/diagnosis/model/for-target.ts';
 
-/** ORIGIN exports what a source needs, except the subjects of flow control. */
+/** The server configuration. The account ORIGIN exports what a source needs, except the flow control subjects. */
 const ACCOUNTS = `
 server_name: one
 accounts {

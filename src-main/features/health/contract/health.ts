@@ -15,8 +15,8 @@ export const health = {
    */
   'health.picture': command({ effect: 'read', input: z.null(), output: z.string() }),
   /**
-   * Diagnoses one asset, and adds the health checks' findings about it. A bucket is diagnosed as its stream, and its
-   * own name is enough. Only reads.
+   * Diagnoses one asset, and adds the health checks' findings about it. To diagnose a bucket, pass it as a stream; the
+   * name needs no `KV_` or `OBJ_` prefix. Changes nothing.
    */
   'doctor.thing': command({ effect: 'read', input: z.intersection(Asset, WatchTime), output: Verdict }),
 };

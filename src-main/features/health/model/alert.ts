@@ -45,7 +45,7 @@ export type Reported = z.infer<typeof Reported>;
 /** The notification state of one cluster. */
 export interface AlertTracker {
   reported: readonly Reported[];
-  /** Maps the key of each finding that the user has not been notified of yet to its start time. */
+  /** For each finding that the user has not been notified of yet: when the tracker first saw it, by `keyOf`. */
   waiting: ReadonlyMap<string, number>;
 }
 

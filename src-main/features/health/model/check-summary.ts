@@ -6,7 +6,7 @@ import type { Check } from './check.ts';
 /** The number of assets whose figures a report shows for one check. */
 const MAX_SHOWN = 3;
 
-/** The results of one check, for each asset. */
+/** The results of one check over all assets: the number of findings, and the assets that passed or were skipped. */
 export interface Results {
   findings: number;
   passed: (readonly [Asset, RuledOut])[];
@@ -19,7 +19,7 @@ export function summarize({ title }: Check, { findings, passed, skipped }: Resul
   if (skipped.length > 0) {
     const reasons = [...Map.groupBy(skipped, ([, because]) => because)].map(([because, all]) => {
       const names = all.flatMap(([asset]) => (asset.kind === 'cluster' ? [] : nameOfAsset(asset)));
-      // Name the assets, unless the reason is the same for every server.
+      // Name the skipped assets, unless they are all servers and no asset passed the check.
       const isGeneral = names.length === 0 || (passed.length === 0 && all.every(([{ kind }]) => kind === 'node'));
       return isGeneral ? because : `${because} (${formatFew(names)})`;
     });

@@ -41,14 +41,14 @@ export type Judgement = Trouble | RuledOut | (NotChecked & { isReported?: true }
 /** An asset with its result, and its account if that is not the login's own. */
 export type Judged = readonly [asset: Asset, judgement: Judgement, account?: string | undefined];
 
-/** The asset passes the check, by the figures that were compared. */
+/** The result when the asset passes the check. `figures` are the compared values, which become the evidence. */
 export function passes<F extends Figures>(figures: keyof F extends never ? never : F): RuledOut {
   return ruledOut<F>('Nothing found.', figures);
 }
 
 /**
- * The result when a report is missing, so that the check could not be made. An earlier finding stays in force.
- * `because` is a clause.
+ * The result when a report is missing, so that the check could not be made. An earlier finding is kept for a while.
+ * `because` gives the reason as a clause, such as "a server did not answer".
  */
 export const unchecked = (because: string): NotChecked => notChecked('Not checked', because);
 
@@ -91,7 +91,7 @@ export function ofCluster(judge: (view: View) => Judgement): Check['judge'] {
   return (view) => [[CLUSTER, judge(view)]];
 }
 
-/** Returns a result for each remote server that is a member of the cluster and did not answer at all. */
+/** Returns a "not checked" result for each remote server that is a member of the cluster but did not answer. */
 export function absentNodes({ silent, nodes }: View): Judged[] {
   const absent = silent.filter((node) => !nodes.some(({ name }) => name === node));
   return absent.map((node) => [{ kind: 'node', node }, unchecked('a server did not answer')]);
@@ -116,8 +116,8 @@ export function ofServers(
 }
 
 /**
- * Returns results that say why the view may lack streams or consumers. If the view is complete and has none, it returns
- * that fact as the check's result.
+ * Returns a "not checked" result with the reason if the view may lack streams or consumers. For a complete view,
+ * returns a passed result if there are no assets of this kind, and otherwise nothing.
  */
 export function coverage(view: View, kind: 'streams' | 'consumers'): Judged[] {
   if (view.isBlind) return [[CLUSTER, unchecked('no server reported its streams')]];

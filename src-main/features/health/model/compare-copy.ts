@@ -105,7 +105,7 @@ function behind(stream: string, copy: CopyFacts, evidence: Trouble['evidence']):
     : lag > 0
       ? formatCountOf(lag, 'message')
       : 'new messages';
-  // Messages that were deleted before the copy began do not count as lost.
+  // Count the messages that the origin deleted before they were copied. Deletions before the copy began do not count.
   const lost =
     reported && reported.position > 0 && copy.filters.length === 0
       ? reported.origin.first_seq - reported.position - 1

@@ -16,11 +16,14 @@ import { STORAGE_RULES } from './storage-causes.ts';
 import { lower, type StreamCase } from './stream-case.ts';
 import { STREAM_RULES } from './stream-causes.ts';
 
-/** Reports an error in the stream's own state, such as that of a source, whether or not a rule knows it. */
+/**
+ * Reports the errors that the server lists in the stream's info, such as a source's, even if no other rule explains
+ * them.
+ */
 const serverError: Rule<StreamCase> = {
   code: 'stream.server-error',
   judge({ who, background }) {
-    // A replica that is offline has its own health check.
+    // Leave out remarks about replicas, because an offline replica has its own health check.
     const errors = background.remarks.filter((remark) => !remark.startsWith('cluster.replicas'));
     if (errors.length === 0) return null;
     const isStalled = errors.some((remark) => remark.includes('flow control'));

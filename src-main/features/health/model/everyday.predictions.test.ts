@@ -18,7 +18,7 @@ const usual: Everyday = {
   ackWait: 30,
   maxAckPending: 1_000,
 };
-/** A client that is down for `away` seconds in every half hour. */
+/** Returns a `clients` function: two clients, which are both down for `away` seconds in every half hour. */
 const restarts = (away: number) => (at: number) =>
   at % (30 * MINUTE) >= 10 * MINUTE && at % (30 * MINUTE) < 10 * MINUTE + away ? 0 : 2;
 
@@ -74,7 +74,10 @@ const application: fc.Arbitrary<Everyday> = fc
     };
   });
 
-/** What the health checks and the diagnosis find about the consumers of these applications, once for each cause. */
+/**
+ * Simulates the applications, and runs the health checks and the diagnosis on their consumers. Returns the first
+ * finding for each code, leaving out those of severity `info`.
+ */
 function findingsAbout(all: readonly Everyday[], seconds: number): string[] {
   const running = all.map((options, i) => ({
     name: `worker${i}`,

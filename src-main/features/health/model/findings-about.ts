@@ -5,8 +5,8 @@ import { assetKey, type HealthFinding } from './report.ts';
 import { foreignAccount } from './view.ts';
 
 /**
- * The findings that belong in the diagnosis of an asset: its own, and for a stream or a consumer those about a member
- * of the stream that has been gone for long.
+ * Selects the findings that belong in the diagnosis of an asset: those about the asset itself and, for a stream or a
+ * consumer, those that report a server of the stream as gone for a long time.
  */
 export function findingsAbout(asset: Asset, all: readonly HealthFinding[], snapshot: ClusterSnapshot): HealthFinding[] {
   const members = snapshot.groups

@@ -3,7 +3,7 @@ import type { View } from './view.ts';
 /** How long ago the leaders last heard from a server. */
 export interface Contact {
   agoMs: number;
-  /** No leader has heard from it since its election, so the last contact is at least this old. */
+  /** Whether `agoMs` is only a minimum, because no leader has heard from the server since being elected. */
   isLowerBound: boolean;
   /** The id by which the Raft groups know the server. */
   peer: string;

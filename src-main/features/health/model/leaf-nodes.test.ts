@@ -6,7 +6,7 @@ import { judgeHealth } from './judge-health.ts';
 
 type Server = { name: string; cluster?: string; domain?: string; leader?: string; routes: string[] };
 
-/** Findings that have lasted, among those about routes and the meta leader. */
+/** Runs the health checks twice, 11 s apart, and returns the codes of the findings about routes and the meta leader. */
 function found(servers: readonly Server[]): string[] {
   const nodes = servers.map(({ name, cluster, domain, leader, routes }) => ({
     name,

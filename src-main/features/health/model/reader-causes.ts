@@ -23,7 +23,10 @@ const givenUpBy = ({ config, figures }: StreamReader) => givenUp(config, figures
 const sumOf = (orphans: NonNullable<StreamCase['orphans']>): number =>
   orphans.reduce((sum, [, count]) => sum + count, 0);
 
-/** One row of the balance for each consumer, those with the most outstanding messages first. */
+/**
+ * Returns the consumers' rows in the stream's message counts: first those that do not answer, then those with the most
+ * outstanding messages. A long list is cut after `MAX_ROWS`.
+ */
 export function readerBalance({ consumers, silentConsumers }: StreamCase): Figure[] {
   const rows = [
     ...(silentConsumers ?? []).map((name) => ({ label: `Consumer ${name}`, value: 'does not answer' })),
@@ -103,7 +106,7 @@ function standsStill({ earlier, figures }: StreamReader): boolean {
 
 /** A lower bound of the time for which messages have waited while the consumer delivered none. */
 function stillForMs({ figures, tally, created }: StreamReader, { stream: { config, state }, now }: StreamCase): number {
-  // A mirror's messages keep the timestamps of its origin, which do not show when they arrived here.
+  // Return 0 for a mirror: its messages keep the origin's timestamps, which do not show when they arrived.
   if (config.mirror != null) return 0;
   const awaitsFirst = tally.takesAll && figures.delivered.stream_seq < state.first_seq;
   const storedAt = timeOf(awaitsFirst ? state.first_ts : state.last_ts);
@@ -127,7 +130,7 @@ function standstill(code: string, severity: Finding['severity']): Rule<StreamCas
   };
   return {
     ...ofReaders(code, 'The diagnosis of the consumer looks for the cause.', describe, severity),
-    // `stream.held` reports these consumers for the other kinds of retention.
+    // Only for limits retention. For the other kinds, the rule `stream.held` reports these consumers.
     isFor: ({ stream }) => (stream.config.retention ?? 'limits') === 'limits',
   };
 }
@@ -140,7 +143,7 @@ function describeGrowth({ name, earlier, figures }: StreamReader, { flow }: Stre
   return `The backlog of ${name} grew ${growth} in ${formatLength(flow.apartMs)}, with ${formatCountOf(deliveries, 'delivery', 'deliveries')}.`;
 }
 
-/** Causes in the consumers of a stream. */
+/** The diagnosis rules that look for problems in a stream's consumers. */
 export const READER_RULES: readonly Rule<StreamCase>[] = [
   {
     code: 'stream.consumer-silent',

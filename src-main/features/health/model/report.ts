@@ -45,7 +45,10 @@ export const HealthReport = z.object({
     z.object({
       code: z.string(),
       title: z.string(),
-      /** The kind of `detail`: `ok` is ruled out for every asset, and `unknown` is not checked for at least one. */
+      /**
+       * `found`: at least one asset has the problem. `ok`: it is ruled out for every asset. `unknown`: nothing was
+       * found, but not everything could be checked.
+       */
       result: z.enum(['ok', 'found', 'unknown']),
       /** The figures that were compared, or why the check was not made. An older host does not send it. */
       detail: CheckResult.optional(),

@@ -9,13 +9,13 @@ const MAX_SHOWN = 10;
 
 const hasSchedules = ({ stream }: StreamCase): boolean => stream.config.allow_msg_schedules === true;
 
-/** Why the schedules of a stream do not fire. */
+/** The diagnosis rules that explain why a stream's schedules do not fire. */
 export const SCHEDULE_RULES: readonly Rule<StreamCase>[] = [
   lossRule('expires'),
   lossRule('acked'),
   lossRule('overwritten'),
   {
-    // A schedule that the stream has removed leaves no trace, so only the settings can explain a missing one.
+    // Report settings that can make the stream remove a schedule, because a removed schedule leaves no trace.
     code: 'stream.schedule-risk',
     isFor: hasSchedules,
     judge({ stream: { config }, consumers, schedules }) {
@@ -53,7 +53,7 @@ function lossRule(cause: ScheduleLoss['cause']): Rule<StreamCase> {
     schedules.schedules.flatMap(({ subject, loss }) => (loss?.cause === cause ? [{ subject, ...loss }] : []));
   return {
     code: `stream.schedule-${cause}`,
-    // If some subjects were not read, the cause cannot be ruled out.
+    // Skip the rule if it found nothing but some subjects were not read, because the cause is then not ruled out.
     isFor: (facts) => hasSchedules(facts) && (facts.schedules.unread === 0 || lost(facts).length > 0),
     judge(facts) {
       const all = lost(facts);

@@ -9,7 +9,7 @@ export const NEAR = 0.9;
 export const LASTING_MS = 10_000;
 
 interface Use {
-  /** The server's name of the limit. */
+  /** The name of the limit, as the server calls it. */
   of: string;
   used: number;
   /** The limit; zero or less means no limit. */

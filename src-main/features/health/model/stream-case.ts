@@ -58,7 +58,7 @@ export interface StreamCase {
   now: number;
 }
 
-/** Lowers the first letter of an asset's name, for use inside a sentence. */
+/** Turns a leading "The" in an asset's name into "the", for use inside a sentence. */
 export function lower(who: string): string {
   return who.replace(/^The /, 'the ');
 }

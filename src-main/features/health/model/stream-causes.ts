@@ -35,7 +35,7 @@ function takesNothing({ origin, filters, position }: CopyFacts): boolean {
   return origin.at === 'told' && origin.messages > 0 && origin.isMatched === false && filters.length > 0 && !position;
 }
 
-/** Causes in the stream itself, and in its copying of others. Several can be true at once. */
+/** The diagnosis rules about the stream itself, and about its mirror and sources. Several can apply at once. */
 export const STREAM_RULES: readonly Rule<StreamCase>[] = [
   {
     code: 'stream.sealed',
@@ -105,7 +105,7 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
       const idle = copies.filter(takesNothing);
       if (idle.length === 0) return null;
       return {
-        // The filter may be correct, with matching messages yet to be published.
+        // Only `info`, because the filter may be correct and matching messages may be published later.
         severity: 'info',
         cause: idle.map(({ name, filters }) => `No message stored in ${name} matches ${filters.join(', ')}.`).join(' '),
         evidence: [],

@@ -44,7 +44,7 @@ export interface View extends ClusterSnapshot {
   isBlind: boolean;
   /** The number of consumers that exist, but were not reported. */
   hidden: number;
-  /** Servers outside the lab that reported nothing. What only they have is missing from the view. */
+  /** The remote servers that reported nothing. Streams and consumers that only they hold are missing from the view. */
   silent: string[];
 }
 
@@ -113,11 +113,11 @@ export function foreignAccount(
   return ownAccount === undefined || account === ownAccount ? undefined : (account ?? undefined);
 }
 
-/** Makes a name unique among the accounts. */
+/** Prefixes a name with its account, if one is given, so that equal names in different accounts stay distinct. */
 export const inAccount = (account: string | undefined, name: string): string =>
   account === undefined ? name : `${account}:${name}`;
 
-/** Finds a stream by its name in the account of another stream or consumer. */
+/** Finds a stream by its name and account. `account` is `undefined` for the login's own account. */
 export function streamIn({ streams }: View, account: string | undefined, name: string): StreamSnapshot | undefined {
   return streams.find((stream) => stream.name === name && stream.account === account);
 }

@@ -15,7 +15,7 @@ const FULL = sampleFinding();
 const SHOP: ConnectionId = 'context/shop';
 const LATE = sampleFinding({ code: 'CONSUMER_008', severity: 'warning', cause: 'billing is behind.' });
 
-/** Alerts on a cluster whose findings the test sets. */
+/** Sets up an alert service with fake health reports, whose findings the test controls. */
 function openAlerts(level: Settings['alerts'] = 'critical') {
   const kept = new Map<string, unknown>();
   const report = new Cell<HealthReport | null>(null);

@@ -13,7 +13,9 @@ const DEADLINE_MS = 2_000;
 export class ChunkCounts {
   readonly #counted = new Map<string, { state: string; unused: UnusedChunks }>();
 
-  /** The counts that still hold for these reports, by stream. */
+  /**
+   * Returns the counts, by stream, of the buckets that have not changed since they were counted, judging by `answers`.
+   */
   of(answers: readonly NodeAnswer[]): Record<string, UnusedChunks> {
     return Object.fromEntries(
       storesIn(answers).flatMap(({ stream, state }) => {
@@ -23,7 +25,10 @@ export class ChunkCounts {
     );
   }
 
-  /** Counts in the buckets that have changed. One that does not answer in time has no count yet. */
+  /**
+   * Recounts the unused chunks of up to `MAX_BUCKETS` changed buckets. Waits at most `DEADLINE_MS`; a slower bucket
+   * gets its count later.
+   */
   async update(account: AccountSession, answers: readonly NodeAnswer[]): Promise<void> {
     const stores = storesIn(answers);
     const changed = stores.filter(({ stream, state }) => this.#counted.get(stream)?.state !== state);
@@ -34,7 +39,10 @@ export class ChunkCounts {
   }
 }
 
-/** The object stores that have a leader, each with a text that changes with its content. */
+/**
+ * The object stores to count: those that have a leader, and are neither empty nor too large. `state` is a fingerprint
+ * that changes with the store's content.
+ */
 function storesIn(answers: readonly NodeAnswer[]): { stream: string; state: string }[] {
   return [...holdings(answers)].flatMap(([stream, held]) => {
     if (!stream.startsWith('OBJ_')) return [];

@@ -15,7 +15,7 @@ beforeAll(async () => {
 
 afterAll(() => lab[Symbol.asyncDispose]());
 
-/** The code of the first finding, and all sentences. */
+/** Diagnoses an asset. Returns the codes of all findings, and their causes joined into one text. */
 async function why(thing: Asset) {
   const { findings } = await lab.call('doctor.thing', { ...thing, watchMs: 300 });
   return { codes: findings.map(({ code }) => code), text: findings.map(({ cause }) => cause).join(' ') };
@@ -23,7 +23,7 @@ async function why(thing: Asset) {
 
 async function make(name: string, config: Partial<StreamConfig> = {}, messages = 0): Promise<string> {
   const manager = await jetstreamManager(connection);
-  // After a restart, the meta leader considers the node offline for a moment.
+  // Retry, because the meta leader considers a restarted node offline for a moment.
   await until(`${name} has its place`, () =>
     manager.streams.add({ name, subjects: [`${name}.>`], num_replicas: 1, ...config }),
   );

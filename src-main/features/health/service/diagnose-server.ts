@@ -13,7 +13,8 @@ import { judgeHealth } from '../model/judge-health.ts';
 import { withoutBeginning } from '../model/report.ts';
 
 /**
- * Diagnoses an asset. A name that is no stream is tried as a server, because remote servers can have any name.
+ * Diagnoses an asset. If no stream has the given name, tries it as a server name, because remote servers can have any
+ * name.
  */
 export async function orServer(
   asset: Asset,

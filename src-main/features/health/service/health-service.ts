@@ -86,7 +86,7 @@ export class HealthService {
           );
         const onServer = async (name: string) => diagnoseServer(await this.#audit(name), name);
         const verdict = await orServer(asset, diagnose, onServer);
-        // A consumer's verdict has already been fitted to the login.
+        // Adapt the remedies for a stream to the login's permissions. The diagnosis of a consumer does that itself.
         return asset.kind === 'stream' ? fitToLogin(target, verdict) : verdict;
       },
     });
@@ -206,9 +206,9 @@ export class HealthService {
   }
 
   /**
-   * The snapshot for an audit. If a condition must last to count, this waits and takes another snapshot.
+   * Takes the snapshot for an audit. If a condition is still too recent to be a finding, waits and takes another one.
    *
-   * @param node waits only for conditions of this server
+   * @param node if set, waits only for the conditions of this server
    */
   async #audit(node?: string): Promise<ClusterSnapshot> {
     this.#target.requireRunning();

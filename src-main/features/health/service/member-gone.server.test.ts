@@ -15,7 +15,9 @@ import { findingsAbout } from '../model/findings-about.ts';
 import { judgeHealth } from '../model/judge-health.ts';
 import { readSnapshot } from '../model/snapshot-file.ts';
 
-/* The servers are real and so are their reports. Only the five minutes are added to the times in the reports. */
+/*
+ * These tests use real servers and their reports. Instead of waiting five minutes, they add that time to the reports.
+ */
 const LONG_MS = 5 * 60_000;
 
 async function snapshotOf(host: Host): Promise<ClusterSnapshot> {

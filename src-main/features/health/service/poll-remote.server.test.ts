@@ -57,7 +57,7 @@ test('a stream whose only server is down is a finding, with and without the syst
   await lab.call('connection.setSystem', { id: 'context/whole', system: 'context/sys' });
 
   for (const id of ['context/app', 'context/whole'] as const) {
-    // The stopped server may have been the meta leader. Then there is no response until the others have elected a new
+    // Retry the audit: if the stopped server was the meta leader, requests fail until the others have elected a new
     // one.
     const audit = () => lab.core.hostFor('cli', id).call('health.audit', null);
     const about = { kind: 'stream', stream: placed.name };

@@ -93,7 +93,7 @@ export async function readStreamCase(
     leaderStartedAt,
     copies,
     origins,
-    // A schedule in a work queue needs no consumer: it is stored until it fires.
+    // Do not count schedules as orphans: a work queue stores a schedule until it fires, and it needs no consumer.
     orphans: orphans?.filter(([subject]) => !schedules.schedules.some((own) => own.subject === subject)) ?? null,
     keyCounts,
     unusedChunks,

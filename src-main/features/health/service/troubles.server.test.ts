@@ -15,7 +15,7 @@ import { until } from '#broker/testing/index.ts';
 import { TestCore } from '#core/testing/test-core.ts';
 import type { Verdict } from '#features/diagnosis/model/finding.ts';
 
-/* Troubles as users have reported them: made with the official client, and then diagnosed. */
+/* Reproduces problems that users have reported, with the official client, and checks Jetlab's diagnosis of each. */
 const lab = forAllTests(async () => {
   const core = await TestCore.ready({ elections: 'quick' });
   const connection = await core.connect(['n1']);
@@ -229,7 +229,7 @@ test('a consumer that the cluster refused is not diagnosed as if it ran', async 
   const [consumer, stream] = await Promise.all([whyConsumer('WORK', 'second'), whyStream('WORK')]);
 
   await lab.manager.consumers.delete('WORK', 'second').catch(() => undefined);
-  // Whether the cluster keeps the refused consumer depends on which node leads it.
+  // Accept both findings, because whether the cluster keeps the refused consumer depends on which node leads it.
   expect(warnings(consumer)).toEqual([expect.stringMatching(/^consumer\.(not-running|gone)$/)]);
   expect(row(stream, 'Consumer second') ?? 'does not answer').toBe('does not answer');
   expect(row(stream, 'Stored')).toMatch(/^1,/);

@@ -29,7 +29,7 @@ const NAMED: readonly [place: RegExp, kinds: NameKind[], words?: string[]][] = [
   [/^stream \w+ <name>$| (<stream>|--stream|--expected-stream)$/, ['stream']],
 ];
 
-/** Commander does not know `jetlab open`, so its options come from its help. */
+/** The options of `jetlab open`, extracted from its usage text because Commander does not know that command. */
 const OPEN_OPTIONS = OPEN_USAGE.match(/(?<=^ {2})--[\w-]+/gm) ?? [];
 
 /**

@@ -13,7 +13,7 @@ export interface Cursor {
   isAfterDashes: boolean;
 }
 
-/** Follows the complete words of a command line, without `jetlab`, through the commands and their options. */
+/** Parses the finished words of a command line (without `jetlab`) to find the command and option at the cursor. */
 export function findCursor(program: Command, words: readonly string[]): Cursor {
   const cursor: Cursor = { command: program, args: [], option: null, values: new Map(), isAfterDashes: false };
   for (const word of words) {

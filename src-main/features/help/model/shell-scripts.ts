@@ -2,8 +2,8 @@ export const SHELLS = ['bash', 'zsh', 'fish', 'powershell'] as const;
 export type Shell = (typeof SHELLS)[number];
 
 /**
- * The environment variable in which a completion script passes the command line, up to the cursor. It is no argument,
- * because Windows PowerShell changes the quotes in arguments.
+ * The environment variable in which a completion script passes the command line, up to the cursor. An argument would
+ * not work, because Windows PowerShell changes the quotes in arguments.
  */
 export const LINE_VARIABLE = 'JETLAB_COMPLETE_LINE';
 

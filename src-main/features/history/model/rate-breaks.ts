@@ -38,7 +38,10 @@ export function rateBreaks(rates: readonly (number | null)[]): RateBreak[] {
   return found.map(({ index, before, after }) => ({ index, before, after }));
 }
 
-/** Returns the ratio between the closest values of the two sides of a break; 0 if the sides overlap. */
+/**
+ * Returns the higher median of the two sides of a break divided by the lower one. Returns 0 if the values of the sides
+ * overlap, or if both medians are below `MIN_RATE`.
+ */
 function ratioOf(before: readonly number[], after: readonly number[]): number {
   const [low, high] = median(before) < median(after) ? [before, after] : [after, before];
   const [top, foot] = [Math.max(...low), Math.min(...high)];

@@ -169,7 +169,10 @@ export class HistoryService implements Disposable {
     if (kept.resolution === 0) this.#changing = [this.#changing[1], kept.values.length];
   }
 
-  /** Compares an asset with its last known state. `null` if nothing is known about it at all. */
+  /**
+   * Records how an asset has changed since the last sample, and returns its new state. Returns `null` if the asset has
+   * not been reported yet.
+   */
   #learn(assetId: string, seen: Seen, now: number): Known | null {
     const kind = parseAssetId(assetId)?.kind ?? 'stream';
     const known = this.#known.get(assetId);

@@ -6,7 +6,7 @@ import { CliLab } from '#cli/testing/run-cli.ts';
 import type { KvImportPlan, KvJob } from '../model/kv-bulk.ts';
 import type { KvEntry } from '../model/kv-entry.ts';
 
-/** Each command is a process, which takes seconds on a busy machine. */
+/** Each CLI command in this test starts a process, which takes seconds on a busy machine. */
 test('keys are put, read, watched, deleted, imported and exported from a terminal', async () => {
   await using lab = await CliLab.up();
   expect((await lab.run('kv', 'add', 'fleet', '--history', '5', '--replicas', '1')).out).toMatch(

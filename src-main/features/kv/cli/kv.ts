@@ -253,7 +253,7 @@ async function ttlOf(lab: Lab, bucket: string, key: string): Promise<string> {
   return read?.entry?.operation === 'put' ? ttlText(read.entry.ttl) : '';
 }
 
-/** Says so if the server stored a longer TTL than was asked for, as it does in a bucket with a history. */
+/** Tells the user if the server stored a longer TTL than requested, as it does in a bucket with a history. */
 async function remarkRaisedTtl(
   lab: Lab,
   cli: Cli,

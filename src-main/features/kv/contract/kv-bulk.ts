@@ -22,7 +22,7 @@ export const kvBulk = {
     input: z.object({ upload: z.string(), text: z.string().max(500_000) }),
     output: z.null(),
   }),
-  /** Plans the import of an uploaded text. If the text is refused, the host discards it. */
+  /** Plans the import of an uploaded text. If planning fails, the host discards the upload. */
   'kv.planImport': command({
     effect: 'read',
     input: z.object({

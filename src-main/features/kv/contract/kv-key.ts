@@ -19,7 +19,7 @@ import {
 /** Identifies a write, so that a retry does not store it twice. */
 const writeId = z.string().regex(/^[\w-]{8,64}$/);
 
-/** The commands and feeds for the single keys of a bucket. */
+/** The commands and feeds that list a bucket's keys, and read or write one key at a time. */
 export const kvKey = {
   'kv.keys': feed({
     params: z.object({ bucket, pattern: KvPattern.default('>'), contains: z.string().max(200).default('') }),

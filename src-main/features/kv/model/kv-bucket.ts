@@ -4,7 +4,10 @@ import { KvBucketDraft } from './kv-config.ts';
 
 export const KvBucketName = z.string().min(1).max(252);
 
-/** One bucket on the list, with figures from its leader, or from a replica if there is none (`stale`). */
+/**
+ * One bucket in the list of buckets. Its figures come from its leader; without a leader they come from a replica, and
+ * `stale` is set.
+ */
 export const KvBucketSummary = z.object({
   /** The bucket's options. */
   config: KvBucketDraft,

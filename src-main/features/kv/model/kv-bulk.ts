@@ -49,7 +49,7 @@ export const KvImportPlan = z.object({
   bytes: z.number(),
   /** Problems and hints about the whole text. */
   remarks: z.array(z.string()),
-  /** A warning, if delete or purge markers in the text delete keys permanently. */
+  /** A warning for the user; set if delete or purge markers in the imported text would delete keys permanently. */
   loss: z.string().optional(),
   /** The planned keys, refused ones first; at most 500. */
   keys: z.array(KvPlannedKey),
@@ -78,7 +78,8 @@ export const KvJob = z.object({
   /** The number of keys that the server refused, and so did not store. */
   failed: z.number(),
   /**
-   * The number of keys that got no ack, and so may or may not be stored. A retry finds out, and stores each value once.
+   * The number of keys that got no ack, and so may or may not be stored. Retrying the job stores them without
+   * duplicates.
    */
   unknown: z.number(),
   /** The number of keys that were not tried because the job was cancelled. */

@@ -3,7 +3,7 @@ import type { KvComparison, KvTaken } from './kv-compare.ts';
 
 const MAX_NAMED = 10;
 
-/** A warning, if taking these differences deletes keys permanently; otherwise `null`. */
+/** Returns a warning if applying the chosen differences would delete keys permanently; otherwise `null`. */
 export function describeTakeLoss(bucket: string, found: KvComparison, take: KvTaken): string | null {
   if (found.keepsHistory !== false) return null;
   const states = new Map(found.differences.map(({ key, state }) => [key, state]));

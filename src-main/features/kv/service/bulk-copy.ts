@@ -9,7 +9,7 @@ import { refusedItem, type BulkItem } from './jobs/bulk-job.ts';
 import { IS_THERE, KeyPlan, TTL_NOT_ALLOWED } from './key-plan.ts';
 import { operationOfStored, valueOf } from './kv-message.ts';
 
-/** Plans a copy key by key, and returns the plan with a function that copies one key. */
+/** Plans a copy or move of keys. Returns the plan, and one bulk job item for each chosen key. */
 export async function planCopy(
   tools: KeyTools,
   from: BucketInfo,

@@ -39,7 +39,10 @@ async function countWithTtls(account: AccountSession, { stream, prefix }: Bucket
   return { keys: counts.value + counts.expiring, markers: counts.marker, expiring: counts.expiring };
 }
 
-/** Like `countKeys` with `expiring`, for any stream; also `null` if the stream is not a key-value bucket. */
+/**
+ * Like `countKeys`, but takes a stream configuration and also counts `expiring`. Returns `null` for a stream that is
+ * not a key-value bucket.
+ */
 export async function countKeysOfStream(account: AccountSession, config: StreamConfig): Promise<KeyCounts | null> {
   const bucket = kvDraftOf(config);
   return bucket && countWithTtls(account, bucketInfoOf(bucket));

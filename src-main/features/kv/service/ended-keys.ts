@@ -23,8 +23,8 @@ export class EndedKeys {
   #isLooking = false;
 
   /**
-   * @param tell.before called with a revision; all keys whose newest revision is lower are gone
-   * @param tell.ended called with the newest message of a key that is gone
+   * @param options.listener.before called with a revision; all keys whose newest revision is lower are gone
+   * @param options.listener.ended called with the newest message of a key that is gone
    */
   constructor(options: {
     account: () => AccountSession;

@@ -134,10 +134,9 @@ export async function putEntry(
 }
 
 /**
- * Writes a value if the expectation holds. For `absent`, it first expects sequence 0, which means that the key never
- * existed. If the server refuses, the key may have a delete marker, and the write is retried with the marker's
- * revision. The conflict may also be this same write, whose ack was lost: with one replica, the server checks the
- * revision before it recognises a repeated write.
+ * Writes a value if `expect` holds. For `absent`, it first expects sequence 0 (the key never existed); if the key turns
+ * out to have a delete marker, it retries with the marker's revision. A conflict with this same write, whose ack was
+ * lost, counts as success: with one replica, the server checks the revision before it detects the duplicate.
  */
 async function storeExpecting(account: AccountSession, bucketInfo: BucketInfo, write: Write, expect: KvExpect) {
   const guarded = (revision: number) =>

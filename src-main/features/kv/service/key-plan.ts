@@ -1,6 +1,6 @@
 import type { KvImportPlan, KvPlannedKey } from '../model/kv-bulk.ts';
 
-/** Reasons for refused keys, for every bulk write. */
+/** The reasons that the plans of bulk writes give for refusing a key. */
 export const IS_THERE = 'The key already exists.';
 export const TTL_NOT_ALLOWED = 'The key has a TTL, but the bucket does not allow that.';
 

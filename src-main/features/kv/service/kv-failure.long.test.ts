@@ -36,7 +36,7 @@ test('stores an edit once although the leader was killed and the edit was sent a
     (error: { code: string }) => ({ code: error.code }),
   );
 
-  // Each write is acked by the new leader, unknown, or not stored.
+  // The write may succeed under the new leader. If it fails, the error must be one of an unreachable server or leader.
   if ('code' in first)
     expect(['server-timeout', 'no-leader', 'server-disconnected', 'no-server']).toContain(first.code);
   const again = await until('the write is acked', () => lab.call('kv.put', write).catch(() => null), { everyMs: 200 });
@@ -82,7 +82,7 @@ test('reads keys from the last replica without quorum, and explains why it canno
   await until('the list goes on from the leader', () =>
     feed.items.some((item) => item.kind === 'begin' && item.via === 'consumer'),
   );
-  // After a split, servers need a moment to tell each other about subscriptions.
+  // Retry the write, because after a split the servers need a moment to tell each other about subscriptions.
   const written = { bucket: 'minority', key: 'c.new', value: b64('x'), expect: any, writeId: 'after-the-quorum' };
   await until('the bucket takes writes again', () => lab.call('kv.put', written).catch(() => null));
   await until('changes are reported again', () =>

@@ -243,7 +243,7 @@ test('lists all keys with the deleted ones, then reports every change', async ()
   const some = at.keys('listed', 'truck.*.position', 't29');
   await until('all are listed', () => all.listed === 300 && some.listed === 11);
 
-  // The replica that sends the list may get the last write a moment later. Then it arrives as a change.
+  // Wait for the delete: the replica that sends the list may get it a moment late, and then reports it as a change.
   await until('the deleted one is reported', () => all.keys.get('truck.t7.position') === 'd');
   const changesBefore = all.changes;
   expect(all.keys.get('truck.t8.position')).toBe('p');

@@ -58,7 +58,7 @@ export class KvService {
     snapshots: Pick<SnapshotService, 'deleteWithSnapshot'>;
     /** Opens remote servers, or the lab for `null`. */
     open(targetId: ConnectionId | null): Promise<OpenedTarget>;
-    /** The file of the thread that reads long texts of keys. */
+    /** The entry file of the worker thread that parses long import files. */
     importWorker: string;
     listener?: ActionListener;
   }) {

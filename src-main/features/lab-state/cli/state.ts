@@ -102,7 +102,10 @@ export function stateCommand(states: Command, cli: () => Cli): void {
     );
 }
 
-/** Asks before a replacement whose saved state cannot hold everything. `--no-keep` has its own confirmation. */
+/**
+ * Asks for confirmation if replacing the lab's data would lose messages of memory streams, which the automatically
+ * saved state cannot hold. Does nothing with `--no-keep`, which has its own confirmation.
+ */
 async function confirmReplacing(lab: Lab, cli: Cli, name: string, { keep, confirm }: Replacing): Promise<void> {
   if (!keep) return;
   const stop = { name, cause: 'This stops the lab', stops: 'all', note: NOT_SAVED } as const;

@@ -13,7 +13,7 @@ export function contentsOf({ streams, size }: Listed): { streams: number; messag
   };
 }
 
-/** Names what the lab held in memory, and the state therefore lacks; `null` if it lacks nothing. */
+/** Describes the memory streams whose messages are missing from the saved state; `null` if nothing is missing. */
 export function describeLacks({ streams, size }: Listed): string | null {
   const lost = streams
     .filter(({ inMemory }) => inMemory)
@@ -23,7 +23,11 @@ export function describeLacks({ streams, size }: Listed): string | null {
   return lost.length === 0 ? null : `without what was in memory: ${formatStreamCounts(lost)}`;
 }
 
-/** Says under which name the replaced data is saved, and what that state lacks. @param subject "The earlier lab" */
+/**
+ * Returns a sentence that names the saved state with the replaced data, and says what it lacks.
+ *
+ * @param subject the start of the sentence, such as "The earlier lab"
+ */
 export function describeKept(subject: string, state: LabState): string {
   const lacks = describeLacks(state);
   return `${subject} is saved as “${state.name}”${lacks === null ? '' : `, ${lacks}`}.`;

@@ -7,18 +7,22 @@ import { LabState } from './lab-state.ts';
 export const Resized = z.object({
   /** The earlier lab, as a saved state. */
   kept: z.array(LabState),
-  /** The streams in memory that moved without their messages, as on servers before 2.15. */
+  /** The memory streams that moved without their messages, because servers before 2.15 cannot back them up. */
   emptied: z.array(z.string()),
-  /** The streams of edges that the new lab does not have. They exist only in the saved state. */
+  /**
+   * The streams that stayed behind because the new lab does not have their edge. They exist only in the saved state.
+   */
   left: z.array(z.string()),
-  /** The memory streams on edges that the new lab does not have. A saved state cannot hold them, so they are deleted. */
+  /** The memory streams whose edge the new lab does not have. A saved state cannot hold them, so they are deleted. */
   lost: z.array(z.string()).optional(),
-  /** The empty streams that copy the messages of their sources again. */
+  /**
+   * The streams that will copy their sources from the start again, because they were empty and so lost their position.
+   */
   recopied: z.array(z.string()).optional(),
 });
 export type Resized = z.infer<typeof Resized>;
 
-/** Says where the earlier lab is, and which streams did not move completely. One sentence or two for each. */
+/** Returns sentences that name the saved state of the earlier lab, and each stream that did not move completely. */
 export function describeResized({ kept, emptied, left, lost = [], recopied = [] }: Resized): string[] {
   return [
     ...kept.map((state) => describeKept('The earlier lab', state)),

@@ -14,13 +14,13 @@ import { frameS2, S2Reader } from '#features/stream/service/snapshot/s2-file.ts'
 const SOURCE_HEADER = /(\r\nNats-Stream-Source: ([^ \r]+)(?: [^ \r]+){4}) [^ \r]+(?=\r\n)/;
 
 /**
- * Rewrites the backup of a stream with sources, so that it continues after its last sourced messages when its origins
- * are restored too. Since 2.15, each sourced message names the identity of its origin, which is a hash of the creation
- * time. A restore changes that time, so the server would take the origin for a new stream and copy all of it again.
- * Without an identity, the server trusts the sequence, as it does for messages that older servers have stored.
+ * Removes the origin's identity from the sourced messages in a stream's backup, so that the restored stream does not
+ * copy its origins again. Since 2.15, each sourced message carries that identity, a hash of the origin's creation time.
+ * A restore changes that time, so the server would take the origin for a new stream. Without an identity, the server
+ * trusts the sequence, as it does for messages that older servers have stored.
  *
- * @param createdAt when each origin was created. An older message is from a former stream of that name, so it keeps
- *   its identity.
+ * @param createdAt when each origin was created. A message stored before that time came from a former stream of that
+ * name, so it keeps its identity.
  */
 export async function keepSourcePositions(folder: string, createdAt: ReadonlyMap<string, number>): Promise<void> {
   const path = join(folder, DATA_FILE);

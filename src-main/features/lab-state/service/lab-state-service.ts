@@ -93,7 +93,10 @@ export class LabStateService {
     });
   }
 
-  /** Finishes the work of an earlier host that was interrupted. Call it before the lab starts. */
+  /**
+   * Completes or rolls back a replacement of the lab's data that an earlier host left unfinished. Call it before the
+   * lab starts.
+   */
   async open(): Promise<SwapOutcome> {
     const outcome = this.#context.setup.isKnown ? await finishSwap(this.#context) : 'unchanged';
     const { savedStates, lab } = this.#context;

@@ -11,7 +11,7 @@ import { RESERVED_BYTES } from '#platform/workspace/disk-space.ts';
 import type { WorkspaceFiles } from '#platform/workspace/paths.ts';
 import { labStateError } from '../model/errors.ts';
 
-/** The folders with the data of the nodes, one set for each kind of storage. */
+/** The nodes' data folders. There is one set for persistent storage and one for ephemeral storage. */
 export class LabStores {
   readonly #lab: LabService;
   readonly #files: WorkspaceFiles;

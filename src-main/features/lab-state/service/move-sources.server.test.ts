@@ -14,7 +14,10 @@ test('sources and mirrors continue where they were when the lab is resized', asy
   await host.call('stream.create', { name: 'MIRROR', mirror: { name: 'A' }, num_replicas: 3 });
   await host.call('stream.create', { name: 'PURGED', sources: [{ name: 'A' }], num_replicas: 3 });
   const texts: string[] = [];
-  /** A source copies in order, so any repeated message arrives before the new one. */
+  /**
+   * Publishes the texts, and checks that each copying stream has each of its messages exactly once. A source copies in
+   * order, so any duplicate has arrived by the time the new messages have.
+   */
   const expectEachOnce = async (...added: string[]) => {
     for (const text of added) await publish(host, text.charAt(0), text);
     texts.push(...added);

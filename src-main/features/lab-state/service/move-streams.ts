@@ -46,7 +46,9 @@ export class StreamMove {
   /** The streams that move without their messages, because an old server version cannot back up memory streams. */
   readonly emptied: string[] = [];
 
-  /** Streams of edges that the new lab does not have. They are only in the saved state of the earlier lab. */
+  /**
+   * The streams that stayed behind because the new lab does not have their edge. They exist only in the saved state.
+   */
   readonly left: string[] = [];
 
   /** Like `left`, for streams in memory, which the saved state lacks. */

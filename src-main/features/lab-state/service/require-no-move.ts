@@ -2,7 +2,7 @@ import { commandError } from '#domain/command-errors.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
 import { WRITING_COMMANDS } from '#features/contract-names.ts';
 
-/** The commands that change streams, their messages or their consumers. Those that only end running work are left out. */
+/** The commands that change streams, their messages or their consumers, except those that only stop or cancel work. */
 const CHANGING_STREAMS = new Set<string>(
   WRITING_COMMANDS.filter((name) =>
     /^(publish|message|stream|consumer|deadLetters|kv|object)\.(?!stop|cancel)/.test(name),
@@ -10,8 +10,8 @@ const CHANGING_STREAMS = new Set<string>(
 );
 
 /**
- * Refuses a command whose effect would be lost because the streams are being moved. Jetlab's own connections pass no
- * link, so blocking the clients does not stop them.
+ * Refuses a command whose effect would be lost because the streams are being moved. The block on clients does not stop
+ * such commands, because Jetlab's own connections bypass the links.
  *
  * @throws JetlabError `not-allowed`
  */

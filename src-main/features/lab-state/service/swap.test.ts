@@ -35,7 +35,7 @@ function stores(root: string): Swap {
   };
 }
 
-/** The content of the three stores: one word if they are equal. */
+/** What the three stores contain: `old`, `new` or `nothing`. Different contents are joined with "and". */
 function held(root: string, place = 'store'): string {
   const words = NODES.map((node) => {
     const file = join(root, place, node, 'file');
@@ -44,7 +44,7 @@ function held(root: string, place = 'store'): string {
   return [...new Set(words)].join(' and ');
 }
 
-/** Simulates a crash instead of the next rename, after `done` renames. */
+/** Returns a hook for `makeMoves` that simulates a crash by throwing after `done` renames. */
 function endsAfter(done: number): () => void {
   let renames = 0;
   return () => {

@@ -15,7 +15,7 @@ export const LabSettings = z.object({
   persistence: Persistence,
   /** The lab's shape. Missing in a journal written by an earlier Jetlab version. */
   size: LabShape.default(DEFAULT_SIZE),
-  /** The shape of the persistent data, if an ephemeral lab has other members. */
+  /** The shape of the persistent lab; set while an ephemeral lab with other members is used in its place. */
   persistentSize: LabShape.optional(),
   versions: LabVersions.default(DEFAULT_VERSIONS),
   account: StateAccount,

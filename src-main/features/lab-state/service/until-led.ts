@@ -3,8 +3,8 @@ import type { Host } from '#features/contracts.ts';
 import { whenTopic } from '#platform/protocol/when-topic.ts';
 
 /**
- * How long to wait for the streams' leaders, which are elected some seconds after the servers are ready. After that,
- * the screens show which streams still have none.
+ * How long to wait for the streams' leaders, which are elected some seconds after the servers are ready. A timeout is
+ * not an error, because the screens show which streams still have no leader.
  */
 const LEADERS_TIMEOUT_MS = 30_000;
 

@@ -56,7 +56,7 @@ export class WorkTracker {
     if (value.at === 'working') this.cell.set({ ...value, done: value.done + amount }, 'measure');
   }
 
-  /** From now on the work cannot be cancelled. */
+  /** Marks the running work as no longer cancellable. */
   pointOfNoReturn(): void {
     this.#change({ canCancel: false });
   }

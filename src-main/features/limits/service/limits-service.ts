@@ -51,7 +51,7 @@ export class LimitsService {
   constructor(options: LimitsServiceOptions) {
     this.#options = options;
     this.#state = new Cell(this.#read());
-    // A restored state brings its own limits.
+    // Read the limits again when a saved state is restored, because it brings its own.
     options.lab.storage.onReplaced(() => this.#state.set(this.#read()));
     options.lab.beforeServers(() => this.#fitToStores());
     this.served = serve(limitsPart, {
@@ -85,7 +85,8 @@ export class LimitsService {
     if (changedLimits(before.values, next.values).length === 0) await this.#apply(next, false, by);
     else
       await withTimeline(listener, { kind: 'limits.write', by }, async () => {
-        // Reload first and check again, because a program can create a stream between the check and the reload.
+        // Reload the limits, then check the streams again, because a program can create one between the first check and
+        // the reload. A new sync_interval needs a restart, so it is applied only after that second check.
         await this.#apply(
           { ...next, values: { ...next.values, sync_interval: before.values.sync_interval } },
           false,
@@ -139,8 +140,8 @@ export class LimitsService {
   }
 
   /**
-   * Removes the limits that the stored streams break, so that the servers open all of them. That happens if the limits
-   * were set while the lab used ephemeral storage.
+   * Removes the limits that the stored streams break, so that the servers open all streams. Such a conflict can arise
+   * if the limits were set while the lab used ephemeral storage.
    */
   async #fitToStores(): Promise<void> {
     const { status, storage } = this.#options.lab;

@@ -35,7 +35,7 @@ export async function readLimits(account: AccountSession, tier: string | null): 
   };
 }
 
-/** A lab has one set of limits for all streams, so it takes one tier. */
+/** Picks the limits of one tier, because the lab has a single set of limits for all streams. */
 function ofTier({ limits, tiers }: AccountLimits, wanted: string | null): ReadLimits {
   const names = Object.keys(tiers).toSorted();
   const tier = wanted?.toUpperCase() ?? (names.includes('R3') ? 'R3' : names.at(-1));

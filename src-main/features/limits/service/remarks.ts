@@ -4,12 +4,15 @@ import { writeBytes } from '#domain/text/bytes.ts';
 import type { LabRun } from '#features/cluster/service/lab-run.ts';
 import { accountFacts } from '#features/target/service/account-facts.ts';
 
-/** Reads the limits back from the servers. Returns a sentence for each that they do not use, or that is used up. */
+/**
+ * Reads the limits back from the servers. Returns a sentence for each limit that the servers do not apply as it was
+ * set, and for each storage limit that the streams already exceed.
+ */
 export async function remarksOnLimits({ account, servers }: LabRun, limits: Limits): Promise<string[]> {
   if (setLimits(limits).length === 0) return [];
   const facts = await accountFacts(account).catch(() => null);
   if (facts === null) return ['No server answered when Jetlab read the limits back.'];
-  // A reload of the configuration changes max_payload without telling the open connections.
+  // Refresh max_payload, because a configuration reload changes it without telling the open connections.
   if (limits.max_payload !== undefined) await account.refreshMessageLimits();
   const maxPayload = account.pick('the limits of a server').info?.max_payload;
   return setLimits(limits).flatMap((name) => {

@@ -12,7 +12,7 @@ import {
   type ListenerState,
 } from '../model/state.ts';
 
-/** All listeners, then the refused connections. */
+/** Formats the state of all listeners, followed by the refused connections. */
 export function listenersLines(state: ListenerState, problems: ListenerProblems, style: Style): string[] {
   const refusals = state.refusals.map(
     ({ protocol, from, count, reason }) =>

@@ -6,7 +6,7 @@ export const CONTAINER_HOST = 'host.docker.internal';
 
 /** A module for a web page that subscribes to `orders.>` and publishes one message. A test runs it in Chromium. */
 export function browserSample(urls: readonly string[], { user, password }: LoginHelp): string {
-  // A page cannot read a variable of the environment, and a password must not be in its source.
+  // Prompt for the password or JWT, because a page cannot read environment variables and must not contain a secret.
   const needsJwt = user === null && password !== null;
   const login = needsJwt
     ? ["authenticator: jwtAuthenticator(prompt('JWT'))"]

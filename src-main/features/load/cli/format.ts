@@ -53,7 +53,9 @@ export function summaryLines(run: Run, style: Style): string[] {
   return lines;
 }
 
-/** Prints each gap, a period in which the load got no acks, when it begins and when it ends. */
+/**
+ * Selects the gaps (periods without acks) to print. `take` returns each gap once when it begins and once when it ends.
+ */
 export class GapReport {
   readonly #open = new Set<number>();
   #closedUntil = -Infinity;

@@ -1,7 +1,10 @@
 import { isBucketStream } from '#domain/stream/bucket-stream.ts';
 import { isMqttStream } from '#domain/stream/mqtt-streams.ts';
 
-/** Whether load is offered for a stream. It would damage the data of a bucket, and the state of MQTT clients. */
+/**
+ * Whether Jetlab offers to run a load on this stream. It does not for buckets and MQTT streams, whose data a load would
+ * damage.
+ */
 export function takesLoad(stream: string): boolean {
   return !isBucketStream(stream) && !isMqttStream(stream);
 }

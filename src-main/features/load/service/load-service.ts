@@ -38,7 +38,7 @@ export interface LoadServiceOptions {
    */
   servers(): LoadServer[];
   login(): Login;
-  /** The existing streams, or at least the wanted one. */
+  /** Lists the existing streams. The list may be incomplete, but includes `wanted` if that stream exists. */
   streams(wanted: string): readonly PlannedStream[] | Promise<readonly PlannedStream[]>;
   /** The limits that the user has set in the lab. */
   limits?(): LabLimits | undefined;
@@ -97,7 +97,7 @@ export class LoadService {
     }
   }
 
-  /** The acks of the run in `status`, also after its end; `null` if they are not known. */
+  /** Returns the acks of the current run, or of the last one if it has ended; `null` if they are not known. */
   async acks(): Promise<Acks | null> {
     return this.#latest?.acks() ?? null;
   }

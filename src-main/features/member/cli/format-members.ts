@@ -24,7 +24,7 @@ export function formatGroups({ groups }: MemberPlan, style: Style): string[] {
   return listed(groups, isPlain, (group) => (isPlain(group) ? String : style.bad)(formatOutcome(group)));
 }
 
-/** A step with the command that repeats it. */
+/** Formats a step of a change, with the command by which a user could do the step by hand. */
 export function formatStep(mark: string, { title, command, request }: PlannedStep, style: Style): string[] {
   const account = request?.account === 'system' ? '  # in the system account' : '';
   return [`${mark} ${title}`, ...(command === null ? [] : [style.faint(`   ${command}${account}`)])];

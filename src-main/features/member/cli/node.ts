@@ -88,7 +88,7 @@ async function askForLoss(cli: Cli, { confirm, groups }: MemberPlan): Promise<st
   });
 }
 
-/** Returns a function that gives the lines for whatever is new in the state of a change. */
+/** Returns a function that formats the progress of a change. Each call returns only the lines that are new. */
 function progressLines({ out: { style } }: Cli): (operation: MemberOperation) => string[] {
   const printed = new Set<string>();
   const once = (key: string, lines: string[]): string[] => (printed.has(key) ? [] : (printed.add(key), lines));

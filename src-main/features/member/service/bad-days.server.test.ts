@@ -126,7 +126,7 @@ test('the only copy on a dead node is named and asked for, also when the meta le
     'ONE lost',
     'ONE / c lost',
   ]);
-  // The load continued after Jetlab's last poll, so any count would be too low.
+  // The plan gives no message count: the load kept publishing after Jetlab's last poll, so a count would be too low.
   expect(plan.groups[0]).toMatchObject({ label: 'MEMORY', messages: null, bytes: null });
   expect(done.result?.groups.find(({ label }) => label === 'ONE')).toMatchObject({ isLost: true, members: ['n4'] });
   expect(await on.messagesOf('ONE')).toBe(0);

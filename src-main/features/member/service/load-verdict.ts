@@ -5,15 +5,18 @@ import type { RunStatus } from '#features/load/service/run-record.ts';
 import { readRange } from '#features/message/service/transfer/read-stream.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 
-/** How long the read-back may delay the end of a change. It begins with the newest messages. */
+/** The time limit for reading the load's acked messages back after a change. The newest messages are read first. */
 const READ_MS = 15_000;
 /** The size of the parts in which the stream is read. */
 const PART = { messages: 5_000, bytes: 16 * 1024 ** 2 };
 
-/** Gives the verdict on a change that has ended; `null` if no load ran during it. */
+/** Judges how the load fared during a change that has ended; `null` if no load ran during the change. */
 export type JudgeLoad = (operation: MemberOperation) => Promise<LoadVerdict | null>;
 
-/** Call this before a change, and the returned function after it: that reads the load's acked messages back. */
+/**
+ * Call this before a change. After the change, call the returned function, which checks that the stream still has the
+ * messages that were acked to the load.
+ */
 export function watchLoad(load: LoadService, account: AccountSession): JudgeLoad {
   const before = load.status;
   // Not awaited: a stream without a leader answers late or never, and must not delay the change.
@@ -37,7 +40,7 @@ export function watchLoad(load: LoadService, account: AccountSession): JudgeLoad
       acks && (await countMissing(account, run, acks.ranges, { firstBefore, isEmptied }).catch(() => null));
     const latest = load.status;
     const { gaps } = latest.at !== 'idle' && latest.runId === run.runId ? latest : run;
-    // A gap counts with its full length, as on the timeline, even if it began earlier, when the node died.
+    // Count a gap with its full length, as the timeline does, even if it began before the change because a node died.
     const during = gaps.filter(({ endedAt }) => (endedAt ?? Infinity) >= operation.startedAt);
     return {
       stream,
@@ -58,8 +61,9 @@ interface History {
 }
 
 /**
- * Looks the acked messages up, and counts those that it could judge and those that are missing. It leaves out what a
- * limit or an earlier purge may have deleted. `null` if a missing message proves nothing in this stream.
+ * Looks up the load's acked messages in the stream, and counts how many were checked (`acked`) and how many of those
+ * are `missing`. Skips messages that a limit or an earlier purge may have deleted. Returns `null` if the stream's
+ * settings could explain any missing message.
  */
 async function countMissing(account: AccountSession, run: RunStatus, ranges: AckRange[], history: History) {
   const { stream, size } = run.plan;
@@ -75,7 +79,7 @@ async function countMissing(account: AccountSession, run: RunStatus, ranges: Ack
   for (let to = highest; to >= floor && performance.now() < deadline; to -= partSize) {
     const from = Math.max(floor, to - partSize + 1);
     const stored = await readIds(account, stream, Math.max(from, state.first_seq), Math.min(to, state.last_seq));
-    // A limit goes on deleting while the stream is read.
+    // Read the first sequence again, because a limit keeps deleting old messages during the read.
     if (hasLimit) floor = Math.max(floor, (await infoOf(account, stream)).state.first_seq);
     for (const [number, first, count] of ranges) {
       for (let seq = Math.max(first, from, floor); seq < first + count && seq <= to; seq += 1) {

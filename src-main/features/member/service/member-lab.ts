@@ -6,7 +6,11 @@ import { requireMemory } from '#features/cluster/service/require-memory.ts';
 import { removeFolder } from '#features/cluster/service/storage.ts';
 import type { SeenStream } from '#platform/workspace/lab-store.ts';
 
-/** The running lab, as a change of members uses it. @throws JetlabError `lab-not-running` */
+/**
+ * Adapts the running lab to the `MemberLab` interface that membership changes use.
+ *
+ * @throws JetlabError `lab-not-running`
+ */
 export function memberLab(lab: LabService, lastSeen: () => readonly SeenStream[]): MemberLab {
   const { status, programs } = lab;
   return {

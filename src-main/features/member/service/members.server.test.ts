@@ -5,7 +5,7 @@ import { until } from '#broker/testing/index.ts';
 import { TestCore } from '#core/testing/test-core.ts';
 import { membersAfter, onLab, pinnedTo } from './testing/member-lab.ts';
 
-/* One lab goes through all changes, as it would in a session of a user. */
+/* These tests share one lab, and apply all membership changes to it in turn, as a user would in one session. */
 describe('a lab whose members change', () => {
   let lab: TestCore;
   let on: ReturnType<typeof onLab>;

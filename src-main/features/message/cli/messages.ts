@@ -202,7 +202,8 @@ async function follow(lab: Lab, cli: Cli, range: Range, lastTime: string): Promi
   };
   while (!isOver) {
     try {
-      // A stream in memory comes back empty from a restart, and uses its sequences again.
+      // After an error, check whether the stream has started over: a restart empties a memory stream, which then reuses
+      // its sequences.
       const oldest = mayBeNew ? await firstFrom(1, null) : undefined;
       if (oldest !== undefined) mayBeNew = false;
       if (oldest !== undefined && oldest.seq < from && Date.parse(oldest.time) > seenAt) {
@@ -222,7 +223,8 @@ async function follow(lab: Lab, cli: Cli, range: Range, lastTime: string): Promi
         if (from > to || !isLive) continue;
       }
     } catch (error) {
-      // A lab that changes its size or login mode restores its streams after its servers are back.
+      // Treat a missing stream as temporary after an outage: a lab that changes its size or login mode restores its
+      // streams only after its servers are back.
       outage.note(error, mayBeNew && isJetlabError(error, 'stream-not-found'));
       mayBeNew = true;
     }

@@ -59,8 +59,8 @@ export async function limitLosses(lab: Lab, cli: Cli, subjects: readonly string[
 }
 
 /**
- * The non-empty streams that the subjects reach. Leaves out streams that do not respond, because the publish reports
- * that.
+ * Returns the non-empty streams that pass `isAtRisk` and would store messages from these subjects. Leaves out streams
+ * that do not respond, because the publish itself reports that.
  */
 async function reachedStreams(
   lab: Lab,

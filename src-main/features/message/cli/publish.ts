@@ -221,7 +221,7 @@ function namingOption(error: unknown): unknown {
   return option === undefined ? error : natsError('invalid-config', { ...error.details, field: option });
 }
 
-/** Reads `name: value` of an option that can be repeated. */
+/** Parses one `name: value` header of a repeatable option, and appends it to the earlier ones. */
 export function header(text: string, before: [string, string][] = []): [string, string][] {
   const at = text.indexOf(':');
   if (at <= 0) throw new InvalidArgumentError('Write a name, a colon and a value: "Trace-Id: 42".');

@@ -47,7 +47,7 @@ export function subscribeCommand(command: Command, cli: () => Cli): void {
           left -= printed;
           if (hasMore || left === 0) continue;
         } catch (error) {
-          // The host closes its sessions when the lab stops.
+          // Drop a session that the host closed when the lab stopped, so that the next round opens a new one.
           if (isJetlabError(error, 'live-session-unknown')) {
             session?.unwatch();
             session = null;
@@ -71,7 +71,7 @@ interface Session {
 
 async function openSession({ host }: Lab, source: LiveSource): Promise<Session> {
   const { id } = await host.call('live.open', { sources: [source], watchReplies: false });
-  // The host closes a session that nobody watches.
+  // Watch the session's status to keep it open, because the host closes a session that nobody watches.
   return { id, next: 0, unwatch: host.watch('live.status', { id }, () => undefined) };
 }
 

@@ -1,7 +1,7 @@
 import { ttlText } from '#features/kv/model/kv-ttl.ts';
 import type { StoredAck } from './publish.ts';
 
-/** What happened to a message after its ack, as a sentence to append; empty if nothing did. */
+/** Returns a sentence to append to an ack if the message is already gone or got a longer TTL; otherwise empty. */
 export function ackRemark({ isGone, ttl }: StoredAck): string {
   if (isGone) return ' It is no longer in the stream: no consumer wants it, or one has already acked it.';
   return ttl === undefined ? '' : ` The stream keeps it for ${ttlText(ttl)}, as its delete markers need.`;

@@ -93,7 +93,7 @@ export const LiveStatus = z.object({
     /** The busiest subjects, at most 200, by rate and then by count. */
     top: z.array(z.object({ subject: z.string(), received: z.number(), perSecond: z.number(), bytes: z.number() })),
     distinct: z.number(),
-    /** The number of messages on subjects beyond the first 20,000, which are not counted individually. */
+    /** The number of messages that are not counted by subject, because only the first 20,000 subjects are tracked. */
     untold: z.number(),
   }),
   exchanges: z.object({

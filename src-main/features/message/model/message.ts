@@ -69,7 +69,7 @@ export const StreamFacts = z.object({
   /** `false`: there is no leader, and the figures are the last known ones of a replica. */
   isLive: z.boolean(),
   positions: z.array(ConsumerPosition),
-  /** Number of consumers that are not in the list. */
+  /** The number of further consumers that `positions` leaves out, because its length is limited. */
   morePositions: z.number().int(),
 });
 export type StreamFacts = z.infer<typeof StreamFacts>;
@@ -83,7 +83,7 @@ export const MessageDetail = z.object({
   headerBytes: z.number(),
   headers: z.array(z.tuple([z.string(), z.string()])),
   readFrom: ReadFrom,
-  /** Each replica with its last known sequence; `null` if it does not answer. */
+  /** Each replica with its last known sequence. `lastSeq` is `null` if the replica does not answer. */
   replicas: z.array(z.object({ node: NodeName, lastSeq: z.number().nullable(), isLeader: z.boolean() })),
 });
 export type MessageDetail = z.infer<typeof MessageDetail>;

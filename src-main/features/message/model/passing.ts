@@ -16,7 +16,7 @@ export function isProtocolTraffic(subject: string): boolean {
   return /^(\$(JS|JSC|SYS|NRG|GNR)|_INBOX|_R_|_GR_)\./.test(subject);
 }
 
-/** Whether a subscription receives subjects of all kinds: `>`, `*.created`. */
+/** Whether the pattern begins with a wildcard, such as `>` or `*.created`, and so can also match protocol traffic. */
 export function isForEverything(pattern: string): boolean {
   return /^[*>](\.|$)/.test(pattern);
 }

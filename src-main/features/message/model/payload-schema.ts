@@ -4,7 +4,7 @@ import { z } from 'zod';
 export const JsonSchemas = z.object({
   /** The name of the file, for display. */
   from: z.string(),
-  /** A payload must fit one of `schemas`. */
+  /** The schemas for each subject pattern. A payload must match at least one of its pattern's `schemas`. */
   rules: z.array(z.object({ pattern: z.string(), schemas: z.array(z.unknown()) })),
   /** The parts of the file that a `$ref` can name, such as `components`. */
   shared: z.record(z.string(), z.unknown()).optional(),

@@ -3,11 +3,14 @@ import { z } from 'zod';
 /** Why a schedule will never fire, or may not. */
 export const ScheduleLoss = z.object({
   cause: z.enum(['expires', 'acked', 'no-interest', 'overwritten']),
-  /** `critical` if the loss is certain. `info` if the stream seems to be set up to prevent it. */
+  /**
+   * `critical` if the loss is certain, `warning` if it is possible, and `info` if the stream's consumers seem to be set
+   * up to prevent it.
+   */
   severity: z.enum(['critical', 'warning', 'info']),
   /** A sentence about the schedule: "It will not fire: …". */
   text: z.string(),
-  /** What prevents the loss, without a full stop. */
+  /** Advice on how to prevent the loss, as a sentence without a full stop. */
   remedy: z.string(),
 });
 export type ScheduleLoss = z.infer<typeof ScheduleLoss>;

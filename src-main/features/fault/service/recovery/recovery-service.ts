@@ -348,8 +348,8 @@ export class RecoveryService {
 }
 
 /**
- * Returns the sequence after which the consumer must continue. The ack floor alone is not enough: after a restart, the
- * servers forget the ack floor of a consumer without acks, but not the messages that it has skipped.
+ * Returns the sequence after which the recreated consumer must continue. The ack floor alone is not enough: if a
+ * consumer has never had an ack, a restart of the servers resets its ack floor, but not its start position.
  */
 function doneUpTo({ config, delivered, ack_floor: floor, num_ack_pending: open }: ConsumerDetail): number {
   const begun = open === 0 ? (delivered?.stream_seq ?? 0) : ((config as ConsumerConfig).opt_start_seq ?? 1) - 1;

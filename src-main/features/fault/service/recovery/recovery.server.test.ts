@@ -42,7 +42,7 @@ test('a stream goes on in the other region when its own is cut off, and comes ba
   expect(done).toMatchObject({ upTo: 3, isRescued: true, consumers: 2 });
   const second = await host.call('recovery.takeOver', { copy: 'BILLS_WEST', rescue: true });
   expect(second, 'a region needs one rescue for all its copies').toMatchObject({ isRescued: true });
-  // Message 5 is sent again, as by a client that got no ack for it.
+  // Publish message 5 a second time, as a client does that got no ack for it.
   await publish(west, ['5', '6']);
   const next = await (await jetstream(west).consumers.get('ORDERS_WEST', 'billing')).next();
   expect(next?.string()).toBe('2');

@@ -10,7 +10,7 @@ export const accountLimits: Check = {
   judge: ofCluster(({ account, streams }) => {
     if (account === null) return unchecked('this login got no report of its account');
     const effect = 'Soon the servers refuse new messages, streams or consumers (10002, 10026, 10027).';
-    // The limit of consumers applies to each stream, so the fullest stream counts.
+    // Compare the consumer limit with the stream that has the most consumers, because it applies per stream.
     const fullest = streams.reduce((max, { detail }) => Math.max(max, detail?.state.consumer_count ?? 0), 0);
     return nearLimit(
       'The account',

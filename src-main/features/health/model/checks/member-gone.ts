@@ -29,7 +29,8 @@ export const memberGone: Check = {
           : ofReports(node, view);
       return [{ kind: 'node', node }, judgement];
     });
-    // An ordinary account sees only the servers that have a replica of its streams.
+    // For an ordinary account, also report the cluster as not checked, because such an account sees only the servers
+    // that have a replica of its streams.
     return servers.length === 0 ? [[{ kind: 'cluster' }, unreported(view, 'the meta group')], ...judged] : judged;
   },
 };

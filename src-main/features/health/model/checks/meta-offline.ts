@@ -23,7 +23,7 @@ export const metaOffline: Check = {
   judge(view) {
     const meta = view.groups.find(({ kind }) => kind === 'meta');
     const known = new Set(view.nodes.flatMap(({ name, process }) => (process === null ? [] : name)));
-    // An ordinary account does not see the meta group, but its streams name their replicas that are offline.
+    // An ordinary account does not see the meta group, so look for offline servers among the replicas of its groups.
     const members = meta?.members ?? view.groups.flatMap((group) => group.members);
     const others = new Set(members.flatMap(({ node, role }) => (role === 'offline' && !known.has(node) ? node : [])));
     const isSingle = view.nodes.every(({ jsz, isOfLeaders }) => !isOfLeaders && jsz?.meta_cluster === null);

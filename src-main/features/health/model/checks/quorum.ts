@@ -29,7 +29,7 @@ function ofGroups(kinds: readonly Group['kind'][], judge: (group: Group, view: V
       judge(group, view),
       foreignAccount(view, group.account),
     ]);
-    // An ordinary account sees only the groups of its own streams, not the meta group.
+    // Report the meta group as not checked for an ordinary account, which sees only the groups of its own streams.
     if (kinds.includes('meta') && view.nodes.some(({ isOfLeaders }) => isOfLeaders))
       return [[{ kind: 'cluster' }, unreported(view, 'the meta group')], ...judged];
     const gaps =
@@ -60,8 +60,8 @@ function quorum(kind: Group['kind'], about: Pick<Check, 'code' | 'title' | 'why'
     severity: 'critical',
     judge: ofGroups([kind], (group) => {
       const { quorum: has, members } = group;
-      // If the group's members are unknown, so is its quorum, because a server may just be slow to report. Only a
-      // report that a replica is offline proves a lost quorum.
+      // Skip a group whose members are unknown, because a server may just be slow to report them. Only a report that a
+      // replica is offline proves a lost quorum.
       if (members.length === 0) return UNREPORTED;
       if (has.held && group.leader === null && currentIn(group) < has.needed)
         return inconclusive('without a leader, no server knows which replicas are online');

@@ -40,7 +40,10 @@ export const streamCopies: Check = {
   }),
 };
 
-/** Reports the errors of a stream's mirror and sources in the server's own words; `null` if `trouble` has them all. */
+/**
+ * Adds the errors that the server reports for a stream's mirror and sources to `trouble`, or creates a new `Trouble`
+ * for them. Returns `null` if there are no errors, or if `trouble` already mentions them all.
+ */
 function reportedErrors(
   stream: string,
   { mirror, sources }: StreamDetail,
@@ -124,7 +127,8 @@ function factsOf({ config, detail, account, accounts, reportedAt }: Copy, from: 
   // Check that this origin is the stream's only input. With other sources or subjects of its own, the stream may have
   // dropped the origin's message as a duplicate.
   const isAlone = originsIn(config).length === 1 && !config.subjects?.length;
-  // A source stores a message with its time of arrival, so the two times can be compared only with a margin.
+  // Leave it open whether the copy lacks messages unless both conditions hold. A source stamps each message with its
+  // time of arrival, so its newest message must also be older than the origin's by a margin.
   if (!isPlain || !isAlone || (position === null && Math.min(storedAt, reportedAt) - copiedAt < LASTING_MS))
     return { ...facts, lacks: null };
   return { ...facts, lacks: { forMs: Math.max(reportedAt - storedAt, Math.min(storedAt, reportedAt) - copiedAt) } };

@@ -8,7 +8,10 @@ import { snapshotOf } from '../testing/consumer-snapshot.ts';
 const START = 1_800_000_000_000;
 const time = (ms: number): string => new Date(ms).toISOString();
 
-/** The causes after a minute in which the servers are asked every 20 s, and the last answers are judged every 5 s. */
+/**
+ * Simulates a minute in which the servers are polled every 20 s and the health checks run every 5 s. Returns the causes
+ * of all findings.
+ */
 function causes(streamsAt: (at: number, seq: number) => object[]): string[] {
   let before: Pick<ClusterSnapshot, 'standing' | 'earlier'> = { standing: [], earlier: null };
   const found = new Set<string>();

@@ -3,7 +3,7 @@ import type { ConsumerConfig } from '#features/consumer/model/config/schema.ts';
 import type { ConsumerFigures } from '#features/consumer/model/consumer.ts';
 import type { ClusterSnapshot } from '../cluster-snapshot.ts';
 
-/** One server with a stream for each consumer. */
+/** Builds a snapshot of one server, on which each of the consumers has a stream of its own. */
 export function snapshotOf(
   at: number,
   consumers: readonly { name: string; config: ConsumerConfig; second: ConsumerFigures }[],

@@ -1,7 +1,7 @@
 import type { ConsumerFigures } from '#features/consumer/model/consumer.ts';
 import type { HeldMessage } from '#features/consumer/model/next-delivery.ts';
 
-/** How an application publishes and works, in seconds of the day. */
+/** The behaviour of a simulated application: how it publishes and processes messages. Times are in seconds. */
 export interface Everyday {
   /** Messages published in the second `at`. */
   publishes(at: number): number;

@@ -45,7 +45,7 @@ test('compares buckets by key and field, and takes the chosen differences', asyn
   expect((await here.get('db'))?.string()).toBe('{"host":"a","port":2}');
   expect((await here.get('new'))?.string()).toBe('y');
 
-  // The key was written after the comparison.
+  // Taking `db` again fails, because the key has been written since the comparison.
   expect(await taken(found.comparison, [{ key: 'db' }])).toMatchObject({ stored: 0, failed: 1 });
   await taken((await compare()).comparison, 'all');
   expect((await compare()).counts).toEqual({ same: 3, differs: 0, onlyHere: 0, onlyThere: 0 });

@@ -85,8 +85,8 @@ export async function planWrites(
 const MAX_SHOWN = 200;
 
 function shownValue(value: Uint8Array): { value?: string } {
-  // Decode four bytes for each character to show, the most that a UTF-8 character takes. The last character can be cut
-  // off.
+  // Decode only the start of the value: four bytes, the UTF-8 maximum, for each character to show. If the cut splits a
+  // character, the bytes do not decode and no value is shown.
   const text = asText(value.length > MAX_SHOWN * 4 ? value.subarray(0, MAX_SHOWN * 4) : value);
   return text === null ? {} : { value: text.length > MAX_SHOWN ? `${text.slice(0, MAX_SHOWN)}…` : text };
 }

@@ -17,12 +17,12 @@ interface Present {
   hasTtl: boolean;
 }
 
-/** Above this size Jetlab does not compare values, so every existing key counts as one to overwrite. */
+/** In a bucket larger than this, an import does not compare values, and so also writes those that are unchanged. */
 const MAX_COMPARED_BYTES = 256_000_000;
 
 /**
- * The bytes that a server stores for each message besides subject and value (`fileStoreMsgSize` and `memStoreMsgSize`).
- * File storage takes 14 more.
+ * The per-message overhead in memory storage, in bytes (`memStoreMsgSize`). File storage (`fileStoreMsgSize`) takes 14
+ * more.
  */
 const MESSAGE_BYTES = 16;
 /** The size of the headers of each write of a job, not counting the name of the stream. */

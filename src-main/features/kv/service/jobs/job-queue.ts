@@ -81,7 +81,7 @@ export class JobQueue {
     return job;
   }
 
-  /** Each write changes its job, so the list is sent only a few times per second. */
+  /** Publishes the job list: at once if the job has ended, otherwise throttled, because every write changes the job. */
   #notify(job: BulkJob): void {
     if (job.isOver) this.#endEvent(job);
     if (job.isOver) this.#publishNow();

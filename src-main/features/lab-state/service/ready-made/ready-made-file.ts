@@ -38,7 +38,8 @@ export const ReadyMadeFile = z.strictObject({
     .max(10)
     .default([]),
   /**
-   * Messages that a client pulls from a consumer, and its reply. `nothing` leaves them pending until ack_wait is over.
+   * The messages that a client pulls from a consumer, and how it replies to them. The reply `nothing` leaves them
+   * pending until ack_wait is over.
    */
   deliveries: z
     .array(

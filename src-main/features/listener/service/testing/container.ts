@@ -20,7 +20,8 @@ async function tryToConnect({ url, stays, ...login }: Request): Promise<void> {
       protocolVersion: 4,
       ...(login.user && { username: login.user, password: login.pass ?? '' }),
     } as const;
-    // The server drops clients without an answer until the streams for MQTT have leaders. A refused login has an answer.
+    // Retry until the server accepts or refuses the login. Until its MQTT streams have leaders, it drops clients
+    // without an answer.
     const client = await until('an answer of the server', () =>
       mqtt
         .connectAsync(url, options, false)
@@ -32,7 +33,7 @@ async function tryToConnect({ url, stays, ...login }: Request): Promise<void> {
   const options = { servers: url, name: 'in-container', reconnectTimeWait: 100, maxReconnectAttempts: -1, ...login };
   const connection = await (url.startsWith('ws:') ? wsconnect : connect)(options);
   if (!stays) {
-    // A large message and a small one, because a WebSocket frames them differently.
+    // Echo a large message and a small one, because WebSocket frames them differently.
     const subscription = connection.subscribe('echo', { max: 2 });
     for (const size of [900_000, 200]) connection.publish('echo', 'x'.repeat(size));
     const sizes: number[] = [];

@@ -82,7 +82,7 @@ seen['afterKill'] = await nextLine();
 await lab.call('node.start', { node: 'n1' });
 await lab.waitForLab('all nodes', ({ phase }) => phase === 'ready');
 
-// These come last, because after `wsconnect` the NATS client makes every new connection by WebSocket.
+// Try MQTT and WebSocket last, because after `wsconnect` the NATS client makes every new connection by WebSocket.
 for (const [protocol, other] of Object.entries({
   mqtt: `mqtt://${HOST}:16223`,
   mqttInBrowser: `ws://${HOST}:14223/mqtt`,

@@ -5,7 +5,7 @@ import type { TestCore } from '#core/testing/test-core.ts';
 import type { MemberChange, MemberOperation } from '#domain/member/member-change.ts';
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
 
-/** A lab as the tests of changing members use it. Clients connect only to the address that the lab had first. */
+/** Returns helpers for tests that change a lab's members. Their clients connect only to the lab's original address. */
 export function onLab(lab: TestCore) {
   const snapshot = lab.topic('lab.snapshot', null);
   const groups = lab.topic('raft.groups', null);

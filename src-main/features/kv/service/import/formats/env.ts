@@ -71,8 +71,8 @@ function withoutComment(raw: string): string {
 }
 
 /**
- * The position of the quote that ends a value: the first quote after which only a comment follows. If there is none, it
- * is the last quote, so that JSON in quotes stays whole, as with dotenv.
+ * Returns the position of the quote that ends a value: the first quote that is followed by nothing, or only by a
+ * comment. If there is none, returns the last quote, so that quoted JSON stays whole, as with dotenv.
  */
 function closingQuote(text: string, quote: string): number {
   const plain = quote === '"' ? text.replaceAll(/\\./gs, '__') : text;

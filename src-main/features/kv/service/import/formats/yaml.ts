@@ -92,7 +92,7 @@ function writtenAs(value: unknown, source: string, line: number): unknown {
   return new Written(typeof value === 'string' ? value : source, line, json);
 }
 
-/** One key as a line or block of YAML. Texts have quotes if YAML could read them as another type, bytes are `!!binary`. */
+/** Formats one key and its value as YAML. A text value is written in double quotes, and bytes as `!!binary`. */
 export function yamlOf(key: string, value: string | Uint8Array): string {
   return stringify(
     { [key]: value },
