@@ -3,8 +3,8 @@ import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
 
 /**
- * Node runs the sources itself, as it does for `npm run dev`, and keeps their compiled code. Through Vite, which only the window
- * needs, they take longer to load and to run.
+ * Project options that make Node load the sources directly, as `npm run dev` does, and cache the compiled code. This is
+ * faster than going through Vite, which only the window's tests need.
  */
 const byNode = {
   experimental: { viteModuleRunner: false, nodeLoader: false },
@@ -21,7 +21,7 @@ function pure(name: string, folders: string, how = {}) {
       setupFiles: ['scripts/test/seed.ts'],
       include: [`${folders}/**/*.test.{ts,tsx}`],
       exclude: ['**/*.server.test.ts', '**/*.long.test.ts', '**/*.predictions.test.ts', '**/node_modules/**'],
-      // One more worker than cores, because the tests of links mostly wait.
+      // Use one more worker than there are cores, because the tests of the TCP links spend most of their time waiting.
       maxWorkers: availableParallelism() + 1,
       // Generous for a busy machine; it still catches a test that hangs.
       testTimeout: 240_000,
@@ -63,8 +63,8 @@ function long(name: string, include: string[], exclude: string[], { fileParallel
 }
 
 /**
- * What few people use every day: the optional features, generated programs, logins and encryption, several regions, old servers and
- * workspaces, a new machine, damaged disks, imports and exports in bulk.
+ * Server tests of less common uses: optional features, generated programs, logins and encryption, several regions, old
+ * servers and workspaces, a new machine, damaged disks, and bulk imports and exports.
  */
 const EXTENDED = [
   'broker/cluster/sites.server.test.ts',
@@ -79,29 +79,30 @@ const EXTENDED = [
   'src-main/features/cluster/service/server-versions.server.test.ts',
   'src-main/features/kv/service/kv-{bulk,import-kill}.server.test.ts',
   'src-main/features/message/service/transfer/*.server.test.ts',
-  // Other servers count as lost only after minutes.
+  // This test is here because it is slow: it can wait minutes for an alert about a lost server outside the lab.
   'src-main/features/health/service/remote-alerts.server.test.ts',
   'src-main/core/version-*.server.test.ts',
 ];
 
-/** What Jetlab says of situations made at random, against what the servers then do. */
+/** Tests that generate random scenarios and compare Jetlab's predictions with what real servers do. */
 const PREDICTIONS = [
   '{broker,src-main}/**/*.predictions.test.ts',
   'broker/domain/{consumer,stream,subject}/**/*.server.test.ts',
   'src-main/features/{consumer,stream}/model/**/*.server.test.ts',
 ];
 
-/** What other people get: packages, and the library and examples in their projects. */
+/** Tests of what is shipped to users: the built packages, and the library and examples as used from another project. */
 const PACKAGE = ['scripts/{test/installed,package/packed-layout}.long.test.ts', 'broker/embed/*.long.test.ts'];
 const INSTALLERS = ['scripts/package/installers.long.test.ts'];
 
 const CLI = ['src-main/{cli,features/*/cli}/**/*.server.test.ts'];
 
 /**
- * Pure tests take milliseconds, server tests run the real nats-server: more files at a time than there are cores, since each has
- * its own ports and folders and most of it waits for elections. `scripts/test/suites.ts` says which projects run together.
+ * Defines the test projects; `scripts/test/suites.ts` says which of them run together. Server tests use more workers
+ * than there are cores, because each file has its own ports and folders and mostly waits for leader elections.
  *
- * The files of a worker share its modules (`isolate`): reading them anew for each file took two thirds of the work.
+ * `isolate: false` lets the test files of a worker share loaded modules. Loading them again for each file would about
+ * triple the work.
  */
 export default defineConfig({
   test: {
@@ -110,8 +111,8 @@ export default defineConfig({
       pure('window', 'src-renderer'),
       onServers('server', ['{broker,src-main,scripts}/**/*.server.test.ts'], [...CLI, ...EXTENDED, ...PREDICTIONS]),
       onServers('server-extended', EXTENDED, []),
-      // Not in `npm test`: each test starts the command line many times, which is a third of the work of all server
-      // tests.
+      // `npm test` skips this project. Each test starts the CLI many times, so these tests cause a third of the work of
+      // all server tests.
       onServers('cli', CLI, []),
       onServers('predictions', PREDICTIONS, []),
       long('package', PACKAGE, [], { fileParallelism: true }),

@@ -15,8 +15,8 @@ export function useNow(everyMs = 1_000): number {
 const clocks = new Map<number, Set<(now: number) => void>>();
 
 /**
- * Subscribes to a clock that ticks every `everyMs`. All clocks tick at the same moments, so that they cause a single
- * render.
+ * Calls `notify` every `everyMs`, and returns a function that unsubscribes. Listeners with the same interval share one
+ * timer, so that a tick causes a single render.
  */
 function onTick(everyMs: number, notify: (now: number) => void): () => void {
   const isRunning = clocks.has(everyMs);
@@ -50,7 +50,7 @@ export function useQuietSince(): number | null {
   return newsAt === null || now - newsAt < 2 * QUIET_MS ? null : newsAt;
 }
 
-/** The moment that the screens show: the present, or the past one on the timeline. */
+/** Returns the time that the screens show: the present, or the past moment selected on the timeline. */
 export function useShownMoment(everyMs = 1_000): number {
   const present = usePresent(everyMs);
   const moment = useMoment((state) => state.moment);

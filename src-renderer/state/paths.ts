@@ -23,7 +23,7 @@ export function consumerPath(stream: string, consumer: string, tab?: string): st
   return `${streamPath(stream, 'consumers')}/${encodeURIComponent(consumer)}${tab === undefined ? '' : `/${tab}`}`;
 }
 
-/** The path of the list of all streams' consumers. A stream and a name after it select one consumer. */
+/** The path of the list of all streams' consumers. Append `/<stream>/<consumer>` to select one consumer. */
 export const ALL_CONSUMERS = '/consumers';
 
 /** The path of the dead letters: messages that consumers gave up on. */

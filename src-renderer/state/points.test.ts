@@ -3,13 +3,13 @@ import { POINTS } from '#features/cluster/model/points.ts';
 
 const files = import.meta.glob<string>('../**/*.tsx', { query: '?raw', import: 'default', eager: true });
 const sources = Object.values(files).join('\n');
-/** The designer is an optional feature. Its points exist only in a build that has it. */
+/** Whether this build includes the designer, an optional feature. If not, the `designer.*` points are not checked. */
 const hasDesigner = Object.keys(files).some((path) => path.startsWith('../features/design/'));
 const names = Object.keys(POINTS).filter((name) => hasDesigner || !name.startsWith('designer.'));
 
 /**
- * The names that are built at run time, and so do not occur literally in the sources: of a list of the Learn screen, a
- * screen, a stream's tab, a node or a link.
+ * Matches the point names that are built at run time, and so do not occur literally in the sources: those of the Learn
+ * screen's tabs, the navigation rail's entries, a stream's tabs, links and nodes.
  */
 const MADE = [/^lab\./, /^rail\./, /^stream\.(overview|messages|consumers|config)$/, /^link\./, /^node\./];
 

@@ -17,8 +17,8 @@ interface PresenterState {
 const PRESENTER = 'jetlab-presenter';
 
 export const usePresenter = create<PresenterState>()((set) => ({
-  // Restore this from the window's name, which survives a reload, so that a lecture continues with its panel and
-  // clicker.
+  // Restore `isPresenting` from `window.name`, which survives a reload, so that the presenter's panel and the clicker
+  // keep working.
   isPresenting: typeof window !== 'undefined' && window.name === PRESENTER,
   spotlight: false,
   blank: false,
@@ -31,8 +31,8 @@ export const usePresenter = create<PresenterState>()((set) => ({
 }));
 
 /**
- * Opens the inspector for a new selection, except during a presentation or in projector mode. There it would shrink the
- * topology view, so it opens only with its shortcut.
+ * Opens the inspector after the user selects something. Does nothing during a presentation or in projector mode, where
+ * the inspector would shrink the topology view; its keyboard shortcut still opens it.
  */
 export function inspectChoice(): void {
   const isProjected = usePresenter.getState().isPresenting || document.documentElement.hasAttribute('data-projector');
@@ -43,8 +43,8 @@ export function inspectChoice(): void {
 export const AUDIENCE = 'jetlab-audience';
 
 /**
- * Whether this window is the audience's, which has no controls and follows the presenter's. It is opened with that name
- * and keeps it through every navigation and reload.
+ * Whether this is an audience window, which has no controls and mirrors the presenter's window. It is recognized by
+ * `?view=audience` or by its `window.name`, which survives navigation and reloads.
  */
 export const isAudience =
   typeof window !== 'undefined' &&

@@ -15,7 +15,10 @@ interface ReplayState {
   setSpeed(speed: Speed): void;
 }
 
-/** What the timeline plays, and how fast. The moment itself is in `moment.ts`. */
+/**
+ * The store for playback: the opened recording, whether it is playing, and the speed. The playback position is in
+ * `moment.ts`.
+ */
 export const useReplay = create<ReplayState>()((set) => ({
   opened: null,
   isPlaying: false,

@@ -4,12 +4,12 @@ import { hrefOf, targetPath } from '#renderer/ui/target-path.ts';
 import { commitTypedText } from '#renderer/ui/typed-text.ts';
 import { leavePage } from './leave-page.ts';
 
-/**
- * The present address of the window: `/cluster`, `/streams/ORDERS`, `/new-stream`. Stored in the browser history, so
- * that back, forward and links work.
- */
 const listeners = new Set<() => void>();
 
+/**
+ * Returns the path of the current screen without the target prefix, such as `/streams/ORDERS`. It is read from the
+ * window's URL, so that Back, Forward and links work.
+ */
 export function currentPath(): string {
   return location.pathname.slice(targetPath().length) || '/';
 }
@@ -28,7 +28,7 @@ export function openTarget(target: ConnectionId | null, path = target === null ?
   leavePage(() => location.assign(target === null ? path : `/${kind}/${encodeURIComponent(name)}${path}`));
 }
 
-/** Goes to a path and leaves the old one in the history. */
+/** Navigates to a path, and adds an entry to the browser history. */
 export function navigate(path: string): void {
   if (path === currentPath()) return;
   history.pushState(null, '', hrefOf(path));
@@ -42,7 +42,7 @@ export function redirect(path: string): void {
   notify();
 }
 
-/** The path in its parts: `/streams/ORDERS` is `['streams', 'ORDERS']`. */
+/** Splits a path into its decoded segments: `/streams/ORDERS` gives `['streams', 'ORDERS']`. */
 export function partsOf(path: string): string[] {
   return path.split('/').filter(Boolean).map(decoded);
 }
@@ -53,8 +53,8 @@ export function usePath(): string {
 
 function subscribe(listener: () => void): () => void {
   listeners.add(listener);
-  // Commit typed text before any listener sees the navigation. Adding the same function again does nothing, so it runs
-  // only once.
+  // On Back or Forward, commit the text being typed in a field before any listener sees the navigation.
+  // `addEventListener` ignores duplicates, so `commitTypedText` is registered only once.
   addEventListener('popstate', commitTypedText);
   addEventListener('popstate', listener);
   return () => {

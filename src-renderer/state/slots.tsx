@@ -18,12 +18,15 @@ export interface Completion {
  */
 export interface SlotProps {
   /**
-   * After the first steps for newcomers in the empty topology view. `failover.more` is at the end of the failover
-   * guide.
+   * `steps.more` is among the buttons that the load panel shows in a lab without streams. `failover.more` is at the end
+   * of the failover guide.
    */
   'steps.more': object;
   'failover.more': object;
-  /** The button of the first step "Draw a system". Without it, that step is not offered. */
+  /**
+   * The button that opens the designer from the first steps for new users. If no feature fills this slot, that step is
+   * not offered.
+   */
   'steps.draw': { onDone: () => void };
   /** A row below every screen. */
   'screen.below': object;

@@ -33,7 +33,10 @@ export function storeDrafts<Draft>(
 
 /** Matches values that look like secrets: a Bearer token, a password in a URL, a PEM key, a JWT, or an NKey seed. */
 const SECRET_VALUE = /\bBearer +[\w-]|:\/\/[^\s/@]+@|-----BEGIN|\beyJ[\w-]{8}|\bS[AOU][A-Z2-7]{56}\b/;
-/** A field whose whole value is a reference, such as `Authorization: Bearer {{secret.TOKEN}}`. */
+/**
+ * Matches a field whose value is only a `{{…}}` reference, perhaps after one word, such as `Authorization: Bearer
+ * {{secret.TOKEN}}`. Such a field does not contain the secret itself.
+ */
 const FIELD_WITH_REFERENCE = /[\w-]{1,100}["']?: *["']?(?:\w+ )?\{\{[^{}\n]*\}\}["']? *(?=[,}]|$)/gm;
 
 /**
@@ -57,7 +60,8 @@ function read<Draft>(key: string, isDraft: (value: unknown) => value is Draft): 
 /** Writes the drafts, and returns whether the storage accepted them. */
 function write(key: string, drafts: [string, unknown][]): boolean {
   try {
-    // Remove the old value first: if the storage is full, an older text must not be restored later.
+    // Remove the old drafts first. Otherwise, if `setItem` fails on a full storage, a reload would restore outdated
+    // drafts.
     sessionStorage.removeItem(key);
     if (drafts.length > 0) sessionStorage.setItem(key, JSON.stringify(Object.fromEntries(drafts)));
     return true;

@@ -15,7 +15,10 @@ export function timelineFold(path = currentPath()): Fold {
   return BESIDE_TIMELINE.includes(screen) ? 'timelineOpen' : 'timelineOpenElsewhere';
 }
 
-/** Until the host has sent the settings, the timeline has the defaults of a new workspace. */
+/**
+ * Whether the timeline is expanded, according to the setting named by `fold`. Until the host has sent the settings,
+ * uses the default of a new workspace.
+ */
 export function isTimelineOpen(settings: Settings | undefined, fold: Fold): boolean {
   return settings?.[fold] ?? fold === 'timelineOpen';
 }

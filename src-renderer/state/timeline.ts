@@ -4,9 +4,9 @@ import { addLive, addRange, EMPTY_LOG, type EventLog } from './event-log.ts';
 
 /** This window's copy of the timeline's events, and the selected event. */
 interface TimelineState {
-  /** What is shown: this workspace's own events, or those of a recording from elsewhere. */
+  /** The events that the timeline shows: those of this workspace, or those of an imported recording. */
   log: EventLog;
-  /** The events of this workspace, which continue to arrive. */
+  /** The events of this workspace. They keep arriving while an imported recording is shown. */
   own: EventLog;
   /** The id of the selected event. With `null`, the newest notable event is shown. */
   selected: number | null;

@@ -9,7 +9,7 @@ interface ViewState {
   /** The initial text of the palette's input, such as the prefix `@`. */
   paletteText: string;
   isShortcutSheetOpen: boolean;
-  /** `Ctrl I`: whether screens show their inspector. */
+  /** Whether screens show their inspector. Ctrl+I toggles it. */
   isInspectorOpen: boolean;
   openPalette: (text?: string) => void;
   closePalette: () => void;

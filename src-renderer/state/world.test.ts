@@ -2,7 +2,7 @@ import { expect, test, vi } from 'vitest';
 import type { HostClient } from '#renderer/host/index.ts';
 import { worldOf } from './world.ts';
 
-/** A host whose topics the test sets. */
+/** Creates a fake host client whose topic values the test controls. */
 function hostWith(values: Record<string, unknown>) {
   const watchers = new Map<string, () => void>();
   const host = {

@@ -154,7 +154,7 @@ export function nodeOf(world: World, name: NodeName): NodeSnapshot | undefined {
   return world.lab?.nodes.find((node) => node.name === name);
 }
 
-/** How many servers can have a replica; `null` before the host has responded. */
+/** Returns the highest replica count that the target allows for a stream; `null` before the host has responded. */
 export function useServerCount(): number | null {
   const lab = useTopic('lab.snapshot', null);
   const target = useTopic('site.state', null);

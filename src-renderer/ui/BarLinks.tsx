@@ -22,8 +22,8 @@ interface BarLinksProps {
 }
 
 /**
- * Links to the views of one screen, shown in its bar. Each view has its own address. If the bar is too narrow, a menu
- * lists them all.
+ * Links to the views of one screen, shown in its `ScreenBar`. Each view has its own URL. If the links do not fit, a
+ * menu lists them all.
  */
 export function BarLinks({ label, links, onGo }: BarLinksProps) {
   const go = (event: MouseEvent, to: string) => {

@@ -2,7 +2,7 @@ interface BrandMarkProps {
   size?: number;
 }
 
-/** Jetlab's mark: three nodes, the leader filled. */
+/** Jetlab's logo: three nodes, of which the leader is filled in. */
 export function BrandMark({ size = 18 }: BrandMarkProps) {
   return (
     <svg

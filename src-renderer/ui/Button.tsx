@@ -13,7 +13,7 @@ export interface ButtonProps extends Omit<AriaButtonProps, 'children' | 'classNa
   icon?: IconName;
   /** An icon after the label, such as the chevron of a menu. */
   trailing?: IconName;
-  /** While waiting for a response: shows an arc and ignores presses, with the same width and label. */
+  /** Set it while waiting for a response. The button then shows a waiting icon beside its label and ignores presses. */
   busy?: boolean;
   className?: string | undefined;
 }

@@ -5,7 +5,7 @@ import { cx } from './cx.ts';
 import { IconButton } from './IconButton.tsx';
 
 interface CodeProps {
-  /** Names the text: "nats CLI command". */
+  /** The name of the code block, for screen readers and the copy button: "nats CLI command". */
   label: string;
   text: string;
   wrap?: boolean;
@@ -26,7 +26,10 @@ export function Code({ label, text, wrap = false }: CodeProps) {
   );
 }
 
-/** Keeps each word, and each URL of a list, on one line: browsers would break an option after its hyphens. */
+/**
+ * Wraps each word, and each URL of a comma-separated list, in a span that stays on one line. Browsers would otherwise
+ * break an option such as `--max-age` after a hyphen.
+ */
 function words(text: string) {
   return text.split(/(?<=[\s,])(?=\S)|(?<=\S)(?=\s)/).map((part, index) =>
     part.trim() === '' ? (

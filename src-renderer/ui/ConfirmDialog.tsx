@@ -11,20 +11,25 @@ import { onTarget } from './target-path.ts';
 interface ConfirmDialogProps {
   title: string;
   icon?: IconName;
-  /** What is lost, and what stays. */
+  /** The dialog's text, which says what the action deletes and what it keeps. */
   children: ReactNode;
   size?: 'md' | 'lg';
-  /** The name or word that must be typed; `null` if it has turned out that no data is lost. */
+  /**
+   * The name or word that the user must type to confirm. Pass `null` if no data will be lost; then no typing is needed.
+   */
   word: string | null;
   /** A verb with its object: "Wipe n1". */
   confirmLabel: string;
-  /** Where the action takes effect. The default is this window's target, if that is not the lab. */
+  /**
+   * A suffix for the confirm button's label that says where the action takes effect: " on shop". By default it names
+   * this window's target, and is empty for the lab.
+   */
   where?: string;
-  /** Gets the typed word. A rejection keeps the dialog open and shows why. */
+  /** Runs the action, and is passed the typed word. If it rejects, the dialog stays open and shows the error. */
   onConfirm: (typed: string) => Promise<unknown>;
   /** Converts a rejection of `onConfirm` to the error data to show. */
   explain: (thrown: unknown) => ErrorData;
-  /** `false` while the loss is still being counted. */
+  /** `false` disables the confirm button, for example while the caller is still counting what will be lost. */
   isReady?: boolean;
   onClose: () => void;
 }

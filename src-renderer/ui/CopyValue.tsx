@@ -8,7 +8,7 @@ import { Icon } from './Icon.tsx';
 interface CopyValueProps {
   /** What is copied. */
   value: string;
-  /** What is shown; the value itself unless given. */
+  /** The content to display. Defaults to `value`. */
   children?: ReactNode;
   /** Names the value for assistive technology: "client URL of n1". */
   label?: string;

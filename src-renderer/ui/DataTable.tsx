@@ -42,9 +42,12 @@ interface DataTableProps<T> {
   keyOf: (row: T) => string;
   selected: string | null;
   onSelect: (key: string) => void;
-  /** Called on a press or Enter on a row. The arrow keys only select. */
+  /**
+   * Called when the user clicks a row, or presses Enter on it if there is no `onEnter`. Arrow keys call only
+   * `onSelect`.
+   */
   onOpen?: (key: string) => void;
-  /** Called on Enter or a double press, to go into a row. If absent, Enter acts like a press. */
+  /** Called on Enter or a double-click, to navigate to the row's item. If absent, Enter acts like a single click. */
   onEnter?: (key: string) => void;
   sort: Sort;
   onSort: (sort: Sort) => void;
@@ -57,8 +60,9 @@ interface DataTableProps<T> {
 }
 
 /**
- * A table that draws only the visible rows. The rows are one tab stop; arrows, Page, Home and End move the selection
- * (ARIA grid pattern with selectable rows). aria-rowcount and aria-rowindex have the real numbers.
+ * A table that renders only the visible rows (ARIA grid pattern with selectable rows). The rows are one tab stop;
+ * arrows, Page Up/Down, Home and End move the selection. `aria-rowcount` and `aria-rowindex` also count the rows that
+ * are not rendered.
  */
 export function DataTable<T>({
   label,

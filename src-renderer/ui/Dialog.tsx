@@ -19,18 +19,21 @@ interface DialogProps {
   tone?: 'plain' | 'down';
   /** 440, 640 or 1,040 px wide. */
   size?: 'md' | 'lg' | 'xl';
-  /** `alertdialog` where something will be lost. */
+  /** Use `alertdialog` if the dialog's action loses data. */
   role?: 'dialog' | 'alertdialog';
   children: ReactNode;
-  /** The label of the close button, which comes before the other buttons. `null` if the footer has its own. */
+  /**
+   * The label of the footer's first button, which closes the dialog; "Cancel" by default. Pass `null` if `footer` has
+   * its own close button.
+   */
   leave?: string | null;
   /** Buttons, the main one last. */
   footer?: ReactNode;
 }
 
 /**
- * A modal dialog. Focus moves to its first field and comes back, Enter in a field presses the last button, Esc and a press
- * outside close it.
+ * A modal dialog. The focus moves to its first field, and returns to the previous control on close. Enter in a field
+ * presses the footer's last button, unless the dialog is destructive. Esc or a click outside closes it.
  */
 export function Dialog({
   isOpen = true,

@@ -7,13 +7,15 @@ interface EmptyScreenProps {
   title: string;
   /** A text that explains the purpose of the items that the screen will list. */
   children: ReactNode;
-  /** At most one primary button and one example. */
+  /** The buttons below the text: at most one primary button, and one that offers an example. */
   actions?: ReactNode;
   /** A made-up table like the one that the screen will show: the column titles, then a few rows. */
   preview: readonly (readonly string[])[];
 }
 
-/** Fills a screen that has nothing to list yet: what is missing, the next step, and what will be there. */
+/**
+ * Fills a screen that has nothing to list yet. Shows what is missing, buttons for the next step, and an example table.
+ */
 export function EmptyScreen({ icon, title, children, actions, preview: [titles = [], ...rows] }: EmptyScreenProps) {
   return (
     <section className={styles.screen}>

@@ -7,7 +7,7 @@ interface EmptyStateProps {
   title: string;
   /** What the user can do, or what to expect. */
   children?: ReactNode;
-  /** At most one primary button and one example. */
+  /** The buttons: at most one primary button, and one that offers an example. */
   actions?: ReactNode;
 }
 

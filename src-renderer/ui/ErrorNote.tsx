@@ -6,7 +6,7 @@ import { withCode } from './with-code.tsx';
 
 interface ErrorNoteProps {
   error: ErrorValue;
-  /** The heading above `cause`. */
+  /** The heading above the original error message, `error.cause`. */
   causeTitle?: string;
   actions?: ReactNode;
 }

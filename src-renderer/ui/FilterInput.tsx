@@ -6,7 +6,7 @@ interface FilterInputProps extends Omit<ComponentProps<typeof Input>, 'aria-labe
   label: string;
 }
 
-/** Filters a list by names or subjects. */
+/** A search field for filtering a list by name or subject. The caller does the filtering. */
 export function FilterInput({ label, className = styles.filter, ...rest }: FilterInputProps) {
   return <Input type="search" aria-label={label} icon="filter" mono className={className} {...rest} />;
 }

@@ -11,9 +11,12 @@ interface HoldButtonProps {
   label: string;
   /** The action and its target, for the hint: "kill n1" gives "Hold to kill n1". */
   hint: string;
-  /** The word after success: "Killed". Without one, the button immediately returns to its normal state. */
+  /** The label shown after success: "Killed". Without one, the button immediately returns to its normal state. */
   doneLabel?: string | undefined;
-  /** Called after a press of 900 ms. After a rejection, the caller shows the error. */
+  /**
+   * Called once the button has been held for 900 ms. If it rejects, the caller must show the error; the button does
+   * not.
+   */
   onHeld: () => void | Promise<unknown>;
   isDisabled?: boolean;
   /** `plain` has no border, for the row of buttons on a node's card. */

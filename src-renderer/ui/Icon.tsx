@@ -7,12 +7,14 @@ export type { IconName };
 interface IconProps {
   name: IconName;
   size?: 12 | 14 | 16 | 20;
-  /** The accessible name of an icon without a text next to it. Without it, the icon is decoration. */
+  /**
+   * The accessible name, needed if the icon has no text next to it. An icon without a label is treated as decorative.
+   */
   label?: string;
   className?: string | undefined;
 }
 
-/** One icon of the set: 16 unit grid, 1.5 px stroke at every size, current colour. */
+/** Draws an icon from `iconShapes` in the current text colour, with a 1.5 px stroke at every size. */
 export function Icon({ name, size = 16, label, className }: IconProps) {
   return (
     <svg

@@ -15,7 +15,10 @@ interface InputProps extends Omit<ComponentProps<'input'>, 'onChange' | 'size' |
   className?: string | undefined;
 }
 
-/** A text field. Its name comes from `aria-label` or from the ids of a Field. */
+/**
+ * A text field. Its accessible name comes from `aria-label`, or from the `FieldIds` that a surrounding `Field`
+ * provides.
+ */
 export function Input({ value, onChange, mono = false, icon, unit, size = 'md', className, ...rest }: InputProps) {
   return (
     <span className={cx(styles.input, mono && styles.mono, size !== 'md' && styles[size], className)}>

@@ -11,7 +11,7 @@ interface InspectorProps {
   head: ReactNode;
   onClose?: (() => void) | undefined;
   children: ReactNode;
-  /** Stays in view at the bottom: the buttons of a form. */
+  /** A footer that stays in view while the content scrolls, such as the buttons of a form. */
   foot?: ReactNode;
   /** 348 or 392 px. */
   width?: 'md' | 'lg';

@@ -4,13 +4,13 @@ interface KbdProps {
   children: string;
 }
 
-/** One key. */
+/** Shows the name of one keyboard key. */
 export function Kbd({ children }: KbdProps) {
   return <kbd className={styles.kbd}>{children}</kbd>;
 }
 
 interface KeysProps {
-  /** Keys with spaces between: `Ctrl K`. */
+  /** Key names separated by spaces: `Ctrl K`. */
   keys: string;
 }
 

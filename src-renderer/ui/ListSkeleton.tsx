@@ -6,7 +6,7 @@ import { useLongWait } from './use-long-wait.ts';
 interface ListSkeletonProps {
   /** The widths of the bars, row by row, in pixels. */
   rows: readonly (readonly number[])[];
-  /** The columns as a CSS grid. */
+  /** The CSS `grid-template-columns` of each row. */
   columns: string;
   /** The space above and below the rows, in pixels. */
   height: number;
@@ -14,7 +14,7 @@ interface ListSkeletonProps {
   children: ReactNode;
 }
 
-/** Placeholder rows. After 5 s they say what the list waits for. */
+/** Placeholder rows for a list that is loading. After 5 s, `children` appears below them. */
 export function ListSkeleton({ rows, columns, height, children }: ListSkeletonProps) {
   const isLong = useLongWait();
   return (

@@ -3,10 +3,10 @@ import { cx } from './cx.ts';
 import styles from './MarkedCode.module.css';
 
 interface MarkedCodeProps {
-  /** Names the text: "nats CLI command". */
+  /** The accessible name of the code block: "nats CLI command". */
   label: string;
   text: string;
-  /** Changed lines, marked with a bar, counted from 0. */
+  /** The zero-based indexes of the changed lines, which are marked with a bar. */
   marked: ReadonlySet<number>;
 }
 

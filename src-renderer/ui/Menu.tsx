@@ -14,7 +14,7 @@ export interface MenuEntry {
   /** Small text on the right, such as the reason why the entry is disabled. */
   detail?: string | undefined;
   keys?: string | undefined;
-  /** Marks an entry that destroys something. It must open a dialog first. */
+  /** Styles the entry as destructive. Its `onSelect` must ask for confirmation in a dialog. */
   danger?: boolean;
   isDisabled?: boolean;
   isChosen?: boolean;

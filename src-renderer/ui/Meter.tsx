@@ -6,7 +6,7 @@ interface MeterProps {
   label: string;
   /** The filled part of the bar, from 0 to 1. */
   share: number;
-  /** The figure in words. */
+  /** The value as text, for screen readers: "Step 2". It is not displayed. */
   text: string;
   tone?: 'accent' | 'late' | 'ok' | 'down';
 }

@@ -4,7 +4,9 @@ import { Icon, type IconName } from './Icon.tsx';
 import styles from './Note.module.css';
 
 interface NoteProps {
-  /** `late` advises, `down` blocks, `ok` confirms, `plain` informs. */
+  /**
+   * Use `late` for a warning, `down` for an error that blocks the user, `ok` for success and `plain` for information.
+   */
   kind: 'late' | 'down' | 'ok' | 'plain';
   title?: ReactNode;
   children?: ReactNode;

@@ -7,7 +7,7 @@ export type PlateRole = 'leader' | 'follower' | 'catching-up' | 'down';
 interface PlateProps {
   /** The node's name, such as n1. */
   name: string;
-  /** Leave it out where the node is not shown as a member of a Raft group. */
+  /** The node's Raft role. Omit it where the node is not shown as a member of a Raft group. */
   role?: PlateRole | undefined;
   /** 18, 26 or 30 px high. */
   size?: 'sm' | 'md' | 'lg';

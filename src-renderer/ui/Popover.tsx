@@ -16,7 +16,10 @@ interface PopoverProps {
   className?: string | undefined;
 }
 
-/** A small panel by its button. Focus moves in, Esc and a press outside close it and bring focus back. */
+/**
+ * A small panel that opens next to its button and takes the focus. Esc or a click outside closes it and restores the
+ * focus.
+ */
 export function Popover({
   label,
   trigger,

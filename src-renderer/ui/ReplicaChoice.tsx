@@ -7,7 +7,7 @@ interface ReplicaChoiceProps {
   onChange: (replicas: number) => void;
 }
 
-/** The number of replicas of a stream or bucket. JetStream keeps at most five. */
+/** Lets the user choose the number of replicas of a stream or bucket. JetStream allows at most five. */
 export function ReplicaChoice({ value, servers, onChange }: ReplicaChoiceProps) {
   return (
     <Segmented

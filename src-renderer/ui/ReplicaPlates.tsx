@@ -1,7 +1,10 @@
 import { Chip } from './Chip.tsx';
 import { Plate } from './Plate.tsx';
 
-/** The nodes with a stream's replicas. Marks the leader, or says that there is none. */
+/**
+ * Shows a badge for each node that has a replica of a stream, with the leader marked. Without a leader, shows only "no
+ * leader".
+ */
 export function ReplicaPlates({ nodes, leader }: { nodes: readonly string[]; leader: string | null }) {
   if (leader === null) return <Chip kind="down">no leader</Chip>;
   return (

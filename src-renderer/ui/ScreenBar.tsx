@@ -4,9 +4,9 @@ import styles from './ScreenBar.module.css';
 
 interface ScreenBarProps {
   title: string;
-  /** The path before the title, such as a link to the list. */
+  /** The breadcrumb before the title, such as a link back to the list. */
   crumb?: ReactNode;
-  /** After the title: switcher, chips, tabs. */
+  /** Content after the title, such as links to the screen's views, chips or tabs. */
   children?: ReactNode;
   /** At the right end: actions, the primary one last. */
   actions?: ReactNode;
@@ -36,7 +36,7 @@ export function ScreenBar({ title, crumb, children, actions, wraps = false }: Sc
   );
 }
 
-/** The thin line between title and switcher. */
+/** A thin vertical line that separates the title of a `ScreenBar` from the controls after it. */
 export function BarDivider() {
   return <span className={styles.divider} aria-hidden="true" />;
 }

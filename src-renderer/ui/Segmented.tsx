@@ -61,7 +61,8 @@ export function Segmented<T extends string>({
  */
 function enterAtChosen({ target, relatedTarget }: FocusEvent): void {
   const group = target.parentElement;
-  // Exclude a hovered option, because after typing, a mouse press also counts as :focus-visible.
+  // Detect focus by keyboard. `:focus-visible` alone also matches a click that follows typing, so exclude a hovered
+  // option.
   const isByKeys = relatedTarget !== null && target.matches(':focus-visible:not(:hover)');
   if (group === null || !isByKeys || group.contains(relatedTarget)) return;
   group.querySelector<HTMLElement>('[aria-checked="true"]')?.focus();

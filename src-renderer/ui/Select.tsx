@@ -32,7 +32,7 @@ interface SelectProps<T extends string> {
   'aria-describedby'?: string;
 }
 
-/** A choice between many options, in a list that opens. */
+/** A dropdown for choosing one of many options. */
 export function Select<T extends string>({
   label,
   options,

@@ -7,10 +7,10 @@ import { useSlider } from './use-slider.ts';
 
 interface SliderProps {
   label: string;
-  /** The real value. `mixed` if the slider sets several values and they differ. */
+  /** The value in effect. Pass `mixed` if the slider controls several values and they differ. */
   value: number | 'mixed';
   scale: SliderScale;
-  /** Called when the user has stopped moving the slider. After a rejection, the slider returns to the real value. */
+  /** Called when the user has stopped moving the slider. If it rejects, the slider returns to `value`. */
   onCommit: (value: number) => Promise<unknown>;
   isDisabled?: boolean;
   /** Why the slider is disabled, or what its value means. */
@@ -81,7 +81,10 @@ interface FigureProps {
   onReset: () => void;
 }
 
-/** The value as editable text. Enter or leaving the field applies it, Esc cancels, an empty text means neutral. */
+/**
+ * A text field for the slider's value. Enter or leaving the field applies the text, and Esc cancels. An empty field
+ * resets the slider to its neutral value.
+ */
 function Figure({ label, figure, help, isDisabled, parse, onTyped, onReset }: FigureProps) {
   const [typed, setTyped] = useState<string | null>(null);
   const isWrong = typed !== null && typed.trim() !== '' && parse(typed) === null;

@@ -7,7 +7,7 @@ interface StatStripProps {
   items: readonly (readonly [label: string, value: ReactNode] | null | false)[];
 }
 
-/** One line of figures below the screen's bar. */
+/** A row of labelled statistics, shown below the `ScreenBar`. */
 export function StatStrip({ label, items }: StatStripProps) {
   return (
     <dl className={styles.strip} aria-label={label}>

@@ -6,7 +6,7 @@ interface TextAreaProps extends Omit<ComponentProps<'textarea'>, 'onChange' | 'c
   onChange: (value: string) => void;
 }
 
-/** A multi-line input for data, with one entry per line. */
+/** A multi-line input for data such as a list with one entry per line. Spell checking is off. */
 export function TextArea({ value, onChange, rows = 3, ...rest }: TextAreaProps) {
   return (
     <textarea

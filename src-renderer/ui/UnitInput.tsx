@@ -5,10 +5,13 @@ import { hasUnit, readTyped, writeValue, type Unit, type WrittenValue } from './
 import styles from './UnitInput.module.css';
 
 interface UnitInputProps {
-  /** The field's name, used to label its unit selector: "Unit of max age". */
+  /** The accessible name of the unit selector: "Unit of max age". */
   label: string;
   value: number;
-  /** The value of an empty field, and its placeholder. `null`: the field must not be empty. */
+  /**
+   * The `value` that an empty field stands for, and the `word` shown as its placeholder. With `null`, the field must
+   * not be empty.
+   */
   none?: { value: number; word: string } | null;
   units: readonly Unit[];
   /** The initial unit of an empty field. */
@@ -33,7 +36,9 @@ interface Typed extends WrittenValue {
   value: number;
 }
 
-/** A number with its unit inside. Typing `7d` or `20GiB` sets both at once. */
+/**
+ * A number field with a built-in unit selector. If `parse` is given, the user can also type the unit: `7d`, `20GiB`.
+ */
 export function UnitInput({
   label,
   value,
@@ -60,7 +65,7 @@ export function UnitInput({
     if (read !== null && read !== value) onChange(read);
   };
   const tidy = () => {
-    // `7d` typed into a field of hours becomes 7 days once the field is left.
+    // On blur, move a typed unit into the unit selector: `7d` becomes `7` with days selected.
     if (hasUnit(shown.text) && readTyped(shown, empty, units, parse).read !== null)
       setTyped({ value, ...writeValue(value, empty, units, preferred) });
     onBlur?.();

@@ -11,7 +11,10 @@ let timer: ReturnType<typeof setTimeout> | undefined;
 let lastAt = Number.NEGATIVE_INFINITY;
 const listeners = new Set<() => void>();
 
-/** Announces a sentence, immediately or combined with the next ones. */
+/**
+ * Queues a sentence for screen readers. If the last announcement was less than a second ago, the sentence waits and is
+ * combined with others that arrive meanwhile.
+ */
 export function announce(sentence: string): void {
   if (waiting.at(-1) !== sentence) waiting.push(sentence);
   timer ??= setTimeout(speak, Math.max(0, lastAt + SPACING_MS - Date.now()));
@@ -27,7 +30,7 @@ export function subscribe(listener: () => void): () => void {
   return () => listeners.delete(listener);
 }
 
-/** Combines several sentences: the newest ones in full, and the number of the others. */
+/** Joins the newest `MAX_IN_ONE` sentences into one announcement. Older ones are only counted: "3 more changes." */
 export function summed(sentences: readonly string[]): string {
   const shown = sentences.slice(-MAX_IN_ONE);
   const left = sentences.length - shown.length;

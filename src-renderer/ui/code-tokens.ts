@@ -1,4 +1,7 @@
-/** A part of a line of code with its kind; `plain` has the colour of the text. */
+/**
+ * A token of a line of code, for syntax colouring. `word` is a keyword or a command-line option; `plain` is not
+ * coloured.
+ */
 export interface CodeToken {
   kind: 'plain' | 'string' | 'number' | 'word' | 'comment';
   text: string;

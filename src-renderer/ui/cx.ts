@@ -1,4 +1,4 @@
-/** Class names that are set, joined; falsy ones are left out. */
+/** Joins class names with spaces, and skips falsy ones. */
 export function cx(...names: (string | false | null | undefined)[]): string {
   return names.filter(Boolean).join(' ');
 }

@@ -11,7 +11,10 @@ export async function readText(file: File): Promise<string> {
   return fileText(file.name, new Uint8Array(await file.arrayBuffer()), TextDecoder);
 }
 
-/** Like `readText`, for a file from any program. Also returns a remark about the assumed encoding. */
+/**
+ * Like `readText`, but falls back to Windows-1252 for a file that is not UTF-8, such as a CSV saved by Excel. `remark`
+ * is a note for the user about that guess, or `null`.
+ */
 export async function readSaved(file: File): Promise<{ text: string; remark: string | null }> {
   return savedText(file.name, new Uint8Array(await file.arrayBuffer()), TextDecoder);
 }

@@ -5,7 +5,7 @@ export function saveBytes(fileName: string, parts: readonly Uint8Array<ArrayBuff
   saveBlob(safeFileName(fileName), new Blob([...parts], { type: 'application/octet-stream' }));
 }
 
-/** A file name that is valid on every platform, also if it comes from a subject or a key. */
+/** Turns any text, such as a subject or a key, into a file name: replaces unsafe characters and limits the length. */
 export function safeFileName(name: string): string {
   const clean = name.replaceAll(/[^\w.()-]+/g, '_').replace(/^[._]+/, '');
   return clean.slice(0, 120) || 'payload';

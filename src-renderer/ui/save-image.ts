@@ -3,7 +3,7 @@ import { saveBlob } from './save-blob.ts';
 
 const MAX_PIXELS = 16_000;
 
-/** Draws an SVG at twice its size and offers it as a file. */
+/** Renders an SVG at twice its size and saves it as a PNG file. */
 export async function savePng(fileName: string, svg: string): Promise<void> {
   await saveImage(fileName, async () => {
     const canvas = await drawSvg(svg, 2);
@@ -11,7 +11,7 @@ export async function savePng(fileName: string, svg: string): Promise<void> {
   });
 }
 
-/** Offers an image as a file, and reports whether it could be created. */
+/** Saves the image that `create` returns as a file, and announces success or failure to screen readers. */
 export async function saveImage(fileName: string, create: () => Promise<Blob | null>): Promise<void> {
   const blob = await create().catch(() => null);
   if (blob) saveBlob(fileName, blob);

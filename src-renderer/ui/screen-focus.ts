@@ -1,7 +1,7 @@
 import { useEffect, type RefObject } from 'react';
 
 /**
- * Selects the layers of the page: dialogs, menus and the inspector. When one closes, the focus returns to the content
+ * The CSS selector for layers: dialogs, menus and the inspector. When a layer closes, the focus returns to the content
  * below it.
  */
 const LAYERS = '[role="dialog"], [role="alertdialog"], [role="menu"], [data-region="inspector"]';
@@ -27,8 +27,8 @@ export function useScreenFocus(): void {
 }
 
 /**
- * Returns the control to which an open or just closed dialog or menu gives the focus back; `null` if the user was not
- * in one.
+ * If the last focused element is in a layer (dialog, menu or inspector), returns the control that had the focus before
+ * that layer. Otherwise returns `null`.
  */
 export function openerOfLayer(): HTMLElement | null {
   return newest !== null && isInLayer(newest) ? (last ?? document.body) : null;
@@ -45,13 +45,13 @@ export function useFocusBack(panel: RefObject<HTMLElement | null>): void {
   useEffect(() => {
     const { current } = panel;
     return () => {
-      // Do nothing if the focus is elsewhere. If the panel had it, it is on the body by now, because React has removed
-      // the panel.
+      // Do nothing if the focus is on a control outside the panel. If it was inside, it has moved to `body` by now,
+      // because React has removed the panel.
       if (document.activeElement !== document.body && current?.contains(document.activeElement) !== true) return;
       requestAnimationFrame(() => {
         if (document.activeElement !== document.body) return;
         last?.focus();
-        // The earlier control is gone or disabled by now, so focus the title of the screen.
+        // If that failed because the control is gone or disabled, focus the title of the screen.
         if (document.activeElement === document.body) document.querySelector<HTMLElement>('main h1')?.focus();
       });
     };
@@ -72,8 +72,9 @@ const FIELDS = 'input:not([type="checkbox"], [type="search"], [hidden]), textare
 const FRAMES = 120;
 
 /**
- * Focuses the first element that matches, at once or when it appears. Gives up when the user has moved on to another
- * control, which would otherwise lose what is typed into it.
+ * Focuses the first element that matches `selector`, at once or when it appears. Gives up if the user focuses another
+ * control meanwhile, so as not to interrupt typing there.
+ *
  * @public for optional features
  */
 export function focusWhenShown(selector: string): void {
@@ -91,8 +92,8 @@ export function focusWhenShown(selector: string): void {
 }
 
 /**
- * Runs `add`, which adds a row or opens a form, and focuses the first new field. Typing then replaces the value that
- * the field proposes.
+ * Runs `add`, which adds a row or opens a form. Then focuses the first new field and selects its text, so that typing
+ * replaces the suggested value.
  */
 export function focusNewField(add: () => void): void {
   const fields = () => [...document.querySelectorAll<HTMLInputElement | HTMLTextAreaElement>(`main :is(${FIELDS})`)];

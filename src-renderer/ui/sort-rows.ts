@@ -1,4 +1,4 @@
-/** A column that can be sorted when it has `compare`. */
+/** A table column. It is sortable only if it has `compare`. */
 export interface SortColumn<T> {
   id: string;
   /** A comparator, which is negative if `a` comes before `b`. */

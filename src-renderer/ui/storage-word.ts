@@ -1,6 +1,6 @@
 const WORDS: Record<string, string> = { file: 'File', memory: 'Memory' };
 
-/** The storage type as the forms name it. An unknown type keeps the server's word. */
+/** Returns the label that forms use for a stream's storage type. An unknown type is returned unchanged. */
 export function formatStorage(storage: string): string {
   return WORDS[storage] ?? storage;
 }

@@ -1,18 +1,18 @@
 /** Matches the address prefix, such as `/context/ngs`, of a window whose target is not the lab. */
 const TARGET_PREFIX = /^\/(?:context|own|edge)\/[^/]+/;
 
-/** The beginning of each address of this window: empty for the lab. */
+/** Returns the URL prefix that names this window's target, such as `/context/ngs`; empty for the lab. */
 export function targetPath(): string {
   return typeof location === 'undefined' ? '' : (TARGET_PREFIX.exec(location.pathname)?.[0] ?? '');
 }
 
-/** The address of a path, for links that the user can open in a new tab. */
+/** Prefixes a screen's path with this window's target, so that a link to it also works in a new tab. */
 export function hrefOf(path: string): string {
   return `${targetPath()}${path}`;
 }
 
 /**
- * Returns a suffix such as " on shop" for the name of something that is deleted on servers other than the lab; empty
+ * Returns a suffix that names this window's target, such as " on shop", for the label of a destructive action. Empty
  * for the lab.
  */
 export function onTarget(): string {

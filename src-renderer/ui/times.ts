@@ -1,4 +1,4 @@
-/** Formatters for times and durations on screen, with short names for JSX. The rules are those of broker/domain. */
+/** Re-exports the time and duration formatters of `broker/domain` under short names, for use in JSX. */
 export {
   formatClock as clock,
   formatClockMs as clockMs,

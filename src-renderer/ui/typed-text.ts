@@ -4,8 +4,8 @@ import { useUnsaved } from './unsaved.ts';
 const commits = new Set<() => void>();
 
 /**
- * Protects the text in a field that applies its value on blur. A shortcut or the Back button removes the field without
- * a blur event, so they call `commit` first. A reload asks for confirmation.
+ * Keeps typed text from being lost in a field that applies its value on blur. A shortcut or the Back button removes the
+ * field without a blur event, so `commit` is called before such a navigation. A reload asks for confirmation.
  *
  * @param name the field's name while it has uncommitted text; otherwise `null`
  * @public for optional features

@@ -15,8 +15,8 @@ export interface WrittenValue {
 }
 
 /**
- * Writes a value in the largest unit that is exact with at most three decimals, or else in the smallest unit. The value
- * that means "none" gives an empty text with the preferred unit.
+ * Formats a value in the largest unit in which it is a whole number, or else in the smallest unit. A value equal to
+ * `none` gives an empty text with the preferred unit.
  */
 export function writeValue(
   value: number,
@@ -35,7 +35,10 @@ export function writeValue(
   return { text: plain(value / unit.factor), unit: unit.id };
 }
 
-/** Parses the typed number; `null` if it is not a number. */
+/**
+ * Parses the typed number and converts it to the base unit. Returns `none` for an empty text, and `null` if the text is
+ * not a number.
+ */
 export function readValue({ text, unit }: WrittenValue, none: number | null, units: readonly Unit[]): number | null {
   const typed = text.trim();
   if (typed === '') return none;
@@ -48,7 +51,10 @@ export function readValue({ text, unit }: WrittenValue, none: number | null, uni
 /** Whether the typed text has its own unit. */
 export const hasUnit = (text: string): boolean => /[a-zµ]/i.test(text);
 
-/** Reads a number, or a number with its own unit if there is a parser for that. */
+/**
+ * Returns the field's value in the base unit, or a message that says why the text is invalid. A text with its own unit,
+ * such as `7d`, is read with `parse` if that is given.
+ */
 export function readTyped(
   typed: WrittenValue,
   none: number | null,

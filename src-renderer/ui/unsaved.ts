@@ -49,7 +49,7 @@ export function trackUnsaved<State>(source: string, store: Store<State>, select:
   store.subscribe((state) => setUnsaved(source, select(state)));
 }
 
-/** Registers the unsaved work in the state of a component. `false` while there is none. */
+/** Registers a component's unsaved work for as long as the component is mounted. Pass `false` while there is none. */
 export function useUnsaved(work: Unsaved | false): void {
   const source = useId();
   useEffect(() => setUnsaved(source, work ? [work] : []));

@@ -8,13 +8,16 @@ const FIELDS = [
   'textarea:not([readonly], :disabled)',
   CHOSEN,
   '[aria-haspopup="listbox"]:not(:disabled)',
-  // A code editor.
+  // Matches a code editor.
   '[data-typing]',
 ].join();
 const LAST = 'footer button:last-of-type:not(:disabled, [aria-disabled="true"])';
 const ANY = 'button:not(:disabled)';
 const MAIN = `${LAST}:not([data-leave])`;
-/** A button that must be pressed before the last button works, such as a dry run. */
+/**
+ * Matches a footer button for a preliminary step, such as a dry run. Enter presses it while the last button is
+ * disabled.
+ */
 const STEP = 'footer button[data-step]';
 
 /**
@@ -62,10 +65,11 @@ export function useDialogKeys(dialog: RefObject<HTMLElement | null>, submits: bo
   return {
     onKeyDown(event: KeyboardEvent<HTMLElement>): void {
       const { target } = event;
-      // A field inside its own form submits that form instead.
+      // Treat the input as a dialog field only if it is not inside a `<form>`, where Enter submits that form instead.
       submit(event, target instanceof HTMLInputElement && target.form === null && !isToggle(target));
     },
-    // Use the capture phase, because buttons consume Enter, and choices and lists are made of buttons.
+    // Handle Enter on buttons in the capture phase, before they consume it. Radio options and dropdowns are buttons
+    // too.
     onKeyDownCapture(event: KeyboardEvent<HTMLElement>): void {
       const { target, currentTarget } = event;
       if (target instanceof HTMLButtonElement && currentTarget.contains(target)) submit(event, target.matches(CHOSEN));
@@ -74,7 +78,8 @@ export function useDialogKeys(dialog: RefObject<HTMLElement | null>, submits: bo
 }
 
 /**
- * Selects a field's proposed value, so that typing replaces it, unless `data-begun` marks it as a prefix to continue.
+ * Selects the initial text of an input, so that typing replaces it. Skips an input with `data-begun`, whose text is a
+ * prefix that the user continues.
  */
 function selectProposal(element: Element | null): void {
   if (element instanceof HTMLInputElement && !isToggle(element) && element.dataset['begun'] === undefined)

@@ -3,7 +3,10 @@ import { useEffect, type RefObject } from 'react';
 /** The number of frames to wait for the last dialog or menu to close and give back the focus. */
 const FRAMES = 30;
 
-/** Focuses the first control of a page, or the first field of a form, unless the user has already focused another. */
+/**
+ * Focuses the element in `ref`, or its first input if it is a form, when a screen opens. Does not take the focus from
+ * another control in the screen, a dialog or a menu.
+ */
 export function useFirstFocus(ref: RefObject<HTMLElement | null>, isOn: boolean): void {
   useEffect(() => {
     if (!isOn) return undefined;
@@ -13,7 +16,7 @@ export function useFirstFocus(ref: RefObject<HTMLElement | null>, isOn: boolean)
       const active = document.activeElement;
       const { current } = ref;
       const first = current instanceof HTMLFormElement ? current.querySelector('input') : current;
-      // Also take the focus if it is still on the control that navigated here: in the rail, or above the screen.
+      // Take the focus if it is outside the screen, for example still on the navigation link that led here.
       const isElsewhere = active?.closest('main, [role="dialog"], [role="menu"]') === null;
       if (isElsewhere || active?.tagName === 'H1') first?.focus();
       left -= 1;

@@ -2,9 +2,8 @@ import { useEffect, type RefObject } from 'react';
 import { isInLayer, tabStopsOf } from './screen-focus.ts';
 
 /**
- * Keeps the focus in a form whose controls appear and disappear: Remove deletes its own row, Save becomes another
- * button. If the focused control disappears, its replacement gets the focus, or else the next control. Applies only to
- * keyboard users.
+ * Keeps the focus inside a form when the focused control disappears, such as a Remove button that deletes its own row.
+ * The control's replacement gets the focus, or else the next control. Applies only to keyboard users.
  */
 export function useFocusStays(form: RefObject<HTMLElement | null>): void {
   useEffect(() => {

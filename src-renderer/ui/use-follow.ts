@@ -10,8 +10,8 @@ interface Follow {
 const NEAR_END = 24;
 
 /**
- * Follows the end of a list until the user scrolls up or selects text, so that nothing then moves under the pointer.
- * Scrolling back to the end, or calling `follow`, resumes following.
+ * Tracks whether a list should keep scrolling to its end. Following stops when the user scrolls up or selects text, so
+ * that nothing moves under the pointer. Scrolling back to the end, or calling `follow`, resumes it.
  */
 export function useFollow(ref: RefObject<HTMLElement | null>): Follow {
   const [isFollowing, setFollowing] = useState(true);

@@ -8,7 +8,7 @@ import {
   type PointerEvent,
 } from 'react';
 
-/** How long a press must last before it counts. The same as `--t-hold`, which moves the bar. */
+/** How long the user must hold to confirm. Must equal the CSS variable `--t-hold`, which times the progress bar. */
 export const HOLD_MS = 900;
 const HINT_MS = 2_000;
 const DONE_MS = 1_200;
@@ -109,7 +109,7 @@ export function useHold(onHeld: () => void | Promise<unknown>, isDisabled: boole
         if (event.key === 'Enter' || event.key === ' ') release(event);
       },
       onBlur: leave,
-      // A click without a press comes from assistive technology. It only shows the hint.
+      // Assistive technology sends a click without a pointer or key press. Such a click only shows the hint.
       onClick: () => {
         if (now.current === 'rest' && !isDisabled) go('hint', HINT_MS, () => go('rest'));
       },

@@ -1,6 +1,6 @@
 import { useSyncExternalStore } from 'react';
 
-/** The width at which Inspector.module.css changes the layout. */
+/** The media query for a docked inspector. Must match the breakpoint in Inspector.module.css. */
 const DOCKED = '(min-width: 1280px)';
 
 /** Whether the inspector is beside the content. In a narrower window it covers the content. */

@@ -2,9 +2,9 @@ import { useState } from 'react';
 import type { ButtonProps } from 'react-aria-components/Button';
 
 /**
- * Keeps the focus on a button that its own press disables, such as Save. A disabled element loses the focus and with it
- * the key events, so Esc would no longer close the surrounding menu. The button therefore only ignores presses until
- * the focus has left it.
+ * Keeps the focus on a button that becomes disabled when pressed, such as Save. A disabled element loses the focus and
+ * gets no key events, so Esc would no longer close the surrounding menu. While it has the focus, the button therefore
+ * ignores presses instead of being disabled.
  */
 export function useKeptFocus({ isDisabled = false, isPending = false, onFocusChange }: ButtonProps) {
   const [isFocused, setFocused] = useState(false);

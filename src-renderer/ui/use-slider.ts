@@ -15,7 +15,7 @@ interface SliderInput {
 }
 
 interface SliderState {
-  /** The value to show: the chosen one until the host confirms it, then the real one. */
+  /** The value to show: the user's choice until `onCommit` settles, then the `value` prop. */
   shown: number;
   choose: (value: number, when: 'now' | 'soon') => void;
   trackHandlers: {
@@ -51,7 +51,8 @@ export function useSlider({ value, scale, isDisabled, onCommit }: SliderInput): 
     const chosen = waiting.current;
     waiting.current = null;
     if (chosen === null) return;
-    // The caller has already shown the error. The slider returns to the real value.
+    // Ignore a rejection of `onCommit`, because the caller shows the error. Clearing the draft then returns the slider
+    // to `value`.
     if (chosen !== latestProps.current.value) await latestProps.current.onCommit(chosen).catch(() => {});
     if (waiting.current === null) setDraft(null);
   };

@@ -8,7 +8,10 @@ const PADDING_PX = 16;
 
 const LoadedEditor = lazyPart(async () => (await import('./LoadedEditor.tsx')).LoadedEditor);
 
-/** An editor for code: CodeMirror, loaded when the first one is shown. Tab leaves it; Ctrl F searches. */
+/**
+ * A code editor based on CodeMirror, which is loaded when an editor is first shown. Tab moves the focus out of the
+ * editor; Ctrl+F searches.
+ */
 export function CodeEditor(props: CodeEditorProps) {
   const { lines } = props;
   const height: CSSProperties = lines === undefined ? {} : { flex: 'none', height: lines * LINE_PX + PADDING_PX };

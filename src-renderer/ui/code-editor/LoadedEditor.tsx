@@ -6,7 +6,7 @@ import { baseExtensions, completionFrom, languageOf } from './editor-extensions.
 import { changeBetween, clampProblem, nestsTooDeep, type CodeEditorProps } from './editor-text.ts';
 import { editedText } from './line-ends.ts';
 
-/** Marks a change by the caller, so that the editor does not report it back. */
+/** Marks a change that came from the `value` prop, so that the editor does not report it through `onChange`. */
 const fromOutside = Annotation.define<boolean>();
 
 interface Editor {
@@ -22,8 +22,8 @@ const labelled = (label: string) =>
   EditorView.contentAttributes.of({ 'aria-label': label, 'aria-multiline': 'true', tabindex: '0' });
 
 /**
- * CodeMirror in a shadow root. There it uses adopted style sheets, which a Content Security Policy without inline
- * styles allows.
+ * Renders CodeMirror in a shadow root. There it uses adopted style sheets instead of inline styles, which the Content
+ * Security Policy forbids.
  */
 export function LoadedEditor({
   label,
@@ -87,8 +87,8 @@ export function LoadedEditor({
   }, []);
 
   useEffect(() => {
-    // Ignore the editor's own texts when the caller passes them back. While the user types fast, an older text arrives
-    // after the next letter, and would undo it.
+    // Ignore a `value` that only echoes an earlier `onChange`. During fast typing the echo can arrive after the next
+    // keystroke, and applying it would undo that keystroke.
     const own = pendingTexts.current.lastIndexOf(edited.inner);
     pendingTexts.current = own < 0 ? [] : pendingTexts.current.slice(own + 1);
     if (own >= 0) return;

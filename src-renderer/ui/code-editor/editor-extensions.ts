@@ -27,7 +27,10 @@ import { editorTheme } from './editor-theme.ts';
 /** Keys that the editor leaves to the page. Ctrl Enter submits the form, whereas the editor would insert a line. */
 const OF_PAGE = new Set(['Mod-Enter']);
 
-/** Esc while completions are still loading: there is nothing visible to close, so the key is left to the page. */
+/**
+ * Handles Esc while completions are still loading: cancels them, but lets the key pass on to the page, because the user
+ * sees no list to close.
+ */
 const escapeUnseen: Command = (view) => {
   if (completionStatus(view.state) === 'pending') closeCompletion(view);
   return false;
@@ -40,7 +43,7 @@ const escapeUnseen: Command = (view) => {
 export const baseExtensions: Extension = [
   lineNumbers(),
   highlightActiveLineGutter(),
-  // Control and direction-changing characters of hostile texts are drawn as marks.
+  // Show control and text-direction characters as visible marks, because a malicious text can use them to mislead.
   highlightSpecialChars(),
   history(),
   codeFolding(),
@@ -48,8 +51,8 @@ export const baseExtensions: Extension = [
   indentOnInput(),
   indentUnit.of('  '),
   EditorState.tabSize.of(2),
-  // Split lines only at LF, so that a stray CR is preserved. Pasted text is converted to the line ends of the edited
-  // text.
+  // Split lines only at LF, so that a stray CR is preserved. In pasted text, convert all line ends to LF; `editedText`
+  // restores CRLF if the original text uses it.
   EditorState.lineSeparator.of('\n'),
   EditorView.clipboardInputFilter.of((text) => text.replaceAll(/\r\n?/g, '\n')),
   bracketMatching(),
@@ -67,12 +70,15 @@ export const baseExtensions: Extension = [
   editorTheme,
 ];
 
-/** The colours and indentation of a language. Plain text wraps its lines. */
+/** Returns the extension that highlights and indents a language. For plain text, returns line wrapping instead. */
 export function languageOf(language: EditorLanguage): Extension {
   return language === 'json' ? json() : language === 'yaml' ? yaml() : EditorView.lineWrapping;
 }
 
-/** Completion from a function of the text and the position. Opens while typing, and with Ctrl Space. */
+/**
+ * Creates the autocompletion extension from the editor's `complete` prop. The list opens while typing, and with
+ * Ctrl+Space.
+ */
 export function completionFrom(complete: () => CodeEditorProps['complete']): Extension {
   return autocompletion({
     override: [

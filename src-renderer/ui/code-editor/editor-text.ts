@@ -1,4 +1,4 @@
-/** An error in a text: offsets in UTF-16 units, `to` not included. */
+/** An error or warning to underline in the editor. `from` and `to` are offsets in UTF-16 units; `to` is exclusive. */
 export interface EditorProblem {
   from: number;
   to: number;
@@ -58,8 +58,8 @@ export function changeBetween(before: string, after: string): { from: number; to
 }
 
 /**
- * The maximum nesting depth that is highlighted, deeper than people write. The highlighter recurses once per level, so
- * a hostile text could overflow its stack.
+ * The maximum nesting depth that gets syntax highlighting; hand-written text stays far below it. The highlighter
+ * recurses once per level, so a malicious text could otherwise overflow the stack.
  */
 const MAX_LEVELS = 300;
 /** The number of characters at the start of a text that `nestsTooDeep` examines. */

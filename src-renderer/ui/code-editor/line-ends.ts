@@ -9,8 +9,8 @@ export interface EditedText {
 }
 
 /**
- * Keeps Windows line ends: removes them for the editor, and restores them in its output. If a text has mixed line ends,
- * CR stays an ordinary character, so that only edited lines change.
+ * Converts CRLF line ends to LF for the editor, and back to CRLF in its output. A text with mixed line ends is not
+ * converted, so that lines that the user does not edit stay unchanged.
  */
 export function editedText(text: string): EditedText {
   if (!text.includes('\r\n') || /(^|[^\r])\n|\r(?!\n)/.test(text)) {

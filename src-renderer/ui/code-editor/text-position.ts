@@ -1,4 +1,4 @@
-/** Offset of a line and column, both from 1; the end of the text if there is no such line. */
+/** Converts a 1-based line and column to an offset in the text. Returns the text's length if there is no such line. */
 export function offsetOf(text: string, line: number, column: number): number {
   let start = 0;
   for (let i = 1; i < line; i += 1) {
@@ -10,7 +10,10 @@ export function offsetOf(text: string, line: number, column: number): number {
   return Math.min(start + column - 1, end < 0 ? text.length : end);
 }
 
-/** From the offset to the end of its word, or to the end of the line if there is no word. */
+/**
+ * Returns the range from the offset `from` to the end of the word there. If there is no word, the range is one
+ * character long.
+ */
 export function wordAt(text: string, from: number): { from: number; to: number } {
   const length = /^[^\s:,[\]{}]+/.exec(text.slice(from))?.[0].length ?? 0;
   return { from, to: from + Math.max(length, 1) };

@@ -6,7 +6,7 @@ import { diffRows, foldSame, type DiffRow } from './diff-rows.ts';
 import styles from './DiffView.module.css';
 
 interface DiffViewProps {
-  /** Names the comparison: "Revision 3 against revision 5". */
+  /** The accessible name of the diff: "Revision 3 against revision 5". */
   label: string;
   before: string;
   after: string;
@@ -18,7 +18,10 @@ interface DiffViewProps {
 /** The most rows that are drawn at once. */
 const MAX_ROWS = 2_000;
 
-/** Two texts side by side, line by line. Equal parts are folded, and each sign has a label for screen readers. */
+/**
+ * Shows a side-by-side line diff of two texts. Long unchanged parts are collapsed, and the + and − signs have labels
+ * for screen readers.
+ */
 export function DiffView({ label, before, after, beforeTitle, afterTitle }: DiffViewProps) {
   const { rows, exact } = useMemo(() => diffRows(before, after), [before, after]);
   const [whole, setWhole] = useState(false);

@@ -7,8 +7,8 @@ interface DiffLine {
 }
 
 /**
- * One row of two texts side by side. In a changed part the lines are paired from the top; the remaining ones have no
- * partner.
+ * One row of a side-by-side diff. Within a changed block, removed and added lines are paired from the top; a line that
+ * is left over has `null` on the other side.
  */
 export interface DiffRow {
   kind: 'same' | 'changed' | 'removed' | 'added';
@@ -22,7 +22,10 @@ export const CONTEXT_LINES = 3;
 const MAX_EDITS = 5_000;
 const LONGEST_MS = 200;
 
-/** Rows in reading order. `exact` is false when the texts differ too much to be compared line by line in time. */
+/**
+ * Compares two texts, and returns the rows of their side-by-side diff. If the comparison exceeds `MAX_EDITS` or
+ * `LONGEST_MS`, `exact` is false and the whole text is shown as replaced.
+ */
 export function diffRows(before: string, after: string): { rows: DiffRow[]; exact: boolean } {
   const parts = diffLines(before, after, { maxEditLength: MAX_EDITS, timeout: LONGEST_MS });
   const stretches = parts ?? [

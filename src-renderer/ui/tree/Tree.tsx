@@ -35,16 +35,19 @@ export interface TreeHandle {
 
 interface TreeProps {
   label: string;
-  /** Number of visible rows. Rows are requested one by one, so a tree can have millions. */
+  /**
+   * The number of rows that are not inside a collapsed branch. Rows are read one by one with `rowAt`, so a tree can
+   * have millions.
+   */
   count: number;
   rowAt: (index: number) => TreeRow | undefined;
-  /** The index of a row; -1 if it is not visible. */
+  /** Returns the index of a row; -1 if it does not exist or is inside a collapsed branch. */
   indexOf: (id: string) => number;
   /** The id of the row from which the arrow keys move. */
   current: string | null;
   onCurrent: (id: string) => void;
   onToggle: (id: string, isOpen: boolean) => void;
-  /** Enter, or a press on a row. */
+  /** Called when the user presses Enter on a row or clicks it. */
   onActivate: (id: string) => void;
   isSelected: (id: string) => boolean;
   /**
@@ -103,7 +106,7 @@ export function Tree(props: TreeProps) {
   };
 
   const onKeyDown = (event: KeyboardEvent) => {
-    // Moving the cursor resets the search text.
+    // Any non-character key, such as an arrow, resets the type-ahead text.
     if (event.key.length > 1) typed.current.text = '';
     const row = rowAt(at);
     const page = Math.max(1, Math.floor(size.height / rowHeight) - 1);

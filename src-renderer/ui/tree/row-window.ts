@@ -44,7 +44,10 @@ function virtualTop(rows: Rows): number {
   return rows.scrollTop * scaleOf(rows).ratio;
 }
 
-/** The number of pixels of rows per pixel of the scroll bar. */
+/**
+ * Returns the height of the scrolled element, capped at `MAX_PX`. `ratio` is how many pixels the rows move per scrolled
+ * pixel; it is 1 unless the height was capped.
+ */
 function scaleOf({ count, rowHeight, height }: Rows): { totalHeight: number; ratio: number } {
   const whole = count * rowHeight;
   if (whole <= MAX_PX) return { totalHeight: whole, ratio: 1 };
