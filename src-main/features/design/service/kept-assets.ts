@@ -18,15 +18,15 @@ export interface StreamSnapshots {
    * lacks.
    */
   putBack(id: string, stream: string): Promise<void>;
-  /** Whether a snapshot is still there. */
+  /** Whether the snapshot with this id still exists. */
   has(id: string): boolean;
 }
 
-/** The data saved before a step deleted it, in case a later step fails. */
+/** What was saved before a step deleted data, so that the step can be undone if a later one fails. */
 export type Kept =
   /**
-   * `messages` is 0 if the step deletes no messages. `removed` counts the messages that the stream had already deleted
-   * before the step.
+   * `id` is the snapshot's id. `messages` is the stream's message count before the step, or 0 if the step deletes none.
+   * `removed` counts the messages that the stream had already deleted before the step.
    */
   | { of: 'stream'; stream: string; id: string | null; messages: number; removed: number }
   | { of: 'consumer'; ackFloor: number; retention: string }
@@ -58,7 +58,10 @@ export async function withIrreversible(
   ];
 }
 
-/** An update that changes subjects keeps its place, because other steps may depend on it. */
+/**
+ * Whether a step is a stream update with a permanent effect, which runs after the other changes. An update that changes
+ * subjects is not postponed, because other steps may depend on it.
+ */
 function isPostponed({ request, undo, question, irreversible }: ApplyStep): boolean {
   if (request.do !== 'put-stream' || undo.do !== 'put-stream') return false;
   const subjectsOf = (config: object) => streamSubjects(config as PlannedStream).toSorted();
@@ -113,19 +116,23 @@ export async function keepBefore(step: ApplyStep, account: AccountSession, snaps
   return { of: 'stream', stream, id, messages: isHarmless ? 0 : messages, removed: last - messages };
 }
 
-/** Checks after an update whether it has deleted messages, because the prediction assumes the worst case. */
+/**
+ * Sets `kept.messages` to 0 if an update turns out to have deleted no messages. The prediction before the update
+ * assumes the worst case.
+ */
 export async function withActualLoss(kept: Kept, { request, undo }: ApplyStep, account: AccountSession): Promise<Kept> {
   if (kept?.of !== 'stream' || kept.messages === 0 || request.do !== 'put-stream' || undo.do !== 'put-stream')
     return kept;
-  // For these fields, the server may delete the messages only after it has answered.
+  // Keep the predicted loss if `max_age` or `retention` changed, because the server may delete the messages only after
+  // it has answered.
   if (['max_age', 'retention'].some((field) => !isSameValue(request.config[field], undo.config[field]))) return kept;
   const now = await stateOf(account, kept.stream).catch(() => null);
   return now !== null && now.last - now.messages === kept.removed ? { ...kept, messages: 0 } : kept;
 }
 
 /**
- * Returns the configuration that recreates a consumer after the messages that it had acked. On a work queue the
- * consumer starts at the beginning, because acked messages are deleted there and the server allows no other start.
+ * Returns the configuration that recreates a consumer so that it continues after its ack floor. For a work-queue or
+ * interest stream the configuration is unchanged, because those streams delete acked messages.
  */
 export function fromWhereItWas(
   config: Record<string, unknown>,

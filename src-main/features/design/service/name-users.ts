@@ -31,8 +31,9 @@ export async function subscribersOf(target: Target, matters: (subject: string) =
 }
 
 /**
- * Clients and the subjects that they publish on during this time, as observed in the lab's client links. `null` for
- * other servers, which do not report publishers, and while the lab has a client whose messages the links cannot read.
+ * Returns the clients that publish within `forMs`, with their subjects, as observed in the lab's client links. Returns
+ * `null` for remote servers, which do not report publishers, and if the lab has a WebSocket or MQTT client, whose
+ * messages the links cannot read.
  */
 export async function publishersOf(
   target: Target,
@@ -61,7 +62,10 @@ export async function publishersOf(
   });
 }
 
-/** Merges the entries of subjects that differ only in tokens with digits into one, such as `orders.*.created`. */
+/**
+ * Merges a client's entries whose subjects differ only in tokens that contain a digit. The merged subject has `*` for
+ * those tokens, as in `orders.*.created`.
+ */
 export function withoutIds(users: readonly NameUser[]): NameUser[] {
   const merged = new Map<string, NameUser>();
   for (const user of users) {

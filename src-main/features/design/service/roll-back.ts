@@ -38,8 +38,8 @@ export async function rollBack(
 }
 
 /**
- * Removes the subjects of a stream that the step has created, so that it acks no message between this check and its
- * deletion. A stream without subjects needs no check, because it holds only copies.
+ * Prepares the deletion of a stream that the step has created: checks that it has received no message, and removes its
+ * subjects so that none can arrive. A stream without subjects needs no check, because it holds only copies.
  *
  * @throws JetlabError `design-stream-in-use` if a message has arrived. The stream then keeps its subjects
  */

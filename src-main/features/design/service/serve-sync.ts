@@ -84,7 +84,10 @@ async function goalOf({ reader, applier, renames }: SyncParts, source: SyncSourc
   };
 }
 
-/** What the design had declared before the syncs that were undone after `since`, wholly or in part. */
+/**
+ * Finds the syncs that were undone after `since`, wholly or in part. Returns what the design had declared before them,
+ * and the time of the last undo.
+ */
 function undoneSince(log: AppliedLog | null, since: number): SyncPlan['undone'] {
   const all = log?.now() ?? [];
   const undos = all
@@ -112,7 +115,8 @@ async function plan(parts: SyncParts, source: SyncSource): Promise<SyncPlan> {
   const unknown = [...sections.map((key) => [key]), ...unknownConfigFields(whole, followed)];
   const parsed = changes.length + unknown.length > 0 ? parsedIfQuick(source.file?.text) : null;
   const lineOf = (path: (string | number)[] | null) => (path && parsed?.locate(path).line) ?? null;
-  // A misspelt section, such as `consumer:`, would look as if all its items had been removed from the design.
+  // If the file has unknown sections, add a warning to deletions: a misspelt section, such as `consumer:`, looks as if
+  // all its items had been removed from the design.
   const doubt = sections.length === 0 ? null : `The file may still list it, under ${sections.join(' or ')}.`;
   return {
     changes: changes.map((change) => ({
@@ -130,7 +134,7 @@ async function plan(parts: SyncParts, source: SyncSource): Promise<SyncPlan> {
   };
 }
 
-/** `null` for a design that is so large that parsing it here would block the host. */
+/** Parses a design; `null` without a text, or if it is so large that parsing it here would block the host. */
 function parsedIfQuick(text: string | undefined): ParsedDesign | null {
   return text !== undefined && isQuickToParse(text) ? parseDesign(text) : null;
 }

@@ -70,7 +70,7 @@ export class SimulationRun {
     this.#notify(null, null);
   }
 
-  /** Resolves when the client has sent all messages. */
+  /** Stops the simulation, and resolves when the client has flushed its messages or the flush has timed out. */
   async stop(failure: string | null = null): Promise<void> {
     if (this.#timer === null) return;
     clearInterval(this.#timer);

@@ -80,7 +80,7 @@ export class TakeBackService {
         ? consumer
         : { ...consumer, ...fromWhereItWas(consumer, { of: 'consumer', ...was }), stream: consumer.stream };
     });
-    // Undoing an apply from before a rename must not restore the old names.
+    // Adapt the design to the renames that have begun, so that undoing an older apply does not restore old names.
     const { design } = renames.follow(target.design, live, phase?.rename);
     const steps = (await applier.stepsTo([{ ...target, design }], live)).map((step): ApplyStep => {
       const snapshot = snapshots.get(step.name);

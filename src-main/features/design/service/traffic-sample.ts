@@ -32,7 +32,7 @@ export class TrafficSample {
     });
   }
 
-  /** The traffic since the last call. `share` is the share of examined messages. */
+  /** Returns the traffic since the last call. `share` is the fraction of the counted messages that were examined. */
   take(): { subjects: Map<string, Seen>; messages: number; share: number } {
     const taken = {
       subjects: this.#subjects,

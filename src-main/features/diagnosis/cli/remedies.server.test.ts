@@ -232,7 +232,7 @@ test('the lists keep what was only on a dead node', async () => {
   const bucket = 'solo';
   const { cluster } = await manager.streams.add({ name: 'KV_solo', subjects: ['$KV.solo.>'], max_msgs_per_subject: 1 });
   const node = cluster?.leader ?? '';
-  // Repeats, because the servers choose the node of a consumer at random.
+  // Recreate the consumer until it lands on `node`, because the servers choose its node at random.
   await until(`a consumer on ${node}`, async () => {
     const made = await manager.consumers.add('ORDERS', {
       durable_name: 'ship',

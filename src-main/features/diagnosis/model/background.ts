@@ -8,7 +8,7 @@ import type { Verdict } from './finding.ts';
 import { advice, duration } from './format.ts';
 import type { Rule } from './rule.ts';
 
-/** A change of the stream or the consumer that Jetlab's history or timeline has. */
+/** A change of the stream or the consumer, as recorded in Jetlab's history or timeline. */
 const RecentChange = z.object({
   at: z.number(),
   text: z.string(),
@@ -17,11 +17,11 @@ const RecentChange = z.object({
 });
 export type RecentChange = z.infer<typeof RecentChange>;
 
-/** What the newest messages of a stream have in common. It holds no payload. */
+/** Signs of duplicate publishes among the newest messages of a stream. It holds no payloads. */
 const NewestMessages = z.object({
   count: z.number(),
   withId: z.number(),
-  /** How many have the subject and the payload of an earlier one among them. */
+  /** How many of these messages repeat the subject and payload of an earlier one. */
   copies: z.number(),
   /** Two stored messages with the same `Nats-Msg-Id`. */
   sameId: z.object({ id: z.string(), seqs: z.tuple([z.number(), z.number()]), apartMs: z.number() }).nullable(),
@@ -35,7 +35,7 @@ export type NewestMessages = z.infer<typeof NewestMessages>;
 export const Background = z.object({
   /** Recent changes of the stream or consumer, newest first. */
   changes: z.array(RecentChange).nullable(),
-  /** The other consumers that take the same subjects. */
+  /** The other consumers that read the same subjects. */
   consumers: z
     .array(
       z.object({

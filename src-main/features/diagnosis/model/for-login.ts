@@ -2,7 +2,7 @@ import { mayPublish, type Permissions } from '#domain/subject/permission.ts';
 import { commandOn } from '#features/codegen/model/shown-command.ts';
 import type { Remedy, Verdict } from './finding.ts';
 
-/** The request of the JetStream API that each changing command of a remedy sends. */
+/** Maps each remedy command that changes something to the JetStream API request that it sends. */
 const REQUESTS: Readonly<Record<string, string>> = {
   'stream add': 'STREAM.CREATE',
   'stream edit': 'STREAM.UPDATE',

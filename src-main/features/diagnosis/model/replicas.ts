@@ -50,7 +50,7 @@ export function noLeaderFor(name: string, members: readonly Replica[]): string {
   return `${silent}, so ${name} has no leader${online > members.length / 2 ? '' : ` and no quorum: ${online} of ${members.length} replicas`}.`;
 }
 
-/** Whether the leader and the reachable ones of these replicas form a majority. */
+/** Whether there is a quorum: the leader and the reachable followers in `replicas` form a majority. */
 export const quorumOf = (replicas: readonly Replica[]): boolean =>
   replicas.filter((replica) => !isAway(replica)).length + 1 > (replicas.length + 1) / 2;
 

@@ -11,7 +11,10 @@ export interface Rule<Case> {
   isAside?: true;
   /** Whether the rule applies to this case. If missing, it always applies. */
   isFor?(context: Case): boolean;
-  /** Returns `null` if the rule has nothing to say. That is never shown: only figures can rule a cause out. */
+  /**
+   * Returns `null` if the rule has no result. The verdict then omits the check, and does not list the cause as ruled
+   * out.
+   */
   judge(context: Case): Cause | RuledOut | NotChecked | null;
 }
 

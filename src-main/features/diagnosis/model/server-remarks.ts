@@ -3,7 +3,10 @@ const REMARKS = new Set(['error', 'err', 'missing', 'offline', 'offline_reason',
 const MAX_REMARKS = 8;
 const MAX_LENGTH = 300;
 
-/** Finds every error, missing, offline or lost entry in a server's answer, as `path: value`. */
+/**
+ * Finds the error, missing, offline and lost entries in a server's answer. Returns up to `MAX_REMARKS` of them, as
+ * `path: value`.
+ */
 export function remarksIn(answer: unknown): string[] {
   return [...new Set(walk(answer, ''))].slice(0, MAX_REMARKS);
 }

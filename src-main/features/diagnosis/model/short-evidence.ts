@@ -3,7 +3,10 @@ import type { Verdict } from './finding.ts';
 
 const COUNTERS = new Set(['num_pending', 'num_ack_pending', 'num_redelivered', 'delivered', 'delivered.last_active']);
 
-/** The evidence of a finding without the consumer's counters, if the balance above it shows them. */
+/**
+ * Returns a finding's evidence for display. Omits the consumer's counters if the verdict has a balance, which already
+ * shows them.
+ */
 export function shortEvidence(evidence: readonly Figure[], { balance }: Pick<Verdict, 'balance'>): Figure[] {
   return evidence.filter(({ label }) => balance.length === 0 || !COUNTERS.has(label));
 }

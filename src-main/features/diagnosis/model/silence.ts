@@ -23,7 +23,7 @@ export const SilentCase = z.object({
   replicas: z.array(Replica),
   /** Existing names that are similar to the requested one. */
   nearest: z.array(z.string()),
-  /** The cluster has the consumer's configuration, and no server runs it. */
+  /** Set if the cluster has the consumer's configuration, but no server runs the consumer. */
   isNotRunning: z.literal(true).optional(),
   changes: Background.shape.changes.optional(),
 });

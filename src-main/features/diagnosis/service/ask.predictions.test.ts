@@ -28,7 +28,7 @@ import { randomConsumer, type RandomConsumer } from './testing/random-consumer.t
 const SITUATIONS = Number(process.env['JETLAB_SITUATIONS'] ?? 150);
 const FIRST_SEED = Number(process.env['JETLAB_TEST_SEED'] ?? 1);
 const AT_ONCE = 16;
-/** The command line as it is built. */
+/** The path of the built `jetlab` command. */
 const CLI = fileURLToPath(new URL('../../../../out/main/cli.js', import.meta.url));
 const CHANGES = /^jetlab consumer (edit|reset|resume|unpin)/;
 /** The shortest pull expiry that the client library allows. */
@@ -42,9 +42,9 @@ const PACED_MS = 3_000;
 const SOON_MS = 3_000;
 const AT_ONCE_MS = 100;
 const LONG_NS = 30e9;
-/** A consumer's state file has times in whole seconds. */
+/** The tolerance for predicted times, because a consumer's state file has times in whole seconds. */
 const SECOND_MS = 1_000;
-/** The tolerance for a busy machine. */
+/** How long after its predicted time a message may arrive on a busy machine. */
 const LATE_MS = 1_000;
 
 const lab = forAllTests(async () => {
@@ -172,8 +172,8 @@ function kindOf(next: NextDelivery): string {
 }
 
 /**
- * Runs the command that the first finding proposes, as a user would. Returns `null` if it removed the cause and lost
- * nothing else.
+ * Runs the command that the first finding proposes, as a user would. Returns a description of the failure if the
+ * command fails, leaves the cause in place or loses messages, and otherwise `null`.
  */
 async function tryRemedy(
   name: string,
@@ -201,7 +201,8 @@ async function tryRemedy(
   const isGone = after.verdict.findings.every(
     ({ code, severity }) => code !== first.code || (severity === 'info' && first.severity !== 'info'),
   );
-  // An interest stream correctly deletes the messages that are then delivered without acks.
+  // Allow the message count to drop for an interest stream whose consumer needs no acks: it deletes each message on
+  // delivery.
   const isTaken = consumer.ack_policy === 'none' && stream.retention === 'interest';
   if (isGone && (after.messages === messages || isTaken)) return null;
   return `${command} leaves ${after.messages} of ${messages} messages, and ${after.verdict.findings.map(({ cause }) => cause).join(' ')} Before: ${first.cause}`;
@@ -213,7 +214,8 @@ async function compare(name: string, consumer: RandomConsumer, said: NextDeliver
   const { next, findings } = judgeCase(facts);
   if (next === undefined) return 'no answer';
   const isNamed = findings.some(({ code }) => code === 'consumer.denied' || code === 'consumer.no-inbox');
-  // On a busy machine the logs can arrive too late. The verdict then tells the user to check them.
+  // Require a finding about the denied permission only if the diagnosis got the logs. On a busy machine they can arrive
+  // too late.
   const hasLogs = facts.kind === 'consumer' && facts.denied !== null;
   if (isLastForbidden(consumer) && hasLogs && next.gets === 'messages' && !isNamed)
     return `it does not name a refusal: ${findings.map(({ cause }) => cause).join(' ')}`;
@@ -222,7 +224,8 @@ async function compare(name: string, consumer: RandomConsumer, said: NextDeliver
   const got = await ask(lab.connection, name, consumer);
   const figures = facts.kind === 'consumer' ? { ...facts.second, held: facts.held, isOffered: facts.isOffered } : null;
   const reported = `${JSON.stringify(next)} (${findings.map(({ code }) => code).join(', ')}), got ${got.map(({ seq, at }) => `${seq} after ${at - askedAt} ms`).join(', ') || 'nothing'}\n${JSON.stringify(figures)}`;
-  // Lists and checks have fewer facts, so their prediction may be vaguer, but must not contradict.
+  // Also check `nextByFigures`, which lists and health checks use. It has fewer facts, so it may be vaguer, but it must
+  // not contradict what the client got.
   if (facts.kind === 'consumer') {
     const poor = nextByFigures(facts.now, facts.config, facts.second, facts.of);
     const isEarly = (end: number | null) =>
@@ -246,8 +249,9 @@ async function compare(name: string, consumer: RandomConsumer, said: NextDeliver
   }
   const isNew = next.because === 'nothing-left';
   if (!isNew && next.because !== 'unmatchable' && next.because !== 'future-start') return null;
-  // The next message does not always end the wait: the filter may not match it, a paced consumer delays it, or it may
-  // expire after a second. Also, the server signals no new messages after an update that removed the filter.
+  // Skip the check with a new message if that message may not be delivered: the filter may not match it,
+  // `replay_policy: original` delays it, or it may expire after a second. Also, the server signals no new messages
+  // after an update that removed the filter.
   const isLater =
     (consumer.stream.max_age ?? 0) > 0 ||
     // A mirror or source adds a long header to each message, so the next two messages can exceed `max_bytes` and remove
@@ -265,8 +269,8 @@ async function compare(name: string, consumer: RandomConsumer, said: NextDeliver
 }
 
 /**
- * Whether the last client lacked the permission to pull, which explains why no client pulls. A paced consumer may still
- * deliver to an earlier client.
+ * Whether the last client lacked the permission to pull, so that the diagnosis must report the denial. False with
+ * `replay_policy: original`, because the consumer may still be delivering to an earlier client.
  */
 function isLastForbidden({ consumer, steps }: RandomConsumer): boolean {
   if (consumer.replay_policy === 'original') return false;
@@ -274,7 +278,7 @@ function isLastForbidden({ consumer, steps }: RandomConsumer): boolean {
   return last?.does === 'forbidden' && last.user === 'no-pull' && consumer.deliver_subject === undefined;
 }
 
-/** Unacked messages can become due between the prediction and the client's pull. */
+/** Whether a short ack wait or a delayed nak can make a redelivery due between the prediction and the client's pull. */
 const isShort = ({ consumer, steps }: RandomConsumer): boolean =>
   Math.min(consumer.ack_wait ?? Infinity, ...(consumer.backoff ?? [])) < LONG_NS ||
   steps.some((step) => step.does === 'pull' && step.client === 'delay');

@@ -103,7 +103,7 @@ test(
       for (const seed of seeds) {
         const [name, of] = [`B${seed}`, bookedConsumer(seed)];
         const records: ClientRecords = { deliveries: [], lastSeqAtCreation: 0 };
-        // The server refuses some random configurations.
+        // Skip the case if it cannot be set up: the server refuses some random configurations.
         if ((await playRandom(lab.connection, users, { name, of, records }).catch(() => null)) === null) continue;
         const facts = await lab.core.call('doctor.case', { stream: name, consumer: 'c', watchMs: 300 });
         // On a busy machine, a client can leave before its message arrives. Skip the case then, because the client's

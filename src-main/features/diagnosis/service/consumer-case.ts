@@ -34,7 +34,7 @@ import { notRunningCase, silentCase } from './silent-case.ts';
 import type { Sources } from './sources.ts';
 import { countMatching, firstSeqSince, originsOf, readAgain } from './stream-flow.ts';
 
-/** The shortest time between the two samples for a client that pulled a moment ago, and may pull again. */
+/** The extended time between the two samples if a client has pulled recently, so that its next pull can be observed. */
 const LONGER_MS = 1_700;
 const RECENT_MS = 60_000;
 const MAX_NEAR = 3;
@@ -130,7 +130,10 @@ async function takeSample({ target }: Sources, { stream, consumer }: Key, timeou
   return { detail, info, at: performance.now() };
 }
 
-/** Waits until an active client would have pulled again. A client that polls gets more time. */
+/**
+ * Waits `watchMs` before the second sample. If messages are pending and a client was recently active but has not pulled
+ * yet, waits for its next pull until `LONGER_MS` after the first sample.
+ */
 async function waitFor({ detail, at }: Sample, observed: Observed, watchMs: number): Promise<void> {
   await delay(watchMs);
   const { num_pending: pending, num_waiting: waiting, delivered } = detail.figures;

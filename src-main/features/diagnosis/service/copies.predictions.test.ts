@@ -5,8 +5,8 @@ import { ConfiguredServer, findTestBlock, until } from '#broker/testing/index.ts
 import { openWith } from '#features/connection/service/testing/open-with.ts';
 
 /*
- * Combines each kind of mirror and source with each failure, on remote servers. Then the origin gets one more message.
- * Jetlab must find a problem exactly where that message does not arrive.
+ * Combines each kind of mirror and source with each failure, on remote servers, and then publishes one more message to
+ * the origin. Jetlab must report a problem if and only if that message is not copied.
  */
 const HUB = { api: '$JS.hub.API' };
 /** Longer than the time that Jetlab allows for a message to be copied. */
@@ -94,7 +94,7 @@ test('a copy is found wrong exactly where a new message of its origin does not a
 
   const wrong: string[] = [];
   const found = new Set<string>();
-  /** An origin that answers too late on a busy machine is rightly unknown, so this asks again. */
+  /** Diagnoses a stream, and retries while the state of an origin is unknown, as it can be on a busy machine. */
   const diagnose = (site: string, stream: string) =>
     until(`the origins of ${stream} answer`, async () => {
       const { findings } = await core.core

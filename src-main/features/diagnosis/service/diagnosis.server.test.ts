@@ -18,7 +18,7 @@ const quick = Object.entries({ ...CONSUMERS, ...PUBLISHES, ...HEALTHY })
 test.concurrent.for(quick)('$name: $situation.is', async ({ name, situation, stream }) => {
   await using stage = await SituationContext.set(servers, stream, situation);
 
-  // On a busy machine a fact can miss its deadline. The answer is then "unknown", and a user would ask again.
+  // Retry while the answer is "unknown", because on a busy machine the servers can miss the diagnosis's deadline.
   const { findings } = await until('the answer is known', async () => {
     const verdict = await stage.diagnose(situation);
     return verdict.findings[0]?.code === 'publish.unknown' && situation.is !== 'publish.unknown' ? null : verdict;

@@ -5,9 +5,10 @@ import { listConsumers } from '#features/stream/service/consumer-requests.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 
 /**
- * Returns the names of those consumers that no server runs. For a consumer that was assigned and has not started, a
- * cluster answers with its configuration, zero counters and no leader. nats-server 2.15 goes on doing so after it has
- * refused the creation. A single server gives the same answer for an unused consumer, but has it in its list.
+ * Returns the names of the consumers that no server runs. For a consumer that was assigned but has not started, a
+ * cluster returns its configuration with zero counters and no leader; nats-server 2.15 does so even after refusing to
+ * create it. A single server gives the same answer for an unused consumer, so those in the consumer list count as
+ * running.
  */
 export async function notRunning(account: AccountSession, consumers: readonly ConsumerDetail[]): Promise<string[]> {
   const blank = consumers.filter(

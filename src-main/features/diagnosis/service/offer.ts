@@ -7,7 +7,7 @@ import { isCopyBehind, type ConsumerCase } from '../model/consumer/case.ts';
 const WAIT_MS = 60;
 const ANSWER_MS = 500;
 
-/** A probe request that consumes no message, and its reply subject. */
+/** The result of `askForOffer`: the probe's reply subject, and whether a message is available (`null` if unknown). */
 export interface Offer {
   reply: string;
   isThere: boolean | null;

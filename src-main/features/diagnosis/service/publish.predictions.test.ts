@@ -14,8 +14,9 @@ import { FOUND } from './testing/found-situations.ts';
 import { situation, type RandomAction, type RandomMessage, type Situation } from './testing/random-messages.ts';
 
 /*
- * Makes streams and messages at random, asks Jetlab what a publish does, publishes with the official client, and compares. What
- * is wrong is printed with its seed: `JETLAB_TEST_SEED=… JETLAB_SITUATIONS=5` runs just that stream.
+ * Generates random streams and messages, gets Jetlab's prediction for each publish, and compares it with the result of
+ * publishing with the official client. Each mismatch is printed with its seed: `JETLAB_TEST_SEED=… JETLAB_SITUATIONS=5`
+ * runs just that stream.
  */
 const STEPS = 5;
 const COUNT = Math.ceil(Number(process.env['JETLAB_SITUATIONS'] ?? 500) / STEPS);
@@ -69,7 +70,7 @@ async function play(made: Situation, name: string, tally: Tally, ask = predict):
   const { connection, manager } = lab;
   await manager.streams.add({ name, subjects: [`${name}.>`], ...own.config } as StreamConfig & { name: string });
   for (const [at, { act, message }] of own.steps.entries()) {
-    // Right after an election a server may not know the leader yet.
+    // Retry, because right after an election a server may not know the leader yet.
     await until(`${act} on ${name}`, () => perform(act, name, manager).then(() => true, isUnavailable));
     const { last_seq: last } = (await manager.streams.info(name)).state;
     const headers = await Promise.all(
@@ -93,7 +94,8 @@ async function play(made: Situation, name: string, tally: Tally, ask = predict):
         `${name}, message ${at + 1}\nsaid ${JSON.stringify(said)}\nreal ${JSON.stringify(real)}\n${JSON.stringify(about)}`,
       );
     }
-    // In nats-server 2.14 and later, a wrong expected id breaks a replicated stream permanently.
+    // Stop after a wrong expected id on a replicated stream: since nats-server 2.14, that breaks the stream
+    // permanently.
     const isIdExpected = headers.some(([key, value]) => key === 'Nats-Expected-Last-Msg-Id' && value !== '');
     const isStored = 'stored' in real && real.stored !== null;
     if (isIdExpected && !isStored && own.config.num_replicas === 3) break;
@@ -106,7 +108,10 @@ function predict(message: InputOf<'doctor.publish'>): Promise<PublishOutcome | u
   return lab.core.call('doctor.publish', message).then(({ outcome }) => outcome, unanswered);
 }
 
-/** A diagnosis answers "unknown" if the servers miss its deadline, as they can while all these streams are created. */
+/**
+ * Repeats a prediction until it is not `unknown`. The servers can miss the diagnosis's deadline while the test creates
+ * many streams.
+ */
 async function predictUntilKnown(message: InputOf<'doctor.publish'>): Promise<PublishOutcome | undefined> {
   let said: PublishOutcome | undefined;
   await until('a prediction', async () => (said = await predict(message))?.at !== 'unknown', {
@@ -160,18 +165,18 @@ function fieldsIn(changes: string): object {
 async function perform(act: RandomAction, name: string, manager: JetStreamManager): Promise<void> {
   const { config, state } = await manager.streams.info(name);
   if (config.sealed) return;
-  // Without a message under the last sequence, there is nothing to delete.
+  // Delete the last message only if it still exists.
   if (act === 'delete-last' && (await manager.streams.getMessage(name, { seq: state.last_seq }).catch(() => null)))
     await manager.streams.deleteMessage(name, state.last_seq);
   if (act === 'purge' && !config.deny_purge) await manager.streams.purge(name);
-  // A sealed stream discards new messages, which neither counters nor schedules allow.
+  // Do not seal a stream with counters or schedules: sealing sets `discard: new`, which neither allows.
   if (act === 'seal' && !config.allow_msg_counter && !config.allow_msg_schedules)
     await manager.streams.update(name, { sealed: true } as object);
   if (act === 'consumer' && state.consumer_count === 0)
     await manager.consumers.add(name, { durable_name: 'c', ack_policy: 'explicit', filter_subject: `${name}.a` });
 }
 
-/** A request can time out on a busy machine, which is not a wrong prediction. */
+/** Turns a server timeout into the outcome `unknown`, because on a busy machine it is not a wrong prediction. */
 function unanswered(error: unknown): PublishOutcome {
   if (!isJetlabError(error, 'server-timeout')) throw error;
   return { at: 'unknown', because: error.message };

@@ -39,7 +39,7 @@ export async function retentionCase(
   const { config, state } = info;
   const { subject, time, headers } = message;
   const listing = findConsumers(account, stream);
-  // Wait for consumers that do not answer only if they decide how long the message stays.
+  // With `limits` retention, consumers do not affect how long the message stays, so wait only briefly for their list.
   const found = await ((config.retention ?? 'limits') === 'limits'
     ? optional(listing, null)
     : listing.catch(() => null));

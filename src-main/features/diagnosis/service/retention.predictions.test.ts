@@ -48,7 +48,7 @@ const situation = fc.record({
   }),
   /** Filters of the consumers. */
   consumers: oneOf<readonly string[]>([], ['a'], ['b'], ['a', 'b'], ['>'], ['a', 'a'], ['>', 'b']),
-  /** How many messages the first consumer has acked before. */
+  /** How many messages the first consumer acks before the prediction. */
   acked: oneOf(0, 0, 1),
   isSealed: oneOf(false, false, false, false, true),
   chosen: fc.nat(3),
@@ -83,7 +83,7 @@ async function play(made: Situation, name: string, tally: { all: number; gone: n
   for (let seq = 1; seq <= made.messages.length; seq += 1) if (await isThere(name, seq)) present.push(seq);
   const seq = present[made.chosen % Math.max(1, present.length)];
   const stay = seq === undefined ? null : await core.call('doctor.message', { stream: name, seq }).catch(() => null);
-  // The message may have expired between the two reads.
+  // Skip the case if there is no message to check. It may have expired since `isThere` found it.
   if (stay !== null) {
     const isSaid = endsWith(stay, made.act);
     const isDone = await perform(made.act, name, stay);
@@ -92,9 +92,9 @@ async function play(made: Situation, name: string, tally: { all: number; gone: n
       : !(await isThere(name, stay.seq));
     tally.all += 1;
     if (isGone) tally.gone += 1;
-    // A message that expires by time may be deleted during any other action.
+    // Accept an unpredicted deletion if the message's predicted expiry time has passed.
     const isLate = stay.ends.some(({ at }) => at !== null && at < Date.now());
-    // The predicted number of further messages holds only if no other message expires in the meantime.
+    // Accept that a publish did not push the message out if another message may have expired and made room.
     const brief = present.filter((item) => item !== stay.seq && made.messages[item - 1]?.ttl === '1s');
     const hasRoom = !isGone && made.act.startsWith('publish') && brief.length > 0 && made.config.allow_msg_ttl === true;
     if (isSaid !== isGone && !hasRoom && !(isGone && isLate) && isDone !== 'refused')
@@ -108,7 +108,7 @@ async function play(made: Situation, name: string, tally: { all: number; gone: n
 async function fill({ config, messages, consumers, acked, isSealed }: Situation, name: string): Promise<void> {
   const { js, manager } = lab;
   await manager.streams.add({ name, subjects: [`${name}.>`], ...config } as StreamConfig & { name: string });
-  // Consumers of a work queue share no subject.
+  // Create at most one consumer on a work queue, because it does not allow overlapping filters.
   const own = config.retention === 'workqueue' ? consumers.slice(0, 1) : consumers;
   for (const [at, filter] of own.entries())
     await manager.consumers.add(name, {
@@ -160,7 +160,7 @@ function endsWith({ ends }: Retention, act: Situation['act']): boolean {
   }
 }
 
-/** @returns `refused` if the server did not do it */
+/** @returns `refused` if the server refused the action */
 async function perform(act: Situation['act'], name: string, { subject, seq }: Retention): Promise<unknown> {
   const { js, manager } = lab;
   const consumers = await manager.consumers.list(name).next();

@@ -28,7 +28,10 @@ export async function onSubjectOf({ account, config, subject, headers }: Asked):
   return { messages: counts.get(subject) ?? 0, oldestBytes: oldest === null ? 0 : storedBytes(config, sizes) };
 }
 
-/** The last sequence on the subject that the publisher's header names, or else on the message's own subject. */
+/**
+ * Reads the sequence that `Nats-Expected-Last-Subject-Sequence` is compared with: the last one on the subject in the
+ * `…-Subject` header, or else on the message's own subject.
+ */
 export async function lastExpectedOf({ account, config, subject, headers }: Asked): Promise<number | null> {
   const { 'Nats-Expected-Last-Subject-Sequence': expected = '' } = headers;
   if (expected === '') return null;

@@ -45,7 +45,7 @@ export async function takenBy(
   });
   if (info === null) return silentStream(options, name, await listedInfo(options, name, subject));
   const { state, config, cluster } = streamDetail(info);
-  // Even without a leader, a replica can answer for the stream.
+  // Check the answer for a leader, because a replica also answers while the stream has none.
   const isLeaderless = cluster.leader === null && cluster.replicas.length > 0;
   if (isLeaderless || isCutOff(options.target, streamGroupId(name), cluster.leader))
     return silentStream(options, name, isLeaderless ? info : null);
@@ -86,7 +86,10 @@ export async function takenBy(
   };
 }
 
-/** The entry of a leaderless stream in the list of streams, which names its servers once they are known to be offline. */
+/**
+ * Looks up a leaderless stream in the servers' stream list, whose entry names its servers once they are known to be
+ * offline. Returns `null` if Jetlab already knows the stream's members.
+ */
 async function listedInfo({ target, account }: StreamSources, name: string, subject: string): Promise<unknown> {
   if (membersOf(target, streamGroupId(name)).length > 0) return null;
   const page = await optional(

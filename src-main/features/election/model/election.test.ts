@@ -13,7 +13,10 @@ import { electionSteps } from './steps.ts';
 const NAMES: Record<string, NodeName> = { fjFyEjc1: 'n1', '44jzkV9D': 'n2', BXScrY9i: 'n3' };
 const FACTS = { group: 'stream/ORDERS', members: ['n1', 'n2', 'n3'], needed: 2, down: [], logs: [] };
 
-/** Messages recorded on three connections to a real cluster: time, server, subject, reply and the first bytes. */
+/**
+ * Loads Raft messages that were recorded on three connections to a real cluster. Each line has the time, server,
+ * subject, reply subject and first payload bytes.
+ */
 function recorded(name: string): ObservedMessage[] {
   const lines = readFileSync(join(import.meta.dirname, 'testdata', `${name}.txt`), 'utf8')
     .trim()
@@ -37,7 +40,7 @@ function observedOf(messages: readonly ObservedMessage[], facts: Partial<GroupFa
   );
 }
 
-/** The replay as text, with the milliseconds since its first step. */
+/** Returns the steps of the replay as lines of text, each with the milliseconds since the first step. */
 function story(messages: readonly ObservedMessage[], facts: Partial<GroupFacts> = {}): string[] {
   const { election } = observedOf(messages, facts);
   const steps = election ? electionSteps(election) : [];

@@ -6,7 +6,7 @@ import { inOrder } from './order.ts';
 import { refusalReason } from './vote-reason.ts';
 import { openRequest, votesFor } from './votes.ts';
 
-/** One step of the replay of an election: a message, or a time without one. */
+/** One step of the replay of an election: a message, a silence, or the end of an election without a winner. */
 export interface ElectionStep {
   kind: 'heartbeat' | 'refusal' | 'silence' | 'request' | 'granted' | 'refused' | 'leader' | 'stored' | 'open';
   at: number;
@@ -68,7 +68,8 @@ export function electionSteps(election: Election): ElectionStep[] {
 }
 
 /**
- * The other servers at which the message was observed. A vote or a response matters only to the node that it is for.
+ * Returns the servers, other than the sender, at which the message was observed. For a vote or a response, only its
+ * addressee counts.
  */
 function arrivals(message: ObservedMessage): ElectionStep['to'] {
   return message.heard.filter(({ node }) => node !== message.from && (!('to' in message) || node === message.to));

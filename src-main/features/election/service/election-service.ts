@@ -37,9 +37,11 @@ export class ElectionService {
   readonly #last = new Cell<Election[]>([]);
   readonly #observations = new Map<string, Observation>();
   readonly #timers = new Set<NodeJS.Timeout>();
-  /** Maps each group's id to the servers' name for it. Kept also while no server responds. */
+  /**
+   * Maps each group's id to its Raft name on the servers, such as `S-R3F-…`. The entries stay while no server responds.
+   */
   readonly #names = new Map<string, string>();
-  /** Maps the servers' name for a group to its id, for the groups that the sniffer listens to. */
+  /** The reverse of `#names`, for the groups that the sniffer listens to. */
   #ids = new Map<string, string>();
   #open: { sniffer: RaftSniffer; servers: LabRun['servers'] } | null = null;
 
@@ -84,7 +86,8 @@ export class ElectionService {
   /** Updates the set of groups that the sniffer listens to. */
   #listen(): void {
     const run = this.#lab.runOrNull;
-    // The list of servers is replaced when the lab restarts, and when a node has joined or left.
+    // Close the sniffer if the list of servers was replaced, which happens when the lab restarts or a node joins or
+    // leaves.
     if (this.#open && this.#open.servers !== run?.servers) void this.#close();
     const groups = run === null ? [] : this.#wantedGroups();
     if (run === null || groups.length === 0) return void this.#close();

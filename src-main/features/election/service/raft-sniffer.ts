@@ -26,7 +26,7 @@ const MAX_APPENDS = 4;
 const MAX_ANSWERS = 8;
 /**
  * The maximum number of append entry responses sampled per second during an election. It is high so that Jetlab does
- * not miss one important response: the refusal that a node sends to its first append entry after it was cut off.
+ * not miss the refusal with which a node that was cut off answers the first append entry that it receives.
  */
 const MAX_WHILE_ELECTING = 2_000;
 /** How soon to retry reading the inboxes of a member that has just started. */
@@ -161,8 +161,8 @@ export class RaftSniffer {
     const isLate = observed.kind === 'request' && reply !== null && !this.#owners.has(reply);
     if (isLate) this.#learnInbox(raft, observed.from, reply);
     if (observed.kind === 'request') {
-      // An election has begun, so add the subscriptions that are needed during one at once: the winner's first message
-      // follows a moment after the vote request.
+      // An election has begun, so add its extra subscriptions immediately: the winner's first message follows a moment
+      // after the vote request.
       if (!this.#electing.has(raft)) {
         this.#electing.add(raft);
         this.#subscribe();

@@ -12,8 +12,8 @@ import { needsOf } from './experiment-files.ts';
 import { parseExperiment } from './file/parse-experiment.ts';
 
 /*
- * Runs every experiment of the catalogue on a real cluster and checks its verdict, and the leader kill 20 times: about
- * 15 minutes. Run by `npm test -- long catalogue`, or one of them by `-t leader-kill.yaml`.
+ * Runs every experiment of the catalogue on a real cluster and checks its verdict. The leader kill runs 20 times. It
+ * takes about 15 minutes: `npm test -- long catalogue`, or `-t leader-kill.yaml` for one experiment.
  */
 const LEADER_KILLS = 20;
 const dir = TEST_ENTRIES.catalogue;
@@ -61,7 +61,7 @@ async function run(
   );
 }
 
-/** Everything that you need to understand a failure. */
+/** Formats a run's failure, steps, and violated or unknown findings, as the message of a failed assertion. */
 function describeRun({ steps, findings, failure }: ExperimentRun): string {
   return JSON.stringify(
     { failure, steps, findings: findings.filter(({ state }) => state === 'violated' || state === 'unknown') },

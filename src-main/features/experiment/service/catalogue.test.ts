@@ -39,7 +39,8 @@ describe.each(catalogue)('$name', ({ text }) => {
     const left = file?.steps.flatMap((step) =>
       step.do === 'inject' && !('program' in step.fault) && isLasting(step.fault.kind) ? [step.id] : [],
     );
-    // A failed step ends the experiment early, and Jetlab then clears all faults.
+    // Only an experiment that expects `pass` must heal its faults. A failed step ends a run early, and Jetlab then
+    // clears all faults.
     expect(left?.filter((id) => !healed.has(id) && file?.expect.verdict === 'pass')).toEqual([]);
   });
 

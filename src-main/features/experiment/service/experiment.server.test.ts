@@ -24,7 +24,7 @@ steps:
   - { do: heal, id: cut }
 `;
 
-/** Runs it to its end, and returns the last value of the topic. */
+/** Runs an experiment to its end, and returns its final state from `experiment.status`. */
 async function run(experiment: string): Promise<ExperimentRun> {
   const status = lab.topic('experiment.status', null);
   const { runId } = await lab.call('experiment.start', { text: experiment });
@@ -130,7 +130,10 @@ test('an experiment that needs TLS is refused in a lab without it', async () => 
   });
 });
 
-/** Removes the time limits, which a busy machine cannot keep. `npm test -- long catalogue` checks them. */
+/**
+ * Removes or relaxes an experiment's time limits, which a busy machine cannot meet. `npm test -- long catalogue` checks
+ * them.
+ */
 const timeless = (experiment: string): string =>
   experiment.replaceAll(/^limits: .*$|^ +publishGap: \w+,$/gm, '').replaceAll(/within: \w+/g, 'within: 60s');
 

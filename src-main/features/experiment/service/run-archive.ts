@@ -27,7 +27,7 @@ export class RunArchive {
       .toSorted((a, b) => b.startedAt - a.startedAt);
   }
 
-  /** Newest first. */
+  /** The summaries of the latest runs, newest first. */
   get summaries(): RunSummary[] {
     return this.#summaries.slice(0, MAX_LISTED);
   }

@@ -24,10 +24,13 @@ function childrenOf(parent: number, entry: string): number[] {
   });
 }
 
-/** A command takes seconds on a busy machine. */
+/** A long timeout for `until`, because a command takes seconds on a busy machine. */
 const PATIENT = { withinMs: 60_000 };
 
-/** Waits for a number of acks and not for a time, because a busy machine may ack nothing for seconds. */
+/**
+ * Publishes messages and waits for each ack. It does not publish for a fixed time, because a busy machine may ack
+ * nothing for seconds.
+ */
 async function publish(port: number, messages: number): Promise<void> {
   const connection = await connect({ servers: `127.0.0.1:${port}` });
   const client = jetstream(connection);

@@ -171,7 +171,7 @@ test('writes the options of a fault command only where they differ from the defa
   );
 });
 
-/** Reads the arguments with the options of the real command, without a lab. */
+/** Parses a `jetlab fault add` command line into a recipe, with the real command's options but without a lab. */
 function read(command: string): FaultRecipe {
   let recipe: FaultRecipe | null = null;
   const words = [...command.matchAll(/"([^"]*)"|(\S+)/g)].map(([, quoted, plain]) => quoted ?? plain ?? '');

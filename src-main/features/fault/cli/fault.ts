@@ -107,7 +107,7 @@ function addAdd(fault: Command, cli: () => Cli): void {
   });
 }
 
-/** The options of `fault add`, besides the kind and the target. */
+/** Adds the options of `fault add` to a command. The kind and the target are arguments, and are not added here. */
 export function withFaultOptions(command: Command): Command {
   return command
     .option('--delay <time>', 'the delay of a link, an ack or a delivery', millis)

@@ -26,7 +26,7 @@ export const recovery = {
     effect: 'write',
     input: z.object({ copy, rescue: z.boolean() }),
     output: z.object({
-      /** The sequence of the last message that the copy got from the former stream. */
+      /** The sequence of the last message that the mirror copied before the failover. */
       upTo: z.number(),
       isRescued: z.boolean(),
       /** The number of durable consumers that continue after their last ack. */

@@ -25,7 +25,7 @@ export interface FaultServiceOptions {
   clientEntry: string;
   /** The node that the load's client is connected to. */
   loadNode(): NodeName | null;
-  /** Chooses the nats-server for the next start of nodes. */
+  /** Selects the nats-server version that these nodes run from their next start. */
   useServer(nodes: readonly NodeName[], version: string): Promise<string>;
   listener: FaultListener;
 }
@@ -105,7 +105,11 @@ export class FaultService {
     return this.#injectorNow().proofOf(id);
   }
 
-  /** The node that has a role now. @throws JetlabError `lab-not-running`, `node-unknown`, `aim-unresolved` */
+  /**
+   * Resolves a role, such as the leader of a stream, to the node that has it now.
+   *
+   * @throws JetlabError `lab-not-running`, `node-unknown`, `aim-unresolved`
+   */
   nodeOf(aim: NodeAim): Promise<NodeName> {
     return this.#injectorNow().nodeOf(aim);
   }

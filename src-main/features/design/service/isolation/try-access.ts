@@ -133,8 +133,8 @@ async function readStored(
 }
 
 /**
- * Sends a request and waits for the reply. The client's `request` would miss a stream message, which keeps its original
- * subject.
+ * Sends a request and waits for the reply. It does not use the client's `request`, which matches replies by subject and
+ * would miss a message from a consumer, because that keeps its original subject.
  */
 async function answerTo(
   who: NatsConnection,
@@ -153,7 +153,7 @@ async function answerTo(
   return answer;
 }
 
-/** Waits for two pings. The server replies to the second only after it has sent everything earlier. */
+/** Waits for two ping round trips, so that everything that the server sent before has arrived. */
 async function settled(connection: NatsConnection): Promise<void> {
   await connection.flush();
   await connection.flush();

@@ -18,7 +18,7 @@ export interface ParsedInPieces extends ParsedText {
 /** The memory limit of the worker thread. It is enough for the longest text that `parseDesign` accepts. */
 const MAX_MEMORY_MB = 4_096;
 
-/** Gives the result of `parseDesign` from a worker thread. */
+/** Runs `parseDesign` in a worker thread, and returns its result. */
 export async function parseInThread(entry: string, text: string): Promise<ParsedText> {
   const { design, problems, pieces } = await runInThread<ParsedInPieces>({
     entry,

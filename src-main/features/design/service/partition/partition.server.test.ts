@@ -19,7 +19,7 @@ const core = forAllTests(() => TestCore.ready());
 const KEYS = ['a', 'b', 'c', 'd', 'e', 'f', 'g', 'h'];
 const TIMEOUT = { withinMs: 90_000 };
 
-/** Debian's package of the client, golang-github-nats-io-go-nats-dev, is in this folder. */
+/** The environment in which Go finds the NATS client from Debian's package golang-github-nats-io-go-nats-dev. */
 const GO = { env: { ...process.env, GO111MODULE: 'off', GOPATH: '/usr/share/gocode' } };
 const IS_HERE = {
   typescript: true,

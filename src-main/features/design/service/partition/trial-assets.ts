@@ -18,8 +18,8 @@ const ACK_WAIT = nanos({ seconds: 3 });
 const TIMEOUT_MS = 30_000;
 
 /**
- * Creates and removes the streams, mapping and consumers of a partition trial. They are those that `proposePartitions`
- * plans, but for a subject that only Jetlab uses.
+ * Creates and removes the streams, mapping and consumers of a partition trial. They follow the plan of
+ * `proposePartitions`, but use `TRIAL_SUBJECT` instead of the user's subject.
  */
 export class TrialAssets {
   readonly plan: PartitionPlan;

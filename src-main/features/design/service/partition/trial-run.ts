@@ -252,7 +252,7 @@ export class TrialRun {
   }
 }
 
-/** The payload is the number of the message and its key. */
+/** Parses the payload of a trial message, which is `<number> <key>`. */
 function numbered({ text }: Taken): { key: string; number: number } {
   const [number = '', key = ''] = text.split(' ');
   return { key, number: Number(number) };

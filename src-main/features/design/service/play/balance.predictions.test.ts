@@ -12,7 +12,10 @@ import { CLIENT_LOG, type Seen } from './testing/client-log.ts';
 import { PlayedLab } from './testing/played-lab.ts';
 import { Witness, type Figures } from './testing/witness.ts';
 
-/* Random designs, stops and kills. `JETLAB_TEST_SEED=… JETLAB_SITUATIONS=1` runs one of them. */
+/*
+ * Plays random designs while readers stop and nodes are killed, and compares Play's balance with one that `Witness`
+ * computes independently. `JETLAB_TEST_SEED=… JETLAB_SITUATIONS=1` runs one seed.
+ */
 
 const COUNT = Number(process.env['JETLAB_SITUATIONS'] ?? 3);
 const FIRST_SEED = Number(process.env['JETLAB_TEST_SEED'] ?? 1);
@@ -71,7 +74,7 @@ test.for(Array.from({ length: COUNT }, (_, at) => FIRST_SEED + at))(
   { timeout: 300_000 },
   async (seed) => {
     const [given] = fc.sample(situation, { seed, numRuns: 1, unbiased: true }) as [Situation];
-    // The `Witness`, which computes the expected balance, is connected to n1.
+    // Never kill n1, because the `Witness`, which computes the expected balance, is connected to it.
     const kills = [null, 'n2', 'n3'][seed % 3] ?? null;
     const setAll = (names: string[], patch: Parameters<PlayedLab['set']>[1]) =>
       Promise.all(names.map((name) => play.set(name, patch)));
@@ -84,7 +87,7 @@ test.for(Array.from({ length: COUNT }, (_, at) => FIRST_SEED + at))(
     const logFile = join(lab.workspace, `clients-${seed}.log`);
     writeFileSync(logFile, '');
     process.env[CLIENT_LOG] = logFile;
-    // Nothing is sent until the `Witness` has subscribed.
+    // Start at rate 0, so that nothing is sent until the `Witness` has subscribed.
     const play = await PlayedLab.start(lab, designOf(given, 0));
     await play.set('witness', { isOwnProgram: true });
     const connect = (node: string) => lab.connect([node], { user: 'play-witness', pass: 'play-witness' });
@@ -159,8 +162,8 @@ function figuresOf({ balance }: PlayStatus): (Figures & { key: string })[] {
 }
 
 /**
- * Builds the streams of a random design. A stream with a retention policy gets at most one consumer, because a work
- * queue allows only one for each message. Only a stream without limits gets a copy.
+ * Builds the streams of a random design. A stream that sets `retention` gets at most one consumer, because a work queue
+ * allows only one for each message. Only a stream without limits is mirrored or sourced by a second stream.
  */
 function streamsOf({ streams }: Situation) {
   return streams.flatMap(({ config, place, copy, consumers }, at) => {
@@ -177,7 +180,10 @@ function streamsOf({ streams }: Situation) {
   });
 }
 
-/** The patterns of the messages that a consumer takes, or that no consumer of the stream takes. */
+/**
+ * Returns the subject patterns that a consumer's filter selects. For `consumer: null`, returns the stream's subjects
+ * that none of its consumers selects.
+ */
 function dueOn(given: Situation, name: string, consumer: string | null): string[] {
   const { prefix = '', consumers = [] } = streamsOf(given).find(({ config }) => config.name === name) ?? {};
   const isTaken = (tail: string) => consumers.some(({ takes }) => ['>', tail, `${tail[0]}.*`].includes(takes));

@@ -9,12 +9,15 @@ import { Access } from '#domain/access/access.ts';
 import { openWith, valueOf } from '#features/connection/service/testing/open-with.ts';
 import { leftovers, PlayedLab, SHOP, untilClean } from './testing/played-lab.ts';
 
-/* Play on each kind of lab. */
+/* Tests that a design plays on each kind of lab. */
 
 const BILLING = 'consumer ORDERS/billing';
 
 const accessOf = (mode: string, encryption: string) => Access.parse({ mode, encryption, accounts: [{ name: 'LAB' }] });
-/** The copies of a stream in any account. With an operator, the folder of an account is named by its key. */
+/**
+ * Finds the folders that store a stream, in any account: with an operator, an account's folder is named by its key and
+ * not by its name.
+ */
 const copiesOf = (lab: TestCore, stream: string) => globSync(`**/streams/${stream}`, { cwd: lab.workspace });
 
 async function expectCleanStop(lab: TestCore, play: PlayedLab): Promise<void> {
@@ -25,7 +28,7 @@ async function expectCleanStop(lab: TestCore, play: PlayedLab): Promise<void> {
   expect(copiesOf(lab, 'ORDERS')).toEqual([]);
 }
 
-/** Logs in as the own program of billing, with what Play shows. */
+/** Connects as the user's program that replaces the stand-in of `billing`, with the login that Play shows. */
 async function connectOwnProgram(play: PlayedLab): Promise<void> {
   await play.set('billing', { isOwnProgram: true });
   const own = () => play.status.services.find(({ name }) => name === 'billing')?.ownProgram;

@@ -55,7 +55,7 @@ export class PlayAccount {
     await this.#reload({ mappings, roles: ownPrograms.map((service) => ({ name: this.#userOf(service) })) });
   }
 
-  /** Runs work with the JetStream API of the account, on a connection of its own to any running node. */
+  /** Runs `work` with the account's JetStream API, on a new connection to any running node. */
   async withApi<T>(work: (api: JetStreamApi) => Promise<T>): Promise<T> {
     const { servers, logins } = this.#lab.run;
     const running = servers.filter(({ node }) => this.#lab.status.state(node).at === 'ready');
@@ -109,7 +109,7 @@ export class PlayAccount {
     return !this.exists;
   }
 
-  /** How the user's program logs in as a service. */
+  /** Returns the connection details with which the user's program logs in as a service. */
   loginOf(service: string, urls: readonly string[]): Omit<OwnProgram, 'isConnected'> {
     const { access } = this.#lab.run.cluster;
     const user = this.#userOf(service);

@@ -76,7 +76,8 @@ test('a stopped reader loses what comes over core NATS, a consumer keeps it, and
   const ended = await play.stop();
 
   expect(ended).toMatchObject({ state: 'ended', failure: null, refusedEdit: null, unchecked: [] });
-  // The consumer delivers what was missed, unless it had passed the message before its filter matched it.
+  // The count of lost messages drops, because the consumer now delivers what shipping missed over core NATS. It may
+  // stay above 0: the consumer does not return to messages that it skipped before its filter matched them.
   expect(play.row(CORE).lost).toBeLessThan(Number(lost));
   expect(ended.balance.filter((row) => row.key !== CORE && row.lost !== 0)).toEqual([]);
   expect(play.row(SHIPPING).stored).toBe(play.row(SHIPPING).sent);
@@ -178,7 +179,8 @@ mappings:
 
   expect(play.row('consumer MEMORY/all').losses[0]?.cure).toMatchObject({ fields: { num_replicas: 3 } });
   await lab.waitForLab('all nodes', ({ nodes }) => nodes.every(({ state }) => state.at === 'ready'));
-  // The kill can lose messages of split.a before any subscriber has seen their subject.
+  // Allow the remark about a mapping in `unchecked`: the kill can lose messages of split.a before any subscriber has
+  // seen which subject they were mapped to.
   expect((await play.stop()).unchecked.filter((text) => !text.includes('out of a mapping'))).toEqual([]);
 });
 

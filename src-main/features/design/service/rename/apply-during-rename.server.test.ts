@@ -19,7 +19,7 @@ roles:
   - { name: till-${branch}, publish: { allow: ["${branch}.>"] } }
 `;
 
-/** Publishes without a pause, each message until it has an ack. */
+/** Starts a client that publishes continuously, and retries each message until it is acked. */
 async function publisher(subjectOf: () => string) {
   const client = await core.connect(['n1', 'n2', 'n3'], { name: 'till' });
   const counts = { acked: 0 };
@@ -40,7 +40,7 @@ async function publisher(subjectOf: () => string) {
   return {
     client,
     counts,
-    /** Waits for messages that are stored after now. */
+    /** Waits until more than 20 further messages are acked. */
     more: async () => {
       const before = counts.acked;
       await until('more stored messages', () => counts.acked > before + 20, { lastSeen: () => counts.acked - before });
@@ -93,7 +93,7 @@ test('nothing else undoes a phase: no earlier apply, no snapshot, no edit of a s
   const applies = core.topic('applied.list', null);
   const idOf = (title: string, nth = 0) => applies.value.filter((item) => item.title === title)[nth]?.id ?? '';
 
-  // The second apply of the design changed only max_age.
+  // Undo the second apply of the design. It changed only max_age, so the stream must keep its new subjects.
   await host.call('applied.takeBack', { id: idOf('Design live') });
   expect(await subjectsNow()).toEqual(['fleet.parcel.>']);
   const accept = idOf('Rename parcels.> to fleet.parcel.>: Accept both names');
@@ -115,10 +115,10 @@ test('nothing else undoes a phase: no earlier apply, no snapshot, no edit of a s
   const { stream } = await jetstream(client).publish('parcels.us.sent');
   expect(stream).toBe('PARCELS');
 
-  // After the undo is undone, the phase is in effect again.
+  // Undo the `map` phase, and then undo that undo, which puts the phase into effect again.
   await host.call('applied.takeBack', { id: idOf('Rename parcels.> to fleet.parcel.>: Map the old name') });
   await host.call('applied.takeBack', { id: applies.value[0]?.id ?? '' });
-  // The rename is in the phase that the snapshot recorded.
+  // The cluster matches the design again, and the rename's next phase is still `move`.
   const { steps, renames } = await host.call('design.compare', { design: { text: plan('parcels', 2) } });
   expect([steps, renames.map(({ next }) => next)]).toEqual([[], ['move']]);
 });
@@ -142,7 +142,7 @@ test('subscribers of the old name get no message twice after a restart in the mi
   await host.call('lab.stop', null);
   await host.call('lab.start', null);
   await core.core.labReady();
-  // Consumers respond a moment later than their streams.
+  // Poll, because after a restart consumers respond a moment later than their streams.
   await until('the design equals the cluster', async () => {
     const { steps } = await host.call('design.compare', { design: { text: plan('sales', 1) } });
     return steps.length === 0;

@@ -33,7 +33,7 @@ export class KeptRenames implements SubjectNames {
   readonly #log: AppliedLog;
   readonly #extras: { readonly present: AccountExtras } | null;
 
-  /** @param extras `null` where Jetlab cannot map subjects, so that streams rename the messages */
+  /** @param extras `null` if Jetlab cannot create account mappings. The streams then rename the messages instead */
   constructor(log: AppliedLog, extras: { readonly present: AccountExtras } | null) {
     this.#log = log;
     this.#extras = extras;
@@ -46,7 +46,7 @@ export class KeptRenames implements SubjectNames {
   /**
    * Returns the design with the subject names that the cluster needs in the current phase of each rename.
    *
-   * @param except a rename that the plan itself continues
+   * @param except a rename to ignore, because the caller is changing its phase
    */
   follow(design: Design, live: LiveAssets, except?: Renaming | null): FollowedPlan {
     const begun = begunRenames(this.#log.now()).filter(({ from, to }) => from !== except?.from || to !== except.to);

@@ -16,7 +16,8 @@ import type { Renamer } from './renamer.ts';
 export type RunningRehearsal = Exclude<Rehearsal, { at: 'idle' }>;
 
 /**
- * A stream that the rehearsal creates as a copy of an affected stream, and a literal subject that matches its old name.
+ * A stream that the rehearsal creates as a copy of an affected stream. `subject` is a literal subject of the copy,
+ * under the old name.
  */
 export interface Copy {
   stream: string;
@@ -188,7 +189,7 @@ export class RehearsalRun {
       max_messages: 1_000,
       callback: (message) => {
         this.#read.add(message.headers);
-        // Ack only now and then, because one ack also acknowledges all earlier messages.
+        // Ack only some messages, because with `ack_policy: all` an ack also acknowledges all earlier messages.
         if (message.info.pending === 0 || message.info.deliverySequence % ACK_EVERY === 0) message.ack();
       },
     });

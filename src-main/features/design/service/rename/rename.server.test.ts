@@ -56,7 +56,7 @@ test('renames live subjects in four phases, of which each can be taken back', as
   const stored = await manager.streams.info('ORDERS', { subjects_filter: '>' });
   expect(stored.state.subjects).toEqual({ 'orders.eu.paid': 1, 'shop.order.us.paid': 1, 'shop.order.us.sent': 1 });
 
-  // The consumer has not read the message with the old name.
+  // `move` is refused, because the consumer has not yet read the message with the old name.
   await expect(apply('move')).rejects.toMatchObject({ code: 'rename-refused' });
   const consumer = await jetstream(till).consumers.get('ORDERS', 'billing');
   for (const subject of ['orders.eu.paid', 'shop.order.us.paid']) {

@@ -30,7 +30,7 @@ export class SeenClients {
     await this.#looking;
   }
 
-  /** The names of the clients that use a subject of a design. */
+  /** Returns the names of the clients that publish on, or subscribe to, the design's subject `row`. */
   of(row: string, does: 'publishes' | 'subscribes'): string[] {
     const uses = [...this.#uses.values()].filter((use) => use.does === does && isOfRow(row, use.subject));
     return [...new Set(uses.map(({ client }) => client))].toSorted();

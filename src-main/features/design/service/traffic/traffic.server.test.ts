@@ -62,7 +62,7 @@ test('a message counts once, though a consumer gets it too', async () => {
   await host.call('traffic.start', { seconds: 600 });
   const watch = core.topic('traffic.watch', null);
   const observed = () => (watch.value.at === 'running' ? watch.value.messages : 0);
-  // The subscription reaches the other servers a moment later.
+  // Publish until a message is observed, because the subscription needs a moment to reach the other servers.
   const isHeard = () => {
     if (observed() === 0) app.publish('first');
     return observed() > 0;
@@ -97,6 +97,6 @@ test('a busy cluster is heard for a part of the time', async () => {
   clearInterval(flood);
   await host.call('traffic.stop', null);
 
-  // The server itself sends no more than this in an interval.
+  // The server sends at most 5,000 messages per interval, so this bound allows for two intervals.
   expect(running.messages).toBeLessThanOrEqual(10_000);
 });

@@ -13,7 +13,8 @@ export function consumerBalance(context: ConsumerCase): Figure[] {
   const counted = tally(context);
   const { consumer_seq: deliveries, stream_seq: position } = second.delivered;
   const lately = deliveries - first.delivered.consumer_seq;
-  // The server also renews this time when a client reports progress, so it need not be that of a delivery.
+  // Say "last active" and not "last delivery", because the server also updates this time when a client reports
+  // progress.
   const active = lastAgo(lastDelivery(context), now, 'last active');
   const all = `${formatCountOf(deliveries, 'time')}, up to sequence ${position}${active}`;
   const meanwhile = `${lately <= 0 ? 'none' : formatCount(lately)} in ${formatLength(apartMs)}`;
@@ -49,7 +50,7 @@ function acked(context: ConsumerCase): Figure {
   if (config.ack_policy === 'none') return { label: 'Done', value: 'unknown: the consumer takes no acks' };
   const { ack_floor: floor, num_ack_pending: open } = second;
   const gone = givenUpOf(context);
-  // The ack floor also passes a message that was terminated, given up or deleted.
+  // Do not say only "acked": the ack floor also moves past a message that was terminated, given up or deleted.
   const settled = tally(context).gone > 0 ? 'acked, given up or deleted' : 'acked or given up';
   const parts = [
     floor.consumer_seq === 0

@@ -60,7 +60,8 @@ export function limitsAtWork({ config, created, second: state }: StreamFlow, now
   // messages.
   const isOldestGone = gone > between;
   const discardsOld = isOldestGone && config.discard !== 'new';
-  // Where messages also leave in other ways, a stream that is not full now may have been full before.
+  // With `max_age`, or a retention that deletes acked messages, a stream that is far below `max_bytes` now may have
+  // been full before.
   const mayHaveShrunk = age > 0 || (config.retention ?? 'limits') !== 'limits';
   const isCopy = config.mirror != null;
   return [

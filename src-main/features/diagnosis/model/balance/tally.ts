@@ -17,17 +17,20 @@ export interface TallyInput {
     skipsSequences: boolean;
   };
   /**
-   * The first stored message that is newer than the consumer. One more than the last sequence
-   * if there is none; `null` if it was not looked up.
+   * The sequence of the first stored message that arrived after the consumer was created. One more than the last
+   * sequence if there is none; `null` if it was not looked up.
    */
   firstNewSeq: number | null;
-  /** How many messages can ever have matched the filter, counted after `figures`; `null` if not counted. */
+  /**
+   * An upper bound for the number of messages that have ever matched the filter; `null` if not counted. It is counted
+   * after `figures` was read.
+   */
   everMatching: number | null;
 }
 
 /**
- * What the counters prove about a consumer, without a list of causes. The server counts deliveries, and not different
- * messages, so a repetition and a loss can hide each other: both figures are lower bounds.
+ * The redeliveries and missed messages that a consumer's counters prove, whatever their cause. The counts are lower
+ * bounds: the server counts deliveries and not distinct messages, so a redelivery and a loss can cancel out.
  */
 export interface Tally {
   /** Whether every message of the stream matches the consumer's filter. */
@@ -76,7 +79,7 @@ export function tallyOf({ config, figures, stream, firstNewSeq, everMatching }: 
   return { ...counted, unread: Math.max(unread, lost), lost };
 }
 
-/** The sequence at which the consumer began; `null` if the server no longer shows it. */
+/** The sequence at which the consumer began; `null` if it cannot be derived from what the server reports. */
 function startOf(config: ConsumerConfig, stream: TallyInput['stream'], firstNewSeq: number | null): number | null {
   switch (config.deliver_policy ?? 'all') {
     case 'all':

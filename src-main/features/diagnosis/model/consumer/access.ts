@@ -5,7 +5,8 @@ import type { Rule } from '../rule.ts';
 import { isAsked, isPush, lastDelivery, owed, type ConsumerCase } from './case.ts';
 import { figures } from './facts.ts';
 
-/** The rules in this file find deliveries that are blocked by a pause or a permission. */
+/* The rules in this file find deliveries that are blocked by a pause or a permission. */
+
 export const paused: Rule<ConsumerCase> = {
   code: 'consumer.paused',
   isAside: true,

@@ -45,7 +45,8 @@ function inspectBlocking({ oldest, stream }: ConsumerCase): Remedy[] {
   return oldest ? [command(`Look at message ${oldest.seq}`, 'why', 'message', stream, String(oldest.seq))] : [];
 }
 
-/** The rules in this file find problems caused by missing acks. */
+/* The rules in this file find problems caused by missing acks. */
+
 export const poison: Rule<ConsumerCase> = {
   code: 'consumer.poison',
   isFor: ({ config }) => config.ack_policy !== 'none',
@@ -156,8 +157,8 @@ export const full: Rule<ConsumerCase> = {
       return ruledOut('It is below its limit of messages without an ack.', counters);
     }
     const lastAck = timeOf(second.ack_floor.last_active);
-    // If nothing was redelivered yet, report only `info`: the clients may just be busy with long jobs. After ack_wait,
-    // only a delayed nak or in-progress acks can have prevented a redelivery.
+    // If nothing was redelivered yet, the clients may just be busy with long jobs, so report only `info`. Report a
+    // warning if ack_wait has passed too: only a delayed nak or in-progress acks can then have prevented a redelivery.
     const isOverdue = now - (lastDelivery(context) ?? now) > ackWaitMs(config) && (config.backoff ?? []).length === 0;
     const isAtWork = second.num_redelivered === 0;
     const delayed = isOverdue && isAtWork && isAsked(context);

@@ -125,7 +125,7 @@ export const ConsumerCase = z.object({
   /** The stream's configuration and counters. This and the following fields are missing in older case files. */
   flow: StreamFlow.optional(),
   background: Background.optional(),
-  /** See `TallyInput`. */
+  /** This field and `everMatching` are inputs of the tally, and are described in `TallyInput`. */
   firstNewSeq: z.number().nullable().optional(),
   everMatching: z.number().nullable().optional(),
 });
@@ -142,7 +142,8 @@ export function nextOf(context: ConsumerCase): NextDelivery {
     figures,
     held,
     isOffered,
-    // Messages can arrive between the reading of the stream and that of the consumer.
+    // If the consumer is moving, its position can be beyond `last`, because the stream was read before it. Use the
+    // higher sequence then.
     last: standsStill(context) ? last : Math.max(last, figures.delivered.stream_seq),
     stored: messages,
     isWhole,

@@ -4,8 +4,8 @@ import type { ConsumerCase } from './case.ts';
 import { diagnoseConsumer } from './causes.ts';
 
 /*
- * These tests cover combinations of causes, and causes that take too long on real servers. `npm test -- long
- * situations` produces the others.
+ * These tests cover combinations of causes, and causes that take too long to produce on real servers. `npm test -- long
+ * situations` tests the other causes on real servers.
  */
 const NOW = Date.parse('2026-12-24T12:00:00Z');
 const ago = (seconds: number): string => new Date(NOW - seconds * 1_000).toISOString();
@@ -15,7 +15,7 @@ const at = (consumer_seq: number, stream_seq: number, secondsAgo: number | null 
   last_active: secondsAgo === null ? null : ago(secondsAgo),
 });
 
-/** A pull consumer of ten messages that has received and acked all of them an hour ago. */
+/** The counters of a pull consumer that received and acked all ten messages of its stream an hour ago. */
 const figures: ConsumerFigures = {
   num_pending: 0,
   num_ack_pending: 0,

@@ -98,7 +98,7 @@ const MINOR = new Set(
     streamFull,
   ].map(({ code }) => code),
 );
-/** Findings that say more about repeated deliveries than their number. */
+/** Findings that explain why deliveries repeat. Each replaces the finding `repeated`, which only counts them. */
 const EXPLAIN_REPEATS = new Set([acks.poison, acks.lateAcks, acks.backoff, acks.gaveUp].map(({ code }) => code));
 
 /** Findings that can explain missing or repeated messages even as `info`, so the answer must not say "No cause found". */
@@ -143,8 +143,8 @@ export function diagnoseConsumer(context: ConsumerCase): Verdict {
 }
 
 /**
- * Predicts the next delivery to a new client. If other clients are active, they compete for the messages, and any
- * obstacle can end at any moment.
+ * Predicts the next delivery to a new client. The result is `unknown` if other clients are active, because they may
+ * take the available messages first, or ack the messages that block delivery.
  */
 function forecast(context: ConsumerCase): NextDelivery {
   const next = nextOf(context);

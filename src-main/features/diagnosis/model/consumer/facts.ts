@@ -52,9 +52,9 @@ export function moreTime(context: ConsumerCase, text: string): Remedy {
 }
 
 /**
- * Returns the remedies that change the consumer's filter. The consumer must also be reset, because it has passed the
- * messages that only the new filter matches. A work-queue or interest stream would delete them, so there both steps are
- * one command.
+ * Returns the remedies that change the consumer's filter. The consumer must also be reset, because it has already
+ * skipped the messages that only the new filter matches. A work-queue or interest stream would delete those messages
+ * between the two steps, so there both steps are one command.
  */
 export function editFilter(context: ConsumerCase, text: string, filter: string): Remedy[] {
   const change = `filter_subject=${filter}`;

@@ -16,7 +16,8 @@ function isHeldBack(context: ConsumerCase): boolean {
   );
 }
 
-/** The rules in this file find settings that decide which client gets a message, and when. */
+/* The rules in this file find settings that decide which client gets a message, and when. */
+
 export const pinned: Rule<ConsumerCase> = {
   code: 'consumer.pinned',
   isFor: ({ config }) => config.priority_policy === 'pinned_client',

@@ -5,9 +5,10 @@ import type { Rule } from '../rule.ts';
 import { isAsked, isPush, lastDelivery, owed, quietSince, type ConsumerCase } from './case.ts';
 import { edit, figures, pullers } from './facts.ts';
 
-/**
+/*
  * The rules in this file find problems with the subscribers of the deliver subject, and clients that have disconnected.
  */
+
 export const wrongKind: Rule<ConsumerCase> = {
   code: 'consumer.wrong-kind',
   isFor: (context) => isPush(context) && context.pulls !== null,

@@ -19,7 +19,8 @@ import {
 } from './case.ts';
 import { edit, editFilter, figures, isResettable, restart } from './facts.ts';
 
-/** The rules in this file find problems with the consumer's position, or with the messages that match its filter. */
+/* The rules in this file find problems with the consumer's position, or with the messages that match its filter. */
+
 export const futureStart: Rule<ConsumerCase> = {
   code: 'consumer.future-start',
   judge(context) {
@@ -121,7 +122,10 @@ export const passedOver: Rule<ConsumerCase> = {
   },
 };
 
-/** Whether a consumer of all messages has delivered none, although one matched before the first sample. */
+/**
+ * Whether a consumer with deliver policy `all` has delivered nothing, although a matching message was stored before the
+ * first sample.
+ */
 function hasSkippedAll(context: ConsumerCase): boolean {
   const { second, newest, now, apartMs } = context;
   const isUnused = second.delivered.consumer_seq === 0 && second.delivered.stream_seq === 0;

@@ -18,7 +18,7 @@ import {
 } from './case.ts';
 import { figures, pullers } from './facts.ts';
 
-/** A delivery within this time counts as recent, because the client may pull only occasionally. */
+/** A delivery within this time counts as a sign of a running client, which may pull only occasionally. */
 const RECENT_MS = 60_000;
 
 export const noPuller: Rule<ConsumerCase> = {

@@ -20,8 +20,8 @@ import { pullers } from './facts.ts';
 /** The share of repeated deliveries above which the wasted work matters. */
 const MANY = 0.1;
 /**
- * Restarting a client causes a few redeliveries, which is normal. So fewer than `repeats` redeliveries are a warning
- * only if they are at least `share` of all deliveries.
+ * Restarting a client causes a few redeliveries, which is normal. So a count below `FEW.repeats` is a warning only if
+ * it is at least `FEW.share` of all deliveries.
  */
 const FEW = { repeats: 10, share: 0.4 };
 /** A consumer that was created this soon after its stream is unlikely to have missed messages before its creation. */
@@ -41,7 +41,8 @@ export function severityOfUnread(
   { flow, background, created, now }: { flow?: StreamFlow | undefined; background?: Background | undefined } & Times,
 ): Finding['severity'] {
   if (flow === undefined) return lost > 0 ? 'warning' : 'info';
-  // A bucket, and a stream that keeps one message for each subject, are made to replace values.
+  // Report only `info` for a bucket, or a stream that keeps one message per subject: they are meant to replace old
+  // values.
   const { name, max_msgs_per_subject: each, discard, mirror } = flow.config;
   if (isBucketStream(name) || (each === 1 && discard !== 'new')) return 'info';
   const changes = (background?.changes ?? []).filter(({ at }) => at > (created ?? Infinity));
@@ -155,7 +156,7 @@ export const missed: Rule<ConsumerCase> = {
 
 /** The sequences that the consumer has passed without a delivery between the two samples. */
 function skippedMeanwhile({ first, second, of, config }: ConsumerCase): number {
-  // With gaps in the stream, the consumer also passes messages that were removed before it was created.
+  // Count nothing if the stream has gaps, because those messages may have been removed before the consumer was created.
   const hasGaps = of.messages !== of.last_seq - of.first_seq + 1;
   if (hasGaps || first.delivered.consumer_seq === 0 || config.deliver_policy === 'last_per_subject') return 0;
   const moved = second.delivered.stream_seq - first.delivered.stream_seq;
@@ -242,7 +243,7 @@ export const recreated: Rule<ConsumerCase> = {
   },
 };
 
-/** Finds `ack_policy: all` where several clients seem to share the consumer, or one refuses messages. */
+/** Finds `ack_policy: all` on a consumer that several clients seem to share, or whose clients nak messages. */
 export const acksAll: Rule<ConsumerCase> = {
   code: 'consumer.acks-all',
   isAside: true,

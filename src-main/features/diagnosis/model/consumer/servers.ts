@@ -7,7 +7,8 @@ import { isAway, quorumOf, reviveAll, SILENT_MS, sinceSilent, states } from '../
 import type { Rule } from '../rule.ts';
 import { isCopyBehind, standsStill, type ConsumerCase } from './case.ts';
 
-/** The rules in this file find problems with the servers of the consumer or of its stream. */
+/* The rules in this file find problems with the servers of the consumer or of its stream. */
+
 export const noQuorum: Rule<ConsumerCase> = {
   code: 'consumer.no-quorum',
   judge({ replicas, of: { replicas: ofStream }, now, consumer, stream }) {

@@ -21,15 +21,18 @@ const TakenStream = z.object({
    * oldest of them; `null` if not looked up.
    */
   onSubject: z.object({ messages: z.number(), oldestBytes: z.number().default(0) }).nullable(),
-  /** The last sequence of the subject, which the publisher's expected sequence must match; `null` if not looked up. */
+  /**
+   * The current last sequence on the subject, to compare with `Nats-Expected-Last-Subject-Sequence`; `null` if not
+   * looked up.
+   */
   lastExpected: z.number().nullable().default(null),
   /** Whether a consumer's filter matches the subject; `null` if that does not matter. */
   isWanted: z.boolean().nullable(),
   /** The stored message with the same `Nats-Msg-Id`; `null` if none was found among the newest messages. */
   duplicate: z.object({ seq: z.number(), at: z.number() }).nullable(),
   /**
-   * Whether a message that could have the same id was deleted or not read. The server also remembers the ids of deleted
-   * messages.
+   * Whether the search for the `Nats-Msg-Id` may have missed a duplicate, because some messages were deleted or not
+   * read. The server still remembers the ids of deleted messages.
    */
   mayForgetId: z.boolean().default(false),
   /** The id of the last message, empty if it has none; `null` if it could not be read. */
@@ -74,7 +77,10 @@ export const PublishCase = z.object({
   receivers: z.number().nullable(),
   /** For a subject that no stream captures: the streams whose subjects differ from it by a typo. */
   nearest: z.array(z.object({ stream: z.string(), subject: z.string() })),
-  /** For a subject that no stream captures: whether a stream has the name that Jetlab would propose for a new one. */
+  /**
+   * For a subject that no stream captures: whether the name that Jetlab would propose for a new stream is already in
+   * use.
+   */
   isNameTaken: z.boolean().optional(),
   /** A mirror whose name equals the subject or the expected stream, and the mirror's origin. */
   mirror: z.object({ name: z.string(), origin: z.string() }).nullable(),

@@ -69,7 +69,10 @@ export function diagnosePublish(context: PublishCase): Verdict {
   });
 }
 
-/** Extends the prediction "stored" with the obstacles that could not be checked because a figure is missing. */
+/**
+ * Adds `unless` to a `stored` prediction: the possible obstacles that could not be checked, because a figure is
+ * missing.
+ */
 function withCaveats({ outcome, stream, account, mapped }: TakenCase): PublishOutcome {
   if (outcome.at !== 'stored') return outcome;
   const unless = [

@@ -10,7 +10,8 @@ import type { Rule } from '../rule.ts';
 import type { PublishCase, Taken, TakenCase } from './case.ts';
 import { arrivalOf, editStream, neededFor, formatNeeded, NO_SIZE, refusedWith } from './facts.ts';
 
-/** The rules in this file find problems with sizes and limits. */
+/* The rules in this file find problems with sizes and limits. */
+
 export const overMaxPayload: Rule<PublishCase> = {
   code: 'publish.over-max-payload',
   judge({ size, headerBytes, maxPayload, limits }) {
@@ -176,11 +177,15 @@ export const serverFull: Rule<TakenCase> = {
   },
 };
 
-/** Rules out that a stream refuses the message for one of its own limits. */
+/**
+ * Returns the check result for a stream that does not refuse the message for being full: ruled out, not checked, or
+ * `null`.
+ */
 function notFull({ stream: { config, state, onSubject }, size, outcome }: TakenCase): ReturnType<typeof full.judge> {
   const { discard = 'old', max_msgs = -1, max_bytes = -1, max_msgs_per_subject = -1 } = config;
   if (discard !== 'new') return ruledOut('The stream refuses no message for being full.', { discard });
-  // The server would stop at another check first, so its limits were not compared.
+  // Give no result if something else keeps the message from being stored, because the server may not get as far as
+  // comparing the limits.
   if (outcome.at !== 'stored' || outcome.goneFor !== null) return null;
   if (max_bytes > 0 && size === null)
     return notChecked(

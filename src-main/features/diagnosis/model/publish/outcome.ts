@@ -23,9 +23,14 @@ export const PublishOutcome = z.discriminatedUnion('at', [
     ttl: z.number().nullable(),
     /** The subject on which the stream publishes a copy. */
     republished: z.string().nullable(),
-    /** The limit or header by which the stream deletes older messages for this one; missing if it deletes none. */
+    /**
+     * The limit or header that makes the stream delete older messages to store this one; missing if it deletes none.
+     */
     deletes: z.enum(['max_msgs_per_subject', 'max_msgs', 'max_bytes', 'Nats-Rollup']).optional(),
-    /** What would keep the message out of the stream and could not be checked, as clauses; missing if all was checked. */
+    /**
+     * Unchecked conditions that would keep the message from being stored, such as "the account is full"; missing if
+     * everything was checked.
+     */
     unless: z.array(z.string()).optional(),
   }),
   /** The ack has the sequence of the first message with this id, and nothing is stored. */
@@ -35,7 +40,7 @@ export const PublishOutcome = z.discriminatedUnion('at', [
     stream: z.string(),
     code: z.number(),
     text: z.string(),
-    /** The stream will never store another message (`ruinsStream`). */
+    /** Set if the refusal leaves the stream permanently unable to store messages (see `ruinsStream`). */
     isFatal: z.literal(true).optional(),
   }),
   /** The message is part of a batch, and is stored only when the batch is committed. */

@@ -8,7 +8,8 @@ import type { Rule } from '../rule.ts';
 import type { TakenCase } from './case.ts';
 import { editStream, refusedWith } from './facts.ts';
 
-/** The rules in this file find refusals by the stream that captures the message. */
+/* The rules in this file find refusals by the stream that captures the message. */
+
 export const sealed: Rule<TakenCase> = {
   code: 'publish.sealed',
   judge(takenCase) {

@@ -8,7 +8,8 @@ import type { Rule } from '../rule.ts';
 import type { PublishCase, TakenCase } from './case.ts';
 import { refusedWith } from './facts.ts';
 
-/** The rules in this file find problems with the routing of the message. */
+/* The rules in this file find problems with the routing of the message. */
+
 export const denied: Rule<PublishCase> = {
   code: 'publish.denied',
   judge({ denied: all, subject, now }) {
@@ -128,7 +129,10 @@ export function streamNameFor(subject: string): string {
   return (plainName(subject.split('.')[0] ?? '') ?? 'EVENTS').toUpperCase();
 }
 
-/** The remedy that creates what would store the subject: a bucket for a key, otherwise a stream. */
+/**
+ * Returns the remedy for a subject that no stream captures: a command that creates a stream, or only advice if the
+ * subject belongs to a bucket or is reserved.
+ */
 function createFor(subject: string, isNameTaken: boolean): Remedy {
   const [prefix = '', bucket = ''] = subject.split('.');
   if (/^(?:\$|_INBOX$)/.test(prefix))

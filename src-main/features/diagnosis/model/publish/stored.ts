@@ -37,7 +37,10 @@ const RESERVED = ['$JS.>', '$JSC.>', '$NRG.>', '$SYS.>'];
 /** The exceptions within `RESERVED` that a stream with acks may capture. */
 const EVENTS = ['$JS.EVENT.>', '$SYS.ACCOUNT.>'];
 
-/** How to get acks from a stream with `no_ack`. The server refuses that while its subjects overlap with the API. */
+/**
+ * Returns the remedy that turns off a stream's `no_ack`. If its subjects overlap with the server's API, the server
+ * would refuse that, so the remedy is to narrow them.
+ */
 export function acksRemedy(stream: Pick<Taken, 'config'>): Remedy {
   const isReserved = (own: string): boolean =>
     RESERVED.some((api) => subjectsCollide(own, api)) && !EVENTS.some((events) => isSubset(own, events));

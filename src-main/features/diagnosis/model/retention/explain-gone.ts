@@ -3,7 +3,7 @@ import { formatCount } from '#domain/text/count.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 import { duration, messages } from '../format.ts';
 
-/** Says what a stream's counters and settings show about a sequence under which it has no message. */
+/** Explains why a stream has no message at this sequence, as far as its counters and settings show. */
 export function explainGone({ config, state }: Pick<StreamDetail, 'config' | 'state'>, seq: number): string {
   const { name, first_seq: start = 1, mirror } = config;
   if (seq > state.last_seq)
@@ -31,7 +31,10 @@ export function explainGone({ config, state }: Pick<StreamDetail, 'config' | 'st
     .join(' ');
 }
 
-/** The settings that delete a message by themselves. Limits of the whole stream delete only its oldest message. */
+/**
+ * Lists the settings that can have deleted the message automatically. `isInterior` means that older messages remain,
+ * which rules out `max_msgs` and `max_bytes`, because they delete only the oldest.
+ */
 function automaticCauses({ config, state }: Pick<StreamDetail, 'config' | 'state'>, isInterior: boolean): string[] {
   const { max_msgs: most = -1, max_bytes: bytes = -1, max_msgs_per_subject: each = -1, max_age: age = 0 } = config;
   const isNew = config.discard === 'new';
@@ -42,7 +45,7 @@ function automaticCauses({ config, state }: Pick<StreamDetail, 'config' | 'state
       `max_msgs_per_subject ${each}${isNew ? ', which discard new does not stop without discard_new_per_subject' : ''}`,
     most > 0 && dropsOldest && `max_msgs ${most}`,
     bytes > 0 && dropsOldest && `max_bytes ${formatBytes(bytes)}, of which ${formatBytes(state.bytes)} are used`,
-    // A message whose TTL is `never` outlives newer ones.
+    // With message TTLs, `max_age` can also explain a gap, because an older message whose TTL is `never` stays.
     age > 0 && (!isInterior || config.allow_msg_ttl === true) && `max_age ${duration(age)}`,
     config.allow_msg_ttl === true && 'a TTL of its own (allow_msg_ttl)',
     config.retention === 'workqueue' && 'retention workqueue, at its ack',

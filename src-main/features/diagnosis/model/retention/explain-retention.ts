@@ -31,7 +31,8 @@ export interface RetentionCase {
  */
 export function explainRetention(retentionCase: RetentionCase): Retention {
   const { config, message, now } = retentionCase;
-  // A consumer that did not answer may be the one that keeps the message.
+  // Conclude that one of `readers` keeps the message only if all consumers answered. Otherwise it may be one that did
+  // not.
   const isKeptByReaders = retentionCase.unanswered === null && (config.retention ?? 'limits') !== 'limits';
   const waiting = holdersOf(retentionCase.readers, message, isKeptByReaders);
   const ends = [

@@ -44,7 +44,8 @@ export function holdersOf(
   const matching = readers.filter(
     ({ filters }) => filters.length === 0 || filters.some((filter) => subjectMatches(message.subject, filter)),
   );
-  // The stream deletes a message at its last ack, so the only consumer that matches it has not acked it.
+  // If the stream keeps the message only for a missing ack and just one consumer matches, that consumer has not acked
+  // it.
   const isUnacked = isKeptByReaders && matching.length === 1;
   return matching.flatMap((reader) => {
     const stage = stageOf(reader, message.seq, isUnacked);

@@ -277,8 +277,8 @@ const ANSWERS = {
 };
 
 /**
- * Replies to a message, and waits until the server has processed the reply. There is no confirmation if acks are denied
- * or not needed.
+ * Sends the ack or nak for a message, and waits until the server confirms it. A timeout is ignored, because no
+ * confirmation comes if acks are denied or not needed.
  */
 async function answer(connection: NatsConnection, message: Msg, how: (Step & { does: 'pull' })['client']) {
   const isSoon = (readDelivery(message.reply ?? '')?.sequence ?? 0) % 2 === 0;

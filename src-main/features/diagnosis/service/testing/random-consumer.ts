@@ -1,7 +1,10 @@
 import type { ConsumerConfig, StreamConfig } from '@nats-io/jetstream';
 import fc from 'fast-check';
 
-/** Headers of a message: a TTL that expires before the diagnosis, or long after it; a rollup; the same id each time. */
+/**
+ * The headers that a test message can have: a TTL that expires before the diagnosis, a TTL that outlasts it, a rollup,
+ * and a constant message id.
+ */
 const HEADERS = {
   short: ['Nats-TTL', '1s'],
   long: ['Nats-TTL', '1h'],
@@ -39,19 +42,22 @@ export interface RandomConsumer {
    * subject `a`, or under new subjects.
    */
   copies: 'nothing' | 'mirror' | 'source' | 'part' | 'renamed';
-  /** A mapping of the account brings the messages to the subjects of the stream. */
+  /** Whether messages are published on other subjects, which an account mapping rewrites to those of the stream. */
   isMapped?: boolean;
   /** The number of messages published before the consumer is created. */
   before: number;
   consumer: Partial<ConsumerConfig>;
-  /** When the consumer's pause ends, and (below) its start time, both in milliseconds after its creation. */
+  /**
+   * When the consumer's pause ends, in milliseconds after its creation. `startAfterMs` gives its start time in the same
+   * way.
+   */
   pauseMs?: number;
   startAfterMs?: number;
   steps: Step[];
 }
 
 const seconds = (count: number): number => count * 1e9;
-/** Generates the value in one of `oneOf` cases, and `undefined` otherwise. */
+/** Generates `value` with a probability of 1 in `oneOf`, and `undefined` otherwise. */
 const maybe = <T>(value: fc.Arbitrary<T>, oneOf: number): fc.Arbitrary<T | undefined> =>
   fc.oneof({ weight: oneOf - 1, arbitrary: fc.constant(undefined) }, { weight: 1, arbitrary: value });
 
@@ -225,8 +231,8 @@ const Any: fc.Arbitrary<RandomConsumer> = fc
       ...config
     } = consumer;
     const isPinned = priority_policy === 'pinned_client' && !isPush;
-    // One client is pinned, and another one waits behind it. Without a pin, the waiting client would take the messages
-    // that the test expects.
+    // Add a waiting client only after another client is pinned. Without a pin, the waiting client would take the
+    // messages that the test expects.
     const waiting: Step[] = isPinned && isLined ? [PINS, { does: 'wait-in-line' }] : [];
     const isQueue = stream.retention === 'workqueue';
     const ack_policy = isQueue ? 'explicit' : config.ack_policy;

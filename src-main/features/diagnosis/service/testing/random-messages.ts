@@ -82,7 +82,7 @@ const config: fc.Arbitrary<Partial<StreamConfig>> = fc
     };
   });
 
-/** Values that a server takes, and values that it refuses, for each header on which it acts. */
+/** Valid and invalid values for each header that the server acts on. */
 const VALUES: Readonly<Record<string, readonly string[]>> = {
   'Nats-Msg-Id': ['one', 'one', 'two', ''],
   'Nats-Expected-Stream': ['S', 'S', 'OTHER'],
@@ -156,7 +156,7 @@ const action = fc.oneof(
   { weight: 1, arbitrary: oneOf<RandomAction>(null, null, 'seal') },
 );
 
-/** A stream, and what happens to it. */
+/** Generates a stream configuration and five steps, each a message with an optional action before it. */
 export const situation: fc.Arbitrary<Situation> = fc.record({
   config,
   steps: fc.array(fc.record({ act: action, message }), { minLength: 5, maxLength: 5 }),

@@ -29,7 +29,7 @@ export type Question = Parameters<Served<typeof diagnosis>['doctor.case']['handl
 
 /** How to set up a situation: ten messages in a stream of its own, with a consumer `c`. */
 export interface Situation {
-  /** The code of the first finding. */
+  /** The expected code of the first finding. */
   is: string;
   severity?: Finding['severity'];
   /** A text that the finding's cause must contain. */
@@ -124,7 +124,7 @@ export class SituationContext implements AsyncDisposable {
     this.#ends.push(() => clearInterval(timer));
   }
 
-  /** Sends the same request for messages every `everyMs`, once if that is 0. The answers do not matter. */
+  /** Sends the same pull request every `everyMs`, or once if that is 0, and ignores the replies. */
   async ask(request: object, everyMs = 0, connection = this.servers.connection): Promise<void> {
     const subject = `$JS.API.CONSUMER.MSG.NEXT.${this.stream}.c`;
     const inbox = createInbox();

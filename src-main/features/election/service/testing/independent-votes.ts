@@ -13,7 +13,7 @@ const NODES = ['n1', 'n2', 'n3'];
  */
 export class IndependentVotes implements AsyncDisposable {
   readonly #connections: NatsConnection[] = [];
-  /** Group and candidate of each inbox, from the requests. */
+  /** Maps each vote inbox to its group and candidate, as learned from the vote requests. */
   readonly #asked = new Map<string, { group: string; candidate: string }>();
   #votes: { inbox: string; voter: string; answer: string }[] = [];
 

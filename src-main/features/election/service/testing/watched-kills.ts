@@ -12,9 +12,9 @@ const LATE_MS = 500;
 const MAX_INCOMPLETE = 3;
 
 /**
- * Kills the leader of a stream until `wanted` replays were complete, and compares each replay with the votes that an
- * independent subscriber received. A replay has exactly those votes, or says that it may lack some: on a busy machine, a restarted node can
- * stand for election before Jetlab has looked up its new inbox.
+ * Kills the leader of a stream repeatedly, until Jetlab has produced `wanted` complete election replays. Each replay
+ * must have exactly the votes that an independent subscriber received, or say that it may lack some: on a busy machine,
+ * a restarted node can request votes before Jetlab has looked up its new inbox.
  */
 export async function compareKills(wanted: number): Promise<void> {
   await using lab = await TestCore.ready();

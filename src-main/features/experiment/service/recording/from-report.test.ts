@@ -34,7 +34,7 @@ test('opens an experiment report as a recording of its run', async () => {
     expect.arrayContaining(['load.run', 'node.kill', 'leader.elected', 'publish.gap']),
   );
 
-  // You can save a recording from a report as a file. It is still marked as coming from a report.
+  // A recording that was made from a report keeps `origin: 'experiment'` when it is saved as a file.
   const path = join(folder.path, 'run.jetlab-replay');
   await session.host.call('recording.save', { recording: opened.id, path });
   await expect(describeReplay(path, experimentReports)).resolves.toMatchObject({

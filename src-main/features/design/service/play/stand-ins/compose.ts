@@ -52,7 +52,7 @@ export function composerOf(
   };
 }
 
-/** Object stores use the URL alphabet with padding, which Node's `base64url` leaves out. */
+/** Encodes as URL-safe base64 with padding, as object stores do. Node's own `base64url` omits the padding. */
 function base64url(bytes: Buffer): string {
   return bytes.toString('base64').replaceAll('+', '-').replaceAll('/', '_');
 }

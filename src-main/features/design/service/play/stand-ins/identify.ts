@@ -15,7 +15,7 @@ export function sourceOf(headers: MsgHdrs | undefined): string | undefined {
 
 export const ACK_PREFIX = '$JS.ACK.';
 
-/** Reads the subject on which a delivery is acked. Newer servers put a domain and an account before the stream. */
+/** Parses the ack subject of a delivery. Newer servers put a domain and an account before the stream. */
 export function readAckSubject(subject: string): { stream: string; consumer: string; delivery: number; seq: number } {
   const tokens = subject.split('.');
   const [stream = '', consumer = '', delivery, seq] = tokens.slice(tokens.length > 9 ? 4 : 2);

@@ -23,7 +23,10 @@ import { StreamWatch } from './stream-watch.ts';
 
 const TICK_MS = 10;
 const POLL_TIMEOUT_MS = 2_000;
-/** Above this many subjects, or streams and consumers, the figures are taken once a second instead of four times. */
+/**
+ * If the design has more subjects, or more streams and consumers, than these limits, the figures are collected once a
+ * second instead of four times.
+ */
 const MAX_SUBJECTS_AT_FULL_PACE = 100;
 const MAX_ASSETS_AT_FULL_PACE = 30;
 /**
@@ -63,7 +66,7 @@ export class Player implements Requests {
   readonly #watches = new WeakMap<StreamLedger, StreamWatch>();
   #opened: { endpoints: Endpoints; api: JetStreamApi; observer: Observer } | null = null;
   #plan: PlayPlan | null = null;
-  /** The last message of `sendOne`. The figures have its path until the next one is sent. */
+  /** The last message that `sendOne` sent. The figures include its trace until the next one is sent. */
   #followed: { id: number; read(): MessageTrace } | null = null;
   #connections = 0;
   #reportEveryMs = 250;
@@ -155,8 +158,8 @@ export class Player implements Requests {
     const read = (): MessageTrace => ({ ...head, steps: traceSteps(ledger, { id, subject: head.subject, passes }) });
     const before = this.#followed;
     this.#followed = { id, read };
-    // The `sendOne` call for the previous message may still be waiting, and needs that message's trace until it
-    // returns.
+    // Delete the previous message's trace only after a delay, because its `sendOne` call may still be waiting and needs
+    // it.
     if (before) setTimeout(() => ledger.traced.delete(before.id), MAPPING_TIMEOUT_MS + TRACE_TIMEOUT_MS);
     this.#sender.send(standIn, instance, paced.publication, id, message, sentAt);
     const isOnItsWay = (): boolean =>

@@ -34,7 +34,7 @@ export class Pull {
     });
   }
 
-  /** Asks for up to `room` messages, unless a request is open. */
+  /** Sends a pull request for up to `room` messages, unless an earlier request is still pending. */
   ask({ stream, name, config }: PlanConsumer, room: number, now: number): void {
     if (room <= 0 || now < this.#nextAt) return;
     const { max_batch: maxBatch, max_expires: maxExpires } = config;

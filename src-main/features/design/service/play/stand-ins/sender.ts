@@ -14,8 +14,8 @@ import type { StandIn } from './stand-in.ts';
 const MAX_UNACKED = 2_000;
 const MIN_GAP_MS = 1_000;
 /**
- * The error codes that do not refuse the message itself: no responders, JetStream is not available or not enabled yet,
- * or an earlier attempt is still in process.
+ * The error codes that report a temporary condition and not a refusal of the message: no responders, JetStream is not
+ * available or not enabled yet, or an earlier attempt is still in process.
  */
 const NO_REFUSAL = new Set([503, 10008, 10039, 10076, 10158]);
 const TOO_LARGE = { isRefusal: true, text: 'the message is larger than max_payload of the server' };
@@ -160,7 +160,7 @@ export class Sender {
     this.#end(queue, queue.outbox.answered(attempt.seq, attempt.attempts, answer, now), now);
   }
 
-  /** Returns false if the client refuses the message, because it is larger than the server allows. */
+  /** Publishes a message. Returns false if the client library refuses it as larger than the server allows. */
   #publish(
     { connection }: Instance,
     id: number,

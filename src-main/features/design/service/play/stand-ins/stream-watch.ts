@@ -12,15 +12,15 @@ import { idOf, sourceOf } from './identify.ts';
 
 const AUDIT_EVERY_MS = 500;
 /**
- * How long to wait for acks and deliveries in transit before reading unidentified messages from the stream. They
- * identify most messages, which saves reads.
+ * How long to wait for acks and deliveries in transit before reading a stored message to learn its id. Acks and
+ * deliveries reveal the ids of most messages, which saves reads.
  */
 const AWAIT_ACKS_MS = 300;
 const MAX_READS_PER_AUDIT = 2_000;
 const READS_AT_ONCE = 100;
 /**
- * From this number of deleted messages on, their sequences are not requested, because the list would not fit into one
- * response.
+ * If a stream has this many deleted messages or more, the list of their sequences is not requested, because it would
+ * not fit into one response.
  */
 const MAX_DELETED = 100_000;
 /**

@@ -18,7 +18,7 @@ export interface Seen {
 type Entry = { connection: string | null } & ({ kind: 'published' | 'received'; message: Seen } | { kind: 'broken' });
 
 export interface ClientLog {
-  /** `isAtRisk`: the client had no connection, or this connection broke later. */
+  /** `isAtRisk` is true if the client had no connection when it published, or if that connection broke later. */
   published: { message: Seen; isAtRisk: boolean }[];
   received: Seen[];
 }

@@ -1,6 +1,6 @@
 import { CLIENT_LOG, writeClientLog } from './client-log.ts';
 import '../stand-ins/main.ts';
 
-/* The process of the stand-ins, with a log of their client library. */
+/* The entry file of the stand-ins' process for tests. It also logs what their NATS clients publish and receive. */
 
 writeClientLog(process.env[CLIENT_LOG] ?? '');

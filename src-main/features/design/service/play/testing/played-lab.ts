@@ -25,7 +25,7 @@ consumers:
   - { stream: ORDERS, durable_name: shipping, ack_policy: explicit, filter_subject: orders.*.paid }
 `;
 
-/** A design that plays in a test's lab. It checks that every balance that it sees adds up. */
+/** A test helper that plays a design in a lab, and checks that every reported balance adds up. */
 export class PlayedLab {
   readonly #lab: TestCore;
   readonly #status: { value: PlayStatus | null };
@@ -84,7 +84,7 @@ export class PlayedLab {
   }
 }
 
-/** What a design that played has left in a workspace: the account in a configuration, markers, logins and streams. */
+/** Lists what Play has left in a workspace: its account in a server configuration, markers, logins and streams. */
 export function leftovers(workspace: string): string[] {
   const find = (pattern: string) => globSync(pattern, { cwd: workspace });
   const hasAccount = (file: string) =>

@@ -75,7 +75,7 @@ class Evidence {
     this.#received = received;
   }
 
-  /** The figures of a subject's requests, which these services answer. */
+  /** Computes the balance figures of a core NATS line: the requests on `pattern`, and the replies of `readers`. */
   core(pattern: string, readers: readonly string[]): Figures {
     const requests = new Set(this.#published([pattern]).map(({ reply }) => reply));
     const replies = this.#messages.filter(
@@ -87,7 +87,11 @@ class Evidence {
     return { sent, stored: null, handled, waiting: 0, lost: sent - handled, twice };
   }
 
-  /** The figures of a consumer, or of a stream without one. @param patterns the subjects that are due on the line */
+  /**
+   * Computes the balance figures of a consumer, or of the stream itself if `consumer` is `null`.
+   *
+   * @param patterns the subjects of the messages to count
+   */
   async stream(stream: string, consumer: string | null, patterns: readonly string[]): Promise<Figures> {
     const present = await this.#read(stream, patterns);
     const everStored = new Map([...this.#acked(stream, patterns), ...this.#delivered(stream, patterns), ...present]);
@@ -116,8 +120,8 @@ class Evidence {
   }
 
   /**
-   * Returns the sequence and id of each message that the stream has acked. A killed node may have sent an ack only to
-   * the publisher.
+   * Returns the sequence and id of each message that the stream has acked. It also searches what the stand-ins
+   * received, because a killed node may have sent an ack to the publisher but not to the witness.
    */
   #acked(stream: string, patterns: readonly string[]): [number, string][] {
     const byReply = new Map(this.#published(patterns).map(({ reply, id }) => [reply, id]));
