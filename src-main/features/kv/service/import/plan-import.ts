@@ -85,9 +85,11 @@ export async function planWrites(
 const MAX_SHOWN = 200;
 
 function shownValue(value: Uint8Array): { value?: string } {
-  // Decode only the start of the value: four bytes, the UTF-8 maximum, for each character to show. If the cut splits a
-  // character, the bytes do not decode and no value is shown.
-  const text = asText(value.length > MAX_SHOWN * 4 ? value.subarray(0, MAX_SHOWN * 4) : value);
+  // Decode only the start of the value: four bytes, the UTF-8 maximum, for each character to show.
+  let end = Math.min(value.length, (MAX_SHOWN + 1) * 4);
+  // Do not cut inside a character. Its continuation bytes have the form 10xxxxxx.
+  while (end > MAX_SHOWN && ((value[end] ?? 0) & 0xc0) === 0x80) end -= 1;
+  const text = asText(value.subarray(0, end));
   return text === null ? {} : { value: text.length > MAX_SHOWN ? `${text.slice(0, MAX_SHOWN)}…` : text };
 }
 
