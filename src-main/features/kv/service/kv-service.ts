@@ -100,10 +100,10 @@ export class KvService {
       'kv.countKeys': async ({ bucket }) => countKeys(this.#tools.account, await this.#findBucket(bucket)),
       'kv.createBucket': async (draft, { actor }) => {
         const { status } = this.#target;
-        const findBucketInfo = { servers: status.nodes.length, meta: await settledMeta(this.#target) };
+        const clusterState = { servers: status.nodes.length, meta: await settledMeta(this.#target) };
         const stream = kvStreamName(draft.bucket);
         const created = await withTimeline(this.#listener, { kind: 'stream.create', by: actor, stream }, () =>
-          createBucket(this.#target.run.account, draft, findBucketInfo),
+          createBucket(this.#target.run.account, draft, clusterState),
         );
         await this.#buckets.until(draft.bucket, (found) => found !== null);
         return created;
@@ -148,17 +148,16 @@ export class KvService {
       'kv.history': async ({ bucket, ...query }) => readHistory(this.#tools, await this.#findBucket(bucket), query),
       'kv.put': async ({ bucket, value, upload, ...input }) => {
         const text = upload === undefined ? (value ?? '') : this.#uploads.take(upload).join('');
-        return this.#write(bucket, (findBucketInfo) =>
-          putEntry(this.#tools, findBucketInfo, { ...input, value: Buffer.from(text, 'base64') }),
+        return this.#write(bucket, (bucketInfo) =>
+          putEntry(this.#tools, bucketInfo, { ...input, value: Buffer.from(text, 'base64') }),
         );
       },
       'kv.fate': async ({ bucket, key, writeId }) => fateOf(this.#tools, await this.#findBucket(bucket), key, writeId),
-      'kv.delete': ({ bucket, ...input }) =>
-        this.#write(bucket, (findBucketInfo) => this.#delete(findBucketInfo, input)),
+      'kv.delete': ({ bucket, ...input }) => this.#write(bucket, (bucketInfo) => this.#delete(bucketInfo, input)),
       'kv.purge': ({ bucket, ...input }) =>
-        this.#write(bucket, async (findBucketInfo) => {
-          const removed = await countRevisions(this.#tools, findBucketInfo, input.key);
-          const { revision } = await markEntry(this.#tools, findBucketInfo, { ...input, how: 'purge' });
+        this.#write(bucket, async (bucketInfo) => {
+          const removed = await countRevisions(this.#tools, bucketInfo, input.key);
+          const { revision } = await markEntry(this.#tools, bucketInfo, { ...input, how: 'purge' });
           return { revision, removed };
         }),
       'kv.undo': async ({ undo }) => this.#undo(undo),
@@ -176,29 +175,29 @@ export class KvService {
     return findBucket(this.#target.run.account, bucket, this.#buckets.cell.value);
   }
 
-  async #write<T>(bucket: string, write: (findBucketInfo: BucketInfo) => Promise<T>): Promise<T> {
-    const findBucketInfo = await this.#findBucket(bucket);
-    return explainingFull(this.#tools.account, findBucketInfo, () => write(findBucketInfo));
+  async #write<T>(bucket: string, write: (bucketInfo: BucketInfo) => Promise<T>): Promise<T> {
+    const bucketInfo = await this.#findBucket(bucket);
+    return explainingFull(this.#tools.account, bucketInfo, () => write(bucketInfo));
   }
 
   async #delete(
-    findBucketInfo: BucketInfo,
+    bucketInfo: BucketInfo,
     input: { key: string; expect: Parameters<typeof markEntry>[2]['expect']; writeId?: string | undefined },
   ): Promise<OutputOf<'kv.delete'>> {
-    const { revision, hidden } = await deleteEntry(this.#tools, findBucketInfo, input);
+    const { revision, hidden } = await deleteEntry(this.#tools, bucketInfo, input);
     const keys = hidden === null ? [] : [toDeletedKey(input.key, hidden, revision)];
-    return { revision, undo: this.#undoBuffer.keep({ bucket: findBucketInfo.bucket, keys, notKept: 0 }) };
+    return { revision, undo: this.#undoBuffer.keep({ bucket: bucketInfo.bucket, keys, notKept: 0 }) };
   }
 
   /** Restores deleted values. After a failure, the user can undo the rest later with the same id. */
   async #undo(id: string): Promise<OutputOf<'kv.undo'>> {
     const deletedKeys = this.#undoBuffer.take(id);
     const putBack = () => void this.#undoBuffer.keep(deletedKeys, id);
-    const findBucketInfo = await this.#findBucket(deletedKeys.bucket).catch((error: unknown) => {
+    const bucketInfo = await this.#findBucket(deletedKeys.bucket).catch((error: unknown) => {
       putBack();
       throw error;
     });
-    const { done, left, failure } = await undoDelete(this.#tools, findBucketInfo, deletedKeys);
+    const { done, left, failure } = await undoDelete(this.#tools, bucketInfo, deletedKeys);
     if (failure === null) return done;
     deletedKeys.keys = left;
     putBack();
@@ -212,22 +211,19 @@ function kvBuckets(
   answers: readonly NodeAnswer[],
   known: readonly KvBucketSummary[],
 ): KvBucketSummary[] {
-  return listBuckets(
-    { prefix: 'KV_', groups, answers, known },
-    ({ name, config: wire, state, created }, findBucketInfo) => {
-      const stream = { name, ...wire } as StreamConfig;
-      const config = kvDraftOf(stream);
-      return (
-        config && {
-          config,
-          ...findBucketInfo,
-          subjects: hasForeignSubjects(stream) ? null : state.num_subjects,
-          messages: state.messages,
-          bytes: state.bytes,
-          lastRevision: state.last_seq,
-          created,
-        }
-      );
-    },
-  );
+  return listBuckets({ prefix: 'KV_', groups, answers, known }, ({ name, config: wire, state, created }, nodes) => {
+    const stream = { name, ...wire } as StreamConfig;
+    const config = kvDraftOf(stream);
+    return (
+      config && {
+        config,
+        ...nodes,
+        subjects: hasForeignSubjects(stream) ? null : state.num_subjects,
+        messages: state.messages,
+        bytes: state.bytes,
+        lastRevision: state.last_seq,
+        created,
+      }
+    );
+  });
 }

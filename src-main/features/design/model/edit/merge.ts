@@ -11,11 +11,11 @@ type Merged = keyof typeof NAMES;
 /** The key that identifies an item in each list. */
 const NAMES = {
   placeholders: (placeholder: Design['placeholders'][number]) => placeholder.name,
-  schemas: (placeholder: Design['schemas'][number]) => placeholder.name,
-  streams: (placeholder: Design['streams'][number]) => placeholder.name,
-  consumers: (placeholder: Design['consumers'][number]) => `${placeholder.stream}/${consumerName(placeholder)}`,
-  mappings: (placeholder: Design['mappings'][number]) => `${placeholder.account ?? ''} ${placeholder.subject}`,
-  roles: (placeholder: Design['roles'][number]) => placeholder.name,
+  schemas: (schema: Design['schemas'][number]) => schema.name,
+  streams: (stream: Design['streams'][number]) => stream.name,
+  consumers: (consumer: Design['consumers'][number]) => `${consumer.stream}/${consumerName(consumer)}`,
+  mappings: (mapping: Design['mappings'][number]) => `${mapping.account ?? ''} ${mapping.subject}`,
+  roles: (role: Design['roles'][number]) => role.name,
 };
 
 /** Adds the items of `other` whose names `design` does not have yet. Does not change existing items. */
