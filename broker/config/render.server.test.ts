@@ -59,6 +59,8 @@ test.each(['cluster', 'single server'])(
     let log = '';
     server.stderr.on('data', (chunk: Buffer) => (log += chunk.toString()));
     try {
+      // Wait for the start first: a server that answers /varz before JetStream is on never reports JetStream there.
+      await until('the server is ready', () => log.includes('Server is ready'), { lastSeen: () => log });
       const varz = await until(
         'the server answers',
         async () => (await fetch(`http://127.0.0.1:${ports.monitor}/varz`)).json() as Promise<Record<string, unknown>>,
