@@ -5,6 +5,8 @@ import { isSettled, shapeOf, wasFine, type Sent } from './ledger.ts';
 import { between, redeliveriesOf, type Message } from './messages.ts';
 import type { Tally } from './tally.ts';
 
+const MAY_BE_NEW = 'whether it was new: it had the Nats-Msg-Id of an earlier message, and another payload';
+
 /**
  * Finds messages that a stream dropped as duplicates although they were new: they had the id of another message.
  * Returns how many there are in the judged period.
@@ -38,9 +40,11 @@ export function judgeIds(messages: readonly Message[], { results }: Books, evide
   };
   let count = 0;
   for (const { attempts, stream, copies } of messages) {
-    if (!attempts.some(({ answer }) => answer === 'duplicate')) continue;
-    const byContent = Map.groupBy(attempts, contentOf);
+    if (attempts.length === 1) continue;
     const stored = attempts.find(({ answer }) => answer === 'stored');
+    // If the stream has nothing under this id, the check of the publishes counts the loss.
+    if (stored === undefined && !attempts.some(({ answer }) => answer === 'duplicate')) continue;
+    const byContent = Map.groupBy(attempts, contentOf);
     const [prints, inputs] = [new Set<number>(), new Set<number | null>()];
     for (const [i, attempt] of attempts.entries()) {
       const [input, tries = []] = [inputOf(attempt), byContent.get(contentOf(attempt))];
@@ -68,10 +72,11 @@ export function judgeIds(messages: readonly Message[], { results }: Books, evide
         const isMissing = entry?.isFinished === true && entry.matches.every((match) => !isSettled(match.attempt));
         if (isMissing && evidence.now - (tries.at(-1)?.at ?? 0) < evidence.patienceMs) tally.open++;
         else if (isMissing) addLost(entry, `on ${attempt.subject}`, false, tally);
+        else if (input === null && i > 0) tally.cannotTell(MAY_BE_NEW);
         continue;
       }
       if (attempt.gist === null || rival.gist === null) {
-        tally.cannotTell('whether it was new: it had the Nats-Msg-Id of an earlier message, and another payload');
+        tally.cannotTell(MAY_BE_NEW);
         continue;
       }
       count++;

@@ -37,6 +37,25 @@ function entry(sequence: number, print: number, more: Partial<StoredEntry> = {})
   return { sequence, at: 5_000, subject: 'orders.new', id: null, print, ...more };
 }
 
+/** A delivery of the input with this sequence, which the worker acks. */
+const input = (at: number, sequence: number, attempt: number): Delivery => ({
+  ...heard,
+  at,
+  subject: 'carts.new',
+  print: sequence,
+  gist: sequence,
+  marks: [sequence],
+  stream: 'CARTS',
+  consumer: 'worker',
+  sequence,
+  attempt,
+  ackSubject: `ack.${at}`,
+  hasArrived: true,
+  reply: 'ack',
+  repliedAt: at + 100,
+  nakDelayMs: null,
+});
+
 function evidence(
   publishes: Sent[],
   entries: StoredEntry[],
@@ -152,23 +171,6 @@ test('does not call a message lost whose order id comes again after the crash, i
 });
 
 test('does not call a result lost that had a used id, and was stored when its input came again', () => {
-  const input = (at: number, sequence: number, attempt: number): Delivery => ({
-    ...heard,
-    at,
-    subject: 'carts.new',
-    print: sequence,
-    gist: sequence,
-    marks: [sequence],
-    stream: 'CARTS',
-    consumer: 'worker',
-    sequence,
-    attempt,
-    ackSubject: `ack.${at}`,
-    hasArrived: true,
-    reply: 'ack',
-    repliedAt: at + 100,
-    nakDelayMs: null,
-  });
   const publishes = [
     sent(1_010, 1, 1, { id: 'a', gist: 1, marks: [1] }),
     sent(2_010, 2, 1, { id: 'a', gist: 2, marks: [2], answer: 'duplicate' }),
@@ -215,4 +217,14 @@ test('finds a message whose id another message took before its retry', () => {
   const verdict = judge(evidence(publishes, [entry(1, 2, { id: 'a' })]));
 
   expect(verdict).toMatchObject({ lost: 1, mistakes: [{ kind: 'id-reused', count: 1 }] });
+});
+
+test('counts a result that had a used id and never reached the server', () => {
+  const publishes = [
+    sent(1_010, 1, 1, { id: 'a', gist: 1, marks: [1] }),
+    sent(2_010, 2, null, { id: 'a', gist: 2, marks: [2], trip: 'program.lose-publish' }),
+  ];
+  const taken = [input(1_000, 1, 1), input(2_000, 2, 1)];
+
+  expect(judge(evidence(publishes, [entry(1, 1, { id: 'a' })], { taken })).lost).toBe(1);
 });
