@@ -39,12 +39,17 @@ export function judgeIds(messages: readonly Message[], { results }: Books, evide
     return own !== null && other !== null ? own !== other : between(again, first, stored) === null;
   };
   let count = 0;
+  /** Ids with several payloads, where a failed attempt can have been retried or followed by a new message. */
+  let unclear = 0;
   for (const { attempts, stream, copies } of messages) {
     if (attempts.length === 1) continue;
     const stored = attempts.find(({ answer }) => answer === 'stored');
+    const byContent = Map.groupBy(attempts, contentOf);
+    const hasFailed = attempts.some((attempt) => !isSettled(attempt) && isInPeriod(attempt.at, evidence));
+    const isUntied = stored === undefined || attempts.some((attempt) => inputOf(attempt) === null);
+    if (byContent.size > 1 && hasFailed && isUntied) unclear++;
     // If the stream has nothing under this id, the check of the publishes counts the loss.
     if (stored === undefined && !attempts.some(({ answer }) => answer === 'duplicate')) continue;
-    const byContent = Map.groupBy(attempts, contentOf);
     const [prints, inputs] = [new Set<number>(), new Set<number | null>()];
     for (const [i, attempt] of attempts.entries()) {
       const [input, tries = []] = [inputOf(attempt), byContent.get(contentOf(attempt))];
@@ -72,7 +77,6 @@ export function judgeIds(messages: readonly Message[], { results }: Books, evide
         const isMissing = entry?.isFinished === true && entry.matches.every((match) => !isSettled(match.attempt));
         if (isMissing && evidence.now - (tries.at(-1)?.at ?? 0) < evidence.patienceMs) tally.open++;
         else if (isMissing) addLost(entry, `on ${attempt.subject}`, false, tally);
-        else if (input === null && i > 0) tally.cannotTell(MAY_BE_NEW);
         continue;
       }
       if (attempt.gist === null || rival.gist === null) {
@@ -84,5 +88,7 @@ export function judgeIds(messages: readonly Message[], { results }: Books, evide
       tally.add('id-reused', { ...attempt, stream, sequence: null }, did);
     }
   }
+  // A program that gives new messages a used id may have done so after a failure too, and then lost more than counted.
+  for (let i = 0; count > 0 && i < unclear; i++) tally.cannotTell(MAY_BE_NEW);
   return count;
 }
