@@ -4,6 +4,7 @@ import type { LoadService } from '#features/load/service/load-service.ts';
 import type { RunStatus } from '#features/load/service/run-record.ts';
 import { readRange } from '#features/message/service/transfer/read-stream.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
+import { retryDuringElection } from '#platform/nats/retry-during-election.ts';
 
 /** The time limit for reading the load's acked messages back after a change. The newest messages are read first. */
 const READ_MS = 15_000;
@@ -101,6 +102,8 @@ async function readIds(account: AccountSession, stream: string, from: number, to
   return ids;
 }
 
+/** Reads the stream's info, with retries: the stream may still be electing a leader when the change has ended. */
 function infoOf(account: AccountSession, stream: string) {
-  return account.api.streamInfo(stream, { request: `the state of ${stream}`, stream });
+  const context = { request: `the state of ${stream}`, stream };
+  return retryDuringElection(AbortSignal.timeout(READ_MS), () => account.api.streamInfo(stream, context));
 }
