@@ -139,7 +139,7 @@ test('Enter does what the main button says, and a menu closes by Esc after its o
   await page.keyboard.type('shop');
   await page.keyboard.press('Enter');
   await expect(page).toHaveURL(/\/designer\/shop\/system$/);
-  await expect(page.getByRole('heading', { level: 1 })).toBeFocused();
+  await expect(page.getByRole('application', { name: 'System map' })).toBeFocused();
 
   await app.command('new key-value bucket');
   await expect(page.getByRole('form', { name: 'New bucket' }).getByRole('textbox').first()).toBeFocused();
