@@ -212,13 +212,17 @@ test('a stream names the limit of its account, against which each replica counts
       .publish('big', new Uint8Array(50_000))
       .then(
         () => false,
-        () => true,
+        (error: Error) => error.message.includes('resource limits exceeded'),
       );
   await until('the account is full', isRefused);
 
-  const { findings } = await limited.call('doctor.thing', { kind: 'stream', stream: 'BIG', watchMs: 300 });
+  // Ask until the answering server knows the usage: servers exchange it with a delay.
+  const full = await until('the diagnosis sees the usage', async () => {
+    const { findings } = await limited.call('doctor.thing', { kind: 'stream', stream: 'BIG', watchMs: 300 });
+    return findings.find(({ code }) => code === 'stream.account-full');
+  });
 
-  expect(findings.find(({ code }) => code === 'stream.account-full')?.evidence[0]?.value).toContain('counts 3 times');
+  expect(full.evidence[0]?.value).toContain('counts 3 times');
 });
 
 test('a consumer that the cluster refused is not diagnosed as if it ran', async () => {
