@@ -39,6 +39,8 @@ function isClient() {
   if (!existsSync(record)) return false;
   const [all, ...commands] = readFileSync(record, 'utf8').split('\n');
   const own = command === '' ? all : commands.find((line) => line.startsWith(`${command}\t`));
+  // Node 20 cannot keep the digits of numbers in JSON, and the build cannot add that.
+  if (own && !JSON.rawJSON && own.includes('/exact-json.ts"')) return false;
   // Without a lock file this is an installed copy, which has no sources to compare.
   if (!own || !existsSync(`${root}/package-lock.json`)) return Boolean(own);
   return [all, own].every((line) =>

@@ -1,4 +1,4 @@
-import { appendFileSync } from 'node:fs';
+import { appendFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { expect, test } from 'vitest';
 import { oldNode } from './testing/old-node.ts';
@@ -7,7 +7,7 @@ import { cloneShop, ENTRY } from './testing/shop.ts';
 const LAUNCHER = join(dirname(ENTRY), '../../bin/jetlab.mjs');
 
 test.runIf(oldNode !== undefined)(
-  'on Node 20, commands that start a lab or use other servers go on with a newer Node',
+  'on Node 20, commands that start a lab, use other servers or send requests go on with a newer Node',
   async () => {
     await using computer = await cloneShop();
     const { home, shop, jetlab } = computer;
@@ -15,6 +15,10 @@ test.runIf(oldNode !== undefined)(
     const file = join(home, 'bug.jetlab');
     await jetlab('up', '--detach');
     expect(await jetlab('case', 'save', file, '--no-data', '--no-recording', '--anyway')).toMatchObject({ code: 0 });
+    const request = 'jetlab: request\nsubject: orders.1.created\nbody: { total: 1.10 }\n';
+    writeFileSync(join(shop, 'exact.yaml'), request);
+    expect(await onOldNode('request', 'run', 'exact.yaml')).toMatchObject({ code: 0 });
+    expect((await onOldNode('messages', 'ORDERS', '--last', '1')).out).toContain('{"total":1.10}');
     await jetlab('down');
 
     const tried = await onOldNode('try', '--only', 'steady', '--patience', '1s', '--', process.execPath, '-e', '0');
