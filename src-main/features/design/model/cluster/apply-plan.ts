@@ -55,8 +55,8 @@ export interface ApplyStep {
 
 /**
  * Plans the steps of an apply in an order that works: a stream gives up subjects before another stream takes them, and
- * streams come before their consumers. Deletions come last, except that a stream whose subjects the plan needs is
- * deleted first.
+ * streams come before their consumers. Deletions come last, except that a stream or a consumer of a work queue is
+ * deleted earlier if the plan needs its subjects.
  *
  * @param remove items to delete that are only in the cluster: `stream:NAME`, `consumer:STREAM/NAME`, `mapping:…`,
  * `role:…`
@@ -67,6 +67,7 @@ export function planApply(design: Design, live: LiveAssets, remove: ReadonlySet<
   const streams: ApplyStep[] = [];
   const consumers: ApplyStep[] = [];
   const first: ApplyStep[] = [];
+  const replaced: ApplyStep[] = [];
   const last: ApplyStep[] = [];
   const wanted = design.streams.flatMap((stream) => streamSubjects(stream));
   const isDeleted = (kind: Difference['kind'], name: string): boolean =>
@@ -99,7 +100,7 @@ export function planApply(design: Design, live: LiveAssets, remove: ReadonlySet<
         (isBlocking ? first : last).push(deleteStream(name, live));
         // A consumer needs a step of its own only if its stream stays, because deleting a stream deletes its consumers.
       } else if (kind === 'consumer' && !isDeleted('stream', name.split('/', 1)[0] ?? ''))
-        last.push(deleteConsumer(name, live));
+        (blocksWorkQueue(name, design, live) ? replaced : last).push(deleteConsumer(name, live));
     } else if (state === 'silent') {
       const step = deleteStream(name, live);
       first.push({
@@ -114,7 +115,15 @@ export function planApply(design: Design, live: LiveAssets, remove: ReadonlySet<
     }
   }
   const account = accountStep(design, live, differences, remove);
-  return [...narrowing, ...first, ...streams, ...consumers, ...(account === null ? [] : [account]), ...last];
+  return [
+    ...narrowing,
+    ...first,
+    ...streams,
+    ...replaced,
+    ...consumers,
+    ...(account === null ? [] : [account]),
+    ...last,
+  ];
 }
 
 function streamOf(streams: readonly PlannedStream[], name: string): PlannedStream | undefined {
@@ -132,6 +141,16 @@ function gives(there: PlannedStream, plan: PlannedStream, streams: readonly Plan
         stream !== plan && streamSubjects(stream).some((other) => given.some((s) => subjectsCollide(s, other))),
     )
   );
+}
+
+/** Whether a planned consumer needs the subjects of this one: a work queue allows one consumer for each subject. */
+function blocksWorkQueue(name: string, design: Design, live: LiveAssets): boolean {
+  const there = live.consumers.find((consumer) => `${consumer.stream}/${consumerName(consumer)}` === name);
+  if (there === undefined || streamOf(live.streams, there.stream)?.['retention'] !== 'workqueue') return false;
+  const subjectsOf = (consumer: PlannedConsumer): readonly string[] =>
+    consumerFilters(consumer).length === 0 ? ['>'] : consumerFilters(consumer);
+  const wanted = design.consumers.filter(({ stream }) => stream === there.stream).flatMap(subjectsOf);
+  return subjectsOf(there).some((subject) => wanted.some((other) => subjectsCollide(subject, other)));
 }
 
 function takes(there: PlannedStream, plan: PlannedStream): boolean {
