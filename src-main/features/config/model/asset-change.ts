@@ -79,6 +79,8 @@ export const SyncSource = z.object({
    * `SyncPlan`.
    */
   undoneUntil: z.number().default(0),
+  /** The account's limit for `max_ack_pending`, which may not be set yet. It also limits the default of a consumer. */
+  maxAckPending: z.number().optional(),
 });
 export type SyncSource = z.infer<typeof SyncSource>;
 

@@ -70,7 +70,7 @@ async function goalOf({ reader, applier, renames }: SyncParts, source: SyncSourc
   const declared = declaredBy(own);
   const further = streams.filter(({ name }) => !(`stream:${name}` in declared));
   const live = await applier.live();
-  const followed = renames.follow(withDefaults(own, earlier, live), live);
+  const followed = renames.follow(withDefaults(own, earlier, live, source.maxAckPending), live);
   return {
     design: { ...followed.design, streams: [...followed.design.streams, ...further] },
     whole,

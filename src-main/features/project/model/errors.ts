@@ -22,12 +22,14 @@ const catalogue = {
     does: string;
     reason: string;
     mayBeBlocked: boolean;
+    mayNeedConfirm: boolean;
     steps: string | null;
   }) => ({
     message: `Jetlab cannot ${d.does} ${d.what}: ${d.reason.replace(/\.$/, '')}.`,
     help:
       d.steps ??
-      `Correct the file, and repeat \`jetlab up\`.${d.mayBeBlocked ? ' If it needs the other changes, add --apply.' : ''}`,
+      `Correct the file, and repeat \`jetlab up\`.${d.mayBeBlocked ? ' If it needs the other changes, add --apply.' : ''}` +
+        (d.mayNeedConfirm ? ' If it needs the other changes, confirm them.' : ''),
   }),
   'set-up-unconfirmed': (d: { what: string; does: string; name: string; question: string }) => ({
     message: `Jetlab does not ${d.does} ${d.what} until you confirm it. ${d.question}`,

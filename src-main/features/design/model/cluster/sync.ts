@@ -33,8 +33,10 @@ export function declaredBy({ streams, consumers, mappings, roles }: Design): Dec
 /**
  * For each field that the user has removed from the design since `earlier`, sets the default that a new stream or
  * consumer would have.
+ *
+ * @param maxAckPending the account's limit. A consumer that is above it by default gets it, as a new one would
  */
-export function withDefaults(design: Design, earlier: Declared, live: LiveAssets): Design {
+export function withDefaults(design: Design, earlier: Declared, live: LiveAssets, maxAckPending = Infinity): Design {
   // Returns the default of each field that was removed from `item`. Skips fields that the live asset lacks: the server
   // omits fields that already have their default.
   const removed = (
@@ -64,7 +66,12 @@ export function withDefaults(design: Design, earlier: Declared, live: LiveAssets
     }),
     consumers: design.consumers.map((consumer) => {
       const there = consumers.get(consumerId(consumer));
-      return there ? { ...consumer, ...removed(consumerId(consumer), consumer, there, CONSUMER_DEFAULTS) } : consumer;
+      if (there === undefined) return consumer;
+      const next = { ...consumer, ...removed(consumerId(consumer), consumer, there, CONSUMER_DEFAULTS) };
+      const pending = Number(next['max_ack_pending'] ?? there['max_ack_pending']);
+      const isAbove = !('max_ack_pending' in consumer) && pending > maxAckPending;
+      const fitting = Math.min(maxAckPending, Number(CONSUMER_DEFAULTS.get('max_ack_pending')));
+      return isAbove ? { ...next, max_ack_pending: fitting } : next;
     }),
   };
 }

@@ -1,4 +1,5 @@
 import { pollUntil } from '#broker/wait/index.ts';
+import { requireLimits } from '#domain/limits/limit-text.ts';
 import { DESIGN_FILE } from '#domain/text/file-limit.ts';
 import {
   idOf,
@@ -21,6 +22,9 @@ const UPDATE_WAIT = { timeoutMs: 2_000, everyMs: 200 };
 /** The changes that the designer applies together, keyed by their ids in the designer. */
 type Changes = Map<string, ProjectChange>;
 
+/** Why the server has refused a change, by its id. `null` for a consumer that is left out with its stream. */
+type Refusals = Map<string, string | null>;
+
 /**
  * Updates the lab's streams, consumers, mappings and roles to match the design, and its existing buckets to match their
  * options. The designer applies all these changes as one operation, which can be undone.
@@ -37,7 +41,8 @@ export async function setUpAssets(context: SetUpContext, buckets: readonly Wante
   let hasStreams = false;
   await run.attempt({ file: name, line: null }, async () => {
     const file = path === undefined ? null : { name, text: readText(path, DESIGN_FILE) };
-    const source: SyncSource = { file, streams, earlier: record.design, undoneUntil: record.undoneUntil };
+    const { design: earlier, undoneUntil } = record;
+    const source: SyncSource = { file, streams, earlier, undoneUntil, maxAckPending: ackPendingLimit(context) };
     const { changes, declared, undone, silent, remarks } = await planWithLeaders(context, source);
     run.remark(...remarks.map(({ line, text }) => `${sourceOf({ file: name, line })}: ${text}`));
     record.addUndone(undone);
@@ -50,11 +55,28 @@ export async function setUpAssets(context: SetUpContext, buckets: readonly Wante
         return [id, bucket ? { ...bucket, refused, isInvalid, loses, question } : { ...change, file: name }];
       }),
     );
-    const admitted = new Map([...open].filter(([, change]) => run.admits(change)));
+    const postponed = run.mode === 'preview' ? [] : [...open.keys()].filter((id) => awaitsSuccessor(context, id, open));
+    const admitted = new Map([...open].filter(([id, change]) => !postponed.includes(id) && run.admits(change)));
     // If this run does not create a missing stream, leave out the changes to its consumers too.
     const isLacking = (id: string): boolean => open.get(id)?.does === 'create' && !admitted.has(id);
     for (const id of admitted.keys()) if (isLacking(streamOf(id))) admitted.delete(id);
-    for (const id of await apply(context, source, admitted)) open.delete(id);
+    const refusals: Refusals = new Map();
+    try {
+      const made = await apply(context, source, admitted, refusals);
+      // An update or a deletion can make room, such as under max_streams, for a change that the server has refused.
+      const isRoomMade = made.some((id) => open.get(id)?.does !== 'create');
+      const again: Changes = new Map([...open].filter(([id]) => isRoomMade && refusals.has(id)));
+      for (const id of made) open.delete(id);
+      for (const [id, change] of await plannedAgain(context, source, postponed, name))
+        if (run.admits(change)) again.set(id, change);
+      for (const id of again.keys()) refusals.delete(id);
+      for (const id of await apply(context, source, again, refusals)) open.delete(id);
+    } finally {
+      for (const [id, change] of open) {
+        const reason = refusals.get(id);
+        if (typeof reason === 'string') run.refuse(change, reason);
+      }
+    }
     if (silent.length > 0) throw projectError('set-up-no-leader', { streams: silent });
     // If the deletion of a stream is still outstanding, keep its consumers in the record too. They are deleted together
     // with the stream, so they have no changes of their own.
@@ -63,6 +85,27 @@ export async function setUpAssets(context: SetUpContext, buckets: readonly Wante
     hasStreams = [...open.values()].every(({ kind, does }) => kind !== 'stream' || does !== 'create');
   });
   return hasStreams;
+}
+
+function ackPendingLimit({ project }: SetUpContext): number | undefined {
+  return requireLimits(project.lab.limits ?? {}).max_ack_pending;
+}
+
+/**
+ * Whether to judge the deletion of a consumer only after the new consumers of its stream are created. In an interest
+ * stream, they can keep the messages that the deletion would lose now.
+ */
+function awaitsSuccessor({ run }: SetUpContext, id: string, changes: Changes): boolean {
+  const change = changes.get(id);
+  if (change?.kind !== 'consumer' || change.does !== 'delete' || run.isConfirmed(change)) return false;
+  return [...changes].some(([other, { does }]) => does === 'create' && streamOf(other) === streamOf(id));
+}
+
+/** The changes with these ids, as they are for the lab now. */
+async function plannedAgain(context: SetUpContext, source: SyncSource, ids: string[], file: string): Promise<Changes> {
+  if (ids.length === 0) return new Map();
+  const { changes } = await planWithLeaders(context, source);
+  return new Map(changes.filter((one) => ids.includes(idOf(one))).map((one) => [idOf(one), { ...one, file }]));
 }
 
 /** Plans the sync, with retries, because after a start the streams do not answer until they have a leader. */
@@ -75,10 +118,15 @@ function planWithLeaders({ host, run }: SetUpContext, source: SyncSource): Promi
 }
 
 /**
- * Applies the changes. If the server refuses one change, applies the others without it. Returns the ids of the changes
- * that were made.
+ * Applies the changes. If the server refuses one change, adds it to `refusals` and applies the others without
+ * it. Returns the ids of the changes that were made.
  */
-async function apply(context: SetUpContext, source: SyncSource, changes: Changes): Promise<string[]> {
+async function apply(
+  context: SetUpContext,
+  source: SyncSource,
+  changes: Changes,
+  refusals: Refusals,
+): Promise<string[]> {
   const { host, run } = context;
   while (changes.size > 0) {
     const chosen = [...changes.keys()];
@@ -88,9 +136,10 @@ async function apply(context: SetUpContext, source: SyncSource, changes: Changes
     for (const { id: failed, reason } of failures) {
       for (const [id, change] of changes) {
         const isOwn = id === failed || (failed === 'account' && (change.kind === 'mapping' || change.kind === 'role'));
-        if (isOwn) run.refuse(change, reason);
         const lacksStream = streamOf(id) === failed && change.does === 'create';
-        if (isOwn || lacksStream) changes.delete(id);
+        if (!isOwn && !lacksStream) continue;
+        refusals.set(id, isOwn ? reason : null);
+        changes.delete(id);
       }
     }
     if (isPartial || changes.size === chosen.length)

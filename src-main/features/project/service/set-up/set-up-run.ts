@@ -24,12 +24,16 @@ export class SetUpRun {
     return { ...this.#result, differs: [...changes.map(describeChange), ...remarks] };
   }
 
+  /** Whether the change needs no confirmation, or has it. */
+  isConfirmed({ question, name }: ProjectChange): boolean {
+    return question === null || this.#confirmed.includes(name);
+  }
+
   /** Whether the change is to be made now. If not, it is listed in the set-up's result as outstanding. */
   admits(change: ProjectChange): boolean {
     const { does, refused, question, name } = change;
     const isWanted = this.mode === 'all' || (this.mode === 'missing' && does === 'create');
-    const isConfirmed = question === null || this.#confirmed.includes(name);
-    if (isWanted && refused.length === 0 && isConfirmed) return true;
+    if (isWanted && refused.length === 0 && this.isConfirmed(change)) return true;
     this.#result.changes.push(change);
     if (isWanted && refused.length > 0) this.refuse(change, refused.join('; '));
     else if (isWanted)
@@ -78,6 +82,7 @@ export class SetUpRun {
         does: change.does,
         reason,
         mayBeBlocked,
+        mayNeedConfirm: this.mode === 'all' && this.#result.changes.some((other) => !this.isConfirmed(other)),
         steps: recreateSteps(change),
       }),
     );
