@@ -228,3 +228,16 @@ test('counts a result that had a used id and never reached the server', () => {
 
   expect(judge(evidence(publishes, [entry(1, 1, { id: 'a' })], { taken })).lost).toBe(1);
 });
+
+test('does not claim an exact loss if a program that reuses ids also had a failed publish', () => {
+  const publishes = [
+    sent(1_000, 1, 1, { id: 'a', gist: 1 }),
+    sent(1_100, 2, 1, { id: 'a', gist: 2, answer: 'duplicate' }),
+    sent(2_000, 3, null, { id: 'b', gist: 3 }),
+    sent(4_000, 4, 2, { id: 'b', gist: 4 }),
+  ];
+  const entries = [entry(1, 1, { id: 'a' }), entry(2, 4, { id: 'b' })];
+
+  expect(judge(evidence(publishes, entries)).unknown).toEqual([expect.stringContaining('whether it was new')]);
+  expect(judge(evidence(publishes.slice(0, 2), entries.slice(0, 1))).unknown).toEqual([]);
+});
