@@ -1,11 +1,10 @@
-import type { Injection } from '#domain/lab/fault.ts';
-import type { NodeName } from '#domain/lab/node.ts';
 import type { ScheduledStep } from '../schedule/schedule.ts';
 import { withLoadClient } from './aims.ts';
 import { judge, type Judged } from './conditions.ts';
 import { formatClientFault, formatCondition, formatLoginChange, stepTitle } from './format-step.ts';
 import { changeMembers } from './member-steps.ts';
 import type { RunState } from './run-state.ts';
+import { takesLeaderAway } from './takes-leader-away.ts';
 
 /** Runs the experiment's steps in order. Stops at the first step that fails, and skips the rest. */
 export async function playSteps(run: RunState): Promise<void> {
@@ -85,37 +84,8 @@ async function inject(run: RunState, step: Extract<ScheduledStep, { do: 'inject'
   const { leader, holders } = run.watch;
   run.wholeAgainAt = null;
   const injection = await context.faults.inject(withLoadClient(step.fault, run.clientNode), step.bound ?? null);
-  if (leader !== null && takesAway(injection, leader, holders)) tracker.takesLeader(step.id);
+  if (leader !== null && takesLeaderAway(injection, leader, holders)) tracker.takesLeader(step.id);
   run.faults.injected(step.id, injection);
   run.reportFaults();
   return { holds: true, evidence: injection.title };
-}
-
-/**
- * Whether a fault stops or pauses the stream's leader, or cuts it off from a quorum.
- *
- * @param holders the nodes with a replica of the stream
- */
-function takesAway({ recipe, resolved, nodes }: Injection, node: NodeName, holders: readonly NodeName[]): boolean {
-  switch (recipe.kind) {
-    case 'node.kill':
-    case 'node.stop':
-    case 'node.pause':
-    case 'node.lame-duck':
-    case 'cluster.kill-all':
-      return nodes.includes(node);
-    case 'split':
-    case 'link.cut':
-    case 'link.black-hole': {
-      const routes = resolved
-        .map((link) => link.split('-'))
-        .filter((ends) => ends[0] !== 'client' && ends.includes(node));
-      // A stream with one replica needs no quorum, but clients of the other nodes cannot reach an isolated one.
-      if (holders.length <= 1) return routes.length > 1;
-      const reached = holders.filter((holder) => holder === node || !routes.some((ends) => ends.includes(holder)));
-      return reached.length <= holders.length / 2;
-    }
-    default:
-      return false;
-  }
 }

@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest';
+import { takesLeaderAway } from './takes-leader-away.ts';
+
+const cut = (...links: string[]) => ({
+  recipe: { kind: 'link.cut', link: links[0] },
+  resolved: links,
+  nodes: [],
+});
+
+test.each([
+  { links: ['n1-n2'], holders: ['n1', 'n2', 'n3'], isTaken: false },
+  { links: ['n1-n2', 'n1-n3'], holders: ['n1', 'n2', 'n3'], isTaken: true },
+  { links: ['n2-n3'], holders: ['n1', 'n2', 'n3'], isTaken: false },
+  { links: ['client-n1'], holders: ['n1', 'n2', 'n3'], isTaken: false },
+  { links: ['n1-n2'], holders: ['n1', 'n2'], isTaken: true },
+  { links: ['n1-n3'], holders: ['n1', 'n2'], isTaken: false },
+  { links: ['n1-n2', 'n1-n3'], holders: ['n1', 'n2', 'n3', 'n4', 'n5'], isTaken: false },
+  { links: ['n1-n2'], holders: ['n1'], isTaken: false },
+  { links: ['n1-n2', 'n1-n3'], holders: ['n1'], isTaken: true },
+])('a cut of $links takes n1 away as the leader of $holders: $isTaken', ({ links, holders, isTaken }) => {
+  expect(takesLeaderAway(cut(...links), 'n1', holders)).toBe(isTaken);
+});
