@@ -419,6 +419,16 @@ test('forgets a text that it refused, and an import that nobody wants any more',
     await expect(at.call('kv.import', { upload })).rejects.toMatchObject({ code: 'upload-unknown' });
 });
 
+test('shows the start of a long value in the plan, wherever the cut falls in a character', async () => {
+  await at.bucket('long');
+  const values = ['', 'a', 'ab', 'abc'].map((start) => start + '€'.repeat(500));
+  const lines = values.map((value, i) => JSON.stringify({ key: `k${i}`, value }));
+
+  const { keys } = await plan('long', 'ndjson', lines.join('\n'));
+
+  expect(keys.map(({ value }) => value)).toEqual(values.map((value) => `${value.slice(0, 200)}…`));
+});
+
 test('reports an unknown upload or job', async () => {
   await expect(at.call('kv.import', { upload: 'nowhere' })).rejects.toMatchObject({ code: 'upload-unknown' });
   await expect(at.call('kv.cancelJob', { job: 'nowhere' })).rejects.toMatchObject({ code: 'job-unknown' });
