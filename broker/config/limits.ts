@@ -3,9 +3,11 @@ import type { ConfMap } from './conf-text.ts';
 import type { ServerConfig } from './server-config.ts';
 
 /**
- * The limits of the account LAB on one server. An edge gets none, because it has its own JetStream. In a lab of one
- * node, a storage limit above half of the server's storage is left out: a single server reserves such a limit in
- * addition to its streams, and refuses the account if both do not fit.
+ * Returns the JetStream limits of the account LAB for one server's configuration. A leaf node gets none, because it has
+ * its own JetStream.
+ *
+ * A lab of one node omits a storage or memory limit that is more than half of what the server has. A standalone server
+ * reserves both the account's limit and the size of its streams, and refuses the account if the sum is too large.
  */
 export function accountLimitsOn({ access, cluster, joined, limits: store }: ServerConfig): Limits {
   if (joined?.leafDials !== undefined) return {};

@@ -4,7 +4,7 @@ import { quote } from './conf-text.ts';
 const LOOPBACK = '127.0.0.1';
 
 /**
- * The names of the configuration blocks that open a port, in lower case. If such a block has no host, nats-server
+ * The configuration blocks in which a user can open a port, in lower case. If such a block has no host, nats-server
  * listens on every interface.
  */
 const LISTENERS = new Set(['mqtt', 'websocket', 'ws', 'leafnodes', 'leaf', 'gateway']);

@@ -195,7 +195,7 @@ function assignSequences(
     for (const attempt of message.attempts) {
       if (attempt.sequence !== null) sequences.add(attempt.sequence);
       if (attempt.sequence !== null && attempt.answer === 'stored') message.copies.set(attempt, attempt.sequence);
-      // Look up the sequence in the stream if the publish got no ack, or only a batch's ack, which does not name it.
+      // Search the stream for a publish whose sequence is unknown: it got no ack, or only the ack of its whole batch.
       const isUnplaced = attempt.answer === null || (attempt.answer === 'stored' && attempt.sequence === null);
       // A publish that the link dropped cannot be in the stream.
       if (!isUnplaced || attempt.trip === 'program.lose-publish') continue;

@@ -136,7 +136,7 @@ export function writeMs(ms: number): string {
   return ms < 1_000 ? `${ms} ms` : `${ms / 1_000} s`;
 }
 
-/** Rounds to steps that a pointer can hit: 1 ms up to 20 ms, 5 ms up to 200 ms, then 10 ms and 50 ms. */
+/** Rounds a slider's value in milliseconds. Larger values get larger steps. */
 function roundMs(ms: number): number {
   const grain = ms < 20 ? 1 : ms < 200 ? 5 : ms < 1_000 ? 10 : 50;
   return Math.round(ms / grain) * grain;

@@ -163,8 +163,8 @@ function startsNode(event: TimelineEvent, node: string | null): boolean {
 }
 
 /**
- * Whether the event concludes the start of a node, in success or failure. A start before this event cannot be the cause
- * of anything after it.
+ * Whether the event shows that a node is no longer starting: it is ready, has crashed or was stopped. Later events are
+ * then not attributed to that start.
  */
 function endsStart({ kind }: TimelineEvent): boolean {
   return kind === 'node.ready' || kind === 'node.crashed' || operationOfEvent(kind)?.after === 'down';

@@ -39,7 +39,8 @@ export async function encrypt(connection: RawConnection, probe: Probe): Promise<
 /**
  * Verifies the server's certificate for this host.
  *
- * @returns the result, in one sentence
+ * @returns a sentence that says until when the certificate is valid
+ * @throws a connection error that names what is wrong with the certificate
  */
 export function checkCertificate(secure: TLSSocket, host: string): string {
   const certificate = secure.getPeerCertificate(true);

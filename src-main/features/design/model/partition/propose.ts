@@ -196,7 +196,7 @@ export function hasPartitions(design: Design, { stream, rules, consumers }: Part
   );
 }
 
-/** Returns the input for trying the plan in the lab, with up to three values of the key for each partition. */
+/** Returns the input for trying the plan in the lab, with three times as many sample keys as partitions. */
 export function trialOf(design: Design, plan: PartitionPlan, maxAckPending: number): TrialInput {
   const { key, way, partitions, workers: members } = plan;
   const placeholder = design.placeholders.find(({ name }) => name === key) ?? { name: key, type: 'string' as const };

@@ -102,8 +102,8 @@ interface PlayContext {
   origin: string;
   /** The filter with which the origin is copied; empty for all messages. */
   part: string;
-  /** The prefix that published subjects need to reach the stream through an account mapping. */
-  by: string;
+  /** Put before each published subject: `in.` if a subject mapping leads to the stream, or else empty. */
+  prefix: string;
   /** The sequences of the messages that were published with a short TTL. */
   short: number[];
   records?: ClientRecords | undefined;
@@ -115,8 +115,8 @@ function playContextOf(
   { name, of }: { name: string; of: RandomConsumer },
 ): PlayContext {
   const part = of.copies === 'part' ? `${name}.a` : '';
-  const by = of.isMapped === true ? 'in.' : '';
-  return { connection, manager, name, origin: originOf(name, of), part, by, short: [] };
+  const prefix = of.isMapped === true ? 'in.' : '';
+  return { connection, manager, name, origin: originOf(name, of), part, prefix, short: [] };
 }
 
 const isGone = ({ manager, name }: PlayContext, seq: number): Promise<boolean> =>
@@ -198,11 +198,15 @@ const unlessRefused = (error: Error) => {
  * Publishes a message, and returns whether it was stored. A full stream refuses it, and a subject that a mapping
  * redirects reaches no stream.
  */
-const publish = ({ connection, name, by, short }: PlayContext, to: string, header?: WithHeader): Promise<boolean> => {
+const publish = (
+  { connection, name, prefix, short }: PlayContext,
+  to: string,
+  header?: WithHeader,
+): Promise<boolean> => {
   const set = headers();
   if (header !== undefined) set.set(...headerOf(header));
   return jetstream(connection, TIMEOUT)
-    .publish(`${to === 'lost' ? '' : by}${name}.${to}`, 'hello', header === undefined ? {} : { headers: set })
+    .publish(`${to === 'lost' ? '' : prefix}${name}.${to}`, 'hello', header === undefined ? {} : { headers: set })
     .then(
       ({ seq }) => {
         if (header === 'short') short.push(seq);

@@ -42,8 +42,8 @@ export class DueLines {
   expect(id: number, subject: string, stops: readonly Stop[], now: number): LineLedger[] {
     const due = [...this.#coreByPattern.colliding(subject)];
     const queues = new Set<string | null>();
-    // Only one line of a queue group expects the message. Prefer a line that already has it, then a line whose reader
-    // is subscribed.
+    // The server gives a message to one member of a queue group, so only one of its lines expects it. Choose the line
+    // that has already received the message, or else one whose reader is subscribed.
     const rank = (line: LineLedger): number => (line.knows(id) ? 2 : Number(line.isSubscribed));
     for (const line of due.toSorted((a, b) => rank(b) - rank(a))) {
       const queue = queueOf(line);

@@ -34,8 +34,8 @@ const NO_MESSAGE = 10037;
 export class StreamWatch {
   everyMs = 250;
   /**
-   * The time of the last complete audit: a poll that the stream and all its consumers answered, and for which every
-   * message was identified.
+   * The time of the last poll that got the state of the stream and of all its consumers, and could match each stored
+   * message with a sent one.
    */
   auditedAt = -Infinity;
   readonly #tracked: StreamLedger;
