@@ -1,5 +1,6 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { jetstreamManager } from '@nats-io/jetstream';
 import { describe, expect, test } from 'vitest';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { until } from '#broker/testing/index.ts';
@@ -41,6 +42,18 @@ test('counts a step as done by the learner, and refuses to go on before it is do
   expect(done.step.awaited.parts.map(({ isMet }) => isMet)).toEqual([true, true]);
   await host.call('lesson.leave', null);
   expect(lab.topic('lesson.run', null).value).toBeNull();
+});
+
+test('deletes a stream that the learner created just before leaving', async () => {
+  await lab.call('lesson.start', { id: 'stream-remembers', from: 'beginning' });
+  await runWhen(lab, 'the first step', isAt('create'));
+  await using client = await lab.connect();
+  const { streams } = await jetstreamManager(client);
+  await streams.add({ name: 'LAB_ORDERS', subjects: ['lab.orders.>'] });
+
+  await lab.call('lesson.leave', null);
+
+  expect(await streams.names().next()).toEqual([]);
 });
 
 test('continues a lesson where the learner left it, and removes its streams in between', async () => {

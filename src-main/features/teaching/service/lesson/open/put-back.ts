@@ -5,7 +5,7 @@ import { mapSubjects } from '../perform/map-subjects.ts';
 import { removeDesign } from '../perform/on-design.ts';
 import { putMembersBack, untilIdle } from '../perform/on-members.ts';
 import { healCluster } from '../perform/on-nodes.ts';
-import { gone, removeStream, withoutUndo } from '../perform/on-streams.ts';
+import { gone, hasStream, removeStream, withoutUndo } from '../perform/on-streams.ts';
 import { valueNow } from '../require-free.ts';
 
 const BUCKET_MS = 20_000;
@@ -57,7 +57,7 @@ async function removeBucket(bucket: string, context: LessonContext): Promise<voi
   const { host, waiter } = context;
   await withoutUndo(`KV_${bucket}`, host, () =>
     waiter.retry(async () => {
-      if (!(await host.call('stream.configs', null)).some(({ name }) => name === `KV_${bucket}`)) return;
+      if (!(await hasStream(`KV_${bucket}`, host))) return;
       try {
         await host.call('kv.removeBucket', { bucket, confirm: bucket });
       } catch (error) {

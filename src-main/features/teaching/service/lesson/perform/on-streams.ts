@@ -12,8 +12,7 @@ const PAUSE_MS = 60 * 60_000;
 export const onStreams = {
   'stream.create': async (action, context) => {
     const name = owned(action.stream, context);
-    // Asks the servers whether the stream exists, because Jetlab's list can still have a stream that was just deleted.
-    if ((await context.host.call('stream.configs', null)).some((config) => config.name === name)) return;
+    if (await hasStream(name, context.host)) return;
     const { max_age, duplicate_window } = action;
     await context.host.call('stream.create', {
       name,
@@ -112,12 +111,26 @@ export const onStreams = {
   },
 } satisfies Partial<Performers>;
 
+/**
+ * Asks the servers whether a stream exists. The list from the last poll can miss a stream that was just created or
+ * deleted, so it decides only if the servers do not answer.
+ */
+export async function hasStream(name: string, host: Host): Promise<boolean> {
+  try {
+    await host.call('stream.get', { name });
+    return true;
+  } catch (error) {
+    if (isJetlabError(error, 'stream-not-found')) return false;
+    return (await host.call('stream.configs', null)).some((stream) => stream.name === name);
+  }
+}
+
 /** Deletes a stream without an undo. Resolves when no node has it any more. */
 export async function removeStream(name: string, context: LessonContext): Promise<void> {
   const { host, waiter } = context;
   await withoutUndo(name, host, () =>
     waiter.retry(async () => {
-      if (!(await host.call('stream.configs', null)).some((stream) => stream.name === name)) return;
+      if (!(await hasStream(name, host))) return;
       try {
         await host.call('stream.remove', { name, confirm: name });
       } catch (error) {
