@@ -73,6 +73,8 @@ export function readNatsOptions(kind: Kind, words: readonly string[]): ToolConfi
       values[name] = isMany ? [...((values[name] ?? []) as unknown[]), ...items] : value;
     }
   }
+  // Such a word can be a variable that holds more options.
+  for (const word of names.slice(kind === 'stream' ? 1 : 2)) problems.push(`the argument ${word}`);
   const read = readTool(values, fields);
   const config = kind === 'stream' ? streamOf(read.config, names) : consumerOf(read.config, names, problems);
   return { config, problems: [...problems, ...read.problems], defaults: read.defaults };
@@ -93,14 +95,16 @@ function consumerOf(read: Values, names: readonly string[], problems: string[]):
   const { deliver_policy = 'all', filter_subjects, ...config } = read;
   const policy = String(deliver_policy);
   const filters = (filter_subjects ?? []) as string[];
-  if (!/^(all|last|new|subject|\d+)$/.test(policy)) problems.push(`--deliver ${policy}`);
+  const isKnown = /^(all|last|new|subject|\d+)$/.test(policy);
+  if (!isKnown) problems.push(`--deliver ${policy}`);
   return {
     ...config,
     durable_name: names[1],
     ...(filters.length === 1 ? { filter_subject: filters[0] } : { filter_subjects: filters }),
-    ...(/^\d/.test(policy)
-      ? { deliver_policy: 'by_start_sequence', opt_start_seq: Number(policy) }
-      : { deliver_policy: policy === 'subject' ? 'last_per_subject' : policy }),
+    ...(isKnown &&
+      (/^\d/.test(policy)
+        ? { deliver_policy: 'by_start_sequence', opt_start_seq: Number(policy) }
+        : { deliver_policy: policy === 'subject' ? 'last_per_subject' : policy })),
   };
 }
 

@@ -31,13 +31,17 @@ export const importCommands: ImportFormat = (source) => {
   const computed = new Set<number>();
   const ofTopics = new Set<string>();
   const ofTool = new ToolDefaults('the nats command');
-  for (const { words, line } of typeof source.documents[0] === 'object' ? scriptsIn(source) : commandsIn(source.text)) {
+  for (const { words, line, isConditional } of typeof source.documents[0] === 'object'
+    ? scriptsIn(source)
+    : commandsIn(source.text)) {
     const command = natsCommandIn(words);
     if (command === null) {
       const known = found.lines.length;
       const { facts, why } = keepOfTopic(settingsIn(words));
       for (const topic of topicsIn(words)) found.subject(topic, line, facts, why);
       if (found.lines.length > known) for (const option of otherOptions(words)) ofTopics.add(option);
+      if (found.lines.length > known && isConditional)
+        found.remarks.push(assumed(`The command ${UNDER_CONDITION}`, line));
       const name = nameOf(words);
       if (found.lines.length > known) continue;
       if (COMPUTED_COMMAND.test(words[0] ?? '')) computed.add(line);
@@ -47,7 +51,9 @@ export const importCommands: ImportFormat = (source) => {
     const { name, stream, config, problems, defaults = [] } = assetOf(command, files);
     const open = unset(name) ?? unset(stream ?? '');
     const shown = `nats ${command.is} add ${[stream, name].filter(Boolean).join(' ')}`.trim();
+    const braces = command.options.map((word) => BRACES.exec(word)?.[0]).find(Boolean);
     if (open !== null) found.leftOut(shown, line, `The script does not say what ${open} is.`);
+    else if (braces !== undefined) found.leftOut(shown, line, `It depends on the shell what ${braces} becomes.`);
     else if (name === '' && command.is !== 'consumer') found.leftOut(shown, line, 'It has no name.');
     else if (stream === '') found.leftOut(shown, line, 'The consumer has no stream.');
     else {
@@ -55,6 +61,7 @@ export const importCommands: ImportFormat = (source) => {
         command.is === 'consumer' ? (['consumer', `${stream}/${name}`] as const) : (['stream', name] as const);
       const known = withKnownValues(is, config, problems);
       ofTool.add(known, defaults, line);
+      if (isConditional) found.remarks.push(assumed(`${shown} ${UNDER_CONDITION}`, line));
       if (is === 'consumer') consumers.push({ ...known, stream: stream ?? '' });
       else streams.push({ ...known, name });
       const why = problems.length === 0 ? '' : `Left out: ${problems.join(', ')}.`;
@@ -87,6 +94,9 @@ export const importCommands: ImportFormat = (source) => {
 };
 
 const MAX_NAMED = 20;
+/** Matches `{a,b}` and `{1..3}`, which bash expands and sh does not. */
+const BRACES = /(?<![${])\{[\w.*>-]*(?:,|\.\.)[\w.*>,-]*\}/;
+const UNDER_CONDITION = 'runs only under a condition, which Jetlab takes as met.';
 /**
  * Matches the first word of a command that is only known at run time: `eval`, an unresolved `$variable`, or a variable
  * that expanded to a whole `nats …` command.
@@ -100,8 +110,9 @@ const NOT_WORKED_OUT =
  * variables for connecting and logging in.
  */
 function usedDefaults(source: ImportSource): Remark[] {
-  return [...source.text.matchAll(/^[^#\n]*?\$\{([A-Za-z_]\w*):?-([^{}$]+)\}/gm)]
-    .filter(([, name = '']) => !/URL|SERVER|HOST|PORT|USER|PASS|TOKEN|CREDS/.test(name))
+  // The first alternative consumes comments.
+  return [...source.text.matchAll(/#.*|\$\{([A-Za-z_]\w*):?-([^{}$]+)\}/g)]
+    .filter(([, name]) => name !== undefined && !/URL|SERVER|HOST|PORT|USER|PASS|TOKEN|CREDS/.test(name))
     .map(({ 1: name, 2: value, index }) => assumed(`${name} has its default, ${value}.`, source.lineAt(index)));
 }
 
@@ -212,7 +223,7 @@ function withKnownValues(kind: 'stream' | 'consumer', config: Fields, problems: 
   const known = (subject: string): string => {
     const open = /^\$(?:JS|KV|O|SYS)\./.test(subject) ? null : unset(subject);
     if (open === null) return subject;
-    problems.push(`the value of ${open}, which the script does not set`);
+    problems.push(`the value of ${open}, which Jetlab cannot work out`);
     return subject.replaceAll(/(?:[^.$%{]|\{\{.*?\}\}|\$\{[^}]*\}|[$%{])+/g, (token) =>
       unset(token) === null ? token : '*',
     );

@@ -68,6 +68,22 @@ function missingIn({ open }: Resource): string | null {
   return field === undefined ? null : `Only the chart has its ${field}: ${open.get(field) ?? ''}.`;
 }
 
+/** Fields of text. Without quotes, YAML reads `007` there as 7 and `1.10` as 1.1. */
+const TEXTS = [
+  ...NEEDED,
+  'description',
+  'filterSubject',
+  'filterSubjects',
+  'deliverSubject',
+  'deliverGroup',
+  'metadata',
+];
+
+function hasNonText(value: unknown): boolean {
+  if (value !== null && typeof value === 'object') return Object.values(value).some(hasNonText);
+  return typeof value === 'number' || typeof value === 'boolean';
+}
+
 /**
  * Converts a resource to a stream or consumer, or returns a sentence that says why it is left out.
  *
@@ -79,6 +95,8 @@ function assetOf(
 ): { stream: PlannedStream } | { consumer: PlannedConsumer } | string {
   const { apiVersion, kind, name, spec } = resource;
   if (!apiVersion.startsWith('jetstream.nats.io/')) return 'It is not a resource of JetStream.';
+  const unquoted = TEXTS.find((field) => hasNonText(spec[field]));
+  if (unquoted !== undefined) return `Its ${unquoted} must be text, also for Kubernetes. Put the value in quotes.`;
   if (kind === 'KeyValue' || kind === 'ObjectStore') return { stream: bucketOf(resource, remarks) };
   const read = readNack({ apiVersion, kind, spec });
   if (read === null) return 'A design has nothing like it.';

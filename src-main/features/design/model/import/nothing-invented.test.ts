@@ -49,3 +49,52 @@ test.each([
 ])('says why the name in %s is not kept', (text, why) => {
   expect(remarksOf(text)).toEqual([expect.stringContaining(why)]);
 });
+
+test.each([
+  ['single quotes', "R=1\nnats stream add A --subjects 'a.$R'", /line 2: .*\$R/],
+  ['a backslash', 'R=1\nnats stream add A --subjects "a.\\$R"', /line 2: .*\$R/],
+  ['a variable that grows', 'S=a; S+=,b\nnats stream add A --subjects $S', /line 2: .*\$S/],
+  ['a list that grows', 'O=(--subjects a)\nO+=(--replicas 3)\nnats stream add A "${O[@]}"', /line 3: .*O\[@\]/],
+  ['options in a variable', 'nats stream add A --subjects a $MORE', /line 1: .*\$MORE/],
+  ['braces', 'nats s add B --subjects b\nnats stream add A --subjects=a.{x,y}', /line 2: .*\{x,y\}/],
+  ['an if', 'if [ "$E" = dev ]; then\nnats stream add A --subjects a\nfi', /^Assumed, line 2: .*condition/],
+  ['a test', '[ "$E" = dev ] && nats stream add A --subjects a', /^Assumed, line 1: .*condition/],
+  ['two defaults', 'nats stream add A --subjects ${S:-a} --max-age ${AGE:-1h}', /^Assumed, line 1: AGE/],
+])('names the line of a script with %s', (_, script, remark) => {
+  expect(remarksOf(script)).toContainEqual(expect.stringMatching(remark));
+});
+
+test.each([
+  'echo "Next: nats stream add B --subjects b"',
+  'echo Next: nats stream add B --subjects b',
+  'cat <<EOF\nnats stream add B --subjects b\nEOF',
+])('a command that is only printed adds nothing: %j', (printed) => {
+  expect(read(`${printed}\nnats stream add A --subjects a\n`).design.streams).toMatchObject([{ name: 'A' }]);
+});
+
+test('the command that an if asks runs under no condition', () => {
+  expect(remarksOf('if nats stream add A --subjects a --allow-direct; then\n  exit\nfi')).toEqual([]);
+});
+
+test.each(['1h', '$FROM'])('a consumer gets no start from --deliver %s, which is left out', (start) => {
+  const script = `nats consumer add A w --pull --deliver ${start}`;
+
+  expect(remarksOf(script)).toEqual([expect.stringContaining(`--deliver ${start}`)]);
+  expect(JSON.stringify(read(script).design.consumers)).not.toMatch(/deliver_policy|opt_start_seq/);
+});
+
+test.each(['subjects = ["a.${var.env}.>"]', 'subjects = [var.env]', 'description = "of ${var.env}"'])(
+  'names a variable of Terraform that has no value: %s',
+  (line) => {
+    expect(remarksOf(`resource "jetstream_stream" "a" {\n name = "A"\n ${line}\n}`)).toContainEqual(
+      expect.stringMatching(/^Left out, line 1: .*var\.env/),
+    );
+  },
+);
+
+test.each(['name: 007', 'subjects: [1.10]', 'metadata: { v: 1.10 }'])('NACK gets no other text for %s', (field) => {
+  const resource = `apiVersion: jetstream.nats.io/v1beta2\nkind: Stream\nmetadata: { name: a }\nspec: { ${field} }`;
+
+  expect(read(resource).design.streams).toEqual([]);
+  expect(remarksOf(resource)).toEqual([expect.stringContaining('Put the value in quotes')]);
+});

@@ -1,10 +1,12 @@
 import { fields, type Fields } from './imported-design.ts';
-import { commandsOf, scriptLines } from './shell-words.ts';
+import { commandsOf, scriptLines, withDollars } from './shell-words.ts';
 
 /** The words of a command, and its line number in the script. */
 export interface Command {
   words: string[];
   line: number;
+  /** Whether it runs only under a condition, as in a branch of an `if`. */
+  isConditional?: boolean;
 }
 
 /** The last part of a path. */
@@ -33,6 +35,10 @@ const INNER = /(?:^|\s)(?:\S*\/)?(?:nats|rpk|kafka-topics(?:\.sh)?)\s/;
 const ASSIGNED = /^\s*(?:export\s+|local\s+|readonly\s+|set\s+|declare\s+(?:-\w+\s+)*)?\$?(?:env:)?(\w+)\s?=\s?([^]*)$/;
 const FUNCTION = /^\s*(?:function\s+([\w-]+)\s*(?:\(\s*\))?|([\w-]+)\s*\(\s*\))\s*(?:\{(.*))?$/;
 
+/** Matches a command that prints its arguments, so a `nats …` among them does not run. */
+const PRINTS = /^@?(?:echo|printf|Write-Host|Write-Output)$/i;
+/** Matches `NAME+=…`, `((NAME++))` and `((NAME += …))`. */
+const ALTERED = /(?:^|[\s;(])(\w+)(?:\s*\+=|\+\+)/g;
 const KEYWORD = /^(?:do|then|else|\{|sudo|time|exec|!|if|elif|while|until)$/;
 /** Matches a command substitution or an arithmetic expansion, whose value is known only when the script runs. */
 const COMPUTED = /\$\(|`/;
@@ -52,7 +58,15 @@ interface Block {
  * continued lines, functions, variables with a plain value, and loops over words or a range of numbers. A variable that
  * is set under a condition, or by another command, stays in the words as it is written.
  */
-export function commandsIn(text: string, variables = new Map<string, string[]>()): Command[] {
+export function commandsIn(text: string): Command[] {
+  return expandedCommands(text, new Map())
+    .map((command) => ({ ...command, words: command.words.map(withDollars) }))
+    .map((command) =>
+      PRINTS.test(command.words[0] ?? '') ? { ...command, words: command.words.slice(0, 1) } : command,
+    );
+}
+
+function expandedCommands(text: string, variables: Map<string, string[]>): Command[] {
   const commands: Command[] = [];
   const functions = new Map<string, Command[]>();
   const blocks: Block[] = [];
@@ -68,18 +82,27 @@ export function commandsIn(text: string, variables = new Map<string, string[]>()
         for (const command of body)
           commands.push({ ...command, words: command.words.map((word) => withVariable(word, name, value)) });
   };
-  const add = (words: readonly string[], line: number): void => {
+  const add = (words: readonly string[], line: number, isConditional: boolean): void => {
     const [name = '', ...given] = words;
     const called = functions.get(name);
     if (called !== undefined && commands.length < MAX_TURNS * 10) {
       for (const command of called)
-        commands.push({ line, words: command.words.flatMap((word) => withArguments(word, given)) });
+        commands.push({
+          line,
+          words: command.words.flatMap((word) => withArguments(word, given)),
+          isConditional: isConditional || command.isConditional === true,
+        });
       return;
     }
-    const inner = words.find((word, at) => at > 0 && INNER.test(word));
-    if (inner === undefined) commands.push({ line, words: [...words] });
+    const inner = PRINTS.test(name) ? undefined : words.find((word, at) => at > 0 && INNER.test(word));
+    if (inner === undefined) commands.push({ line, words: [...words], isConditional });
     else
-      for (const command of commandsIn(inner, variables)) commands.push({ ...command, line: line + command.line - 1 });
+      for (const command of expandedCommands(withDollars(inner), variables))
+        commands.push({
+          ...command,
+          line: line + command.line - 1,
+          isConditional: isConditional || command.isConditional === true,
+        });
   };
   for (const { text: whole, line } of scriptLines(text)) {
     const [, long, short, rest = ''] = FUNCTION.exec(whole) ?? [];
@@ -92,7 +115,11 @@ export function commandsIn(text: string, variables = new Map<string, string[]>()
       else variables.set(variable, commandsOf(list).flat());
       continue;
     }
+    let isAfterTest = false;
     for (const words of commandsOf(isFunction ? rest : whole)) {
+      // Ask before the keywords are counted, because the command right after an `if` always runs.
+      const isConditional = conditions > 0 || isAfterTest;
+      isAfterTest ||= /^(?:\[\[?|test)$/.test(words[0] ?? '');
       for (; KEYWORD.test(words[0] ?? ''); words.shift()) {
         if (words[0] === 'while' || words[0] === 'until') blocks.push({ ...UNKNOWN_LOOP, from: commands.length });
         if (words[0] === 'if') conditions += 1;
@@ -102,12 +129,13 @@ export function commandsIn(text: string, variables = new Map<string, string[]>()
       // Drop the pattern of a `case` branch, such as `prod)`, which precedes the branch's first command.
       if (conditions > 0 && /^[^$(=]*\)$/.test(words[0] ?? '')) words.shift();
       const [first = '', second = '', third = ''] = words;
+      for (const [, name = ''] of words.join(' ').matchAll(ALTERED)) variables.delete(name);
       const assignments = assignmentsIn(words);
       if (first === 'for' || first === 'select') {
         const values = third === 'in' && first === 'for' ? loopValues(words.slice(3), variables) : null;
         variables.delete(second);
         blocks.push({ ...UNKNOWN_LOOP, ...(values && { name: second, values }), from: commands.length });
-      } else if (first === 'read') for (const word of words) variables.delete(word);
+      } else if (first === 'read' || first === 'unset') for (const word of words) variables.delete(word);
       else if (first === 'done') end('loop');
       else if (first === '}') end('function');
       else if (assignments.length > 0 && !words.some((word) => /(?:^|\/)nats$/.test(word))) {
@@ -122,6 +150,7 @@ export function commandsIn(text: string, variables = new Map<string, string[]>()
         add(
           words.filter((word) => word !== '}').flatMap((word) => expanded(word, variables)),
           line,
+          isConditional,
         );
         if (words.at(-1) === '}') end('function');
       }

@@ -11,9 +11,12 @@ const CONTINUED = /(?:\\|(?:^|\s)[`^])[ \t]*$/;
 /** A quoted string with more lines than this counts as an unclosed quote. */
 const MAX_QUOTED = 50;
 
-/** The lines of a script without comments. */
+/** Matches a here-document that `cat` only prints, such as the help of a script. */
+const PRINTED = /^[ \t]*cat[ \t]*(?:>&2[ \t]*)?<<-?[ \t]*['"]?(\w+)['"]?[ \t]*(?:>&2)?\n[^]{0,10000}?^[ \t]*\1$/gm;
+
+/** The lines of a script without comments and printed here-documents. */
 export function scriptLines(text: string): ScriptLine[] {
-  const lines = text.split('\n');
+  const lines = text.replaceAll(PRINTED, (printed) => printed.replaceAll(/[^\n]/g, '')).split('\n');
   const found: ScriptLine[] = [];
   for (let at = 0; at < lines.length; at += 1) {
     const line = at + 1;
@@ -56,6 +59,14 @@ const TOKEN =
   /(&&|\|\||[;|]|(?<=\s)&(?=\s|$))|(?<=^|\s)(#.*)|((?:[^\s'"\\;|]|'[^']*'|"(?:[^"\\]|\\[^])*"|\\[^]|['"\\])+)/g;
 const REDIRECTED = /^\d?(?:>>?|<)(?:&\d)?$/;
 
+/** Stands for a `$` in single quotes or after a backslash, where it begins no variable. */
+const PLAIN_DOLLAR = '\uE000';
+
+/** Returns a word of `commandsOf` as the command gets it. Call it after the variables are filled in. */
+export function withDollars(word: string): string {
+  return word.replaceAll(PLAIN_DOLLAR, '$');
+}
+
 /** Splits a line into commands, and each command into words. Removes quotes and file redirections. */
 export function commandsOf(text: string): string[][] {
   const commands: string[][] = [[]];
@@ -73,9 +84,10 @@ export function commandsOf(text: string): string[][] {
 }
 
 function withoutQuotes(word: string): string {
+  const plain = (text: string): string => text.replaceAll('$', PLAIN_DOLLAR);
   return word.replaceAll(
     /'([^']*)'|"((?:[^"\\]|\\[^])*)"|\\([^A-Za-z0-9])/g,
     (_, single?: string, double?: string, letter?: string) =>
-      single ?? double?.replaceAll(/\\(["\\$`])/g, '$1') ?? letter ?? '',
+      double?.replaceAll(/\\(["\\$`])/g, (_, escaped: string) => plain(escaped)) ?? plain(single ?? letter ?? ''),
   );
 }

@@ -75,7 +75,7 @@ export const importTerraform: ImportFormat = (source) => {
           replicas: number('replicas'),
         });
         streams.push(stream);
-        const lost = Object.entries(values).filter(([key, value]) => !OF_BUCKETS.has(key) || value instanceof Open);
+        const lost = Object.entries(values).filter(([key, value]) => !OF_BUCKETS.has(key) || openIn(value).length > 0);
         put('stream', stream.name, [...lost.map(([key]) => key), ...block.blocks.map((inner) => inner.type)]);
       } else if (type.endsWith('_topic')) {
         const name = values['topic_name'] ?? values['name'] ?? values['topic_id'];
@@ -130,10 +130,13 @@ function configOf(kind: 'stream' | 'consumer', block: HclBlock, values: HclObjec
   const open: string[] = [];
   const known = Object.entries(all).flatMap(([field, value]): [string, unknown][] => {
     if (field === 'stream_id' || field === 'name' || field === 'durable_name') return [[field, String(value)]];
-    if (/^(?:subjects|filter_subjects?)$/.test(field)) return [[field, withoutOpen(value)]];
-    if (!(value instanceof Open)) return [[field, value]];
-    open.push(`${field} (${value.expression})`);
-    return [];
+    const expressions = openIn(value);
+    if (expressions.length === 0) return [[field, value]];
+    const isSubject = /^(?:subjects|filter_subjects?)$/.test(field);
+    open.push(
+      isSubject ? `the value of ${expressions.join(' and ')} in ${field}` : `${field} (${expressions.join(', ')})`,
+    );
+    return isSubject ? [[field, withoutOpen(value)]] : [];
   });
   const read = readTerraform(kind, Object.fromEntries(known));
   return { ...read, problems: [...read.problems, ...open] };
@@ -145,6 +148,13 @@ function valuesOf(block: HclBlock): HclObject {
     ...block.attributes(),
     ...Object.fromEntries([...inner].map(([type, of]) => [type, of.map(valuesOf)])),
   };
+}
+
+/** The unresolved expressions in a value, also those inside its texts, lists and blocks. */
+function openIn(value: HclValue): string[] {
+  if (value instanceof Open) return [value.expression];
+  if (typeof value === 'string') return Array.from(value.matchAll(/\$\{([^}]*)\}/g), ([, inner = '']) => inner);
+  return value !== null && typeof value === 'object' ? [...new Set(Object.values(value).flatMap(openIn))] : [];
 }
 
 /** Replaces each unresolved token of a subject with a wildcard. */
