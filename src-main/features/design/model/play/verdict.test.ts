@@ -98,6 +98,21 @@ test.for([
   expect(played.verdict.verdict).toBe('lost');
 });
 
+test('a core NATS message is not lost while earlier ones still arrive late', () => {
+  const played = new PlayedLedger('subjects: [{ subject: o.made, rate: 1, publishers: [pub], subscribers: [rd] }]');
+  const [line] = played.ledger.lines.values();
+  line!.isSubscribed = true;
+  const first = played.send('o.made');
+  played.send('o.made');
+
+  played.ledger.delivered(line!, first, 'o.made', 2_500);
+  played.ledger.expire(5_000);
+  expect(played.balance).toMatchObject([{ waiting: 2, losses: [] }]);
+
+  played.ledger.expire(6_000);
+  expect(played.balance).toMatchObject([{ waiting: 1, losses: [{ cause: 'disconnected', count: 1 }] }]);
+});
+
 test('a value of a subject that no stream takes is lost, also if lint does not mind', () => {
   const played = new PlayedLedger(`lint: { critical-not-stored: off }
 placeholders: [{ name: region, type: enum, values: [eu, us] }]

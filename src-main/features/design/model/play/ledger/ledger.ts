@@ -14,6 +14,8 @@ import { StreamLedger } from './stream-ledger.ts';
 
 /** A core NATS message counts as lost if it has not arrived this long after it was sent. */
 const CORE_TIMEOUT_MS = 3_000;
+/** A core NATS message that takes longer than this shows a backlog, as on an overloaded machine. */
+const LATE_MS = 1_000;
 
 /** An event: a message has passed a line of the canvas. */
 export interface Pass {
@@ -50,6 +52,8 @@ export class Ledger {
   readonly #unmapped = new Map<number, { subject: string; sentAt: number }>();
   #mapsTo = new Map<string, string[]>();
   #due = new DueLines([], this.streams);
+  /** When a core NATS message last arrived late. */
+  #lateAt = -Infinity;
 
   /** Switches to a new plan. The counts of the previous plan are kept, also for services that were renamed. */
   usePlan(plan: PlayPlan, now: number, renames: readonly Rename[] = []): void {
@@ -184,6 +188,9 @@ export class Ledger {
     // Mark the message as stored here too, because the stream may have stored it before the line's filter matched its
     // subject.
     if (through.kind !== 'core') line.stored.add(id);
+    else if (line.causeOf(id) === 'disconnected' || now - (line.waiting.get(id)?.expectedAt ?? now) > LATE_MS) {
+      this.#lateAt = now;
+    }
     line.forgetLoss(id);
     const waiting = line.expect(id, subject, now);
     if (waiting === undefined) return;
@@ -233,8 +240,9 @@ export class Ledger {
     if (waiting.held === 0 && lostTo !== null) line.lose(id, lostTo);
   }
 
-  /** Counts each core NATS message that has not arrived in time as lost. */
+  /** Counts each core NATS message that has not arrived in time as lost, unless late messages are still arriving. */
   expire(now: number): void {
+    if (now - this.#lateAt < CORE_TIMEOUT_MS) return;
     for (const [id, { subject, sentAt }] of this.#unmapped) {
       if (now - sentAt < CORE_TIMEOUT_MS) break;
       this.#unmapped.delete(id);
