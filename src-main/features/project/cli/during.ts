@@ -77,9 +77,9 @@ async function gatherLeaders({ host }: Lab, used: readonly StreamSummary[]) {
 }
 
 function isUsed({ name, subjects }: { name: string; subjects: string[] }, requests: readonly RequestFile[]): boolean {
-  return requests.some(({ steps }) =>
+  return requests.some(({ steps, variables = {} }) =>
     steps.some(({ subject, expect }) => {
-      const pattern = subject.replaceAll(/[^.]*\{\{[^{}]*\}\}[^.]*/g, '*');
+      const pattern = patternOf(subject, variables);
       const named = [
         ...[...(expect?.stored ?? []), ...(expect?.consumers ?? [])].map(({ stream }) => stream),
         ...(expect?.keys ?? []).map(({ bucket }) => `KV_${bucket}`),
@@ -87,4 +87,14 @@ function isUsed({ name, subjects }: { name: string; subjects: string[] }, reques
       return named.includes(name) || subjects.some((own) => subjectsCollide(own, pattern));
     }),
   );
+}
+
+/** Fills the variables into a subject. A token whose value is known only when the request is sent becomes `*`. */
+function patternOf(subject: string, variables: NonNullable<RequestFile['variables']>): string {
+  return subject
+    .replaceAll(/\{\{\s*([^{}\s]*)\s*\}\}/g, (field, name: string) => {
+      const value = variables[name];
+      return typeof value === 'string' || typeof value === 'number' ? String(value) : field;
+    })
+    .replaceAll(/[^.]*\{\{[^{}]*\}\}[^.]*/g, '*');
 }

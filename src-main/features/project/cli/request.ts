@@ -108,7 +108,7 @@ async function run(paths: readonly string[], options: Flags, cli: Cli): Promise<
     if (options.during === undefined) return sendAll(lab, requests, sends, print);
     const all: Outcomes = [];
     const round = async () => void all.push(...(await sendAll(lab, requests, sends, () => undefined)));
-    const files = requests.map(({ file }) => file);
+    const files = requests.map(({ file }) => ({ ...file, variables: { ...file.variables, ...sends.variables } }));
     const end = await duringExperiment(lab, options.during, files, round);
     const { name: experiment, verdict, faults, streams } = end;
     out.answer({ experiment, verdict, faults, streams, requests: all }, (style) => duringLines(end, all, style));

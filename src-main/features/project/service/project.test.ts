@@ -84,8 +84,10 @@ test('a folder gives its requests, and no other YAML', () => {
   writeFileSync(join(dir, 'data.yaml'), 'a: 1\n');
   writeFileSync(join(dir, '.c.yaml'), 'jetlab: request\nsubject: c\n');
   symlinkSync('b.yml', join(dir, 'link.yaml'));
+  mkdirSync(join(dir, '.old'));
+  writeFileSync(join(dir, '.old/d.yaml'), 'jetlab: request\nsubject: d\n');
 
-  expect(requestFilesAt(dir).unread).toEqual([join(dir, 'link.yaml'), join(dir, '.c.yaml')]);
+  expect(requestFilesAt(dir).unread).toEqual(['link.yaml', '.c.yaml', '.old'].map((name) => join(dir, name)));
   expect(requestFilesAt(dir).texts.map(({ path }) => path)).toEqual([join(dir, 'b.yml')]);
   rmSync(join(dir, 'b.yml'));
   expect(() => requestFilesAt(dir)).toThrow('There is no request');

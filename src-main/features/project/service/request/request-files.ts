@@ -21,14 +21,14 @@ export function yamlFilesIn(folder: string): string[] {
 }
 
 /**
- * The entries that `yamlFilesIn` skips although a user may expect them: hidden YAML files, and links named like a YAML
- * file or a folder. Links are judged by name only, because they can lead anywhere.
+ * The entries that `yamlFilesIn` skips although a user may expect them: hidden YAML files, hidden folders that
+ * have some, and links named like a YAML file or a folder. Links are judged by name only, because they can lead anywhere.
  */
 export function unreadIn(folder: string): string[] {
   const { links, hidden } = entriesIn(folder);
   return [
     ...links.filter((path) => IS_YAML.test(path) || extname(path) === ''),
-    ...hidden.filter((path) => IS_YAML.test(path)),
+    ...hidden.filter((path) => IS_YAML.test(path) || entriesOf(path).some(({ name }) => IS_YAML.test(name))),
   ];
 }
 

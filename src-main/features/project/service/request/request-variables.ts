@@ -73,7 +73,10 @@ export async function variablesOf(
   for (const name of fieldNamesIn(text, 'secret')) {
     const value = await secrets.read(name);
     if (value !== null) variables[`secret.${name}`] = value;
-    else problems.push(`The secret ${name} is neither in the keychain nor an environment variable.`);
+    else
+      problems.push(
+        `The secret ${name} is neither in the keychain nor an environment variable, or this run may not read it.`,
+      );
   }
   const { hidden } = kept;
   for (const [field, value] of Object.entries(variables))
