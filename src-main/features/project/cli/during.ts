@@ -77,7 +77,7 @@ async function gatherLeaders({ host }: Lab, used: readonly StreamSummary[]) {
 }
 
 function isUsed({ name, subjects }: { name: string; subjects: string[] }, requests: readonly RequestFile[]): boolean {
-  return requests.some(({ steps, variables = {} }) =>
+  return requests.some(({ steps, variables }) =>
     steps.some(({ subject, expect }) => {
       const pattern = patternOf(subject, variables);
       const named = [
@@ -90,7 +90,7 @@ function isUsed({ name, subjects }: { name: string; subjects: string[] }, reques
 }
 
 /** Fills the variables into a subject. A token whose value is known only when the request is sent becomes `*`. */
-function patternOf(subject: string, variables: NonNullable<RequestFile['variables']>): string {
+function patternOf(subject: string, variables: RequestFile['variables']): string {
   return subject
     .replaceAll(/\{\{\s*([^{}\s]*)\s*\}\}/g, (field, name: string) => {
       const value = variables[name];
