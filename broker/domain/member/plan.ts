@@ -110,6 +110,7 @@ class Planner {
   #evacuate(lab: LabMembers, node: NodeName): Draft {
     this.#requireConnected(node);
     const { groups, steps: moves, notes = [] } = this.#moveOff(node, this.#recipients(lab));
+    this.#requireMajorities(groups);
     const wayOuts = groups
       .filter(({ outcome }) => outcome !== 'moves')
       .map((group) => this.#describeNoRecipient(group));
@@ -168,6 +169,7 @@ class Planner {
       const { groups, steps: moves, notes = [] } = this.#moveOff(node, recipients);
       const stuck = groups.find(({ outcome }) => outcome !== 'moves');
       if (stuck) throw this.#impossible(`no node can take ${stuck.label}`, 'Change its placement first.');
+      this.#requireMajorities(groups, started);
       const all = [steps.start(newNode), ...moves, ...this.#takeOut(node)];
       return { ...common, groups, steps: all, notes: [...resumed, ...notes] };
     }
@@ -200,6 +202,7 @@ class Planner {
       const wayOut = own.tags.length > 0 ? `Its placement demands ${own.tags.join(', ')}.` : 'Add a node first.';
       throw this.#impossible(reason, wayOut);
     }
+    this.#requireMajorities(groups);
     return {
       groups,
       steps: [steps.move(first, account, from, to), steps.catchUp()],
@@ -287,6 +290,22 @@ class Planner {
   #requireNewName(lab: LabMembers): NodeName {
     if (lab.members.length < MAX_NODES) return nextName(lab);
     throw this.#impossible(`the lab has ports for ${MAX_NODES} nodes`, 'Evacuate and remove a node first.');
+  }
+
+  /**
+   * A group hands a replica over only with a majority of its own members. This counts members, because a leader stays
+   * in office for some seconds after it has lost its majority. `starting` is a node that the change starts first.
+   */
+  #requireMajorities(groups: readonly PlannedGroup[], starting?: NodeName): void {
+    for (const { label, members, outcome } of groups) {
+      const absent = this.#absent.filter((node) => node !== starting && members.includes(node));
+      if (outcome === 'stays' || hasQuorum(members.length - absent.length, members.length)) continue;
+      const names = absent.join(' and ');
+      throw this.#impossible(
+        `${label} has no majority without ${names}, so its replica cannot move`,
+        `Bring ${names} back, or first replace what is gone for good: \`jetlab node replace ${absent[0]}\`.`,
+      );
+    }
   }
 
   #requireConnected(node: NodeName): void {

@@ -83,6 +83,32 @@ test('without a quorum nothing changes, and no removal may take the quorum away'
   expect(on.names()).toEqual(['n1', 'n2', 'n3']);
 });
 
+test('a replica of a stream without a majority is not promised to move, and the way out works', async () => {
+  await using lab = await quickLab();
+  const on = onLab(lab);
+  await on.addStream('TWO', { num_replicas: 2 });
+  const living = await on.leaderOf('stream/TWO');
+  const dead = await until('a follower', () => on.membersOf('stream/TWO')?.find((node) => node !== living));
+
+  await lab.call('node.kill', { node: dead });
+
+  for (const change of [
+    { kind: 'move', stream: 'TWO', from: living },
+    { kind: 'evacuate', node: living },
+    { kind: 'replace', node: living },
+  ] as const) {
+    expect((await on.preview(change)).refusal?.message).toMatch(/TWO has no (majority|leader)/);
+  }
+  await expect(on.change({ kind: 'replace', node: living })).rejects.toMatchObject({
+    code: 'member-change-impossible',
+    help: expect.stringContaining(`jetlab node replace ${dead}`) as string,
+  });
+  expect(on.names()).toEqual(['n1', 'n2', 'n3']);
+  await on.change({ kind: 'replace', node: dead });
+  await on.change({ kind: 'replace', node: living });
+  expect(await on.messagesOf('TWO')).toBe(20);
+});
+
 test('the meta leader is removed while it runs, and the next one is replaced right after its death', async () => {
   await using lab = await quickLab();
   const on = onLab(lab);
