@@ -62,6 +62,15 @@ test('records a load run and its gap, and the kill that caused the gap', () => {
   });
 });
 
+test('gives no length for a run without a gap, because short waits are not measured', () => {
+  const load = new LoadRecorder(recorder, () => 'n1');
+  load.onRunStarted(run(), 'app');
+
+  load.onRunEnded(run({ at: 'ended' }));
+
+  expect(last('load.run')?.text).toBe('1,204 acked, 0 failed, 3 without an answer. No gap over 250 ms.');
+});
+
 test('records a gap that is reported only after it was closed', () => {
   const load = new LoadRecorder(recorder, () => null);
   load.onRunStarted(run(), 'cli');

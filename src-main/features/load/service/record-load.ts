@@ -70,11 +70,12 @@ export class LoadRecorder implements LoadListener {
     if (id === undefined) return;
     const { acked, failed, indeterminate } = run.figures;
     const failure = run.failure === null ? '' : ` ${run.failure}`;
+    const gap = run.longestGapMs === 0 ? 'No gap over 250 ms' : `Longest gap ${formatLength(run.longestGapMs)}`;
     this.#recorder.change(id, {
       open: false,
       endedAt: run.endedAt ?? Date.now(),
       severity: run.failure === null ? 'info' : 'down',
-      text: `${figure(acked)} acked, ${figure(failed)} failed, ${figure(indeterminate)} without an answer. Longest gap ${formatLength(run.longestGapMs)}.${failure}`,
+      text: `${figure(acked)} acked, ${figure(failed)} failed, ${figure(indeterminate)} without an answer. ${gap}.${failure}`,
       facts: {
         ...this.#recorder.get(id)?.facts,
         acked,
