@@ -1,11 +1,8 @@
 import { expect, test } from 'vitest';
 import { takesLeaderAway } from './takes-leader-away.ts';
 
-const cut = (...links: string[]) => ({
-  recipe: { kind: 'link.cut', link: links[0] },
-  resolved: links,
-  nodes: [],
-});
+// The links in `resolved` decide, whatever the recipe has aimed at.
+const recipe = { kind: 'link.cut', link: { around: { by: 'node', node: 'n1' } } } as const;
 
 test.each([
   { links: ['n1-n2'], holders: ['n1', 'n2', 'n3'], isTaken: false },
@@ -18,5 +15,5 @@ test.each([
   { links: ['n1-n2'], holders: ['n1'], isTaken: false },
   { links: ['n1-n2', 'n1-n3'], holders: ['n1'], isTaken: true },
 ])('a cut of $links takes n1 away as the leader of $holders: $isTaken', ({ links, holders, isTaken }) => {
-  expect(takesLeaderAway(cut(...links), 'n1', holders)).toBe(isTaken);
+  expect(takesLeaderAway({ recipe, resolved: links, nodes: [] }, 'n1', holders)).toBe(isTaken);
 });

@@ -11,7 +11,7 @@ test('a lesson leaves no snapshot of its stream, also if the answer to the delet
   const commands: Record<string, (input: { id: string }) => unknown> = {
     'stream.configs': () => (isThere ? [{ name: 'LAB_A' }] : []),
     'stream.get': () => {
-      if (!isThere) throw natsError('stream-not-found', { stream: 'LAB_A' });
+      if (!isThere) throw natsError('stream-not-found', { stream: 'LAB_A', serverCode: 10059, description: '' });
     },
     'stream.remove': () => {
       snapshots.push({ id: 'by the lesson', stream: 'LAB_A' }, { id: 'by somebody else', stream: 'ORDERS' });
