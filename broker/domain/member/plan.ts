@@ -289,7 +289,8 @@ class Planner {
 
   #requireNewName(lab: LabMembers): NodeName {
     if (lab.members.length < MAX_NODES) return nextName(lab);
-    throw this.#impossible(`the lab has ports for ${MAX_NODES} nodes`, 'Evacuate and remove a node first.');
+    const wayOut = 'Remove a node first. If it is running, evacuate it before that.';
+    throw this.#impossible(`the lab has ports for ${MAX_NODES} nodes`, wayOut);
   }
 
   /**
@@ -311,7 +312,8 @@ class Planner {
   #requireConnected(node: NodeName): void {
     if (this.#connected.includes(node)) return;
     const at = this.#input.states[node]?.at;
-    const reason = `${node} is ${at === 'ready' || at === 'joining' ? 'cut off, or its JetStream is off' : at}`;
+    const state = at === 'stopped' ? 'down' : at;
+    const reason = `${node} is ${at === 'ready' || at === 'joining' ? 'cut off, or its JetStream is off' : state}`;
     throw this.#impossible(reason, `Bring it back first. If it is gone for good, use \`jetlab node replace ${node}\`.`);
   }
 

@@ -1,3 +1,4 @@
+import { MAX_NODES } from '#domain/lab/lab-members.ts';
 import { removeServer } from '#domain/member/requests.ts';
 import { formatFew } from '#domain/text/count.ts';
 import { natsFor } from '#features/codegen/model/nats-command.ts';
@@ -27,10 +28,13 @@ export function labRemedies(node: string, view: View): Remedy[] {
       { node },
       command(text, 'node', verb, node, ...(only.length > 0 ? ['--confirm', node] : [])),
     );
+  const remove = `remove it, which leaves a group one replica short if no other node can take it. ${deletes}`;
+  // A full lab has no ports for the new node of a replacement.
+  if (meta.members.length >= MAX_NODES) return [start, change('remove', `If it will not come back, ${remove}`)];
   return [
     start,
     change('replace', `If it will not come back, replace it by a new node. ${deletes}`),
-    change('remove', `Or remove it, which leaves a group one replica short if no other node can take it. ${deletes}`),
+    change('remove', `Or ${remove}`),
   ];
 }
 
