@@ -3,6 +3,7 @@ import { readFile } from 'node:fs/promises';
 import { dirname, join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { gunzip, gzip } from 'node:zlib';
+import { unwritable } from '#broker/files/index.ts';
 import { JetlabError } from '#domain/errors.ts';
 import { fileError } from '#domain/text/file-errors.ts';
 import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
@@ -78,8 +79,8 @@ function writeNew(file: Buffer, path: string): string {
     linkOrCopy(part, path);
     return path;
   } catch (cause) {
-    const reason = isExisting(cause) ? 'a file with this name already exists' : String((cause as Error).message);
-    throw fileError('file-unwritable', { path, reason }, { cause });
+    if (!isExisting(cause)) throw unwritable(path, cause);
+    throw fileError('file-unwritable', { path, reason: 'a file with this name already exists' }, { cause });
   } finally {
     rmSync(part, { force: true });
   }
