@@ -93,3 +93,30 @@ test('an assistant gets nothing from outside a project; `jetlab up` and a case n
     expect(saved.out).toMatch(source);
   expect(out + saved.out).not.toContain('from-the-');
 });
+
+test('a case names each request once, and does not say that it has read the variable of another', async () => {
+  await using computer = await cloneShop();
+  const folder = join(computer.home, 'stages');
+  const files = {
+    'jetlab.yaml': 'jetlab: project\nlab: { nodes: 1 }\ndesign: design.yaml\nmessages: [requests]\n',
+    'design.yaml': FILES['stranger/design.yaml'],
+    'requests/1.yaml': "jetlab: request\nsubject: a.one\nbody: '{{env.STAGE}}'\n",
+    'requests/2.yaml': "jetlab: request\nsubject: a.two\nbody: '{{env.KEY}}'\n",
+  };
+  mkdirSync(join(folder, 'requests'), { recursive: true });
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(folder, name), text);
+  const jetlab = (...args: string[]) =>
+    computer.start([ENTRY, ...args], { STAGE: 'prod', KEY: 'production-key' }, folder).ended;
+  expect(await jetlab('up', '--detach')).toMatchObject({ code: 0 });
+  expect(await jetlab('request', 'run')).toMatchObject({ code: 0 });
+
+  const { out } = await jetlab('case', 'save', 'bug', '--dry-run', '--json');
+
+  expect(JSON.parse(out)).toMatchObject({
+    secrets: [
+      'A: a message of the request 1 contains the value of the environment variable STAGE',
+      'A: a message of the request 2 contains the value of the environment variable KEY',
+      'A: a message of the request 2 contains the value of the environment variable STAGE',
+    ],
+  });
+});

@@ -1,5 +1,6 @@
 import type { Mask } from '#features/connection/service/copy/mask.ts';
 import { takes } from '#features/message/service/transfer/check-file.ts';
+import { PROJECT_FILE } from '#platform/workspace/project-folder.ts';
 import { VALUE_MARK, type OutsideValue } from '../outside/outside-values.ts';
 
 /**
@@ -16,17 +17,25 @@ export function carriedValues(
 ): { secrets: string[]; notes: string[] } {
   const [secrets, notes] = [new Set<string>(), new Set<string>()];
   for (const value of values) {
-    const { source, usedBy, subjects } = value;
+    const { subjects } = value;
     const names = streams
       .filter((config) => subjects === null || subjects.some((subject) => takes(config.subjects ?? [], subject)))
       .map(({ name }) => name);
     if (names.length > 0 && !isMasked(value, mask))
-      secrets.add(
-        `${subjects === null ? 'the data' : names.join(', ')}: ${usedBy} has put in what it read from ${source}`,
-      );
-    else notes.add(`${usedBy} has given the lab what it read from ${source}. The case can have copies of it.`);
+      secrets.add(`${subjects === null ? 'the data' : names.join(', ')}: ${factOf(value)}`);
+    else notes.add(`The case can have copies of a value from outside: ${factOf(value)}.`);
   }
   return { secrets: [...secrets].toSorted(), notes: [...notes].toSorted() };
+}
+
+/**
+ * Says only what is known. A message is searched for every value that its run has read, because a kept answer can bring
+ * one back. So a match does not prove that this request has read it: "prod" is also a part of "production-key".
+ */
+function factOf({ source, usedBy }: OutsideValue): string {
+  return usedBy === PROJECT_FILE
+    ? `${usedBy} has put in what it read from ${source}`
+    : `a message of ${usedBy} contains the value of ${source}`;
 }
 
 function isMasked({ parts }: OutsideValue, mask: Mask | null): boolean {

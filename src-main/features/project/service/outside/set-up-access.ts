@@ -1,4 +1,5 @@
 import { FolderGuard } from '#platform/workspace/files/folder-guard.ts';
+import { PROJECT_FILE } from '#platform/workspace/project-folder.ts';
 import { nameIn } from '../request/request-files.ts';
 import { formatOutsidePath } from './allowed-files.ts';
 import { OutsideValues, type OutsideValue } from './outside-values.ts';
@@ -35,7 +36,7 @@ export class SetUpAccess {
     if (!this.#readsOutside) return this.#skip(`${nameIn(folder, path)} is outside the folder of the project`);
     const source = formatOutsidePath(folder, path);
     this.read.add(source);
-    this.values.add({ source, usedBy: 'jetlab.yaml', subjects, parts: null });
+    this.values.add({ source, usedBy: PROJECT_FILE, subjects, parts: null });
     return true;
   }
 

@@ -70,7 +70,7 @@ async function send({ host, project: { folder, messages }, run, secrets, access,
     const { steps, isMet } = await runRequest(file, {
       host,
       secrets,
-      name: basename(path),
+      name: basename(path).replace(/\.ya?ml$/i, ''),
       variables: {},
       kept,
       folder: dirname(path),
