@@ -178,6 +178,7 @@ export function workOf({ program, stream, consumer, needsAcks, entries, outputs 
     some.reduce((sum, { arrived }) => sum + arrived.slice(1).filter(({ at }) => at >= evidence.from).length, 0);
   const isEarly = ({ delivery, attempt }: ResultMatch) =>
     delivery.reply === 'ack' && (delivery.repliedAt ?? Infinity) < (attempt.answeredAt ?? Infinity);
+  const late = judged.flatMap(({ matches }) => matches.filter(isEarly));
   return {
     program,
     stream,
@@ -194,6 +195,7 @@ export function workOf({ program, stream, consumer, needsAcks, entries, outputs 
     isResultDue: outputs.some(({ isDue }) => isDue),
     combinesInputs: combinedOf(entries).length > 0,
     ackedEarly: judged.filter(({ matches }) => matches.some(isEarly)).length,
+    lateIn: [...new Set(late.map(({ message }) => message.stream))],
     workMs: times[times.length >> 1] ?? null,
   };
 }

@@ -80,6 +80,8 @@ export const Work = z.object({
   combinesInputs: z.boolean(),
   /** Inputs that were acked before their results were stored. */
   ackedEarly: z.number(),
+  /** The streams of the results that were stored only after the ack. */
+  lateIn: z.array(z.string()),
   /** The median time from a delivery to its ack or its result, whichever is later. */
   workMs: z.number().nullable(),
 });

@@ -161,6 +161,8 @@ test.each([
   { words: ['tally', 'careless'], only: 'ack-lost,publish-lost', accused: ['ack-lost: update-repeated'] },
   { words: ['notifier', 'careful'], only: 'ack-lost,publish-lost', accused: [] },
   { words: ['notifier', 'careless'], only: 'publish-lost', accused: ['publish-lost: not-sent-again'] },
+  { words: ['hasty', 'lab.orders.started'], only: 'crash', accused: ['crash: ack-before-work'] },
+  { words: ['hasty', 'lab.invoices.started'], only: 'crash', accused: ['crash: ack-before-work'] },
   { words: ['brief'], only: 'publish-lost', accused: ['publish-lost: not-sent-again'] },
   { words: ['pipeline', 'careful'], only: 'redelivery', accused: [] },
   { words: ['pipeline', 'careless'], only: 'redelivery', accused: ['redelivery: work-repeated'] },

@@ -1,6 +1,7 @@
 import type { FaultRecipe } from '#domain/lab/fault.ts';
 import { SITUATIONS, type SituationAim } from '#domain/program/situations.ts';
 import { MAX_HITS } from '#domain/program/trip.ts';
+import { aimsOf } from './aims.ts';
 import { Faults } from './faults.ts';
 import { startJob } from './get-going.ts';
 import type { TrialContext } from './plan.ts';
@@ -12,6 +13,8 @@ import { settle } from './verdicts.ts';
  * publish that the trip dropped.
  */
 const CALL_ENDS_MS = 1_000;
+/** How long to wait for a result that follows the ack, before the worker gets another input. */
+const LATE_RESULT_MS = 3_000;
 
 /** What `crash` needs from the running situation. */
 interface RunningSituation {
@@ -33,7 +36,7 @@ export function killableOf(aims: readonly SituationAim[], { drive, check }: Tria
 /**
  * Kills each program in the middle of a piece of work, and starts the command again:
  *
- *     input ──► ✕ ──► result stored ──► ✕ ──► ack ──► ✕ (only for work that --check alone sees)
+ *     input ──► ✕ ──► result stored ──► ✕ ──► ack ──► ✕ (before each later result, and in work that --check alone sees)
  */
 export async function crash(
   aims: readonly SituationAim[],
@@ -51,6 +54,10 @@ export async function crash(
   for (const [i, trip] of trips.entries()) {
     if (i > 0) await recover();
     if (!(await killAt(trip, context, situation))) return;
+  }
+  for (const trip of lateTripsOf(aims, context)) {
+    await recover();
+    if (!(await killAt(trip, context, situation, LATE_RESULT_MS))) return;
   }
   if (check === null || underTest.isJob || aims.every(({ subject }) => subject !== undefined)) return;
   // Kill the program once more, right after an ack. The kill above dropped the ack, so the message was redelivered,
@@ -78,8 +85,32 @@ function tripsOf(aim: SituationAim, { underTest }: TrialContext): FaultRecipe[] 
   return waits ? [...first, { kind: 'program.lose-ack', program, subject, count: 1 }] : first;
 }
 
-/** Kills the program when the trip hits, and restarts it. Returns `false` if it ended by itself before the kill. */
-async function killAt(trip: FaultRecipe, context: TrialContext, situation: RunningSituation): Promise<boolean> {
+/**
+ * Returns a trip for each further result that a worker stores after its ack. The trips of `tripsOf` miss that moment if
+ * the worker stores another result before the ack, such as a status.
+ */
+function lateTripsOf(aims: readonly SituationAim[], context: TrialContext): FaultRecipe[] {
+  const outlets = aimsOf(SITUATIONS['publish-lost'], context, []);
+  if (typeof outlets === 'string') return [];
+  const isLate = ({ program, stream }: SituationAim) =>
+    context.work.some((work) => work.program === program && work.lateIn.includes(stream));
+  return outlets
+    .filter((outlet) => isLate(outlet))
+    .filter(({ program, subject }) => !aims.some((aim) => aim.program === program && aim.subject === subject))
+    .flatMap((outlet) => SITUATIONS.crash.faults(outlet));
+}
+
+/**
+ * Kills the program when the trip hits, and restarts it. Returns `false` if it ended by itself before the kill.
+ *
+ * @param roundMs after this time without a hit, a fed worker gets another input
+ */
+async function killAt(
+  trip: FaultRecipe,
+  context: TrialContext,
+  situation: RunningSituation,
+  roundMs = Infinity,
+): Promise<boolean> {
   const { view, underTest, drive, work } = context;
   await using faults = new Faults(view);
   await using retries = new Faults(view);
@@ -94,7 +125,8 @@ async function killAt(trip: FaultRecipe, context: TrialContext, situation: Runni
   do {
     const acked = underTest.sum('acked');
     await giveWork(context, situation);
-    await view.until(() => isHit() || (skipsSomeInputs && underTest.sum('acked') > acked), deadline - Date.now());
+    const waitMs = Math.min(deadline - Date.now(), situation.isOneAtATime ? roundMs : Infinity);
+    await view.until(() => isHit() || (skipsSomeInputs && underTest.sum('acked') > acked), waitMs);
   } while (!isHit() && Date.now() < deadline);
   // Let the `--drive` call that caused this work finish first. If the kill made that call fail, its caller would know,
   // and the lost work would not count as a mistake.

@@ -59,6 +59,16 @@ const SHAPES: Record<string, () => Promise<unknown>> = {
       else await store(message.string(), `mail-${id}`, 'lab.invoices.mailed');
       message.ack();
     }, `notifier-${argument}`),
+  /** Stores a first result, acks, and only then stores its invoice. The argument is the subject of the first. */
+  hasty() {
+    const name = `hasty-${argument.replaceAll('.', '-')}`;
+    return work(async (message) => {
+      await store(message.string(), `started-${name}-${message.seq}`, argument);
+      message.ack();
+      await pause(40);
+      await store(message.string(), `${name}-${message.seq}`);
+    }, name);
+  },
   /** A job that connects, does all its work in a moment, and ignores a failure. */
   async brief() {
     await pause(600);
