@@ -3,7 +3,17 @@ import { formatLength } from '#domain/text/elapsed.ts';
 import type { Books, Result } from './books.ts';
 import { isInPeriod, killAfter, type Evidence, type StoredEntry, type StreamReading } from './evidence.ts';
 import { addLost, isReplaced } from './judge-work.ts';
-import { isKeyWrite, isSettled, shapeOf, TIMELY_MS, wasFine, type Sent, type Delivery } from './ledger.ts';
+import {
+  isKeyWrite,
+  isObjectChunk,
+  isObjectWrite,
+  isSettled,
+  shapeOf,
+  TIMELY_MS,
+  wasFine,
+  type Sent,
+  type Delivery,
+} from './ledger.ts';
 import { calledPublishersOf, storedIn, type Message } from './messages.ts';
 import type { Tally } from './tally.ts';
 
@@ -242,11 +252,20 @@ function mayBeSentAgain({ first, attempts }: Message, killedAt: number, { ledger
   return false;
 }
 
-/** Whether the program has written the same key since, and got an answer. The later write decides the key's value. */
+/**
+ * Whether the program has written the same key or object since, and got an answer. The later write decides the value. A
+ * chunk is known by its content, because the next put sends it on another subject.
+ */
 function isOverwritten(write: Sent, { ledger }: Evidence): boolean {
-  const isLater = (sent: Sent) =>
-    sent.at > write.at && sent.subject === write.subject && sent.program === write.program;
-  return isKeyWrite(write) && ledger.sent.some((sent) => isLater(sent) && isSettled(sent));
+  const isChunk = isObjectChunk(write);
+  if (!isChunk && !isKeyWrite(write) && !isObjectWrite(write)) return false;
+  const isSame = (sent: Sent) =>
+    isChunk
+      ? sent.print === write.print && sent.subject !== write.subject && isObjectChunk(sent)
+      : sent.subject === write.subject;
+  return ledger.sent.some(
+    (sent) => sent.at > write.at && sent.program === write.program && isSame(sent) && isSettled(sent),
+  );
 }
 
 /**

@@ -1,6 +1,15 @@
 import { combinedOf, type Book, type Books, type Entry, type Output } from './books.ts';
 import { isInPeriod, killAfter, type Evidence } from './evidence.ts';
-import { isKeyWrite, isSettled, MAX_MARKS, shapeOf, wasFine, type Sent } from './ledger.ts';
+import {
+  isKeyWrite,
+  isObjectChunk,
+  isObjectWrite,
+  isSettled,
+  MAX_MARKS,
+  shapeOf,
+  wasFine,
+  type Sent,
+} from './ledger.ts';
 import type { ResultMatch } from './match-results.ts';
 import type { Message } from './messages.ts';
 import type { Tally } from './tally.ts';
@@ -22,6 +31,7 @@ export function judgeWork({ all }: Books, evidence: Evidence, tally: Tally): Set
     const isShared = ({ attempt, input }: ResultMatch) =>
       keys.get(attempt.subject)?.some((match) => match.input !== input) === true;
     const partlyRead = combinedOf(book.entries).filter(({ marks }) => (marks?.length ?? 0) >= MAX_MARKS);
+    const putsObjects = [...keys.keys()].some((subject) => isObjectWrite({ subject }));
     for (const entry of book.entries) {
       if (entry.isTouched && mayBeIn(partlyRead, entry)) {
         if (isInPeriod(entry.last.at, evidence)) tally.cannotTell(TOO_MANY_IDS);
@@ -29,7 +39,8 @@ export function judgeWork({ all }: Books, evidence: Evidence, tally: Tally): Set
       }
       for (const output of book.outputs) {
         const matches = entry.matches.filter(({ message }) => message.stream === output.stream);
-        if (matches.length === 0 && output.isDue) judgeMissing(entry, output, { ...evidence, book }, tally);
+        const isMissing = matches.length === 0 || (putsObjects && isUnfinishedPut(matches));
+        if (isMissing && output.isDue) judgeMissing(entry, output, { ...evidence, book }, tally);
         if (!entry.isTouched) continue;
         for (const alike of Map.groupBy(matches, ({ attempt }) => shapeOf(attempt.subject)).values()) {
           const copies = surplusOf(alike, output, isShared);
@@ -58,6 +69,11 @@ function mayBeIn(results: readonly Sent[], { arrived, matches }: Entry): boolean
       !matches.some((match) => match.delivery === delivery) &&
       results.some(({ at }) => at > delivery.at && at < (delivery.repliedAt ?? Infinity)),
   );
+}
+
+/** Whether only chunks of an object are stored. They are no result, because nobody can get the object. */
+function isUnfinishedPut(matches: readonly ResultMatch[]): boolean {
+  return matches.every(({ attempt, message }) => isObjectChunk(attempt) && message.sequences.length > 0);
 }
 
 /** Judges an input that has no result in this stream, although the program usually publishes one for every input. */
@@ -94,10 +110,13 @@ function surplusOf(
   isShared: (match: ResultMatch) => boolean,
 ): [ResultMatch, ...ResultMatch[]] | null {
   // Writes of the same key count as one result, because the second replaces the first. For a key that all inputs write,
-  // that holds only if the values are equal too.
-  const identity = (match: ResultMatch) =>
-    isKeyWrite(match.attempt) ? `${match.attempt.subject} ${isShared(match) ? contentOf(match.attempt) : ''}` : match;
-  const stored = matches.filter(({ message, attempt }) => message.copies.has(attempt));
+  // that holds only if the values are equal too. An object counts by its name, however often its chunks were sent.
+  const identity = (match: ResultMatch) => {
+    const { attempt } = match;
+    if (isObjectWrite(attempt)) return attempt.subject;
+    return isKeyWrite(attempt) ? `${attempt.subject} ${isShared(match) ? contentOf(attempt) : ''}` : match;
+  };
+  const stored = matches.filter(({ message, attempt }) => message.copies.has(attempt) && !isObjectChunk(attempt));
   const [first, ...more] = [...Map.groupBy(stored, identity).values()].flatMap((same) => same.slice(0, 1));
   if (first === undefined || more.length === 0) return null;
   const later = more.filter(({ delivery }) => delivery !== first.delivery);

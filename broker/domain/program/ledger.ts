@@ -113,6 +113,16 @@ export function isKeyWrite({ subject }: Pick<Observed, 'subject'>): boolean {
   return subject.startsWith('$KV.');
 }
 
+/** Whether the message is a chunk of an object. Each put sends its chunks on a new subject. */
+export function isObjectChunk({ subject }: Pick<Observed, 'subject'>): boolean {
+  return /^\$O\.[^.]+\.C\./.test(subject);
+}
+
+/** Whether the message ends the put of an object. It replaces the earlier object of that name. */
+export function isObjectWrite({ subject }: Pick<Observed, 'subject'>): boolean {
+  return /^\$O\.[^.]+\.M\./.test(subject);
+}
+
 /** Whether the program has received a response to this attempt, and the response was not a failure. */
 export function isSettled({ answer, answeredAt }: Sent): boolean {
   return answeredAt !== null && answer !== 'refused';

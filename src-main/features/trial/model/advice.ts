@@ -1,4 +1,4 @@
-import { isKeyWrite } from '#domain/program/ledger.ts';
+import { isKeyWrite, isObjectChunk, isObjectWrite } from '#domain/program/ledger.ts';
 import type { Mistake, MistakeKind } from '#domain/program/verdict.ts';
 
 /** Why something is a mistake, and how to fix it. */
@@ -219,6 +219,14 @@ const FOR_KEYS: Partial<Record<MistakeKind, string>> = {
   'refusal-ignored': WRITE_AGAIN,
 };
 
+/** Advice for the put of an object, which takes no Nats-Msg-Id. */
+const PUT_AGAIN = 'Put the object again after a growing pause, until the put succeeds.';
+const FOR_OBJECTS: Partial<Record<MistakeKind, string>> = {
+  'not-sent-again': PUT_AGAIN,
+  'refusal-ignored': PUT_AGAIN,
+  'work-repeated': 'Give the object a name that follows from the message, so that the second put replaces the first.',
+};
+
 const JOB_ENDED: Omit<Advice, 'code'> = {
   why: 'Such a fault is a normal part of running a cluster. The job did not finish its work.',
   mend: 'Catch the error, and try again after a pause. If a scheduler runs the job again instead, allow stuck.',
@@ -237,10 +245,11 @@ export function adviceOn(
 ): Advice {
   const [why, usual, lines] = ADVICE[kind];
   if (isJob && kind === 'ended') return { ...JOB_ENDED, code: null };
-  const forKey = message !== null && isKeyWrite(message) ? FOR_KEYS[kind] : undefined;
+  const isObject = message !== null && (isObjectChunk(message) || isObjectWrite(message));
+  const forStore = isObject ? FOR_OBJECTS[kind] : message !== null && isKeyWrite(message) ? FOR_KEYS[kind] : undefined;
   const isGivenUp = kind === 'not-sent-again' || kind === 'refusal-ignored';
-  const mend = [forKey ?? usual, ...(isGivenUp ? [isWorker ? OR_NAK : OR_REPORT] : [])].join(' ');
-  if (forKey !== undefined) return { why, mend, code: null };
+  const mend = [forStore ?? usual, ...(isGivenUp ? [isWorker ? OR_NAK : OR_REPORT] : [])].join(' ');
+  if (forStore !== undefined) return { why, mend, code: null };
   const [, language] = LANGUAGES.find(([pattern]) => pattern.test(client ?? '')) ?? [];
   return { why, mend, code: (language && lines?.[language]) ?? null };
 }

@@ -5,6 +5,7 @@ import type { AddressInfo } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
 import { jetstream, jetstreamManager, type JsMsg } from '@nats-io/jetstream';
 import { Kvm } from '@nats-io/kv';
+import { Objm } from '@nats-io/obj';
 import { connect } from '@nats-io/transport-node';
 
 const [shape = '', argument = '', flaw = ''] = process.argv.slice(2);
@@ -68,6 +69,28 @@ const SHAPES: Record<string, () => Promise<unknown>> = {
       await pause(40);
       await store(message.string(), `${name}-${message.seq}`);
     }, name);
+  },
+  /**
+   * Puts an object for each message, until the put succeeds. With the argument `new-name` each put has another name, and
+   * with `careless` it ignores a failure.
+   */
+  async thumbnails() {
+    const name = `thumbnails-${argument}`;
+    const bucket = await new Objm(js).create(name);
+    await work(async (message) => {
+      const object = `${message.json<{ id: string }>().id}-${argument === 'new-name' ? crypto.randomUUID() : 'small'}`;
+      const put = () => bucket.putBlob({ name: object }, message.data).catch(() => null);
+      while (!(await put()) && argument !== 'careless') await pause(200);
+      message.ack();
+    }, name);
+  },
+  /** Puts one object after the other, each until the put succeeds. */
+  async uploader() {
+    const bucket = await new Objm(js).create('uploads');
+    for (; ; await pause(100)) {
+      const name = crypto.randomUUID();
+      while (!(await bucket.putBlob({ name }, Buffer.from(name)).catch(() => null))) await pause(200);
+    }
   },
   /** A job that connects, does all its work in a moment, and ignores a failure. */
   async brief() {
