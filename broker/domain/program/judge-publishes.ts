@@ -1,6 +1,7 @@
 import { formatCountOf } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
 import type { Books, Result } from './books.ts';
+import { judgeSetAside } from './dead-letters.ts';
 import { isInPeriod, killAfter, type Evidence, type StoredEntry, type StreamReading } from './evidence.ts';
 import { addLost, isReplaced } from './judge-work.ts';
 import {
@@ -167,6 +168,7 @@ function judgeUnsettled(
   if (work ? isReplaced(work.match, work.entry, work.book) && !isStored : isOverwritten(last, e)) return;
   // Skip the result of an unfinished input: the input will be redelivered, and `judgeWork` judges what happens then.
   if (work && !work.entry.isFinished) return;
+  if (work && !isStored && judgeSetAside(work.entry, message.stream, work.book, tally)) return;
   // Stop waiting for a retry if the key write is stored and the worker, without getting its ack, has finished the
   // input.
   if (isStored && isKeyWrite(last) && (work?.entry.last.repliedAt ?? 0) > last.at + TIMELY_MS) return;

@@ -1,4 +1,5 @@
 import { combinedOf, type Book, type Books, type Entry, type Output } from './books.ts';
+import { judgeSetAside } from './dead-letters.ts';
 import { isInPeriod, killAfter, type Evidence } from './evidence.ts';
 import {
   isKeyWrite,
@@ -83,6 +84,7 @@ function judgeMissing(entry: Entry, { stream }: Output, e: Evidence & { book: Bo
   const kill = killAfter(last.repliedAt, e);
   const killedAt = kill !== null && kill - last.repliedAt < e.book.resultWaitMs ? kill : null;
   if (!isInPeriod(killedAt ?? last.repliedAt, e)) return;
+  if (isTouched && judgeSetAside(entry, stream, e.book, tally)) return;
   if (!isTouched || e.now - last.repliedAt < Math.max(e.book.resultWaitMs, e.patienceMs)) return void tally.open++;
   const isGuessed = ({ matches }: Entry) =>
     matches.some(({ by, attempt }) => by === 'guess' && Math.abs(attempt.at - last.at) < e.book.resultWaitMs);

@@ -127,6 +127,13 @@ test.each([
   });
 });
 
+test('does not pass a worker that stores a report of the failure in place of its result', async () => {
+  expect(await lab.run('try', '--only', 'publish-lost', ...shaped('dead-letters', 'report'))).toMatchObject({
+    code: 12,
+    out: expect.stringContaining('LAB_ORDERS has a message that is no copy of the input'),
+  });
+});
+
 test('says that the crash of a publisher without callers is not proved', async () => {
   const report = await tryProgram(lab, '--only', 'publish-lost,crash', '--', ...commandOf('careful-publisher.ts'));
 
@@ -167,6 +174,7 @@ test.each([
   { words: ['thumbnails', 'new-name'], only: 'redelivery', accused: ['redelivery: work-repeated'] },
   { words: ['thumbnails', 'careless'], only: 'ack-lost', accused: ['ack-lost: acked-without-result'] },
   { words: ['uploader'], only: 'ack-lost,publish-lost', accused: [] },
+  { words: ['dead-letters', 'copy'], only: 'ack-lost,publish-lost', accused: [] },
   { words: ['brief'], only: 'publish-lost', accused: ['publish-lost: not-sent-again'] },
   { words: ['pipeline', 'careful'], only: 'redelivery', accused: [] },
   { words: ['pipeline', 'careless'], only: 'redelivery', accused: ['redelivery: work-repeated'] },

@@ -92,6 +92,14 @@ const SHAPES: Record<string, () => Promise<unknown>> = {
       while (!(await bucket.putBlob({ name }, Buffer.from(name)).catch(() => null))) await pause(200);
     }
   },
+  /** If its invoice fails, it stores the message as a dead letter. With the argument `report`, it stores only the id. */
+  'dead-letters': () =>
+    work(async (message) => {
+      const [{ id }, msgID] = [message.json<{ id: string }>(), `dead-${argument}-${message.seq}`];
+      if (await js.publish('lab.invoices.new', id, { msgID }).catch(() => null)) return message.ack();
+      await store(argument === 'report' ? `failed: ${id}` : message.string(), msgID, 'lab.orders.dead');
+      message.term();
+    }, `dead-letters-${argument}`),
   /** A job that connects, does all its work in a moment, and ignores a failure. */
   async brief() {
     await pause(600);

@@ -1,0 +1,29 @@
+import type { Book, Entry } from './books.ts';
+import type { Tally } from './tally.ts';
+
+/**
+ * Judges an input whose result in `stream` is not stored, if the worker has set it aside: it has stored a message for it
+ * in a stream that it does not use when the work succeeds. A copy of the input is a dead letter, and nothing is lost.
+ * Any other message may be a dead letter or only a report of the failure. Returns whether the input was set aside.
+ */
+export function judgeSetAside({ matches, last }: Entry, stream: string, { entries }: Book, tally: Tally): boolean {
+  const others = matches.filter(
+    ({ message, delivery, by }) =>
+      message.stream !== stream && message.sequences.length > 0 && delivery === last && by !== 'guess',
+  );
+  if (others.length === 0) return false;
+  const usual = new Set(
+    entries.flatMap((entry) => {
+      const streams = entry.matches.map(({ message }) => message.stream);
+      return !entry.isTouched && streams.includes(stream) ? streams : [];
+    }),
+  );
+  const aside = others.filter(({ message }) => !usual.has(message.stream));
+  if (usual.size === 0 || aside[0] === undefined) return false;
+  if (!aside.some(({ attempt }) => attempt.print === last.print)) {
+    tally.cannotTell(
+      `whether the work is lost: in place of the result, ${aside[0].message.stream} has a message that is no copy of the input. Jetlab knows a dead letter by the unchanged payload`,
+    );
+  }
+  return true;
+}
