@@ -211,7 +211,10 @@ function judgeUnsettled(
   const finished = input?.reply
     ? ` It answered its input, ${input.stream} #${input.sequence}, with ${input.reply}.`
     : '';
-  const end = `It did not send it again within ${formatLength(e.now - last.at)}.${finished}`;
+  const consumer = e.consumers.find(({ stream, name }) => stream === input?.stream && name === input.consumer);
+  const isLastNak = input?.reply === 'nak' && input.attempt === consumer?.maxDeliver;
+  const limit = isLastNak ? ` That was its last delivery, because max_deliver is ${input.attempt}.` : '';
+  const end = `It did not send it again within ${formatLength(e.now - last.at)}.${finished}${limit}`;
   if (last.reply === null) {
     tally.add('no-ack-asked', last, `It published without asking for an ack. The message is not in ${message.stream}.`);
   } else if (last.answer === 'refused') {
