@@ -22,6 +22,7 @@ export function provedBy(
   const sum = (count: (verdict: ProgramVerdict) => number) =>
     played.reduce((all, { verdict }) => all + (verdict === null ? 0 : count(verdict)), 0);
   const [published, taken, again] = [sum((v) => v.published), sum((v) => v.taken), sum((v) => v.takenAgain)];
+  const judged = taken > 0 ? taken : published;
   const isWorker = results('handled-twice').length > 0;
   const hasPassed = (id: string) => played.some((item) => item.id === id && item.outcome === 'pass');
   const open = played.flatMap(({ checks }) =>
@@ -30,7 +31,7 @@ export function provedBy(
   return {
     proved: sentences([
       [played.every(({ wentOn }) => wentOn), `It went on after ${formatCountOf(faults.length, 'fault')}.`],
-      [isRuledOut('lost'), `It lost none of ${formatCountOf(taken > 0 ? taken : published, 'message')}.`],
+      [isRuledOut('lost'), `It lost none of the ${formatCountOf(judged, 'message')} that Jetlab judged.`],
       [isRuledOut('stored-twice'), 'It stored none twice.'],
       [
         isRuledOut('handled-twice') && again > 0,
