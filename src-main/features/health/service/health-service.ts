@@ -18,7 +18,7 @@ import { health as healthPart } from '../contract/health.ts';
 import type { Earlier, ClusterSnapshot, Standing } from '../model/cluster-snapshot.ts';
 import { findingsAbout } from '../model/findings-about.ts';
 import { earlierOf, judgeHealth } from '../model/judge-health.ts';
-import { keyOf, withoutBeginning, type HealthReport } from '../model/report.ts';
+import { keyOf, withoutBeginning, type HealthFinding, type HealthReport } from '../model/report.ts';
 import { LASTING_MS } from '../model/share.ts';
 import { writeSnapshot } from '../model/snapshot-file.ts';
 import { askMore, NOTHING_MORE } from './ask-more.ts';
@@ -232,16 +232,28 @@ export class HealthService {
     return this.#snapshot(answers);
   }
 
+  /**
+   * Judges a stream or a consumer by new figures. Those of the last poll can be from before a remedy, and would
+   * contradict the balance beside them.
+   */
   async #findingsAbout(asset: Asset): Promise<Finding[]> {
-    if (!isOutside(this.#target)) await this.#askMore();
+    const target = this.#target;
+    const stream = 'stream' in asset && target.runOrNull !== null ? asset.stream : null;
+    if (!isOutside(target)) await Promise.all([stream !== null && newAnswers(target), this.#askMore()]);
+    const polled = isOutside(target) && stream !== null ? await pollAsset(target, stream).catch(() => null) : null;
     const snapshot = this.#snapshot();
-    // Poll the asset's stream now if the snapshot lacks it. Remote servers are polled only while a window subscribes,
-    // so a command has no data yet.
-    const isUnseen =
-      isOutside(this.#target) && 'stream' in asset && !snapshot.groups.some(({ stream }) => stream === asset.stream);
-    const polled = isUnseen ? await pollAsset(this.#target, asset.stream).catch(() => null) : null;
-    const { findings, at } = polled === null ? this.#judge(snapshot) : judgeHealth({ ...snapshot, ...polled }).report;
-    return findingsAbout(asset, findings, { ...snapshot, ...polled }).map((finding) => withoutBeginning(finding, at));
+    const report = this.#judge(snapshot);
+    let found = findingsAbout(asset, report.findings, snapshot);
+    if (polled !== null) {
+      const newer = { ...snapshot, ...polled };
+      const { findings, checks } = judgeHealth(newer).report;
+      const own = findingsAbout(asset, findings, newer);
+      // Keep what one stream's info cannot decide, such as the findings from the system account's reports.
+      const isUndecided = ({ code, about }: HealthFinding) =>
+        about.kind === 'node' || checks.some((check) => check.code === code && check.result === 'unknown');
+      found = [...own, ...found.filter((old) => isUndecided(old) && !own.some((item) => keyOf(item) === keyOf(old)))];
+    }
+    return found.map((finding) => withoutBeginning(finding, report.at));
   }
 }
 

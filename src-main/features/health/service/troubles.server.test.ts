@@ -239,6 +239,15 @@ test('a consumer that the cluster refused is not diagnosed as if it ran', async 
   expect(row(stream, 'Stored')).toMatch(/^1,/);
 });
 
+test('a stream that was emptied is no longer near its limit', async () => {
+  await make('ROOMY', { discard: 'new', max_msgs: 5 }, {}, 5);
+  await until('the check finds it', async () => warnings(await whyStream('ROOMY')).includes('JETSTREAM_003'));
+
+  await lab.manager.streams.purge('ROOMY');
+
+  expect(warnings(await whyStream('ROOMY'))).not.toContain('JETSTREAM_003');
+});
+
 test('after a dead node and its wipe, streams say what it took with it', async () => {
   await lab.manager.streams.add({ name: 'ORDERS', subjects: ['orders'], num_replicas: 3 });
   const consumer = await until('a consumer is not on n1', async () => {
