@@ -2,12 +2,13 @@ import { toFigures, type Figure } from '#domain/check-result.ts';
 import { formatCount, formatCountOf, formatFew } from '#domain/text/count.ts';
 import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
 import { describeGivenUp, givenUp } from '#features/consumer/model/given-up.ts';
+import { countSequences, skipsSequences, startOf } from '#features/diagnosis/model/balance/stream-balance.ts';
 import { severityOfRepeats, severityOfUnread } from '#features/diagnosis/model/consumer/repeats-and-losses.ts';
 import type { Finding } from '#features/diagnosis/model/finding.ts';
 import { advice, command, timeOf } from '#features/diagnosis/model/format.ts';
 import { keptWithoutAck } from '#features/diagnosis/model/retention/explain-retention.ts';
 import type { Rule } from '#features/diagnosis/model/rule.ts';
-import type { StreamCase, StreamReader } from './stream-case.ts';
+import { lower, type StreamCase, type StreamReader } from './stream-case.ts';
 
 /** A consumer counts as active if it got an ack within this time. */
 const ACTIVE_MS = 60_000;
@@ -143,6 +144,17 @@ function describeGrowth({ name, earlier, figures }: StreamReader, { flow }: Stre
   return `The backlog of ${name} grew ${growth} in ${formatLength(flow.apartMs)}, with ${formatCountOf(deliveries, 'delivery', 'deliveries')}.`;
 }
 
+/**
+ * A lower bound of the `held` messages that no consumer counts. The consumers are read after the stream, so only a
+ * message that was stored at both samples, and owed at neither, cannot have been acked in between.
+ */
+function unclaimedOf(held: number, { flow: { first, second }, consumers }: StreamCase): number {
+  const isOldestAmong = held === second.messages && second.first_seq <= first.last_seq;
+  const stayed = Math.max(held - (second.last_seq - first.last_seq), isOldestAmong ? 1 : 0);
+  const owedEarlier = consumers.map(({ earlier }) => (earlier ? earlier.num_pending + earlier.num_ack_pending : held));
+  return stayed - owedEarlier.reduce((sum, count) => sum + count, 0);
+}
+
 /** The diagnosis rules that look for problems in a stream's consumers. */
 export const READER_RULES: readonly Rule<StreamCase>[] = [
   {
@@ -160,6 +172,31 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
   },
   unread('stream.unread', 'warning'),
   unread('stream.unread-earlier', 'info'),
+  {
+    code: 'stream.unwanted',
+    // A consumer without a filter has its own count of unread messages.
+    isFor: ({ stream: { config }, consumers, silentConsumers }) =>
+      config.retention === 'interest' &&
+      !skipsSequences(config) &&
+      silentConsumers?.length === 0 &&
+      consumers.length > 0 &&
+      consumers.every(({ tally }) => !tally.takesAll),
+    judge({ who, stream: { config, state }, consumers }) {
+      const { gone } = countSequences(state, startOf(config));
+      const deliveries = consumers.reduce((sum, { figures }) => sum + figures.delivered.consumer_seq, 0);
+      if (gone <= deliveries) return null;
+      const filters = [...new Set(consumers.flatMap((reader) => reader.filters))];
+      return {
+        // Only `info`, because an earlier consumer may have read them.
+        severity: 'info',
+        cause: `At least ${formatCountOf(gone - deliveries, 'message')} of ${lower(who)} went without a delivery that its present consumers count.`,
+        evidence: toFigures({ Gone: gone, Deliveries: deliveries, Filters: formatFew(filters) }),
+        effect:
+          'It deletes at once a message that matches no filter, and the publisher gets an ack. The counters look the same after a purge, or if a consumer was deleted or reset.',
+        ways: [advice('Compare the subjects of the publishers with the filters: jetlab why publish, and the subject')],
+      };
+    },
+  },
   standstill('stream.consumer-stalled', 'warning'),
   standstill('stream.consumer-idle', 'info'),
   ofReaders(
@@ -214,11 +251,15 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
     code: 'stream.held',
     isFor: ({ stream: { config }, silentConsumers }) =>
       (config.retention === 'interest' || config.retention === 'workqueue') && silentConsumers?.length === 0,
-    judge({ who, stream: { config, state }, consumers, orphans, schedules, now }) {
+    judge(context) {
+      const { who, stream, consumers, orphans, schedules, now } = context;
+      const { config, state } = stream;
       const given = consumers.reduce((sum, reader) => sum + givenUpBy(reader).least, 0);
       const held = state.messages - sumOf(orphans ?? []) - schedules.schedules.length - given;
       if (held <= 0) return null;
       const holding = consumers.filter((reader) => owed(reader) > 0).toSorted((a, b) => owed(b) - owed(a));
+      const unclaimed = unclaimedOf(held, context);
+      if (holding.length === 0 && unclaimed <= 0) return null;
       const isActive = ({ figures }: StreamReader) => now - (timeOf(figures.ack_floor.last_active) ?? 0) < ACTIVE_MS;
       const kept = formatCountOf(held, 'message');
       const asked = holding.length > 0 ? holding.slice(0, 1) : consumers.slice(0, MAX_ASKED);
@@ -227,7 +268,7 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
         severity: (holding.length > 0 ? holding.every(isActive) : consumers.some(isActive)) ? 'info' : 'warning',
         cause:
           holding.length === 0
-            ? `${who} keeps ${formatCountOf(held + given, 'message')} that no consumer counts as waiting or delivered.`
+            ? `${who} keeps ${unclaimed < held ? 'at least ' : ''}${formatCountOf(unclaimed + given, 'message')} that no consumer counts as waiting or delivered.`
             : `${who} keeps ${kept} until ${formatFew(holding.map(({ name }) => name))} acked them.`,
         evidence: toFigures(
           Object.fromEntries(

@@ -248,6 +248,33 @@ test('a stream that was emptied is no longer near its limit', async () => {
   expect(warnings(await whyStream('ROOMY'))).not.toContain('JETSTREAM_003');
 });
 
+test('a busy work queue is not said to keep messages that nobody counts', async () => {
+  const consumer = await make('BUSY', { retention: 'workqueue' }, {}, 0);
+  const worker = await consumer.consume({ callback: (message) => message.ack() });
+  let isOver = false;
+  const publish = async () => {
+    while (!isOver) await lab.js.publish('BUSY.a');
+  };
+  const publishing = publish();
+
+  const verdicts: Verdict[] = [];
+  for (let i = 0; i < 12; i += 1) verdicts.push(await whyStream('BUSY'));
+
+  isOver = true;
+  await publishing.finally(() => worker.stop());
+  expect(JSON.stringify(verdicts)).not.toContain('no consumer counts');
+});
+
+test('an interest stream counts the messages that no filter took', async () => {
+  await ackAll(await make('PICKY', { retention: 'interest' }, { filter_subject: 'PICKY.a' }, 2), 2);
+  await until('the acks have deleted them', async () => (await lab.manager.streams.info('PICKY')).state.messages === 0);
+  expect((await whyStream('PICKY')).findings.map(({ code }) => code)).toEqual(['stream.fine']);
+
+  for (let i = 0; i < 3; i += 1) await lab.js.publish('PICKY.b');
+
+  expect((await whyStream('PICKY')).findings[0]?.cause).toMatch(/^At least 3 messages of PICKY went without/);
+});
+
 test('after a dead node and its wipe, streams say what it took with it', async () => {
   await lab.manager.streams.add({ name: 'ORDERS', subjects: ['orders'], num_replicas: 3 });
   const consumer = await until('a consumer is not on n1', async () => {
