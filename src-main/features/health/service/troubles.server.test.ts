@@ -275,6 +275,17 @@ test('an interest stream counts the messages that no filter took', async () => {
   expect((await whyStream('PICKY')).findings[0]?.cause).toMatch(/^At least 3 messages of PICKY went without/);
 });
 
+test('a stream with room for a small message is not said to refuse each one', async () => {
+  await make('TIGHT', { discard: 'new', max_bytes: 1_000 }, {}, 0);
+  await lab.js.publish('TIGHT.a', 'x'.repeat(700));
+
+  const { outcome, findings } = await lab.core.call('doctor.publish', { subject: 'TIGHT.a', size: null });
+
+  expect(outcome).toMatchObject({ at: 'refused', unless: [expect.stringContaining('smaller')] });
+  expect(findings[0]?.effect).toBe('A publish that adds more than the 263 B that are left is refused (10077).');
+  await lab.js.publish('TIGHT.a', 'small');
+});
+
 test('after a dead node and its wipe, streams say what it took with it', async () => {
   await lab.manager.streams.add({ name: 'ORDERS', subjects: ['orders'], num_replicas: 3 });
   const consumer = await until('a consumer is not on n1', async () => {

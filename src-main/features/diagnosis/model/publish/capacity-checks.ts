@@ -24,6 +24,12 @@ export function neededBytes({ stream, subject, headerBytes, size }: Arrival): nu
   return storedBytes(stream.config, { subject: subject.length, headerBytes, size });
 }
 
+/** Marks a refusal that rests on the average size, where a smaller message would fit. */
+function unlessSmaller(arrival: Arrival, left: number): { unless?: string[] } {
+  const mayFit = arrival.size === null && neededBytes({ ...arrival, size: 0 }) <= left;
+  return mayFit ? { unless: ['the message is smaller than the average of the stored ones'] } : {};
+}
+
 export const tooLarge: Check = ({ stream, headerBytes, size }) => overLimit(stream, headerBytes + (size ?? 0));
 
 /** Checks the size limit against the payload that the server writes for a counter: {"val":"12"}. */
@@ -66,7 +72,8 @@ export const accountFull =
     const { config } = arrival.stream;
     const quota = account?.[config.storage ?? 'file'];
     if (!quota || quota.most === null) return null;
-    return quota.used + neededBytes(arrival) * (config.num_replicas ?? 1) > quota.most ? refuse(10002) : null;
+    const left = (quota.most - quota.used) / (config.num_replicas ?? 1);
+    return neededBytes(arrival) > left ? { ...refuse(10002), ...unlessSmaller(arrival, left) } : null;
   };
 
 const FULL = {
@@ -96,7 +103,7 @@ export const noCapacity: Check = (arrival) => {
   if (most > 0 && state.messages >= most && !replaces) return refuse(10077, FULL.messages);
   const needed = neededBytes(arrival);
   if (bytes > 0 && state.bytes + needed > bytes && !(replaces && (onSubject?.oldestBytes ?? 0) >= needed))
-    return refuse(10077, FULL.bytes);
+    return { ...refuse(10077, FULL.bytes), ...unlessSmaller(arrival, bytes - state.bytes) };
   return subjectFull;
 };
 

@@ -77,6 +77,11 @@ export const full: Rule<TakenCase> = {
       : refusal.text.includes('bytes')
         ? { words: formatBytes(bytes), option: `max_bytes=${proposedBytes}` }
         : { words: messages(most), option: `max_msgs=${most * 2}` };
+    const refused = isSubject
+      ? 'Each publish on this subject'
+      : refusal.text.includes('bytes')
+        ? `A publish that adds more than the ${formatBytes(Math.max(0, bytes - state.bytes))} that are left`
+        : 'A publish that adds a message';
     const markers = keyCounts?.markers && !isSubject ? ` ${describeMarkers(keyCounts, state.messages)}.` : '';
     return {
       severity: 'critical',
@@ -91,7 +96,7 @@ export const full: Rule<TakenCase> = {
         ...(isSubject ? [{ label: `messages on ${subject}`, value: String(onSubject?.messages) }] : []),
         { label: 'discard', value: 'new' },
       ],
-      effect: `Each publish ${isSubject ? 'on this subject ' : ''}is refused (10077).`,
+      effect: `${refused} is refused (10077).`,
       ways: [
         ...(isSubject ? [] : compactRemedies(stream.config, keyCounts ?? null)),
         editStream(stream, 'Raise the limit', limit.option),

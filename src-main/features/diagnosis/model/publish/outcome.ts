@@ -42,6 +42,8 @@ export const PublishOutcome = z.discriminatedUnion('at', [
     text: z.string(),
     /** Set if the refusal leaves the stream permanently unable to store messages (see `ruinsStream`). */
     isFatal: z.literal(true).optional(),
+    /** Unchecked conditions under which the message would fit; missing if the refusal depends on none. */
+    unless: z.array(z.string()).optional(),
   }),
   /** The message is part of a batch, and is stored only when the batch is committed. */
   z.object({ at: z.literal('staged'), stream: z.string(), batch: z.string() }),
