@@ -286,6 +286,22 @@ test('a stream with room for a small message is not said to refuse each one', as
   await lab.js.publish('TIGHT.a', 'small');
 });
 
+test('the audit does not put the repetitions of acked messages on the open one', async () => {
+  const consumer = await make('TWICE', {}, {}, 10);
+  const first: JsMsg[] = [];
+  for await (const message of await consumer.fetch({ max_messages: 10 })) first.push(message);
+  for (const message of first) message.nak();
+  for await (const message of await consumer.fetch({ max_messages: 10 })) if (message.seq < 10) await message.ackAck();
+
+  const finding = await until('the audit finds it', async () =>
+    (await lab.core.call('health.audit', null)).findings.find(
+      ({ code, cause }) => code === 'JETLAB_CONSUMER_DELIVERIES' && cause.includes('TWICE'),
+    ),
+  );
+
+  expect(finding.cause).toBe('At least 10 of the last 11 deliveries of TWICE/w repeated a message.');
+});
+
 test('after a dead node and its wipe, streams say what it took with it', async () => {
   await lab.manager.streams.add({ name: 'ORDERS', subjects: ['orders'], num_replicas: 3 });
   const consumer = await until('a consumer is not on n1', async () => {
