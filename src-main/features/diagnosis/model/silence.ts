@@ -47,7 +47,7 @@ export function diagnoseSilence(context: SilentCase): Verdict {
 function nextOf({ what, replicas }: SilentCase): NextDelivery {
   const isLost = replicas.length > 0 && replicas.filter(isAway).length >= replicas.length / 2;
   if (what !== 'silent' || isLost) return { gets: 'nothing', because: what, until: null, unknown: null };
-  return { gets: 'unknown', because: 'no leader answers: its servers elect one now, or they are busy' };
+  return { gets: 'unknown', because: 'no leader answers: its servers may be down, busy, or in an election' };
 }
 
 function causeOf({ stream, consumer, what, said, replicas, nearest, isNotRunning }: SilentCase): Finding {
@@ -108,7 +108,7 @@ function causeOf({ stream, consumer, what, said, replicas, nearest, isNotRunning
     effect:
       isLost && away.length > 0
         ? 'Clients get nothing until a server is back.'
-        : 'Clients get nothing until the others have elected a leader.',
+        : 'Clients get nothing while it has no leader.',
     ways: reviveAll(replicas),
   };
 }

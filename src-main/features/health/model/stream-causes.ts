@@ -6,7 +6,7 @@ import { countSequences, limitsAtWork, removersOf, startOf } from '#features/dia
 import { advice, command, timeOf } from '#features/diagnosis/model/format.ts';
 import { editStream } from '#features/diagnosis/model/publish/facts.ts';
 import { acksRemedy } from '#features/diagnosis/model/publish/stored.ts';
-import { reviveAll, states } from '#features/diagnosis/model/replicas.ts';
+import { isAway, reviveAll, states } from '#features/diagnosis/model/replicas.ts';
 import type { Rule } from '#features/diagnosis/model/rule.ts';
 import type { CopyFacts } from '#features/stream/model/copy-facts.ts';
 import { causeOf } from './check.ts';
@@ -53,7 +53,7 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
   {
     code: 'stream.replica-down',
     judge({ who, members }) {
-      const down = members.filter(({ isDown }) => isDown);
+      const down = members.filter(isAway);
       if (down.length === 0) return null;
       return {
         severity: 'info',

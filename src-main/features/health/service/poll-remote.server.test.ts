@@ -71,3 +71,30 @@ test('a stream whose only server is down is a finding, with and without the syst
     expect(finding.cause).toBe(`${placed.name} has 0 of 1 replicas that it needs.`);
   }
 });
+
+test('a frozen server is named as a silent replica, and no election is promised for its only consumer', async () => {
+  await using cluster = await startConfiguredCluster(['a', 'b', 'c'], { cluster: 'shop' });
+  const { servers } = cluster;
+  const manager = await jetstreamManager(await servers[0].connect({ user: 'app', pass: 'app' }), { checkAPI: false });
+  await until('the stream', () => manager.streams.add({ name: 'ORDERS', subjects: ['orders'], num_replicas: 3 }));
+  const consumer = await until('a consumer on c', async () => {
+    const config = { ack_policy: 'explicit', num_replicas: 1, inactive_threshold: 600e9 } as const;
+    const { name, cluster: group } = await manager.consumers.add('ORDERS', config);
+    return group?.leader === 'c' ? name : null;
+  });
+  servers[2]?.signal('SIGSTOP');
+  await using lab = await openWith({
+    app: { url: `127.0.0.1:${servers[0].clientPort}`, user: 'app', password: 'app' },
+  });
+  const host = lab.core.hostFor('cli', 'context/app');
+
+  const named = async () => {
+    const { findings } = await host.call('doctor.thing', { kind: 'stream', stream: 'ORDERS', watchMs: 300 });
+    return findings.find(({ code }) => code === 'stream.replica-down');
+  };
+  const finding = await until('the silent replica', named, { withinMs: 45_000 });
+  const { findings, next } = await host.call('doctor.consumer', { stream: 'ORDERS', consumer });
+
+  expect(finding.cause).toBe('ORDERS has no contact with its replica on c.');
+  expect(JSON.stringify([findings, next])).not.toMatch(/elect one|have elected/);
+});

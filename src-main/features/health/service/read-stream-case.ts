@@ -8,11 +8,12 @@ import type { ConsumerDetail } from '#features/consumer/model/consumer.ts';
 import { skipsSequences, startOf } from '#features/diagnosis/model/balance/stream-balance.ts';
 import { tallyOf } from '#features/diagnosis/model/balance/tally.ts';
 import { timeOf } from '#features/diagnosis/model/format.ts';
+import { isAway, type Replica } from '#features/diagnosis/model/replicas.ts';
 import { remarksIn } from '#features/diagnosis/model/server-remarks.ts';
 import { readBackground, readConsumers } from '#features/diagnosis/service/background.ts';
 import { copyFacts } from '#features/diagnosis/service/copy-facts.ts';
 import { quotasOf } from '#features/diagnosis/service/publish-case.ts';
-import { membersOf, optional } from '#features/diagnosis/service/servers.ts';
+import { membersOf, optional, replicasOf } from '#features/diagnosis/service/servers.ts';
 import type { Sources } from '#features/diagnosis/service/sources.ts';
 import { flowOf, originsOf } from '#features/diagnosis/service/stream-flow.ts';
 import { storeOf } from '#features/diagnosis/service/taken-stream.ts';
@@ -40,7 +41,8 @@ export async function readStreamCase(
   const sample = async () => {
     const context = { request: `the state of ${name}`, stream: name, timeoutMs: INFO_TIMEOUT_MS };
     const info = await run.account.api.streamInfo(name, context);
-    return { detail: streamDetail(info), remarks: remarksIn(info), at: performance.now() };
+    const followers = replicasOf(sources.target, info);
+    return { detail: streamDetail(info), remarks: remarksIn(info), followers, at: performance.now() };
   };
   const first = await sample();
   const { config, state } = first.detail;
@@ -88,7 +90,7 @@ export async function readStreamCase(
       tally: tallyOf({ config: own, figures, stream: counted, firstNewSeq: null, everMatching: null }),
     })),
     silentConsumers: listed?.filter(({ detail }) => detail === null).map((silent) => silent.name) ?? null,
-    members: membersOf(sources.target, streamGroupId(name)),
+    members: membersWith(sources.target, second.detail, second.followers),
     storage: { account: quotas?.[kind] ?? null, server },
     leaderStartedAt,
     copies,
@@ -100,6 +102,16 @@ export async function readStreamCase(
     schedules,
     now: Date.now(),
   };
+}
+
+/**
+ * The stream's members. Servers call a dead one offline only after minutes, so until Jetlab knows of one, the leader's
+ * times of last contact decide.
+ */
+function membersWith(target: Target, { config, cluster: { leader } }: StreamDetail, followers: Replica[]): Replica[] {
+  const known = membersOf(target, streamGroupId(config.name));
+  if (leader === null || known.some(isAway) || !followers.some(isAway)) return known;
+  return [{ node: leader, current: true, isDown: false, revive: null, lag: 0, silentMs: null }, ...followers];
 }
 
 async function orphansOf(
