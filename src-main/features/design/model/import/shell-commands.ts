@@ -1,5 +1,6 @@
 import { fields, type Fields } from './imported-design.ts';
-import { commandsOf, scriptLines, withDollars } from './shell-words.ts';
+import { scopeOf, withArguments, withFunctions, type ShellFunction } from './shell-functions.ts';
+import { commandsOf, scriptLines, withDollars, type ScriptLine } from './shell-words.ts';
 
 /** The words of a command, and its line number in the script. */
 export interface Command {
@@ -30,10 +31,13 @@ export function filesIn(text: string): Map<string, Fields> {
 }
 
 const MAX_TURNS = 1_000;
+/** How many lines of functions are read for all calls together. Calls in calls multiply. */
+const MAX_CALLED_LINES = 100_000;
+/** Stands for a `$` in an argument during a call, so that a variable of the function cannot fill it in. */
+const CALLERS_DOLLAR = '\uE001';
 /** Matches a command inside a string argument of another command, as in `sh -c "nats stream add …"`. */
 const INNER = /(?:^|\s)(?:\S*\/)?(?:nats|rpk|kafka-topics(?:\.sh)?)\s/;
 const ASSIGNED = /^\s*(?:export\s+|local\s+|readonly\s+|set\s+|declare\s+(?:-\w+\s+)*)?\$?(?:env:)?(\w+)\s?=\s?([^]*)$/;
-const FUNCTION = /^\s*(?:function\s+([\w-]+)\s*(?:\(\s*\))?|([\w-]+)\s*\(\s*\))\s*(?:\{(.*))?$/;
 
 /** Matches a command that prints its arguments, so a `nats …` among them does not run. */
 const PRINTS = /^@?(?:echo|printf|Write-Host|Write-Output)$/i;
@@ -43,14 +47,22 @@ const KEYWORD = /^(?:do|then|else|\{|sudo|time|exec|!|if|elif|while|until)$/;
 /** Matches a command substitution or an arithmetic expansion, whose value is known only when the script runs. */
 const COMPUTED = /\$\(|`/;
 /** A loop whose values are unknown. Its commands are listed once, with its variable unset. */
-const UNKNOWN_LOOP: Omit<Block, 'from'> = { is: 'loop', name: '', values: [''] };
+const UNKNOWN_LOOP: Omit<Loop, 'from'> = { name: '', values: [''] };
 
-/** A loop or a function. Its commands start at the index `from`. */
-interface Block {
-  is: 'loop' | 'function';
+/** A loop. Its commands start at the index `from`. */
+interface Loop {
   name: string;
   values: string[];
   from: number;
+}
+
+/** What is known at a place in a script. */
+interface Scope {
+  variables: Map<string, string[]>;
+  functions: Map<string, ShellFunction>;
+  /** The arguments of the function; `null` outside of one, or if they are not known. */
+  given: string[] | null;
+  called: { lines: number };
 }
 
 /**
@@ -59,69 +71,67 @@ interface Block {
  * is set under a condition, or by another command, stays in the words as it is written.
  */
 export function commandsIn(text: string): Command[] {
-  return expandedCommands(text, new Map())
+  const scope: Scope = { variables: new Map(), functions: new Map(), given: null, called: { lines: 0 } };
+  return expandedCommands(scriptLines(text), scope)
     .map((command) => ({ ...command, words: command.words.map(withDollars) }))
     .map((command) =>
       PRINTS.test(command.words[0] ?? '') ? { ...command, words: command.words.slice(0, 1) } : command,
     );
 }
 
-function expandedCommands(text: string, variables: Map<string, string[]>): Command[] {
+function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[] {
+  const { variables, functions } = scope;
   const commands: Command[] = [];
-  const functions = new Map<string, Command[]>();
-  const blocks: Block[] = [];
+  const loops: Loop[] = [];
   /** How many `if` and `case` statements are open. */
   let conditions = 0;
-  const end = (is: Block['is']): void => {
-    if (blocks.at(-1)?.is !== is) return;
-    const { name, values, from } = blocks.pop() as Block;
+  const endLoop = ({ name, values, from }: Loop): void => {
     const body = commands.splice(from);
-    if (is === 'function') functions.set(name, body);
-    else
-      for (const value of values)
-        for (const command of body)
-          commands.push({ ...command, words: command.words.map((word) => withVariable(word, name, value)) });
+    for (const value of values)
+      for (const command of body)
+        commands.push({ ...command, words: command.words.map((word) => withVariable(word, name, value)) });
   };
-  const add = (words: readonly string[], line: number, isConditional: boolean): void => {
+  const filledIn = (words: string[]): string[] =>
+    words.flatMap((word) => (scope.given === null ? word : withArguments(word, scope.given)));
+  const add = (words: readonly string[], line: number, isConditional: boolean, runsOnce: boolean): void => {
     const [name = '', ...given] = words;
     const called = functions.get(name);
-    if (called !== undefined && commands.length < MAX_TURNS * 10) {
-      for (const command of called)
-        commands.push({
-          line,
-          words: command.words.flatMap((word) => withArguments(word, given)),
-          isConditional: isConditional || command.isConditional === true,
-        });
+    if (called !== undefined && scope.called.lines < MAX_CALLED_LINES) {
+      for (const command of commandsOfCall(called, given, scope, runsOnce))
+        commands.push({ line, words: command.words, isConditional: isConditional || command.isConditional === true });
       return;
     }
     const inner = PRINTS.test(name) ? undefined : words.find((word, at) => at > 0 && INNER.test(word));
     if (inner === undefined) commands.push({ line, words: [...words], isConditional });
     else
-      for (const command of expandedCommands(withDollars(inner), variables))
+      for (const command of expandedCommands(scriptLines(withDollars(inner)), { ...scope, given: null }))
         commands.push({
           ...command,
           line: line + command.line - 1,
           isConditional: isConditional || command.isConditional === true,
         });
   };
-  for (const { text: whole, line } of scriptLines(text)) {
-    const [, long, short, rest = ''] = FUNCTION.exec(whole) ?? [];
-    const isFunction = (long ?? short) !== undefined;
-    if (isFunction) blocks.push({ is: 'function', name: long ?? short ?? '', values: [], from: commands.length });
+  for (const part of withFunctions(lines)) {
+    if ('body' in part) {
+      functions.set(part.name, part);
+      continue;
+    }
+    const { text: whole, line } = part;
     const [, variable = '', value] = ASSIGNED.exec(whole) ?? [];
     const list = /^\(([^]*)\)\s*$/.exec(value ?? '')?.[1];
     if (list !== undefined) {
       if (conditions > 0 || COMPUTED.test(list)) variables.delete(variable);
-      else variables.set(variable, commandsOf(list).flat());
+      else variables.set(variable, filledIn(commandsOf(list).flat()));
       continue;
     }
     let isAfterTest = false;
-    for (const words of commandsOf(isFunction ? rest : whole)) {
+    for (const written of commandsOf(whole)) {
+      const words = filledIn(written);
       // Ask before the keywords are counted, because the command right after an `if` always runs.
       const isConditional = conditions > 0 || isAfterTest;
       isAfterTest ||= /^(?:\[\[?|test)$/.test(words[0] ?? '');
       for (; KEYWORD.test(words[0] ?? ''); words.shift()) {
-        if (words[0] === 'while' || words[0] === 'until') blocks.push({ ...UNKNOWN_LOOP, from: commands.length });
+        if (words[0] === 'while' || words[0] === 'until') loops.push({ ...UNKNOWN_LOOP, from: commands.length });
         if (words[0] === 'if') conditions += 1;
       }
       if (words[0] === 'case') conditions += 1;
@@ -131,13 +141,16 @@ function expandedCommands(text: string, variables: Map<string, string[]>): Comma
       const [first = '', second = '', third = ''] = words;
       for (const [, name = ''] of words.join(' ').matchAll(ALTERED)) variables.delete(name);
       const assignments = assignmentsIn(words);
+      const runsOnce = conditions === 0 && loops.length === 0 && !/&&|\|\|/.test(whole);
+      if (first === 'local') for (const word of words) variables.delete(word);
       if (first === 'for' || first === 'select') {
         const values = third === 'in' && first === 'for' ? loopValues(words.slice(3), variables) : null;
         variables.delete(second);
-        blocks.push({ ...UNKNOWN_LOOP, ...(values && { name: second, values }), from: commands.length });
+        loops.push({ ...UNKNOWN_LOOP, ...(values && { name: second, values }), from: commands.length });
       } else if (first === 'read' || first === 'unset') for (const word of words) variables.delete(word);
-      else if (first === 'done') end('loop');
-      else if (first === '}') end('function');
+      else if (first === 'done') for (const loop of loops.splice(-1)) endLoop(loop);
+      else if (first === 'shift' && scope.given !== null)
+        scope.given = runsOnce && /^\d*$/.test(second) ? scope.given.slice(Number(second || 1)) : null;
       else if (assignments.length > 0 && !words.some((word) => /(?:^|\/)nats$/.test(word))) {
         for (const { name, given } of assignments) {
           const isSure = conditions === 0 && !/&&|\|\|/.test(whole.slice(0, whole.indexOf(`${name}=`) + 1));
@@ -146,17 +159,44 @@ function expandedCommands(text: string, variables: Map<string, string[]>): Comma
           // The new value is uncertain, so forget the variable, unless it already has that same value.
           else if (variables.get(name)?.[0] !== assigned) variables.delete(name);
         }
-      } else if (words.length > 0) {
+      } else if (words.length > 0 && first !== '}') {
         add(
           words.filter((word) => word !== '}').flatMap((word) => expanded(word, variables)),
           line,
           isConditional,
+          runsOnce,
         );
-        if (words.at(-1) === '}') end('function');
       }
     }
   }
   return commands;
+}
+
+/**
+ * The commands that a call runs. A variable of the caller that the function changes gets the new value if the whole
+ * function surely runs, and is unknown otherwise.
+ */
+function commandsOfCall(called: ShellFunction, given: readonly string[], caller: Scope, runsOnce: boolean): Command[] {
+  const restored = (word: string): string => word.replaceAll(CALLERS_DOLLAR, '$');
+  const variables = new Map(caller.variables);
+  // A function that calls itself is read once.
+  const functions = new Map(caller.functions);
+  functions.delete(called.name);
+  caller.called.lines += called.body.length;
+  const commands = expandedCommands(called.body, {
+    variables,
+    functions,
+    given: given.map((word) => word.replaceAll('$', CALLERS_DOLLAR)),
+    called: caller.called,
+  });
+  const { locals, canReturn } = scopeOf(called);
+  for (const name of new Set([...caller.variables.keys(), ...variables.keys()])) {
+    const value = variables.get(name);
+    if (locals.has(name) || value === caller.variables.get(name)) continue;
+    if (value !== undefined && runsOnce && !canReturn) caller.variables.set(name, value.map(restored));
+    else caller.variables.delete(name);
+  }
+  return commands.map((command) => ({ ...command, words: command.words.map(restored) }));
 }
 
 /** The variables that a command sets: `A=1`, `local a=$1 b=$2`, or `$A = 1` in PowerShell. */
@@ -196,12 +236,4 @@ function withVariable(word: string, name: string, value: string): string {
   return name !== '' && /[$%]/.test(word)
     ? word.replaceAll(new RegExp(`\\$(?:env:)?(?:${name}\\b|\\{${name}(?::?-[^{}]*)?\\})|%${name}%`, 'g'), () => value)
     : word;
-}
-
-/** Substitutes a function's arguments for `$1`, `$@` and the like in a word. */
-function withArguments(word: string, given: readonly string[]): string[] {
-  if (word === '$@' || word === '$*') return [...given];
-  return [
-    word.replaceAll(/\$\{?(\d)(?::?-([^{}]*))?\}?/g, (_, at: string, usual = '') => given[Number(at) - 1] ?? usual),
-  ];
 }

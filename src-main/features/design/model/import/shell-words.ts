@@ -1,5 +1,5 @@
 /** A logical line of a script. Continued lines and multi-line strings count as one line. */
-interface ScriptLine {
+export interface ScriptLine {
   text: string;
   /** The line number, starting at 1. */
   line: number;

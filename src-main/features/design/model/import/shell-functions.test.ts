@@ -1,0 +1,37 @@
+import { expect, test } from 'vitest';
+import { read } from './testing/read-import.ts';
+
+const ADD = 'nats stream add A --subjects a --max-age $AGE';
+const HOUR = 3_600e9;
+
+test.each([
+  ['is never called', `AGE=2h\nshort() {\n  AGE=1h\n}\n${ADD}`],
+  ['is on one line', `AGE=2h\nshort() { AGE=1h; }\n${ADD}`],
+  ['has a local of that name', `AGE=2h\nshort() {\n  local AGE=1h\n}\nshort\n${ADD}`],
+  ['has a group of commands', `AGE=2h\nshort()\n{\n  ping || { exit 1; }\n  local AGE=1h\n}\nshort\n${ADD}`],
+  ['sets it', `AGE=1h\nlong() { AGE=2h; }; long\n${ADD}`],
+  ['is defined before it changes', `AGE=1h\nadd() {\n  ${ADD}\n}\nAGE=2h\nadd`],
+  ['is defined after its caller', `main() {\n  add 2h\n}\nadd() {\n  local AGE=$1\n  ${ADD}\n}\nmain`],
+  ['shifts its arguments', `add() {\n  local other=$1; shift\n  local AGE=$1\n  ${ADD}\n}\nadd 1h 2h`],
+  ['has a default that it does not need', `add() {\n  local AGE=\${1:-1h}\n  ${ADD}\n}\nadd 2h`],
+  ['names a local like a loop', `add() {\n  local t=$1\n  local AGE=$2\n  ${ADD}\n}\nfor t in 2h; do add 1h $t; done`],
+  ['calls itself', `add() {\n  ${ADD}\n  add\n}\nAGE=2h\nadd`],
+])('a variable has the value that the shell gives it, with a function that %s', (_, script) => {
+  expect(read(script).design.streams).toMatchObject([{ name: 'A', max_age: 2 * HOUR }]);
+});
+
+test.each([
+  ['under a condition', 'short() { AGE=1h; }\n[ -n "$CI" ] && short'],
+  ['after a return', 'short() {\n  [ -z "$CI" ] && return\n  AGE=1h\n}\nshort'],
+])('a variable that a function sets %s is left out', (_, setting) => {
+  const { design, lines } = read(`AGE=2h\n${setting}\n${ADD}`);
+
+  expect(design.streams[0]).not.toHaveProperty('max_age');
+  expect(lines[0]?.why).toContain('$AGE');
+});
+
+test('calls that multiply come to an end', () => {
+  const doubling = Array.from({ length: 40 }, (_, at) => `f${at + 1}() { f${at}; f${at}; }`);
+
+  expect(read([...doubling, 'f40', ADD].join('\n')).design.streams).toMatchObject([{ name: 'A' }]);
+});

@@ -1,0 +1,66 @@
+import { commandsOf, type ScriptLine } from './shell-words.ts';
+
+/** A function of a script. Its body is read at each call, because only then its variables have their values. */
+export interface ShellFunction {
+  name: string;
+  body: ScriptLine[];
+}
+
+const HEAD = /^(\s*)(?:function\s+([\w-]+)\s*(?:\(\s*\))?|([\w-]+)\s*\(\s*\))\s*(?:\{(.*))?$/;
+/** Matches a line that ends with a closing brace, or has further commands after it. */
+const CLOSED = /^(|.*[;\s])\}\s*(?:;(.*)|#.*)?$/;
+
+/** The lines of a script, with each function in the place of the lines that define it. */
+export function withFunctions(lines: readonly ScriptLine[]): (ScriptLine | ShellFunction)[] {
+  const parts: (ScriptLine | ShellFunction)[] = [];
+  for (let at = 0; at < lines.length; at += 1) {
+    const own = lines[at] as ScriptLine;
+    const [, indent = '', long, short, rest = ''] = HEAD.exec(own.text) ?? [];
+    const name = long ?? short;
+    if (name === undefined) {
+      parts.push(own);
+      continue;
+    }
+    const end = CLOSED.test(rest) ? at : lastLineOf(lines, at, indent.length);
+    const body = [{ ...own, text: rest }, ...lines.slice(at + 1, end + 1)];
+    const last = body.pop() as ScriptLine;
+    const [, inside = last.text, after = ''] = CLOSED.exec(last.text) ?? [];
+    parts.push({ name, body: [...body, { ...last, text: inside }] }, { ...last, text: after });
+    at = end;
+  }
+  return parts;
+}
+
+/** The index of the line that closes a function. A brace that is indented more closes a group, as in `a || { … }`. */
+function lastLineOf(lines: readonly ScriptLine[], head: number, indent: number): number {
+  let indented: number | undefined;
+  for (let at = head + 1; at < lines.length; at += 1) {
+    const text = lines[at]?.text ?? '';
+    const depth = text.search(/\S/);
+    if (depth <= indent && text[depth] === '}') return at;
+    if (depth <= indent && HEAD.test(text)) break;
+    if (CLOSED.test(text)) indented ??= at;
+  }
+  return indented ?? head;
+}
+
+/** The variables that a function keeps to itself, and whether it can end before its last line. */
+export function scopeOf({ body }: ShellFunction): { locals: Set<string>; canReturn: boolean } {
+  const commands = body.flatMap(({ text }) => commandsOf(text));
+  const declared = commands.filter((words) => words.some((word) => /^(?:local|declare|typeset)$/.test(word)));
+  return {
+    locals: new Set(declared.flat().map((word) => word.split('=')[0] ?? '')),
+    canReturn: commands.some((words) => words.includes('return')),
+  };
+}
+
+/** Substitutes a function's arguments for `$1`, `$@` and the like in a word. */
+export function withArguments(word: string, given: readonly string[]): string[] {
+  if (word === '$@' || word === '$*') return [...given];
+  return [
+    word.replaceAll(
+      /\$(\d)|\$\{(\d)(?::?-((?:[^{}]|\{[^{}]*\})*)|:?\?[^{}]*)?\}/g,
+      (_, bare?: string, braced?: string, usual: string = '') => given[Number(bare ?? braced) - 1] || usual,
+    ),
+  ];
+}
