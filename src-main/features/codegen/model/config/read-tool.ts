@@ -47,6 +47,9 @@ export function readTerraform(kind: Kind, { stream_id: _stream, ...values }: Val
 /** The `nats` options that every command has. They set the servers and the login, not the configuration. */
 const OF_EVERY_COMMAND = new Set('server user password creds nkey tlsca tlscert tlskey context'.split(' '));
 
+/** Matches each subject of `--subjects`. Commas and spaces separate them, except in what a script or template fills in. */
+const SUBJECT = /(?:\{\{.*?\}\}|\$\{[^}]*\}|\$\([^)]*\)|`[^`]*`|[^\s,])+/g;
+
 /** Converts the arguments after `nats stream add` or `nats consumer add` to wire format. */
 export function readNatsOptions(kind: Kind, words: readonly string[]): ToolConfig {
   const fields = nats[kind] as ToolFields;
@@ -68,8 +71,8 @@ export function readNatsOptions(kind: Kind, words: readonly string[]): ToolConfi
       const value = isFlag ? no === undefined : (given ?? rest.shift() ?? '');
       if (!isFlag && given === undefined && /^[-@]/.test(String(value))) problems.push(`--${name} ${String(value)}`);
       const isMany = field.type === 'strings' || field.type === 'map';
-      // One option can contain several subjects, separated by commas.
-      const items = field.type === 'strings' ? String(value).split(',') : [value];
+      const listed = name === 'subjects' ? (String(value).match(SUBJECT) ?? []) : String(value).split(',');
+      const items = field.type === 'strings' ? listed : [value];
       values[name] = isMany ? [...((values[name] ?? []) as unknown[]), ...items] : value;
     }
   }
@@ -80,12 +83,16 @@ export function readNatsOptions(kind: Kind, words: readonly string[]): ToolConfi
   return { config, problems: [...problems, ...read.problems], defaults: read.defaults };
 }
 
-function streamOf({ no_ack, retention, mirror, sources, ...config }: Values, names: readonly string[]): Values {
+function streamOf(
+  { no_ack, retention, storage, mirror, sources, ...config }: Values,
+  names: readonly string[],
+): Values {
   return {
     ...config,
     name: names[0],
     no_ack: no_ack === false,
     retention: String(retention).startsWith('work') ? 'workqueue' : retention,
+    ...(storage === undefined ? {} : { storage: storageOfNats(String(storage)) }),
     ...(mirror === undefined ? {} : { mirror: { name: mirror } }),
     ...(sources === undefined ? {} : { sources: (sources as string[]).map((name) => ({ name })) }),
   };
@@ -165,10 +172,7 @@ function wireOf(name: string, value: unknown, field: ToolField, problems: string
     case 'durations':
       return (value as unknown[]).map((item) => parsed(() => parseDuration(String(item))));
     case 'bytes':
-      // The `nats` CLI reads all size units as powers of 1,024, so treat KB as KiB.
-      return /^-?\d+$/.test(text)
-        ? Number(text)
-        : parsed(() => parseBytes(text.replace(/([KMGT])i?B?$/i, (_, unit: string) => `${unit}iB`)));
+      return /^-?\d+$/.test(text) ? Number(text) : parsed(() => parseBytes(sizeOfNats(text)));
     case 'strings':
       return Array.isArray(value) && value.every((item) => typeof item === 'string') ? value : undefined;
     case 'map':
@@ -181,6 +185,16 @@ function wireOf(name: string, value: unknown, field: ToolField, problems: string
     default:
       return undefined;
   }
+}
+
+/** The `nats` command reads all units of size as powers of 1,024, so its KB is written as KiB. */
+export function sizeOfNats(text: string): string {
+  return text.replace(/([KMGT])i?B?$/i, (_, unit: string) => `${unit}iB`);
+}
+
+/** The `nats` command takes `f` and `m` for the kinds of storage. */
+export function storageOfNats(text: string): string {
+  return text === 'f' ? 'file' : text === 'm' ? 'memory' : text;
 }
 
 function parsed(parse: () => number): number | undefined {

@@ -108,3 +108,20 @@ test('names the words that an option takes', () => {
 
   expect(JSON.stringify(lines)).toContain('not one of limits, interest, workq, work');
 });
+
+test.each([
+  ['a.> b.>', ['a.>', 'b.>']],
+  ['a.>, b.>', ['a.>', 'b.>']],
+  ['{{ .Values.prefix }}.a $OTHER.b', ['*.a', '*.b']],
+])('splits the subjects %j as the nats command does', (written, subjects) => {
+  expect(read(`nats stream add A --subjects "${written}"`).design.streams).toMatchObject([{ subjects }]);
+});
+
+test.each([
+  'nats stream add A --subjects a --max-bytes 1GB --max-msg-size 1MB --storage m',
+  'nats kv add A --max-bucket-size 1GB --max-value-size 1MB --storage m',
+])('reads sizes and storage as the nats command does: %s', (command) => {
+  expect(read(command).design.streams).toMatchObject([
+    { max_bytes: 2 ** 30, max_msg_size: 2 ** 20, storage: 'memory' },
+  ]);
+});

@@ -1,4 +1,4 @@
-import { readNatsOptions } from '#features/codegen/model/config/read-tool.ts';
+import { readNatsOptions, sizeOfNats, storageOfNats } from '#features/codegen/model/config/read-tool.ts';
 import type { PlannedConsumer, PlannedStream } from '../document.ts';
 import { kvStream, objectStream } from './buckets.ts';
 import { Found } from './found.ts';
@@ -183,10 +183,10 @@ function bucketOf(is: 'kv' | 'object', options: readonly string[]): Asset {
   const read = readWritten('stream', {
     max_age: given['ttl'],
     num_replicas: given['replicas'],
-    max_bytes: given['max-bucket-size'],
-    max_msg_size: given['max-value-size'],
+    max_bytes: sizeOfNats(String(given['max-bucket-size'] ?? '')),
+    max_msg_size: sizeOfNats(String(given['max-value-size'] ?? '')),
     max_msgs_per_subject: given['history'],
-    storage: given['storage'],
+    storage: storageOfNats(String(given['storage'] ?? '')),
     subject_delete_marker_ttl: given['marker-ttl'],
   });
   const { config } = read;
