@@ -4,7 +4,7 @@ import { kvStream, objectStream } from './buckets.ts';
 import { Found } from './found.ts';
 import { fields, type Fields, type ImportFormat } from './imported-design.ts';
 import { natsCommandIn, type NatsCommand } from './nats-command.ts';
-import { assumed, leftOut, type Remark } from './remark.ts';
+import { assumed, assumedWildcard, leftOut, type Remark } from './remark.ts';
 import { commandsIn, fileNameOf, filesIn, type Command } from './shell-commands.ts';
 import type { ImportSource } from './source.ts';
 import { ToolDefaults } from './tool-defaults.ts';
@@ -59,7 +59,9 @@ export const importCommands: ImportFormat = (source) => {
     else {
       const [is, became] =
         command.is === 'consumer' ? (['consumer', `${stream}/${name}`] as const) : (['stream', name] as const);
-      const known = withKnownValues(is, config, problems);
+      const known = withKnownValues(is, config, problems, (subject, written) =>
+        found.remarks.push(assumedWildcard(subject, written, line)),
+      );
       ofTool.add(known, defaults, line);
       if (isConditional) found.remarks.push(assumed(`${shown} ${UNDER_CONDITION}`, line));
       if (is === 'consumer') consumers.push({ ...known, stream: stream ?? '' });
@@ -219,14 +221,21 @@ function unset(text: string): string | null {
  * Replaces each subject token that depends on an unset variable with `*`. Drops other fields that depend on one, and
  * options that only the `nats` command has. Reports all of these in `problems`.
  */
-function withKnownValues(kind: 'stream' | 'consumer', config: Fields, problems: string[]): Fields {
+function withKnownValues(
+  kind: 'stream' | 'consumer',
+  config: Fields,
+  problems: string[],
+  onWildcard: (subject: string, written: string) => void,
+): Fields {
   const known = (subject: string): string => {
     const open = /^\$(?:JS|KV|O|SYS)\./.test(subject) ? null : unset(subject);
     if (open === null) return subject;
     problems.push(`the value of ${open}, which Jetlab cannot work out`);
-    return subject.replaceAll(/(?:[^.$%{]|\{\{.*?\}\}|\$\{[^}]*\}|[$%{])+/g, (token) =>
+    const widened = subject.replaceAll(/(?:[^.$%{]|\{\{.*?\}\}|\$\{[^}]*\}|[$%{])+/g, (token) =>
       unset(token) === null ? token : '*',
     );
+    onWildcard(widened, subject);
+    return widened;
   };
   const { subjects, filter_subject: filter, filter_subjects: filters, ...others } = config;
   for (const [field, value] of Object.entries(others)) {

@@ -98,3 +98,11 @@ test.each(['name: 007', 'subjects: [1.10]', 'metadata: { v: 1.10 }'])('NACK gets
   expect(read(resource).design.streams).toEqual([]);
   expect(remarksOf(resource)).toEqual([expect.stringContaining('Put the value in quotes')]);
 });
+
+test.each([
+  ['nats stream add A --subjects "$PREFIX.>"', '*.> in place of $PREFIX.>'],
+  ['nats consumer add A w --pull --filter "$FILTER"', '* in place of $FILTER'],
+  ['resource "jetstream_stream" "a" {\n name = "A"\n subjects = ["${var.p}.>"]\n}', '*.> in place of ${var.p}.>'],
+])('the wildcard for an unknown value is named first: %j', (text, said) => {
+  expect(remarksOf(text)[0]).toContain(`Assumed, line 1: The design has ${said}.`);
+});

@@ -14,6 +14,9 @@ const remarkOf =
 
 /** Creates a remark that the design has something that the input does not state. */
 export const assumed = remarkOf('assumed');
+/** Creates a remark that a subject has a wildcard where the input has a value that is not known. */
+export const assumedWildcard = (subject: string, written: string, line: number): Remark =>
+  assumed(`The design has ${subject} in place of ${written}. The wildcard can match more or other subjects.`, line);
 /** Creates a remark that the input has something that the design lacks. */
 export const leftOut = remarkOf('left out');
 /** Creates a remark that the design has a part of the input in another form or under another name. */

@@ -5,7 +5,7 @@ import { importCommands } from './commands.ts';
 import { Found } from './found.ts';
 import { Open, readHcl, type HclBlock, type HclObject, type HclValue } from './hcl.ts';
 import { fields, type ImportFormat } from './imported-design.ts';
-import { assumed, leftOut } from './remark.ts';
+import { assumed, assumedWildcard, leftOut } from './remark.ts';
 import { ToolDefaults } from './tool-defaults.ts';
 import { keepOfTopic, otherSettings } from './topic-keep.ts';
 import { withoutDefaults } from './without-defaults.ts';
@@ -44,7 +44,9 @@ export const importTerraform: ImportFormat = (source) => {
         found.lines.push({ part: '', line, found: `${type} ${label}`, is, became, why });
       };
       const readConfig = (kind: 'stream' | 'consumer') => {
-        const read = configOf(kind, block, values);
+        const read = configOf(kind, block, values, (subject, written) =>
+          found.remarks.push(assumedWildcard(subject, written, line)),
+        );
         const config = withoutDefaults(kind, read.config);
         ofTool.add(config, read.defaults, line);
         return { config, problems: read.problems };
@@ -116,11 +118,13 @@ function copiesOf(block: HclBlock): HclObject[] {
   return entries.slice(0, MAX_COPIES).map(([key, value]) => ({ each: { key, value } }));
 }
 
+type OnWildcard = (subject: string, written: string) => void;
+
 /**
  * Converts a resource to a stream or consumer configuration. An unresolved value becomes a wildcard in a subject, stays
  * as text in a name, and is otherwise left out and listed in `problems`.
  */
-function configOf(kind: 'stream' | 'consumer', block: HclBlock, values: HclObject): ToolConfig {
+function configOf(kind: 'stream' | 'consumer', block: HclBlock, values: HclObject, onWildcard: OnWildcard): ToolConfig {
   const { count: _count, for_each: _each, provider: _provider, depends_on: _after, ...given } = values;
   const inner = Map.groupBy(
     block.blocks.filter((block) => block.type !== 'lifecycle' && block.type !== 'timeouts'),
@@ -136,7 +140,8 @@ function configOf(kind: 'stream' | 'consumer', block: HclBlock, values: HclObjec
     open.push(
       isSubject ? `the value of ${expressions.join(' and ')} in ${field}` : `${field} (${expressions.join(', ')})`,
     );
-    return isSubject ? [[field, withoutOpen(value)]] : [];
+    const isOpenList = field !== 'filter_subject' && !Array.isArray(value);
+    return isSubject && !isOpenList ? [[field, withoutOpen(value, onWildcard)]] : [];
   });
   const read = readTerraform(kind, Object.fromEntries(known));
   return { ...read, problems: [...read.problems, ...open] };
@@ -158,9 +163,11 @@ function openIn(value: HclValue): string[] {
 }
 
 /** Replaces each unresolved token of a subject with a wildcard. */
-function withoutOpen(value: HclValue): HclValue {
-  if (Array.isArray(value)) return value.map(withoutOpen);
-  return String(value).replaceAll(/[^.]*\$\{[^}]*\}[^.]*/g, '*');
+function withoutOpen(value: HclValue, onWildcard: OnWildcard): HclValue {
+  if (Array.isArray(value)) return value.map((item) => withoutOpen(item, onWildcard));
+  const widened = String(value).replaceAll(/[^.]*\$\{[^}]*\}[^.]*/g, '*');
+  if (widened !== String(value)) onWildcard(widened, String(value));
+  return widened;
 }
 
 /** Returns the value if it is a fully resolved string, otherwise `null`. */
