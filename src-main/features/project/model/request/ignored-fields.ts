@@ -28,8 +28,11 @@ export function errorOfUnknown({ path, name, value, known, nearest }: Unknown, s
     return `${unknown}. The fields here are ${known.join(', ')}`;
   const inner = typeof value === 'object' && value !== null ? Object.keys(value) : [];
   if (section.fields.includes(name)) return `${unknown} here. It belongs in ${section.name}`;
+  const names = [section.name, ...section.synonyms];
+  const words = name.split(/[-_. ]|(?=[A-Z])/).map((word) => word.toLowerCase());
+  // Such as `expect_error` or `onlyIf`. With `x-`, the user says that the field is their own.
+  const isCompound = words[0] !== 'x' && words.some((word) => names.includes(word));
   const isInItsPlace =
-    nearestName(name, [section.name, ...section.synonyms]) !== null ||
-    inner.some((key) => section.fields.includes(key));
+    isCompound || nearestName(name, names) !== null || inner.some((key) => section.fields.includes(key));
   return isInItsPlace ? `${unknown}. The nearest known name is ${section.name}` : null;
 }

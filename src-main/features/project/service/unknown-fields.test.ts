@@ -1,0 +1,22 @@
+import { expect, test } from 'vitest';
+import { parseMock } from './mock/parse-mock.ts';
+import { parseRequest } from './request/parse-request.ts';
+
+const request = (field: string) => parseRequest(`jetlab: request\nsubject: a\nhow: request\n${field}: b\n`);
+
+test.each(['expected_answer', 'expect_error', 'expectedResponse', 'expect.answer', 'assert-body'])(
+  'a request with %s in place of expect is refused',
+  (field) => {
+    expect(request(field).problems).toMatchObject([{ line: 4, text: expect.stringContaining('name is expect') }]);
+  },
+);
+
+test.each(['when_subject', 'whenBody', 'onlyIf'])('a mock with %s in place of when is refused', (field) => {
+  expect(parseMock(`jetlab: mock\nsubject: a\nanswers:\n  - { ${field}: b, body: c }\n`).problems).toMatchObject([
+    { line: 4, text: expect.stringContaining('name is when') },
+  ]);
+});
+
+test.each(['owner', 'reviewed_by', 'x-test-id'])('the note %s does not stop a request', (field) => {
+  expect(request(field).problems).toEqual([]);
+});
