@@ -98,7 +98,7 @@ export const importCommands: ImportFormat = (source) => {
 const MAX_NAMED = 20;
 /** Matches `{a,b}` and `{1..3}`, which bash expands and sh does not. */
 const BRACES = /(?<![${])\{[\w.*>-]*(?:,|\.\.)[\w.*>,-]*\}/;
-const UNDER_CONDITION = 'runs only under a condition, which Jetlab takes as met.';
+const UNDER_CONDITION = 'may not run, because of a condition, a loop or an exit. Jetlab takes it as run.';
 /**
  * Matches the first word of a command that is only known at run time: `eval`, an unresolved `$variable`, or a variable
  * that expanded to a whole `nats …` command.

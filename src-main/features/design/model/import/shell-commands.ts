@@ -1,4 +1,5 @@
 import { fields, type Fields } from './imported-design.ts';
+import { endOfUncertainBlock, endsEarly, forgetChanged, withoutAssignments } from './shell-effects.ts';
 import { scopeOf, withArguments, withFunctions, type ShellFunction } from './shell-functions.ts';
 import { commandsOf, scriptLines, withDollars, type ScriptLine } from './shell-words.ts';
 
@@ -6,7 +7,7 @@ import { commandsOf, scriptLines, withDollars, type ScriptLine } from './shell-w
 export interface Command {
   words: string[];
   line: number;
-  /** Whether it runs only under a condition, as in a branch of an `if`. */
+  /** Whether it may not run, as in a branch of an `if` or after an `exit`. */
   isConditional?: boolean;
 }
 
@@ -41,19 +42,21 @@ const ASSIGNED = /^\s*(?:export\s+|local\s+|readonly\s+|set\s+|declare\s+(?:-\w+
 
 /** Matches a command that prints its arguments, so a `nats …` among them does not run. */
 const PRINTS = /^@?(?:echo|printf|Write-Host|Write-Output)$/i;
-/** Matches `NAME+=…`, `((NAME++))` and `((NAME += …))`. */
-const ALTERED = /(?:^|[\s;(])(\w+)(?:\s*\+=|\+\+)/g;
+/** Matches a line with a pipe or a background job. An assignment there stays in a subshell. */
+const SUBSHELL = /(?<!\|)\|(?!\|)|\s&(?:\s|$)/;
 const KEYWORD = /^(?:do|then|else|\{|sudo|time|exec|!|if|elif|while|until)$/;
 /** Matches a command substitution or an arithmetic expansion, whose value is known only when the script runs. */
 const COMPUTED = /\$\(|`/;
 /** A loop whose values are unknown. Its commands are listed once, with its variable unset. */
-const UNKNOWN_LOOP: Omit<Loop, 'from'> = { name: '', values: [''] };
+const UNKNOWN_LOOP: Omit<Loop, 'from'> = { name: '', values: [''], isUncertain: true };
 
 /** A loop. Its commands start at the index `from`. */
 interface Loop {
   name: string;
   values: string[];
   from: number;
+  /** Whether its body may not run for each value: the values are unknown, or it has a `break` or `continue`. */
+  isUncertain: boolean;
 }
 
 /** What is known at a place in a script. */
@@ -85,6 +88,10 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
   const loops: Loop[] = [];
   /** How many `if` and `case` statements are open. */
   let conditions = 0;
+  /** The texts that end the open blocks of `endOfUncertainBlock`. */
+  const blockEnds: string[] = [];
+  let mayHaveEnded = false;
+  const isUncertain = () => conditions > 0 || blockEnds.length > 0 || loops.some((loop) => loop.isUncertain);
   const endLoop = ({ name, values, from }: Loop): void => {
     const body = commands.splice(from);
     for (const value of values)
@@ -117,10 +124,11 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
       continue;
     }
     const { text: whole, line } = part;
+    if (whole.trim().split(/[\s;]/, 1)[0] === blockEnds.at(-1)) blockEnds.pop();
     const [, variable = '', value] = ASSIGNED.exec(whole) ?? [];
     const list = /^\(([^]*)\)\s*$/.exec(value ?? '')?.[1];
     if (list !== undefined) {
-      if (conditions > 0 || COMPUTED.test(list)) variables.delete(variable);
+      if (isUncertain() || COMPUTED.test(list)) variables.delete(variable);
       else variables.set(variable, filledIn(commandsOf(list).flat()));
       continue;
     }
@@ -128,32 +136,46 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
     for (const written of commandsOf(whole)) {
       const words = filledIn(written);
       // Ask before the keywords are counted, because the command right after an `if` always runs.
-      const isConditional = conditions > 0 || isAfterTest;
+      const isConditional = isUncertain() || isAfterTest || mayHaveEnded;
       isAfterTest ||= /^(?:\[\[?|test)$/.test(words[0] ?? '');
       for (; KEYWORD.test(words[0] ?? ''); words.shift()) {
         if (words[0] === 'while' || words[0] === 'until') loops.push({ ...UNKNOWN_LOOP, from: commands.length });
         if (words[0] === 'if') conditions += 1;
+        mayHaveEnded ||= words[0] === 'exec' && /^[\w./$-]+$/.test(words[1] ?? '');
       }
       if (words[0] === 'case') conditions += 1;
       if (words[0] === 'fi' || words[0] === 'esac') conditions = Math.max(0, conditions - 1);
       // Drop the pattern of a `case` branch, such as `prod)`, which precedes the branch's first command.
       if (conditions > 0 && /^[^$(=]*\)$/.test(words[0] ?? '')) words.shift();
       const [first = '', second = '', third = ''] = words;
-      for (const [, name = ''] of words.join(' ').matchAll(ALTERED)) variables.delete(name);
+      forgetChanged(words, variables);
+      mayHaveEnded ||= endsEarly(words);
       const assignments = assignmentsIn(words);
-      const runsOnce = conditions === 0 && loops.length === 0 && !/&&|\|\|/.test(whole);
-      if (first === 'local') for (const word of words) variables.delete(word);
+      const runsOnce = !isUncertain() && loops.length === 0 && !/&&|\|\|/.test(whole);
       if (first === 'for' || first === 'select') {
         const values = third === 'in' && first === 'for' ? loopValues(words.slice(3), variables) : null;
         variables.delete(second);
-        loops.push({ ...UNKNOWN_LOOP, ...(values && { name: second, values }), from: commands.length });
-      } else if (first === 'read' || first === 'unset') for (const word of words) variables.delete(word);
+        loops.push({
+          ...UNKNOWN_LOOP,
+          ...(values?.length && { name: second, values, isUncertain: false }),
+          from: commands.length,
+        });
+      } else if (first === 'break' || first === 'continue') {
+        for (const loop of loops.slice(-1)) {
+          loop.isUncertain = true;
+          for (const command of commands.slice(loop.from)) command.isConditional = true;
+        }
+      } else if (first === 'read' || first === 'unset') continue;
       else if (first === 'done') for (const loop of loops.splice(-1)) endLoop(loop);
       else if (first === 'shift' && scope.given !== null)
         scope.given = runsOnce && /^\d*$/.test(second) ? scope.given.slice(Number(second || 1)) : null;
       else if (assignments.length > 0 && !words.some((word) => /(?:^|\/)nats$/.test(word))) {
+        // `A=1 command` does not keep the value, and `declare -i` computes it.
+        const isPlain = first.includes('=') ? withoutAssignments(words).length === 0 : !/^-\w*[ilun]/.test(second);
+        const staysInShell = !SUBSHELL.test(whole.replaceAll(/'[^']*'|"[^"]*"/g, ''));
         for (const { name, given } of assignments) {
-          const isSure = conditions === 0 && !/&&|\|\|/.test(whole.slice(0, whole.indexOf(`${name}=`) + 1));
+          const isAfterOther = /&&|\|\|/.test(whole.slice(0, whole.indexOf(`${name}=`) + 1));
+          const isSure = isPlain && staysInShell && !isUncertain() && !isAfterOther;
           const assigned = expanded(given, variables).join(' ');
           if (isSure && !COMPUTED.test(given)) variables.set(name, [assigned]);
           // The new value is uncertain, so forget the variable, unless it already has that same value.
@@ -168,6 +190,8 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
         );
       }
     }
+    const blockEnd = endOfUncertainBlock(whole);
+    if (blockEnd !== undefined) blockEnds.push(blockEnd);
   }
   return commands;
 }

@@ -1,0 +1,39 @@
+/** Matches a builtin that sets variables to values which only running the script would show. */
+const SETS_NAMED = /^(?:read|unset|local|typeset|let|mapfile|readarray|getopts|printf)$/;
+/** Matches `NAME+=…`, and arithmetic in `((…))`. */
+const ALTERED = /(?:^|[\s;(])(\w+)\+=|\(\(([^]*)\)\)/g;
+/** Matches a name in arithmetic that is assigned, incremented or decremented. */
+const ASSIGNED_NAME = /(\w+)\s*(?:[-+*/%]?=(?!=)|\+\+|--)|(?:\+\+|--)(\w+)/g;
+
+/** Deletes the variables that a command may change in another way than by a plain assignment. */
+export function forgetChanged(words: readonly string[], variables: Map<string, unknown>): void {
+  const [name = '', ...given] = withoutAssignments(words);
+  if (/^(?:eval|source|\.)$/.test(name)) variables.clear();
+  if (SETS_NAMED.test(name) && (name !== 'printf' || given[0] === '-v')) {
+    for (const word of given) variables.delete(/^\w*/.exec(word)?.[0] ?? '');
+  }
+  for (const [, appended = '', arithmetic = ''] of words.join(' ').matchAll(ALTERED)) {
+    variables.delete(appended);
+    for (const [, before, after = ''] of arithmetic.matchAll(ASSIGNED_NAME)) variables.delete(before ?? after);
+  }
+}
+
+/** The command of `A=1 B=2 command`. Such assignments count only for that command. */
+export function withoutAssignments(words: readonly string[]): readonly string[] {
+  const at = words.findIndex((word) => !/^\w+=/.test(word));
+  return at < 0 ? [] : words.slice(at);
+}
+
+/** Whether a command ends its script or function without an error. An `exit 1` is left to scripts that fail. */
+export function endsEarly([name = '', code = '0']: readonly string[]): boolean {
+  return (name === 'exit' || name === 'return') && code === '0';
+}
+
+/**
+ * If a line opens a block whose commands may not run, returns the text with which the block's last line begins. Such
+ * blocks are a group after `&&` or `||`, and a here-document that is only written somewhere.
+ */
+export function endOfUncertainBlock(line: string): string | undefined {
+  if (/(?:&&|\|\|)\s*\{\s*$/.test(line)) return '}';
+  return /^\s*(?:cat|tee|:)\s[^|]*?(?<!<)<<-?\s*['"]?(\w+)[^|]*$/.exec(line)?.[1];
+}
