@@ -17,6 +17,6 @@ test.each(['when_subject', 'whenBody', 'onlyIf'])('a mock with %s in place of wh
   ]);
 });
 
-test.each(['owner', 'reviewed_by', 'x-test-id'])('the note %s does not stop a request', (field) => {
+test.each(['owner', 'reviewed_by', 'test_id', 'x-test-case'])('the note %s does not stop a request', (field) => {
   expect(request(field).problems).toEqual([]);
 });

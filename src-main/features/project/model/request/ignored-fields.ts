@@ -30,8 +30,9 @@ export function errorOfUnknown({ path, name, value, known, nearest }: Unknown, s
   if (section.fields.includes(name)) return `${unknown} here. It belongs in ${section.name}`;
   const names = [section.name, ...section.synonyms];
   const words = name.split(/[-_. ]|(?=[A-Z])/).map((word) => word.toLowerCase());
-  // Such as `expect_error` or `onlyIf`. With `x-`, the user says that the field is their own.
-  const isCompound = words[0] !== 'x' && words.some((word) => names.includes(word));
+  // Such as `expect_error` or `onlyIf`. Notes such as `test_id` and `x-test-case` are the user's own.
+  const isNote = words[0] === 'x' || /^(?:id|name|notes?|owner|by|url)$/.test(words.at(-1) ?? '');
+  const isCompound = !isNote && words.some((word) => names.includes(word));
   const isInItsPlace =
     isCompound || nearestName(name, names) !== null || inner.some((key) => section.fields.includes(key));
   return isInItsPlace ? `${unknown}. The nearest known name is ${section.name}` : null;
