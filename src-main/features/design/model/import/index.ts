@@ -1,6 +1,6 @@
 import { consumerName, type Design } from '../document.ts';
 import { lintDesign } from '../lint/lint-session.ts';
-import { roundedNumbers } from '../text/rounded-numbers.ts';
+import { roundedNumbers, unpaddedNumbers } from '../text/rounded-numbers.ts';
 import { importAsyncApiText } from './asyncapi.ts';
 import type { ChosenColumns, ReadColumn } from './column-uses.ts';
 import { importCommands, importCommandsInYaml, importScript } from './commands.ts';
@@ -18,7 +18,7 @@ import { importPrintedInfo } from './printed-info.ts';
 import { importProjectStreams } from './project-streams.ts';
 import { importProse } from './prose.ts';
 import { importRabbitMq } from './rabbitmq.ts';
-import { changed, leftOut } from './remark.ts';
+import { assumed, changed, leftOut } from './remark.ts';
 import { importServerConf } from './server-conf.ts';
 import { importSourceCode } from './source-code.ts';
 import { ImportSource } from './source.ts';
@@ -97,10 +97,12 @@ export function importDesign(
     if ('offset' in read) return fault(source.problemAt(read));
     const { remarks = [], lines = [], parts = [] } = read;
     const { design, twins } = withoutTwins(read.design);
+    const unpadded = unpaddedNumbers(source.text, design).filter(() => typeof source.documents[0] === 'object');
     const reported = [
       ...remarks,
       ...twins.map((text) => leftOut(text)),
       ...roundedNumbers(source.text, design).map(({ offset, text }) => leftOut(`${text}.`, source.lineAt(offset))),
+      ...unpadded.map(({ offset, text }) => assumed(`${text}.`, source.lineAt(offset))),
       ...refusedIn(design).map((text) => changed(text)),
     ];
     return {

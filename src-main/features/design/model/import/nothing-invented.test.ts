@@ -106,3 +106,14 @@ test.each([
 ])('the wildcard for an unknown value is named first: %j', (text, said) => {
   expect(remarksOf(text)[0]).toContain(`Assumed, line 1: The design has ${said}.`);
 });
+
+test('names a value that loses its zeros, because YAML reads it as a number', () => {
+  const api = (values: string) =>
+    `asyncapi: 3.0.0\ninfo: { title: a, version: v1 }\nchannels:\n  a:\n    address: a.{n}\n    parameters:\n      n: { enum: [${values}] }`;
+
+  expect(remarksOf(api('007, 1.10')).filter((remark) => remark.includes('YAML'))).toEqual([
+    expect.stringMatching(/^Assumed, line 7: .*007/),
+    expect.stringMatching(/^Assumed, line 7: .*1\.10/),
+  ]);
+  expect(remarksOf(api("'007', 7")).join()).not.toContain('YAML');
+});

@@ -3,6 +3,8 @@ import type { TextProblem } from './whole-yaml.ts';
 
 /** Matches a whole number that may be above 2^53, unless it is in quotes or a part of a word. */
 const LONG_NUMBER = /(?<![\w."'])[1-9]\d{15,}(?![\w"']|\.\w)/g;
+/** Matches an unquoted number whose leading or trailing zeros YAML drops, such as `007` or `1.10`. */
+const PADDED_NUMBER = /(?<=[\s[,])(?:0\d+|\d+\.\d*0)(?=[,\]}:]|[ \t]*(?:#|$))/gm;
 
 /**
  * Finds the integers in a text that were rounded when it was read into `design`. It compares the text with the design,
@@ -11,7 +13,7 @@ const LONG_NUMBER = /(?<![\w."'])[1-9]\d{15,}(?![\w"']|\.\w)/g;
 export function roundedNumbers(text: string, design: Design): TextProblem[] {
   const tooLong = [...text.matchAll(LONG_NUMBER)].filter(([written]) => String(Number(written)) !== written);
   if (tooLong.length === 0) return [];
-  const held = numbersIn(design);
+  const held = valuesIn(design);
   return tooLong
     .filter(([written]) => held.has(Number(written)))
     .map(({ 0: written, index }) => ({
@@ -20,9 +22,23 @@ export function roundedNumbers(text: string, design: Design): TextProblem[] {
     }));
 }
 
-/** Collects the numbers of a value at any depth, without their signs. */
-function numbersIn(value: unknown, found = new Set<number>()): Set<number> {
+/** Finds the numbers in a YAML text that `design` has as a string without their zeros, such as `007` as "7". */
+export function unpaddedNumbers(text: string, design: Design): TextProblem[] {
+  const padded = [...text.matchAll(PADDED_NUMBER)];
+  if (padded.length === 0) return [];
+  const held = valuesIn(design);
+  return padded
+    .filter(([written]) => held.has(String(Number(written))) && !held.has(written))
+    .map(({ 0: written, index }) => ({
+      offset: index,
+      text: `YAML reads ${written} as the number ${Number(written)}. Put it in quotes to keep it as it is written`,
+    }));
+}
+
+/** Collects the strings and numbers of a value at any depth. Numbers lose their signs. */
+function valuesIn(value: unknown, found = new Set<number | string>()): Set<number | string> {
   if (typeof value === 'number') found.add(Math.abs(value));
-  if (typeof value === 'object' && value !== null) for (const inner of Object.values(value)) numbersIn(inner, found);
+  if (typeof value === 'string') found.add(value);
+  if (typeof value === 'object' && value !== null) for (const inner of Object.values(value)) valuesIn(inner, found);
   return found;
 }
