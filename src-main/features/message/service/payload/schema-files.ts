@@ -131,6 +131,7 @@ function shapeOf(field: protobuf.Field): FieldShape {
     name: field.name,
     repeated: field.repeated,
     isRequired: field.required,
+    oneof: field.partOf?.name,
     type: field.type,
     of: field.resolvedType === null ? null : nameOf(field.resolvedType),
     mapKey: field instanceof protobuf.MapField ? field.keyType : null,

@@ -14,7 +14,7 @@ import { failures } from '../../model/request/outcome.ts';
 
 const PROTO = `syntax = "proto3";
 message Scan { string parcel_id = 1; uint64 seq = 2; Kind kind = 3; repeated sint32 steps = 4; map<string, Part> parts = 5; }
-message Part { double kg = 1; bytes code = 2; bool is_wet = 3; }
+message Part { double kg = 1; bytes code = 2; bool is_wet = 3; oneof size { int32 cm = 4; int32 inch = 5; } }
 enum Kind { IN = 0; OUT = 1; }`;
 
 const lab = forAllTests(async () => {
@@ -140,6 +140,9 @@ test('a body of fields is sent as the Protobuf type of its subject', async () =>
   });
   expect(await reasons('jetlab: request\nsubject: scans\nbody: { seq: -1, knid: IN }')).toEqual([
     'The body does not fit its Protobuf type: seq must be of the type uint64; Scan has no field knid (the nearest is kind)',
+  ]);
+  expect(await reasons('jetlab: request\nsubject: scans\nbody: { parts: { a: { cm: 5, inch: 2 } } }')).toEqual([
+    'The body does not fit its Protobuf type: parts.a.inch is a second field of the oneof size',
   ]);
 });
 

@@ -14,6 +14,8 @@ export interface FieldShape {
   repeated: boolean;
   /** Whether the field is `required`, which only proto2 allows. */
   isRequired?: boolean;
+  /** The name of the `oneof` that the field belongs to, if any. */
+  oneof?: string | undefined;
   /** The type as the .proto file writes it: a scalar type, or the name of the message or enum that `of` resolves. */
   type: string;
   /** Full name of a known message or enum; `null` for scalars. */

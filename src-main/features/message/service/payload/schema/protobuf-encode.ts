@@ -19,9 +19,14 @@ export function encodeProtobuf(value: unknown, type: string, shapes: ProtobufSha
     if (shape === undefined) return void problems.push(`the type of ${path || 'the message'} is unknown`);
     if (!isRecord(fields)) return void problems.push(`${path || 'it'} must be an object`);
     const known = Object.entries(shape.fields);
+    const setOneofs = new Set<string>();
     for (const [name, item] of Object.entries(fields)) {
       const at = path === '' ? name : `${path}.${name}`;
       const [number, field] = known.find(([, own]) => camelCase(own.name) === camelCase(name)) ?? [];
+      if (field?.oneof !== undefined && item !== null) {
+        if (setOneofs.has(field.oneof)) problems.push(`${at} is a second field of the oneof ${field.oneof}`);
+        setOneofs.add(field.oneof);
+      }
       if (field !== undefined) writeField(Number(number), field, item, at);
       else {
         const nearest = nearestName(
