@@ -59,6 +59,25 @@ test('uses the next free ports if a port is in use, and names the program that u
   holder.close();
 });
 
+test('keeps its ports over its own restarts, and returns to the first ones after a stop', async () => {
+  const first = await findBlockWithSpare();
+  const holder = createServer().listen(first, '127.0.0.1');
+  await once(holder, 'listening');
+  await using lab = await TestCore.ready({ firstPort: first });
+  const base = async () => (await lab.waitForLab('ready', ({ phase }) => phase === 'ready')).ports.base;
+  const moved = await base();
+  await once(holder.close(), 'close');
+
+  await lab.call('labState.save', { name: 'One', note: '' });
+  expect(await base()).toBe(moved);
+  await lab.call('lab.setPersistence', { persistence: 'ephemeral' });
+  expect(await base()).toBe(moved);
+
+  await lab.call('lab.stop', null);
+  await lab.call('lab.start', null);
+  expect(await base()).toBe(first);
+});
+
 test('fails to start if a port from the settings is in use, and names the port', async () => {
   const base = 4_970;
   const holder = createServer().listen(base, '127.0.0.1');

@@ -59,6 +59,8 @@ export class LabService {
   #starting: Promise<void> | null = null;
   /** The promise of the stop that is in progress. Set only if that stop cancelled a start. */
   #stopping: Promise<void> | null = null;
+  /** Set from a start until somebody stops the lab. A restart in between must not take the address from its clients. */
+  #keepsPorts = false;
   #last: Promise<unknown> = Promise.resolve();
   readonly #beforeServers: (() => void | Promise<void>)[] = [];
   readonly #beforeReady: (() => Promise<void>)[] = [];
@@ -133,7 +135,10 @@ export class LabService {
   /** Stops every node and frees all ports. */
   stop(by: Actor | null): Promise<void> {
     this.#callOff(by);
-    return this.#next(() => this.#stop(by));
+    return this.#next(() => {
+      this.#keepsPorts = false;
+      return this.#stop(by);
+    });
   }
 
   /** Stops the lab, deletes every node's stored data, and starts the lab. */
@@ -162,7 +167,10 @@ export class LabService {
     if (this.status.persistence === persistence) return;
     if (persistence === 'persistent') requireFittingStores(this.#options.workspace, this.shapes.of('persistent'));
     const wasRunning = this.status.intent === 'running' || this.status.intent === 'starting';
-    if (wasRunning) await this.stop(by);
+    if (wasRunning) {
+      this.#callOff(by);
+      await this.#next(() => this.#stop(by));
+    }
     this.usePersistence(persistence);
     if (wasRunning) await this.start(by);
   }
@@ -323,11 +331,13 @@ export class LabService {
       const { run, block, moved } = await openRun({
         ...this.#options,
         sites: this.status.sites,
+        keepsPorts: this.#keepsPorts,
         storeDir: (node) => this.storage.storeDir(node),
         program: (node) => this.programs.of(node),
         poll: this.watch.polling,
       });
       this.#run = run;
+      this.#keepsPorts = true;
       this.#adopt(run, { block, moved });
       if (this.clientBlock.isOn) await run.host.setClientsBlocked(true);
       signal.throwIfAborted();

@@ -16,6 +16,8 @@ export interface OpenRunOptions {
   /** The path of the script that is started as the broker host process. */
   entry: string;
   firstPort?: number | undefined;
+  /** Whether to stay on the ports that were used last, even if the first block is free again. */
+  keepsPorts: boolean;
   timings?: Partial<ClusterTimings> | undefined;
   storeDir(node: NodeName): string;
   program(node: NodeName): ServerProgram;
@@ -38,6 +40,7 @@ export async function openRun(options: OpenRunOptions): Promise<FreeBlock & { ru
     fixed: settings.read().portBase,
     first: options.firstPort ?? DEFAULT_PORT_BASE,
     lastUsed: lab.read('port-base'),
+    keepsPorts: options.keepsPorts,
   });
   const host = await launchBrokerHost({ entry: options.entry, runFile: files.brokerHostFile, logDir: files.lab });
   const { sites, storeDir, program, timings, poll } = options;
@@ -74,13 +77,14 @@ async function choosePorts(options: {
   /** The first port to try if the port setting is Automatic: 4222, except in tests. */
   first: number;
   lastUsed: number | null;
+  keepsPorts: boolean;
 }): Promise<FreeBlock> {
   const { sites, protocols } = options;
   const nodes = sites.flatMap((site) => site.nodes);
   if (options.fixed !== null) return findFreeBlock({ wanted: options.fixed, nodes, sites, protocols });
   const automatic = await findFreeBlock({ wanted: null, nodes, sites, protocols, from: options.first });
-  if (automatic.moved === null || options.lastUsed === null || options.lastUsed === automatic.block.base)
-    return automatic;
+  const prefersLast = options.keepsPorts || automatic.moved !== null;
+  if (!prefersLast || options.lastUsed === null || options.lastUsed === automatic.block.base) return automatic;
   try {
     const again = await findFreeBlock({ wanted: options.lastUsed, nodes, sites, protocols });
     return { ...again, moved: automatic.moved };
