@@ -225,7 +225,8 @@ export const SERVER_ADVICE: Record<number, string> = {
   10109: 'You cannot change a sealed stream, and you cannot unseal it. Copy its messages to a new stream.',
   10110: 'This stream never allows a purge (deny_purge), and you cannot change that.',
   10117: 'The answer would have too many subjects. Choose a narrower subject.',
-  10118: 'Start the nodes that have this stream. If they are running, read their logs.',
+  10118:
+    'Start the nodes that have this stream. If they are running, read their logs. If they were removed for good, delete the stream.',
   10119: 'Start the nodes that have this consumer. If they are running, read their logs.',
   10123: 'Change the number of replicas first, and the placement after that.',
   10124: 'The servers are already moving this stream. Wait until they finish.',

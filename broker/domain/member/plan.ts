@@ -145,6 +145,7 @@ class Planner {
       notes: [
         ...(canSave ? [`To keep the data, evacuate ${node} first, or replace it.`] : []),
         ...this.#describeReturn(node, groups),
+        ...describeStranded(groups),
         ...moving.map(({ label }) => `${label} is being moved. A removal now can leave it without a leader.`),
         ...describeEvenSize(nodesAfter.length),
       ],
@@ -324,6 +325,16 @@ class Planner {
 
 function catchUp(groups: readonly PlannedGroup[]): PlannedStep[] {
   return groups.length === 0 ? [] : [steps.catchUp()];
+}
+
+/** A stream without a member is in no list of streams, so the user must learn of it here. */
+function describeStranded(groups: readonly PlannedGroup[]): string[] {
+  return groups
+    .filter(({ kind, outcome, candidates }) => kind === 'stream' && outcome === 'lost' && candidates.length === 0)
+    .map(({ label, account, stream }) => {
+      const how = account === null ? `: \`jetlab stream rm ${stream} --confirm ${stream}\`` : '';
+      return `${label} then stays offline, and keeps its name and subjects until you delete it${how}.`;
+    });
 }
 
 function describeEvenSize(size: number): string[] {

@@ -29,6 +29,19 @@ test('without a spare, the preview and the result say two replicas, and a later 
   expect(await on.messagesOf('ORDERS')).toBe(20);
 });
 
+test('a stream that no node can take after a removal is announced, and can be deleted', async () => {
+  await using lab = await quickLab();
+  const on = onLab(lab);
+  await on.addStream('ONE', pinnedTo('n3'));
+
+  const { plan } = await on.change({ kind: 'remove', node: 'n3' }, 'n3');
+  await lab.call('stream.remove', { name: 'ONE', confirm: 'ONE' });
+  await on.addStream('ONE', pinnedTo('n1'), 1);
+
+  expect(plan.notes.join(' ')).toContain('jetlab stream rm ONE --confirm ONE');
+  expect(await on.messagesOf('ONE')).toBe(1);
+});
+
 test('when the spare dies in the middle, the old node stays, and the same command finishes the work', async () => {
   await using lab = await quickLab();
   const on = onLab(lab);

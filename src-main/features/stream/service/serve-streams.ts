@@ -185,10 +185,13 @@ async function readIfUp({ target }: StreamParts, name: string): Promise<StreamDe
     return await readStream(target.run.account, name);
   } catch (error) {
     if (error instanceof JetlabError && UNANSWERED.has(error.code)) return null;
+    // The meta leader answers for a stream whose servers are gone, also for one that has no member left.
+    if (isJetlabError(error, 'server-refused') && error.details.serverCode === STREAM_OFFLINE) return null;
     throw error;
   }
 }
 
+const STREAM_OFFLINE = 10118;
 const UNANSWERED = new Set(['stream-offline', 'no-leader', 'server-timeout', 'server-disconnected']);
 
 /** Number of deleted sequences below `before`; `null` if there are too many to count. */
