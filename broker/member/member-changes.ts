@@ -3,7 +3,7 @@ import { withLeaving } from '#domain/lab/lab-members.ts';
 import { membersOf, nodesOf } from '#domain/lab/lab-shape.ts';
 import type { NodeName } from '#domain/lab/node.ts';
 import { memberError } from '#domain/member/errors.ts';
-import { formatChange, losesData } from '#domain/member/format.ts';
+import { formatChange, losesData, lossesOf } from '#domain/member/format.ts';
 import type { MemberChange, MemberOperation, MemberPlan, MemberStep } from '#domain/member/member-change.ts';
 import { nodeOfChange, planChange } from '#domain/member/plan.ts';
 import { movesOf, resultOf } from '#domain/member/progress.ts';
@@ -167,7 +167,7 @@ export class MemberChanges {
     const { groups, refusal } = await this.preview({ kind: 'remove', node });
     const wayOut = `${node} was not removed. Do it again to see what is possible now.`;
     if (refusal) throw run.failure(String(refusal.details['reason'] ?? refusal.message), wayOut);
-    const approved = new Set(run.plan.groups.filter(losesData).map(({ id }) => id));
+    const approved = new Set(lossesOf(run.plan));
     const endangered = groups.find((group) => losesData(group) && !approved.has(group.id));
     if (endangered) throw run.failure(`${endangered.label} would lose data now`, wayOut);
   }

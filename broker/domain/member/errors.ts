@@ -6,6 +6,11 @@ const catalogue = {
     message: `${d.change} is not possible: ${d.reason}.`,
     help: d.wayOut,
   }),
+  /** The lab has changed since the preview, so the user has not agreed to this loss. */
+  'member-preview-outdated': (d: { change: string; label: string }) => ({
+    message: `${d.change} would now lose data of ${d.label}. The preview did not show that.`,
+    help: 'Nothing was changed. Read the new preview before you try again.',
+  }),
   'member-change-running': (d: { running: string }) => ({
     message: `The members of the lab cannot change while ${d.running} is running.`,
     help: 'Wait until it has ended.',

@@ -64,6 +64,11 @@ export function losesData({ outcome }: PlannedGroup): boolean {
   return outcome === 'lost' || outcome === 'at-risk';
 }
 
+/** The ids of the groups that will or may lose data in a change. */
+export function lossesOf({ groups }: MemberPlan): string[] {
+  return groups.filter(losesData).map(({ id }) => id);
+}
+
 /**
  * Describes the first stream or consumer outside `ownStreams` that would lose data or replicas in the change; `null` if
  * there is none.

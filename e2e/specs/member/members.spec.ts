@@ -83,6 +83,29 @@ test('a dead node with the only copy of a stream is replaced by keyboard, after 
   await meetsAA(page, 'the result of a loss');
 });
 
+test('a removal does not lose a stream that was created after its preview', async ({ app, lab }) => {
+  const { page, cluster } = app;
+  await app.ready();
+  const host = await HostSocket.open(lab.url);
+  const dialog = page.getByRole('alertdialog', { name: 'Remove n3' });
+  const remove = dialog.getByRole('button', { name: 'Remove n3' });
+  await chooseFor(page, 'n3', 'Remove n3…');
+  await expect(remove).toBeEnabled();
+
+  // The first comes when the dialog asks for no name, the second when the name is typed.
+  for (const name of ['FIRST', 'SECOND']) {
+    await host.call('stream.create', { name, num_replicas: 1, placement: { cluster: '', tags: ['node:n3'] } });
+    await remove.click();
+    await expect(dialog).toContainText(`would now lose data of ${name}`);
+    await expect(rowOf(page, name)).toContainText('exists only on n3');
+    await dialog.getByRole('textbox').fill('n3');
+  }
+  host.close();
+  await remove.click();
+
+  await expect(cluster.node('n3')).toHaveCount(0);
+});
+
 test('an evacuation without a spare is warned of; with one, replicas and leaders move', async ({ app, lab }) => {
   const { page, cluster, timeline } = app;
   await page.setViewportSize({ width: 1280, height: 720 });

@@ -12,7 +12,12 @@ export const member = {
    */
   'member.change': command({
     effect: 'write',
-    input: z.object({ change: MemberChange, confirm: z.string().optional() }),
+    input: z.object({
+      change: MemberChange,
+      confirm: z.string().optional(),
+      /** The ids of the groups whose loss the preview showed. If given, a change that would lose another is refused. */
+      mayLose: z.array(z.string()).optional(),
+    }),
     output: MemberOperation,
   }),
   /** The running change, or else the last change since the lab was started. */

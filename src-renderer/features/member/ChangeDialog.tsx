@@ -34,13 +34,22 @@ export function ChangeDialog({ change, title = formatChange(change), children, o
   useTopic('member.operation', null);
   const [isBusy, setBusy] = useState(false);
   const [failure, setFailure] = useState<ErrorData | null>(null);
+  const [refusals, setRefusals] = useState(0);
   // The plan depends on which nodes are up and on the meta leader, so it is requested again when these change.
-  const again = useTopicPart('lab.snapshot', null, (lab) =>
+  const nodes = useTopicPart('lab.snapshot', null, (lab) =>
     [lab?.meta.leader, ...(lab?.nodes ?? []).map(({ name, state }) => `${name} ${state.at}`)].join(),
   );
-  const { answer: plan, error, isCurrent } = useAnswer('member.preview', { change }, { again });
+  const { answer: plan, error, isCurrent } = useAnswer('member.preview', { change }, { again: `${nodes} ${refusals}` });
   const isReady = isCurrent && plan !== null && plan.refusal === null && plan.steps.length > 0;
   const confirm = plan?.confirm ?? null;
+  const begin = async (): Promise<void> => {
+    if (plan === null) return;
+    await startChange(host, plan).catch((thrown: unknown) => {
+      // A refusal can mean that the lab is no longer as the preview shows it.
+      setRefusals((count) => count + 1);
+      throw thrown;
+    });
+  };
   const frame = { title, icon: CHANGE_ICONS[change.kind], size: 'lg', onClose } as const;
   const body = (
     <>
@@ -57,7 +66,7 @@ export function ChangeDialog({ change, title = formatChange(change), children, o
         word={confirm}
         confirmLabel={formatChange(change)}
         isReady={isReady}
-        onConfirm={() => startChange(host, change, confirm)}
+        onConfirm={begin}
         explain={explain}
       >
         {body}
@@ -66,7 +75,7 @@ export function ChangeDialog({ change, title = formatChange(change), children, o
   }
   const start = () => {
     setBusy(true);
-    startChange(host, change, null).then(onClose, (thrown: unknown) => {
+    begin().then(onClose, (thrown: unknown) => {
       setFailure(explain(thrown));
       setBusy(false);
     });

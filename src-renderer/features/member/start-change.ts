@@ -1,5 +1,5 @@
-import { formatChange, formatResult } from '#domain/member/format.ts';
-import type { MemberChange, MemberOperation } from '#domain/member/member-change.ts';
+import { formatChange, formatResult, lossesOf } from '#domain/member/format.ts';
+import type { MemberOperation, MemberPlan } from '#domain/member/member-change.ts';
 import { toastRefusal } from '#renderer/actions/index.ts';
 import type { HostClient } from '#renderer/host/index.ts';
 import { currentPath } from '#renderer/state/route.ts';
@@ -7,17 +7,18 @@ import { announce } from '#renderer/ui/announcer.ts';
 import { watchChange } from './show-change.ts';
 
 /**
- * Starts a change of members, and shows it on the Cluster screen. Resolves as soon as the change has begun, so that the
- * dialog can close while it runs. Rejects if the host refuses the change.
+ * Starts the change that the user has previewed, and shows it on the Cluster screen. Resolves as soon as the change has
+ * begun, so that the dialog can close while it runs. Rejects if the host refuses the change.
  */
-export async function startChange(host: HostClient, change: MemberChange, confirm: string | null): Promise<void> {
+export async function startChange(host: HostClient, plan: MemberPlan): Promise<void> {
+  const { change, confirm } = plan;
   const begun = Promise.withResolvers<void>();
   let before: { id: string | undefined } | null = null;
   const stop = host.watch('member.operation', null, (operation) => {
     before ??= { id: operation?.id };
     if (operation?.id !== before.id) begun.resolve();
   });
-  const ended = host.call('member.change', { change, ...(confirm !== null && { confirm }) });
+  const ended = host.call('member.change', { change, mayLose: lossesOf(plan), ...(confirm !== null && { confirm }) });
   try {
     await Promise.race([begun.promise, ended]);
   } finally {

@@ -5,7 +5,7 @@ import { askYes } from '#cli/confirm-loss.ts';
 import { valueOf, withLab, type Lab } from '#cli/lab.ts';
 import { commandError } from '#domain/command-errors.ts';
 import { JetlabError, type ErrorData } from '#domain/errors.ts';
-import { losesData } from '#domain/member/format.ts';
+import { losesData, lossesOf } from '#domain/member/format.ts';
 import type { MemberChange, MemberOperation, MemberPlan } from '#domain/member/member-change.ts';
 import { NODE_HELP, nodeOf } from '#features/cluster/cli/node-of.ts';
 import { formatGroups, formatOperation, formatPlan, formatStep } from './format-members.ts';
@@ -73,7 +73,9 @@ async function changeMembers(lab: Lab, cli: Cli, change: MemberChange, options: 
     remark(progress(operation));
     if (operation.state === 'failed') remark(formatOperation(operation, out.style));
   });
-  const ended = await lab.host.call('member.change', { change, ...(confirm && { confirm }) }).finally(stop);
+  // `--confirm` accepts any loss. An answer at the terminal accepts only what was shown.
+  const agreed = { ...(confirm && { confirm }), ...(options.confirm === undefined && { mayLose: lossesOf(plan) }) };
+  const ended = await lab.host.call('member.change', { change, ...agreed }).finally(stop);
   remark(progress(ended));
   out.answer(ended, (style) => formatOperation(ended, style));
 }

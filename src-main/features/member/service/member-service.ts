@@ -2,7 +2,7 @@ import { MemberChanges } from '#broker/member/index.ts';
 import { labError } from '#domain/lab/errors.ts';
 import type { Actor } from '#domain/lab/node.ts';
 import { memberError } from '#domain/member/errors.ts';
-import { formatChange, interruptedNoticeId } from '#domain/member/format.ts';
+import { formatChange, interruptedNoticeId, losesData } from '#domain/member/format.ts';
 import type { MemberChange, MemberOperation, MemberPlan } from '#domain/member/member-change.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
@@ -48,11 +48,14 @@ export class MemberService {
     lab.watch.alsoWatchedBy(() => this.#running !== null);
     this.served = serve(member, {
       'member.preview': ({ change }) => this.#changesNow().preview(change),
-      'member.change': ({ change, confirm }, { actor }) => {
+      'member.change': ({ change, confirm, mayLose }, { actor }) => {
         const experiment = options.experiment();
         if (experiment !== null)
           throw memberError('member-change-running', { running: `the experiment “${experiment}”` });
-        return this.make(change, actor, (plan) => void (plan.confirm && requireConfirmed(confirm, plan.confirm)));
+        return this.make(change, actor, (plan) => {
+          if (mayLose) requireShown(plan, mayLose);
+          if (plan.confirm) requireConfirmed(confirm, plan.confirm);
+        });
       },
       'member.operation': () => this.#operation,
     });
@@ -146,4 +149,11 @@ export class MemberService {
     const state = lab.clientBlock.isOn ? 'moving its streams' : intent;
     throw labError('node-wrong-state', { node: 'The lab', action: 'change its members', state });
   }
+}
+
+/** Clients go on working while the user reads a preview, so the node can get an only copy after it was made. */
+function requireShown({ change, groups }: MemberPlan, shown: readonly string[]): void {
+  const unseen = groups.find((group) => losesData(group) && !shown.includes(group.id));
+  if (unseen)
+    throw memberError('member-preview-outdated', { change: `“${formatChange(change)}”`, label: unseen.label });
 }

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { JetlabError, type ErrorData } from '#domain/errors.ts';
-import { formatChange, formatMembers, formatOutcome, isImpaired, losesData } from '#domain/member/format.ts';
+import { formatChange, formatMembers, formatOutcome, isImpaired, losesData, lossesOf } from '#domain/member/format.ts';
 import { MemberChange } from '#domain/member/member-change.ts';
 import { nodeOf } from '#features/cluster/cli/node-of.ts';
 import { badInput, tool } from '../tool.ts';
@@ -43,7 +43,11 @@ export const changeMembers = tool({
       call.agree({ kind: 'delete', act: `${title.charAt(0).toLowerCase()}${title.slice(1)} for good`, effect });
     }
     call.progress(title);
-    const { result, load } = await lab.host.call('member.change', { change, confirm: plan.confirm ?? undefined });
+    const { result, load } = await lab.host.call('member.change', {
+      change,
+      confirm: plan.confirm ?? undefined,
+      mayLose: lossesOf(plan),
+    });
     const groups = result?.groups.toSorted((a, b) => Number(isImpaired(b)) - Number(isImpaired(a))) ?? [];
     return {
       nodes: result?.meta.members,

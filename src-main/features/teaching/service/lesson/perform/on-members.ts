@@ -1,6 +1,6 @@
 import { restoreSize } from '#broker/member/index.ts';
 import { isJetlabError } from '#domain/errors.ts';
-import { describeHarm, formatChange, losesData } from '#domain/member/format.ts';
+import { describeHarm, formatChange, losesData, lossesOf } from '#domain/member/format.ts';
 import type { MemberChange } from '#domain/member/member-change.ts';
 import { teachingError } from '../../../model/errors.ts';
 import { valueNow } from '../require-free.ts';
@@ -75,5 +75,9 @@ async function change(wanted: MemberChange, context: LessonContext): Promise<voi
       reason: `${harm}, and it does not belong to the lesson`,
     });
   }
-  await host.call('member.change', { change: wanted, ...(plan.confirm !== null && { confirm: plan.confirm }) });
+  await host.call('member.change', {
+    change: wanted,
+    mayLose: lossesOf(plan),
+    ...(plan.confirm !== null && { confirm: plan.confirm }),
+  });
 }
