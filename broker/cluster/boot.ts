@@ -106,7 +106,8 @@ function checkProcesses(options: BootOptions, log: BootLog, startedAt: number): 
   const silent = options.nodes.find((node) => !answering.includes(node)) ?? null;
   if (silent === null) {
     const ports = options.nodes.map((node) => options.ports(node).client);
-    log.done('processes', `${list(options.nodes)} answer on ${plural('port', ports.length)} ${list(ports)}`, null);
+    const verb = ports.length === 1 ? 'answers' : 'answer';
+    log.done('processes', `${list(options.nodes)} ${verb} on ${plural('port', ports.length)} ${list(ports)}`, null);
     return;
   }
   const state = options.stateOf(silent);
