@@ -73,14 +73,14 @@ export class Session implements AsyncDisposable {
    */
   startLab(): Promise<string[]> {
     // Collect the errors of the project's set-up. The lab runs in spite of them, so the assistant gets them as notes.
-    const failures: string[] = [];
-    const onError = (error: ErrorData): void => void failures.push(formatSetUpFailure(error));
+    const failures: ErrorData[] = [];
+    const onError = (error: ErrorData): void => void failures.push(error);
     const isEnough = (printed: string): boolean => printed.includes('{"ready":');
     this.#starting ??= runJetlab(['up', '--detach', ...this.workspaceFlags], { outlives: true, onError, isEnough })
       .then(
         (printed) => {
           this.hasStartedLab = true;
-          return [...failures, ...noticesIn(printed), ...differencesIn(printed)];
+          return [...formatSetUpFailures(failures), ...noticesIn(printed), ...differencesIn(printed)];
         },
         // A failed start is no error if the lab runs anyway: another assistant may have started it first.
         (error: unknown) => withLab(this.cli, async () => []).catch(() => Promise.reject(error)),
@@ -163,8 +163,13 @@ export class Session implements AsyncDisposable {
   }
 }
 
-function formatSetUpFailure({ message }: ErrorData): string {
-  return `The set-up of the project failed, so streams, keys or first messages can be missing. ${message} Once that is corrected, \`jetlab up\` finishes the set-up.`;
+function formatSetUpFailures(failures: readonly ErrorData[]): string[] {
+  if (failures.length === 0) return [];
+  return [
+    'The set-up of the project failed, so streams, keys or first messages can be missing.',
+    ...failures.map(({ message }) => message),
+    'Once that is corrected, `jetlab up` finishes the set-up.',
+  ];
 }
 
 /** Returns the notices of the start, such as that about a port which other machines can reach. */
