@@ -217,6 +217,46 @@ test('finds a new message with the id of an old one, and a retry with a new time
   expect(verdict.mistakes.map(({ kind }) => kind).toSorted()).toEqual(['id-reused', 'retry-without-id']);
 });
 
+test('finds a message with the id and payload of one on another subject', async () => {
+  await using p = await open();
+  const watch = await cluster.watch(p.name);
+
+  for (const event of ['reserved', 'billed']) await send(p.js, `${p.name}.${event}`, 'order', 'order-1');
+
+  expect(await storedIn(p.name)).toHaveLength(1);
+  expect(await watch.verdict({ patienceMs: 0 })).toMatchObject({
+    lost: 1,
+    mistakes: [{ kind: 'id-reused', did: expect.stringContaining('another subject') }],
+  });
+});
+
+test.each([
+  { what: 'two results on two subjects', deliveries: 1, second: ['billed', 'a'], lost: 1 },
+  { what: 'two results on one subject', deliveries: 1, second: ['reserved', 'b'], lost: 1 },
+  { what: 'one result that is sent twice', deliveries: 1, second: ['reserved', 'a'], lost: 0 },
+  { what: 'another payload for a redelivery', deliveries: 2, second: ['reserved', 'b'], lost: 0 },
+  { what: 'another decision for a redelivery', deliveries: 2, second: ['refused', 'b'], lost: 0 },
+])('counts $lost lost if the id of an input is given to $what', async ({ deliveries, second, lost }) => {
+  await using p = await open();
+  await manager.consumers.add(p.name, { durable_name: 'worker', ack_policy: 'explicit', filter_subject: p.subject });
+  const watch = await cluster.watch(p.name);
+  const id = crypto.randomUUID();
+  await send(jetstream(own), p.subject, JSON.stringify({ id }));
+  const consumer = await p.js.consumers.get(p.name, 'worker');
+  let input = await consumer.next();
+  if (deliveries > 1) {
+    input?.nak();
+    input = await consumer.next();
+  }
+
+  for (const [event, line] of [['reserved', 'a'], second])
+    await send(p.js, `${p.name}.${event}`, JSON.stringify({ id, line }), id);
+  await input?.ackAck();
+
+  expect(await storedIn(p.name)).toHaveLength(2);
+  expect(await watch.verdict({ patienceMs: 0 })).toMatchObject({ lost, unknown: [] });
+});
+
 test('takes an atomic batch that is sent again for one that is stored once', async () => {
   await using p = await open();
   await manager.streams.update(p.name, { allow_atomic: true });

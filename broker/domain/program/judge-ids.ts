@@ -1,15 +1,17 @@
 import type { Books } from './books.ts';
 import { isInPeriod, type Evidence } from './evidence.ts';
 import { addLost, contentOf } from './judge-work.ts';
-import { isSettled, shapeOf, wasFine, type Sent } from './ledger.ts';
+import { isSettled, shapeOf, wasFine, type Delivery, type Sent } from './ledger.ts';
 import { between, redeliveriesOf, type Message } from './messages.ts';
 import type { Tally } from './tally.ts';
 
-const MAY_BE_NEW = 'whether it was new: it had the Nats-Msg-Id of an earlier message, and another payload';
+const MAY_BE_NEW = 'whether it was new: it had the Nats-Msg-Id of an earlier message, and another subject or payload';
 
 interface Context {
   results: Books['results'];
   redeliveries: ReturnType<typeof redeliveriesOf>;
+  /** The deliveries that reached the programs, by the hash of their content. */
+  arrived: Map<number | null, Delivery[]>;
   evidence: Evidence;
 }
 
@@ -17,7 +19,7 @@ interface Context {
 interface Reuse {
   /** The new message's first attempt. */
   attempt: Sent;
-  /** All attempts with the new message's content, oldest first. */
+  /** All attempts with the new message's subject and content, oldest first. */
   tries: Sent[];
   /** An attempt of the other message. */
   other: Sent;
@@ -28,9 +30,15 @@ interface Reuse {
  * Returns how many there are in the judged period.
  */
 export function judgeIds(messages: readonly Message[], { results }: Books, evidence: Evidence, tally: Tally): number {
-  const context = { results, redeliveries: redeliveriesOf(evidence.ledger.taken, evidence.programs), evidence };
+  const { ledger, programs } = evidence;
+  const arrived = Map.groupBy(
+    ledger.taken.filter(({ hasArrived, program }) => hasArrived && programs.includes(program)),
+    ({ gist }) => gist,
+  );
+  const context = { results, redeliveries: redeliveriesOf(ledger.taken, programs), arrived, evidence };
   const repeated = messages.filter(({ attempts }) => attempts.length > 1);
   let count = 0;
+  let sharesWithinInput = false;
   for (const message of repeated) {
     // If the stream has nothing under this id, the check of the publishes counts the loss.
     if (!message.attempts.some(({ answer }) => answer === 'stored' || answer === 'duplicate')) continue;
@@ -41,19 +49,23 @@ export function judgeIds(messages: readonly Message[], { results }: Books, evide
       const dropped = tries.find(({ answer }) => answer === 'duplicate');
       if (dropped === undefined) {
         judgeUnanswered(reuse, context, tally);
-      } else if (attempt.gist === null || other.gist === null) {
+      } else if (attempt.subject === other.subject && (attempt.gist === null || other.gist === null)) {
         tally.cannotTell(MAY_BE_NEW);
       } else {
         const { stream } = message;
-        const did = `It had the Nats-Msg-Id of ${stream} #${dropped.sequence}, and another payload. ${stream} acked it as a duplicate, and did not store it.`;
+        const differs = attempt.subject !== other.subject ? 'subject' : 'payload';
+        const did = `It had the Nats-Msg-Id of ${stream} #${dropped.sequence}, and another ${differs}. ${stream} acked it as a duplicate, and did not store it.`;
         tally.add('id-reused', { ...attempt, stream, sequence: null }, did);
         count++;
+        const input = inputOf(attempt, context);
+        sharesWithinInput ||= input !== null && input === inputOf(other, context);
       }
     }
   }
   // A program that gives new messages a used id may have done so after a failure too, and then lost more than counted.
   for (const message of count > 0 ? repeated : []) {
-    if (mayHideReuse(message, context)) tally.cannotTell(MAY_BE_NEW);
+    if (mayHideReuse(message, context) || (sharesWithinInput && mayHideResult(message, context)))
+      tally.cannotTell(MAY_BE_NEW);
   }
   return count;
 }
@@ -61,29 +73,47 @@ export function judgeIds(messages: readonly Message[], { results }: Books, evide
 /** Returns the attempts with one id that are new messages, and not retries. */
 function reusesIn({ attempts, copies }: Message, context: Context): Reuse[] {
   const stored = attempts.find(({ answer }) => answer === 'stored');
-  const byContent = Map.groupBy(attempts, contentOf);
-  const earlierPrints = new Set<number>();
+  const byVariant = Map.groupBy(attempts, variantOf);
+  const earlierPrints = new Set<string>();
   const earlierInputs = new Set<number | null>();
   const reuses: Reuse[] = [];
   for (const [i, attempt] of attempts.entries()) {
     const input = inputOf(attempt, context);
-    const tries = byContent.get(contentOf(attempt)) ?? [];
+    const tries = byVariant.get(variantOf(attempt)) ?? [];
+    const print = `${attempt.subject} ${attempt.print}`;
     // Compare the first attempt with the stored one: if it failed, another message can take its id before its retry.
     const other = attempts[i - 1] ?? stored;
-    if (other !== undefined && tries[0] === attempt && !earlierPrints.has(attempt.print)) {
+    if (other !== undefined && tries[0] === attempt && !earlierPrints.has(print)) {
       // A different payload alone does not make a message new: a retry, or the result of a redelivery, can contain a
       // new random number, for example.
       const followsEarlier =
         input !== null && !earlierInputs.has(null)
-          ? !earlierInputs.has(input)
+          ? !earlierInputs.has(input) || isFurtherResult(attempt, other, context)
           : wasFine(other) && between(context.redeliveries, other, attempt) === null;
       const isNew = i === 0 ? !copies.has(attempt) && isOvertaken(attempt, other, context) : followsEarlier;
       if (isNew) reuses.push({ attempt, tries, other });
     }
-    earlierPrints.add(attempt.print);
+    earlierPrints.add(print);
     earlierInputs.add(input);
   }
   return reuses;
+}
+
+/** What tells two messages with one id apart. A stream compares ids across all its subjects. */
+function variantOf(attempt: Sent): string {
+  return `${attempt.subject} ${contentOf(attempt)}`;
+}
+
+/**
+ * Whether a publish is a further result of its input, and no repeat of `other`: that one had succeeded, and the input
+ * had come only once. Two consumers of one input may be there to give the same result, but not on two subjects.
+ */
+function isFurtherResult(attempt: Sent, other: Sent, context: Context): boolean {
+  const deliveries = (context.arrived.get(inputOf(attempt, context)) ?? []).filter(
+    ({ program, at }) => program === attempt.program && at < attempt.at,
+  );
+  const consumers = new Set(deliveries.map(({ stream, consumer }) => `${stream} ${consumer}`));
+  return wasFine(other) && deliveries.length === (attempt.subject === other.subject ? 1 : consumers.size);
 }
 
 /** Returns the content hash of the input that a publish is the result of, or `null` if its payload does not show it. */
@@ -128,5 +158,12 @@ function mayHideReuse({ attempts }: Message, context: Context): boolean {
   const hasFailed = attempts.some((attempt) => !isSettled(attempt) && isInPeriod(attempt.at, context.evidence));
   const isStored = attempts.some(({ answer }) => answer === 'stored');
   const areInputsKnown = attempts.every((attempt) => inputOf(attempt, context) !== null);
-  return hasFailed && new Set(attempts.map(contentOf)).size > 1 && !(isStored && areInputsKnown);
+  return hasFailed && new Set(attempts.map(variantOf)).size > 1 && !(isStored && areInputsKnown);
+}
+
+/** Whether an id has more variants than were judged: after a fault, a further result looks like a repeated one. */
+function mayHideResult(message: Message, context: Context): boolean {
+  const variants = [...Map.groupBy(message.attempts, variantOf).values()].flatMap((tries) => tries.slice(0, 1));
+  const judged = reusesIn(message, context).filter(({ tries }) => tries.some(({ answer }) => answer === 'duplicate'));
+  return variants.length > judged.length + 1 && variants.slice(1).some(({ at }) => isInPeriod(at, context.evidence));
 }

@@ -139,8 +139,7 @@ const ADVICE: Record<MistakeKind, [why: string, mend: string, code?: Lines]> = {
   ],
   'id-reused': [
     'Within its duplicate_window, a stream stores only the first message with an id. It acks the others too.',
-    'Make the Nats-Msg-Id name the message itself: not its customer or its kind, and no counter that starts again.',
-    WITH_ID,
+    'Make the Nats-Msg-Id name the message itself: not its customer or its kind, and no counter that starts again. Two messages about one order need two ids, also on different subjects.',
   ],
   'never-delivered-again': [
     'A delivery can be lost on its way. Only a consumer that waits for an ack of each message, and may try again, notices that.',
