@@ -1,6 +1,7 @@
 import type { LabMembers } from '#domain/lab/lab-members.ts';
 import type { LabShape } from '#domain/lab/lab-shape.ts';
 import type { NodeName } from '#domain/lab/node.ts';
+import type { RaftGroup } from '#domain/lab/raft.ts';
 import type { Cluster } from '../cluster/cluster.ts';
 
 /** What a change of members needs from the owner of a cluster. */
@@ -14,4 +15,6 @@ export interface MemberLab {
   prepare?(node: NodeName, replacing: NodeName | undefined): Promise<void>;
   /** The streams of the lab's account as they were last seen, to find out what an unresponsive node had in memory. */
   lastSeen?(): readonly { name: string; replicas: readonly NodeName[] }[];
+  /** The Raft groups of the lab's account as they were last seen, to find out the same for consumers. */
+  lastGroups?(): readonly RaftGroup[];
 }

@@ -59,8 +59,12 @@ export async function readPlanInput(lab: MemberLab, change: MemberChange): Promi
 async function groupsOnlyOn(node: NodeName, lab: MemberLab, survey: Survey): Promise<SurveyedGroup[]> {
   const { cluster } = lab;
   const seen = lab.lastSeen?.().filter(({ replicas }) => replicas.includes(node)) ?? [];
+  const consumers = (lab.lastGroups?.() ?? []).filter(
+    ({ isDurable, members }) => isDurable && members.length === 1 && members[0]?.node === node,
+  );
   const stored = [
     ...seen.map(({ name, replicas }) => ({ account: null, stream: name, consumer: null, replicas: replicas.length })),
+    ...consumers.map(({ stream, consumer }) => ({ account: null, stream: stream ?? '', consumer, replicas: 1 })),
     ...(await cluster.storedAssets(node)).map((asset) => ({
       ...asset,
       account: asset.account === cluster.accountId ? null : asset.account,

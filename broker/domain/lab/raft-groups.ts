@@ -48,7 +48,12 @@ export function deriveRaftGroups(
     marks[id] = lately;
     const known = before.get(id) ?? null;
     const leader = claimant && isOutvoted(claimant, views) ? null : claimant;
-    groups.push({ ...name, ...describe({ groupReports, leader, views, known, marks: lately }) });
+    const isDurable = (groupReports[0] ?? known)?.isDurable;
+    groups.push({
+      ...name,
+      ...(isDurable && { isDurable }),
+      ...describe({ groupReports, leader, views, known, marks: lately }),
+    });
   }
   groups.sort(inReadingOrder);
   return { groups, memory: { groups, marks } };

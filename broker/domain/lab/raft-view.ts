@@ -89,6 +89,8 @@ export interface GroupReport {
   replicas: readonly ReplicaView[];
   /** The configured number of replicas, if the node reports it. */
   wanted: number | null;
+  /** Set only for a durable consumer. */
+  isDurable?: true;
   raft: RaftStateView | null;
   stored: Stored | null;
 }
@@ -175,6 +177,7 @@ export function groupReportsOf(view: NodeView): GroupReport[] {
       groupReports.push({
         ...groupReport(view, consumerName(stream.name, consumer.name), cluster, raft),
         wanted: consumer.config?.num_replicas || inherited || null,
+        ...(consumer.config?.durable_name ? { isDurable: true } : {}),
       });
     }
   }

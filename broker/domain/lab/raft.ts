@@ -21,6 +21,8 @@ export const RaftGroup = z.object({
   label: z.string(),
   stream: z.string().nullable(),
   consumer: z.string().nullable(),
+  /** Only a durable consumer has this field. */
+  isDurable: z.literal(true).exactOptional(),
   replicas: z.number().int(),
   leader: NodeName.nullable(),
   /** `null` for R1 groups, which have no Raft group, and while no member answers. */

@@ -259,7 +259,11 @@ class Planner {
 
   #describeReturn(node: NodeName, groups: readonly PlannedGroup[]): string[] {
     if (this.#connected.includes(node) || !groups.some(losesData)) return [];
-    return [`If ${node} can come back, let it, and replace it then: that keeps the data.`];
+    // What was in memory has ended with the process.
+    const hasEnded = ['stopped', 'crashed'].includes(this.#input.states[node]?.at ?? '');
+    return [
+      `If ${node} can come back, let it, and replace it then: that keeps the data${hasEnded ? ' on its disk' : ''}.`,
+    ];
   }
 
   #recipients({ members }: LabMembers): Recipient[] {

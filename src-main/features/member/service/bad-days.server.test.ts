@@ -162,6 +162,7 @@ test('the only copy on a dead node is named and asked for, also when the meta le
 
   expect(plan.groups.map(({ label, outcome }) => `${label} ${outcome}`)).toEqual([
     'MEMORY lost',
+    'MEMORY / c lost',
     'ONE lost',
     'ONE / c lost',
   ]);
@@ -170,6 +171,28 @@ test('the only copy on a dead node is named and asked for, also when the meta le
   expect(done.result?.groups.find(({ label }) => label === 'ONE')).toMatchObject({ isLost: true, members: ['n4'] });
   expect(await on.messagesOf('ONE')).toBe(0);
   expect(done.load?.missing).toBeGreaterThanOrEqual(10);
+});
+
+test('a durable consumer in the memory of a dead node is named and asked for, and an ephemeral one is not', async () => {
+  await using lab = await quickLab();
+  const on = onLab(lab);
+  await on.addStream('ORDERS', { num_replicas: 3 });
+  await using app = await on.client();
+  const inMemory = { ack_policy: 'explicit', num_replicas: 1, mem_storage: true } as const;
+  const node = (await app.manager.consumers.add('ORDERS', { ...inMemory, durable_name: 'kept' })).cluster?.leader ?? '';
+  const ephemeral = await until('an ephemeral consumer on the same node', async () => {
+    const { name, cluster } = await app.manager.consumers.add('ORDERS', { ...inMemory, inactive_threshold: 60e9 });
+    return cluster?.leader === node ? name : null;
+  });
+  await Promise.all(['kept', ephemeral].map((name) => on.leaderOf(`consumer/ORDERS/${name}`)));
+  await lab.call('node.kill', { node });
+  const change = { kind: 'replace', node } as const;
+
+  await expect(on.change(change)).rejects.toMatchObject({ code: 'confirmation-mismatch' });
+  const { plan, result } = await on.change(change, node);
+
+  expect(plan.groups.filter(({ outcome }) => outcome === 'lost')).toMatchObject([{ label: 'ORDERS / kept' }]);
+  expect(result?.groups.filter(({ isLost }) => isLost)).toMatchObject([{ label: 'ORDERS / kept' }]);
 });
 
 test('a node that is cut off, and one that is paused, count as gone; their faults end with them', async () => {

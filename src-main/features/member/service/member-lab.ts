@@ -18,6 +18,7 @@ export function memberLab(lab: LabService, lastSeen: () => readonly SeenStream[]
     shape: () => status.shape,
     keep: (members) => lab.shapes.keepMembers(members),
     lastSeen,
+    lastGroups: () => status.groups.value,
     prepare: async (node, replacing) => {
       requireMemory(status.allNodes.length + 1, 1);
       // A replacement runs the version of the node that it replaces.
