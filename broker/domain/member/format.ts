@@ -52,11 +52,16 @@ export function formatOutcome(group: PlannedGroup): string {
 }
 
 /** What a group has after a change, as the words after its label: "n1, n2, n4, led by n2". */
-export function formatMembers({ members, leader, replicas, isLost }: ResultGroup): string {
+export function formatMembers({ members, absent, leader, replicas, isLost }: ResultGroup): string {
   const lost = isLost ? '; its data is lost' : '';
   if (members.length === 0) return `no running node has it${lost}`;
   const few = members.length < replicas ? `; only ${members.length} of ${replicas} replicas` : '';
-  return `${members.join(', ')}, ${leader === null ? 'without a leader' : `led by ${leader}`}${few}${lost}`;
+  return `${members.join(', ')}, ${leader === null ? 'without a leader' : `led by ${leader}`}${few}${formatAbsent(absent)}${lost}`;
+}
+
+/** The words after a list of members: "; n2 is not reachable". Empty if all of them are. */
+export function formatAbsent(absent: readonly string[] = []): string {
+  return absent.length === 0 ? '' : `; ${absent.join(' and ')} ${absent.length === 1 ? 'is' : 'are'} not reachable`;
 }
 
 /** Whether the group will or may lose data. */
@@ -82,8 +87,8 @@ export function describeHarm({ groups }: MemberPlan, ownStreams: readonly string
 }
 
 /** Whether a group needs the user's attention after a change. */
-export function isImpaired({ members, leader, replicas, isLost }: ResultGroup): boolean {
-  return isLost || leader === null || members.length !== replicas;
+export function isImpaired({ members, absent = [], leader, replicas, isLost }: ResultGroup): boolean {
+  return isLost || leader === null || members.length !== replicas || absent.length > 0;
 }
 
 /** The result of a change in a few sentences: the members of the meta group, and every impaired group. */
@@ -91,7 +96,9 @@ export function formatResult({ meta, groups }: MemberResult): string {
   const impaired = groups.filter(isImpaired);
   const named = impaired.slice(0, 5).map((group) => `${group.label}: ${formatMembers(group)}.`);
   return [
-    meta.leader === null ? 'The meta group has no leader.' : `The meta group has ${meta.members.join(', ')}.`,
+    meta.leader === null
+      ? 'The meta group has no leader.'
+      : `The meta group has ${meta.members.join(', ')}${formatAbsent(meta.absent)}.`,
     ...named,
     ...(impaired.length > named.length ? [`${impaired.length - named.length} more groups are not whole.`] : []),
     ...(impaired.length === 0 && groups.length > 0 ? ['Every affected group has a leader and all its replicas.'] : []),

@@ -127,11 +127,15 @@ export const ReplicaMove = GroupName.extend({
 });
 export type ReplicaMove = z.infer<typeof ReplicaMove>;
 
+/** The members that are down, paused or cut off. Old recordings lack it. */
+const absent = z.array(NodeName).exactOptional();
+
 /** A group after the change, as its leader reports it. */
 export const ResultGroup = GroupName.extend({
   replicas: z.number().int(),
   /** Empty if no running node has the group. */
   members: z.array(NodeName),
+  absent,
   leader: NodeName.nullable(),
   /** For a stream: its last sequence before and after the change; `null` if no running node knew it. */
   lastSequence: z.object({ before: z.number().nullable(), after: z.number().nullable() }).nullable(),
@@ -143,7 +147,7 @@ export type ResultGroup = z.infer<typeof ResultGroup>;
 /** What the servers report after a change, whether it was finished or not. */
 export const MemberResult = z.object({
   /** The members that the meta leader lists; none if there is no meta leader. */
-  meta: z.object({ leader: NodeName.nullable(), members: z.array(NodeName) }),
+  meta: z.object({ leader: NodeName.nullable(), members: z.array(NodeName), absent }),
   groups: z.array(ResultGroup),
 });
 export type MemberResult = z.infer<typeof MemberResult>;

@@ -66,8 +66,11 @@ export function resultOf(
   now: Survey,
   isRemoved: boolean,
 ): MemberResult {
+  // Without a majority no node counts as connected.
+  const present = now.connected.length > 0 ? now.connected : now.answering;
+  const absentOf = (members: readonly NodeName[] = []): NodeName[] => members.filter((node) => !present.includes(node));
   return {
-    meta: { leader: now.meta.leader, members: now.meta.members },
+    meta: { leader: now.meta.leader, members: now.meta.members, absent: absentOf(now.meta.members) },
     groups: groups.flatMap(({ id, kind, account, stream, consumer, replicas, outcome }) => {
       const group = now.groups.get(id);
       // Leave out a consumer that no node reports: its client has deleted it.
@@ -78,6 +81,7 @@ export function resultOf(
         ...groupName(account, stream, consumer),
         replicas: group?.replicas ?? replicas,
         members: group?.members ?? [],
+        absent: absentOf(group?.members),
         leader: group?.leader ?? null,
         lastSequence: kind === 'stream' ? lastSequence : null,
         isLost: wentBack || (isRemoved && outcome === 'lost'),

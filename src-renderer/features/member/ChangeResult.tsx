@@ -35,7 +35,7 @@ export function ChangeResult({ operation }: { operation: MemberOperation }) {
           <ul className={styles.list} aria-label="Members" tabIndex={0}>
             <li className={styles.row}>
               Meta
-              <ReplicaPlates nodes={result.meta.members} leader={result.meta.leader} />
+              <ReplicaPlates nodes={result.meta.members} leader={result.meta.leader} down={result.meta.absent} />
             </li>
             {groups.slice(0, MAX_ROWS).map((group) => (
               <li key={group.id}>
@@ -43,7 +43,7 @@ export function ChangeResult({ operation }: { operation: MemberOperation }) {
                   <span className={styles.name}>
                     <SafeText text={group.label} />
                   </span>
-                  <ReplicaPlates nodes={group.members} leader={group.leader} />
+                  <ReplicaPlates nodes={group.members} leader={group.leader} down={group.absent} />
                 </p>
                 {isImpaired(group) && (
                   <p className={`${styles.remark} ${group.isLost ? 'text-down' : 'text-late'}`}>

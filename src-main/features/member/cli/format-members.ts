@@ -1,6 +1,13 @@
 import type { Style } from '#cli/format/style.ts';
 import { facts } from '#cli/format/table.ts';
-import { formatChange, formatLoadVerdict, formatMembers, formatOutcome, isImpaired } from '#domain/member/format.ts';
+import {
+  formatAbsent,
+  formatChange,
+  formatLoadVerdict,
+  formatMembers,
+  formatOutcome,
+  isImpaired,
+} from '#domain/member/format.ts';
 import type { MemberOperation, MemberPlan, PlannedGroup, PlannedStep } from '#domain/member/member-change.ts';
 
 /** The maximum number of listed groups that have no problem. `--json` has all. */
@@ -33,11 +40,11 @@ export function formatStep(mark: string, { title, command, request }: PlannedSte
 /** The members that the servers report after a change, and the verdict on the load. */
 export function formatOperation({ result, load }: MemberOperation, style: Style): string[] {
   if (result === null) return [];
-  const { leader, members } = result.meta;
+  const { leader, members, absent } = result.meta;
   return [
     leader === null
       ? style.bad('The meta group has no leader.')
-      : `The meta group has ${members.join(', ')}, led by ${leader}.`,
+      : `The meta group has ${members.join(', ')}, led by ${leader}${formatAbsent(absent)}.`,
     ...listed(
       result.groups,
       (group) => !isImpaired(group),

@@ -3,6 +3,7 @@ import { oldServerProgram, until } from '#broker/testing/index.ts';
 import { shapedLab } from '#core/testing/shaped-lab.ts';
 import { TestCore, testWorkspace } from '#core/testing/test-core.ts';
 import { foundingMembers, withLeaving } from '#domain/lab/lab-members.ts';
+import { formatResult } from '#domain/member/format.ts';
 import { Workspace } from '#platform/workspace/workspace.ts';
 import { membersAfter, onLab, pinnedTo } from './testing/member-lab.ts';
 
@@ -77,6 +78,20 @@ test('the preview warns that a consumer of one replica may be sent to a dead mem
   const notesOf = async (node: string) => (await on.preview({ kind: 'replace', node })).notes;
   expect(await notesOf(node)).toEqual([expect.stringContaining(`may send a consumer of ORDERS to ${dead}`)]);
   expect(await notesOf(other)).toEqual([]);
+});
+
+test('the result does not call a group whole that keeps a dead member', async () => {
+  await using lab = await quickLab();
+  const on = onLab(lab);
+  await on.addStream('ORDERS', { num_replicas: 3 });
+  await on.change({ kind: 'add' });
+  await lab.call('node.kill', { node: 'n3' });
+
+  const { result } = await on.change({ kind: 'evacuate', node: 'n2' });
+
+  expect(result?.meta.absent).toEqual(['n3']);
+  expect(result && formatResult(result)).toMatch(/ORDERS: n1, n3, n4, led by n\d; n3 is not reachable\./);
+  expect(result && formatResult(result)).not.toContain('all its replicas');
 });
 
 test('without a quorum nothing changes, and no removal may take the quorum away', async () => {
