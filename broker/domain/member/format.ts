@@ -33,7 +33,8 @@ export function formatOutcome(group: PlannedGroup): string {
   const to = group.candidates.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true })).join(' or ');
   switch (group.outcome) {
     case 'moves':
-      return `moves from ${from} to ${to}`;
+      if (group.chosen) return `is moving off ${from} already: the servers want it on ${group.chosen.join(', ')}`;
+      return to === '' ? `leaves ${from}, and keeps its other members` : `moves from ${from} to ${to}`;
     case 'fills':
       return `has ${members.length} of ${replicas} replicas, and gets one on ${to}`;
     case 'leads':

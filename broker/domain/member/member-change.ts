@@ -52,6 +52,8 @@ export const PlannedGroup = GroupName.extend({
   from: NodeName.nullable(),
   /** The nodes that can get the replica or the leadership. If there are several, the servers choose. */
   candidates: z.array(NodeName),
+  /** The members that the servers have chosen, if they are moving the group off `from` already. */
+  chosen: z.array(NodeName).exactOptional(),
   /** The number of messages in the stream; `null` for a consumer, or if no running node knows it. */
   messages: z.number().nullable(),
   bytes: z.number().nullable(),

@@ -78,14 +78,15 @@ export function planBalance(survey: Survey): PlannedGroup[] {
 /**
  * Returns a warning for each unreachable node to which the servers may move a consumer. The servers choose among all
  * members of the consumer's stream, including those that are down. The stream's move then waits for that consumer.
+ * `starting` is a node that the change starts first.
  */
-export function describeAbsentTargets(survey: Survey, groups: readonly PlannedGroup[]): string[] {
+export function describeAbsentTargets(survey: Survey, groups: readonly PlannedGroup[], starting?: NodeName): string[] {
   const notes = groups
     .filter(({ kind, outcome }) => kind === 'consumer' && outcome === 'moves')
     .flatMap((consumer) => {
       const { label, members = [] } = survey.groups.get(streamIdOf(consumer)) ?? {};
       return members
-        .filter((node) => !survey.connected.includes(node) && !consumer.members.includes(node))
+        .filter((node) => node !== starting && !survey.connected.includes(node) && !consumer.members.includes(node))
         .map(
           (node) =>
             `The servers may send a consumer of ${label} to ${node}, which is not reachable. The move then waits for ${node}. Bring it back or replace it first.`,
@@ -121,13 +122,15 @@ function outcomeOf(
 
 function candidatesFor(group: SurveyedGroup, survey: Survey, departure: Departure): NodeName[] {
   const { node, recipients } = departure;
-  const chosen = group.desired?.members ?? [];
-  // If a move is already in progress, the servers have chosen its target node.
-  const arriving = chosen.includes(node) ? [] : chosen.filter((member) => !group.current.includes(member));
   const isFree = (name: NodeName): boolean => name !== node && !group.members.includes(name);
   if (group.kind === 'stream') {
-    const free = recipients.filter((recipient) => fits(group, recipient)).map((recipient) => recipient.node);
-    return [...new Set([...arriving.filter((name) => name !== group.leader), ...free.filter(isFree)])];
+    const fitting = recipients.filter((recipient) => fits(group, recipient)).map((recipient) => recipient.node);
+    const chosen = chosenWithout(node, group);
+    if (chosen === null) return fitting.filter(isFree);
+    // An old member that is down is behind too, so a node that can take the replica comes first.
+    const behind = chosen.filter((name) => name !== group.leader && !group.current.includes(name));
+    const arriving = behind.filter((name) => fitting.includes(name));
+    return arriving.length > 0 ? arriving : behind;
   }
   // A consumer's candidates are the present and future members of its stream, because it can live only on those.
   const stream = survey.groups.get(streamIdOf(group));
@@ -136,6 +139,11 @@ function candidatesFor(group: SurveyedGroup, survey: Survey, departure: Departur
   if (added.length === 0 && departure.how === 'move') return [];
   const staying = stream.members.filter((member) => recipients.some((recipient) => recipient.node === member));
   return [...new Set([...staying, ...added])].filter(isFree);
+}
+
+/** The members that the servers have chosen in a move off `node` that is in progress; `null` if there is none. */
+function chosenWithout(node: NodeName, { desired }: SurveyedGroup): NodeName[] | null {
+  return desired === null || desired.members.includes(node) ? null : desired.members;
 }
 
 /** Whether the node has the tags that the stream's placement demands. The lab gives its nodes only tags `node:…`. */
@@ -160,6 +168,7 @@ function planned(
 ): PlannedGroup {
   const { replicas, members, copies, leader } = group;
   const state = copies.get(leader ?? '') ?? [...copies.values()][0];
+  const chosen = from === null ? null : chosenWithout(from, group);
   return {
     ...groupName(group.account, group.stream, group.consumer),
     outcome,
@@ -167,6 +176,7 @@ function planned(
     members,
     from,
     candidates,
+    ...(chosen && { chosen }),
     messages: state?.messages ?? null,
     bytes: state?.bytes ?? null,
   };

@@ -167,7 +167,7 @@ class Planner {
     const common = { newNode, nodesAfter: [...new Set([...this.#nodes, newNode])].filter((name) => name !== node) };
     const resumed = started === undefined ? [] : [`${started} was started for this before, and is used again.`];
     if (this.#connected.includes(node)) {
-      const { groups, steps: moves, notes = [] } = this.#moveOff(node, recipients);
+      const { groups, steps: moves, notes = [] } = this.#moveOff(node, recipients, started);
       const stuck = groups.find(({ outcome }) => outcome !== 'moves');
       if (stuck) throw this.#impossible(`no node can take ${stuck.label}`, 'Change its placement first.');
       this.#requireMajorities(groups, started);
@@ -225,12 +225,16 @@ class Planner {
     };
   }
 
-  /** The steps that copy every replica of a connected node to others. */
-  #moveOff(node: NodeName, recipients: readonly Recipient[]): Draft {
+  /** The steps that copy every replica of a connected node to others. The change starts `starting` first. */
+  #moveOff(node: NodeName, recipients: readonly Recipient[], starting?: NodeName): Draft {
     const { survey, version, account } = this.#input;
     if (compareVersions(version, EVACUATE_SINCE) >= 0) {
       const groups = planDeparture(survey, { node, how: 'evacuate', recipients });
-      return { groups, steps: [steps.evacuate(node), steps.catchUp()], notes: describeAbsentTargets(survey, groups) };
+      return {
+        groups,
+        steps: [steps.evacuate(node), steps.catchUp()],
+        notes: describeAbsentTargets(survey, groups, starting),
+      };
     }
     const groups = planDeparture(survey, { node, how: 'move', recipients });
     const streams = groups.filter(({ kind, outcome }) => kind === 'stream' && outcome === 'moves');

@@ -3,7 +3,7 @@ import { oldServerProgram, until } from '#broker/testing/index.ts';
 import { shapedLab } from '#core/testing/shaped-lab.ts';
 import { TestCore, testWorkspace } from '#core/testing/test-core.ts';
 import { foundingMembers, withLeaving } from '#domain/lab/lab-members.ts';
-import { formatResult } from '#domain/member/format.ts';
+import { formatOutcome, formatResult } from '#domain/member/format.ts';
 import { Workspace } from '#platform/workspace/workspace.ts';
 import { membersAfter, onLab, pinnedTo } from './testing/member-lab.ts';
 
@@ -62,6 +62,24 @@ test('when the spare dies in the middle, the old node stays, and the same comman
   expect(on.names()).toEqual(['n1', 'n2', 'n3', 'n4']);
   expect(membersAfter(await on.change(change))).toMatchObject({ meta: 'n1 n2 n4' });
   expect([await on.messagesOf('ORDERS'), await on.messagesOf('ONE')]).toEqual([20, 20]);
+});
+
+test('the preview of a replacement that goes on names the target that the servers have chosen', async () => {
+  await using lab = await quickLab();
+  const on = onLab(lab);
+  await on.addStream('ONE', pinnedTo('n3'), 200, 200_000);
+  const change = { kind: 'replace', node: 'n3' } as const;
+  const first = on.change(change).catch(() => null);
+  const isMoving = () =>
+    on.operation.value?.steps.some(({ kind, state }) => kind === 'catch-up' && state === 'running');
+  await until('the replica moves', isMoving, { everyMs: 1 });
+  await lab.call('node.kill', { node: 'n4' });
+  await first;
+
+  const { groups, notes } = await on.preview(change);
+
+  expect(groups.map(formatOutcome)[0]).toBe('is moving off n3 already: the servers want it on n4');
+  expect(notes).toEqual(['n4 was started for this before, and is used again.']);
 });
 
 test('the preview warns that a consumer of one replica may be sent to a dead member of its stream', async () => {
