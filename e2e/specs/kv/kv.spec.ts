@@ -217,3 +217,13 @@ test('a user creates a bucket and a key by keyboard alone, and Esc loses no draf
   await asText.click();
   await expect(asText).toBeFocused();
 });
+
+test('the list of buckets shows a killed replica as down', async ({ app, lab }) => {
+  await app.ready();
+  await using client = await connect({ servers: `127.0.0.1:${lab.firstPort}` });
+  await new Kvm(client).create('settings', { replicas: 3 });
+  await app.cluster.kill('n3');
+  await app.open('KV');
+
+  await expect(app.page.getByRole('row', { name: /settings/ }).getByTitle('down')).toContainText('n3');
+});

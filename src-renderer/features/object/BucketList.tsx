@@ -1,7 +1,9 @@
 import { useState } from 'react';
+import { streamGroupId } from '#domain/lab/raft-view.ts';
 import type { ObjectBucketSummary } from '#features/object/model/object.ts';
 import { ActionButton, useToolsNow } from '#renderer/actions/index.ts';
 import { isReadable, Unreadable } from '#renderer/actions/lab/index.ts';
+import { GroupPlates } from '#renderer/features/cluster/index.ts';
 import { HealthMark } from '#renderer/features/health/index.ts';
 import { useHost, useTopic } from '#renderer/host/index.ts';
 import { pointMark } from '#renderer/state/points.ts';
@@ -13,7 +15,6 @@ import { bytes, counted, limitBytes } from '#renderer/ui/figures.ts';
 import { FilterInput } from '#renderer/ui/FilterInput.tsx';
 import { IconButton } from '#renderer/ui/IconButton.tsx';
 import { Menu } from '#renderer/ui/Menu.tsx';
-import { ReplicaPlates } from '#renderer/ui/ReplicaPlates.tsx';
 import { ScreenBar } from '#renderer/ui/ScreenBar.tsx';
 import { Skeleton } from '#renderer/ui/Skeleton.tsx';
 import { formatStorage } from '#renderer/ui/storage-word.ts';
@@ -67,7 +68,7 @@ const COLUMNS: readonly Column<ObjectBucketSummary>[] = [
     id: 'nodes',
     title: 'Replicas',
     width: 'minmax(120px, 1fr)',
-    cell: ({ leader, nodes }) => <ReplicaPlates nodes={nodes} leader={leader} />,
+    cell: ({ stream, leader, nodes }) => <GroupPlates group={streamGroupId(stream)} nodes={nodes} leader={leader} />,
   },
   {
     id: 'sealed',

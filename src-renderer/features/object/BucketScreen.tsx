@@ -1,6 +1,8 @@
 import { useDeferredValue, useEffect, useMemo, useRef, useState, type DragEvent } from 'react';
+import { streamGroupId } from '#domain/lab/raft-view.ts';
 import { useToolsNow } from '#renderer/actions/index.ts';
 import { callOrToast } from '#renderer/actions/toast-refusal.ts';
+import { GroupPlates } from '#renderer/features/cluster/index.ts';
 import { useHost, useTopic } from '#renderer/host/index.ts';
 import { openDialog } from '#renderer/state/dialogs.ts';
 import { PathLink } from '#renderer/state/PathLink.tsx';
@@ -18,7 +20,6 @@ import { Icon } from '#renderer/ui/Icon.tsx';
 import { IconButton } from '#renderer/ui/IconButton.tsx';
 import { Menu } from '#renderer/ui/Menu.tsx';
 import { Note } from '#renderer/ui/Note.tsx';
-import { ReplicaPlates } from '#renderer/ui/ReplicaPlates.tsx';
 import { BarDivider, ScreenBar } from '#renderer/ui/ScreenBar.tsx';
 import { Select } from '#renderer/ui/Select.tsx';
 import { StatStrip } from '#renderer/ui/StatStrip.tsx';
@@ -152,7 +153,9 @@ export function BucketScreen({ bucket, selected }: BucketScreenProps) {
               onChange={(next) => navigate(bucketPath(next))}
               options={(buckets ?? []).map((bucket) => ({ id: bucket.config.bucket, label: bucket.config.bucket }))}
             />
-            {summary && <ReplicaPlates nodes={summary.nodes} leader={summary.leader} />}
+            {summary && (
+              <GroupPlates group={streamGroupId(summary.stream)} nodes={summary.nodes} leader={summary.leader} />
+            )}
           </ScreenBar>
           <StatStrip
             label={`Figures of ${bucket}`}

@@ -1,13 +1,14 @@
 import { useEffect, useState } from 'react';
+import { consumerGroupId } from '#domain/lab/raft-view.ts';
 import type { ConsumerSummary } from '#features/consumer/model/consumer.ts';
 import { ActionButton } from '#renderer/actions/index.ts';
+import { GroupPlates } from '#renderer/features/cluster/index.ts';
 import { useTopic } from '#renderer/host/index.ts';
 import { useNow } from '#renderer/state/now.ts';
 import { Facts } from '#renderer/ui/Facts.tsx';
 import { count } from '#renderer/ui/figures.ts';
 import { Note } from '#renderer/ui/Note.tsx';
 import { Panel } from '#renderer/ui/Panel.tsx';
-import { ReplicaPlates } from '#renderer/ui/ReplicaPlates.tsx';
 import { lasting } from '#renderer/ui/times.ts';
 import { resumeConsumer, unpinConsumer } from '../consumer-actions.tsx';
 import { ConsumerFacts } from '../list/ConsumerFacts.tsx';
@@ -91,7 +92,11 @@ export function ConsumerOverview({ consumer }: { consumer: ConsumerSummary }) {
         </p>
       </Panel>
       <Panel title="Replicas">
-        <ReplicaPlates nodes={consumer.replicas} leader={consumer.leader} />
+        <GroupPlates
+          group={consumerGroupId(consumer.stream, consumer.name)}
+          nodes={consumer.replicas}
+          leader={consumer.leader}
+        />
         {consumer.stale && (
           <p className={styles.small}>
             The leader does not answer. These figures are the last ones that a replica reported.

@@ -1,10 +1,11 @@
+import { consumerGroupId } from '#domain/lab/raft-view.ts';
 import type { ConsumerSummary } from '#features/consumer/model/consumer.ts';
 import { ActionButton } from '#renderer/actions/index.ts';
+import { GroupPlates } from '#renderer/features/cluster/index.ts';
 import { useTopic } from '#renderer/host/index.ts';
 import { useNow } from '#renderer/state/now.ts';
 import { Icon } from '#renderer/ui/Icon.tsx';
 import { Inspector, Section } from '#renderer/ui/Inspector.tsx';
-import { ReplicaPlates } from '#renderer/ui/ReplicaPlates.tsx';
 import { deleteConsumer, openConsumer } from '../consumer-actions.tsx';
 import { PositionLine } from '../detail/PositionLine.tsx';
 import { ConsumerFacts } from './ConsumerFacts.tsx';
@@ -60,7 +61,11 @@ export function ConsumerInspector({ consumer, onClose }: ConsumerInspectorProps)
         <ConsumerFacts consumer={consumer} now={now} />
       </Section>
       <Section title="Replicas">
-        <ReplicaPlates nodes={consumer.replicas} leader={consumer.leader} />
+        <GroupPlates
+          group={consumerGroupId(consumer.stream, consumer.name)}
+          nodes={consumer.replicas}
+          leader={consumer.leader}
+        />
       </Section>
     </Inspector>
   );

@@ -1,7 +1,9 @@
 import { useState } from 'react';
+import { streamGroupId } from '#domain/lab/raft-view.ts';
 import type { KvBucketSummary } from '#features/kv/model/kv-bucket.ts';
 import { ActionButton } from '#renderer/actions/index.ts';
 import { isReadable, Unreadable } from '#renderer/actions/lab/index.ts';
+import { GroupPlates } from '#renderer/features/cluster/index.ts';
 import { HealthMark } from '#renderer/features/health/index.ts';
 import { useTopic } from '#renderer/host/index.ts';
 import { kvPath } from '#renderer/state/paths.ts';
@@ -14,7 +16,6 @@ import { EmptyScreen } from '#renderer/ui/EmptyScreen.tsx';
 import { bytes, counted } from '#renderer/ui/figures.ts';
 import { FilterInput } from '#renderer/ui/FilterInput.tsx';
 import { OldCounts } from '#renderer/ui/OldCounts.tsx';
-import { ReplicaPlates } from '#renderer/ui/ReplicaPlates.tsx';
 import { ScreenBar } from '#renderer/ui/ScreenBar.tsx';
 import { Skeleton } from '#renderer/ui/Skeleton.tsx';
 import { formatStorage } from '#renderer/ui/storage-word.ts';
@@ -152,6 +153,6 @@ const columns: readonly Column<KvBucketSummary>[] = [
     id: 'replicas',
     title: 'Replicas',
     width: 'minmax(150px, 1fr)',
-    cell: (row) => <ReplicaPlates nodes={row.nodes} leader={row.leader} />,
+    cell: (row) => <GroupPlates group={streamGroupId(row.stream)} nodes={row.nodes} leader={row.leader} />,
   },
 ];
