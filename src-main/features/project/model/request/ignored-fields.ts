@@ -23,6 +23,8 @@ interface Section {
  */
 export function errorOfUnknown({ path, name, value, known, nearest }: Unknown, section: Section): string | null {
   const unknown = `Jetlab does not know the field ${name}`;
+  // In other readers of YAML it brings in the fields of an anchor, and any of them can matter.
+  if (name === '<<') return 'Jetlab does not merge fields with <<. Write them out';
   if (nearest !== null) return `${unknown}. The nearest known name is ${nearest}`;
   if (path.includes(section.name) || typeof path.at(-2) === 'string')
     return `${unknown}. The fields here are ${known.join(', ')}`;
