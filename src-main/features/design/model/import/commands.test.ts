@@ -125,3 +125,7 @@ test.each([
     { max_bytes: 2 ** 30, max_msg_size: 2 ** 20, storage: 'memory' },
   ]);
 });
+
+test.each(['>/dev/null', '2>/dev/null', '&>/dev/null'])('%s is no argument of a command', (redirection) => {
+  expect(read(`nats stream add A --subjects a ${redirection}`).lines.filter(({ why }) => why !== '')).toEqual([]);
+});

@@ -58,6 +58,8 @@ function isOpen(text: string): boolean {
 const TOKEN =
   /(&&|\|\||[;|]|(?<=\s)&(?=\s|$))|(?<=^|\s)(#.*)|((?:[^\s'"\\;|]|'[^']*'|"(?:[^"\\]|\\[^])*"|\\[^]|['"\\])+)/g;
 const REDIRECTED = /^\d?(?:>>?|<)(?:&\d)?$/;
+/** A redirection that has its target in the same word: `2>&1`, `>/dev/null`. */
+const SILENCED = /^[\d&]?>(?:&\d|\/dev\/null)$/;
 
 /** Stands for a `$` in single quotes or after a backslash, where it begins no variable. */
 const PLAIN_DOLLAR = '\uE000';
@@ -77,7 +79,7 @@ export function commandsOf(text: string): string[][] {
   }
   return commands.map((words) => {
     const own = words.filter(
-      (word, at) => !REDIRECTED.test(word) && !/^\d?>&\d$/.test(word) && !REDIRECTED.test(words[at - 1] ?? ''),
+      (word, at) => !REDIRECTED.test(word) && !SILENCED.test(word) && !REDIRECTED.test(words[at - 1] ?? ''),
     );
     return own.map(withoutQuotes);
   });
