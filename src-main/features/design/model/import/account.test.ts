@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { accountOf, describeEntry, type AccountEntry } from './account.ts';
+import { importFiles } from './files.ts';
 import { importDesign } from './index.ts';
 import { read } from './testing/read-import.ts';
 
@@ -164,6 +165,42 @@ describe('a script', () => {
       expect(remarksOf(script).join()).toContain('line 2: nats stream add s$i');
     },
   );
+});
+
+describe('Terraform', () => {
+  const variable = 'variable "age" { default = 3600 }';
+  const stream = (field: string): string => `resource "jetstream_stream" "a" {\n  name = "A"\n  ${field}\n}`;
+
+  test('says that it takes the default of a variable, unless only other resources use it', () => {
+    const other = 'resource "aws_sqs_queue" "q" {\n  delay_seconds = var.age\n}';
+
+    expect(remarksOf(`${variable}\n${stream('max_age = var.age')}`)[0]).toBe(
+      'Assumed, line 1: var.age has its default, 3600.',
+    );
+    expect(remarksOf(`${variable}\n${other}\n${stream('max_age = 60')}`).join()).not.toContain('Assumed');
+  });
+
+  test('names the file of a default, and the values that it does not read', async () => {
+    const texts = { 'main.tf': stream('max_age = var.age'), 'variables.tf': variable, 'terraform.tfvars': 'age = 9' };
+    const files = Object.entries(texts).map(([path, text]) => ({ path, bytes: new TextEncoder().encode(text) }));
+    const { imported } = await importFiles(files, 'module', null, TextDecoder);
+    const account = (imported === null ? [] : accountOf(imported)).map(describeEntry);
+
+    expect(account[0]).toBe('Assumed, variables.tf, line 1: var.age has its default, 3600.');
+    expect(account[1]).toContain('terraform.tfvars. Jetlab does not read the values of variables');
+  });
+
+  test.each([
+    ['max_age', 'lookup(var.ages, "a", 60)'],
+    ['max_age', 'merge({ a = 60 }, var.ages)["a"]'],
+    ['max_age', '"prod" == var.env ? 0 : 60'],
+    ['subjects', 'concat(["a"], var.more)'],
+  ])('leaves out %s = %s, and says so', (field, value) => {
+    const text = stream(`${field} = ${value}`);
+
+    expect(read(text).design.streams[0]).not.toHaveProperty(field);
+    expect(remarksOf(text)[0]).toMatch(new RegExp(`^Left out, line 1: stream A: .*${field}`));
+  });
 });
 
 test.each([86_400, 604_800_000, 2_592_000_000])('a bare max_age of %i is left out', (age) => {

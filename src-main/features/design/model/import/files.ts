@@ -100,6 +100,10 @@ async function importFolder(
       parts.push(path);
       continue;
     }
+    if (/\.tfvars(?:\.json)?$/.test(path)) {
+      leftOut(path, 'Jetlab does not read the values of variables, so the design can have other ones.');
+      continue;
+    }
     let read: ImportResult;
     try {
       read = await readGroup(group, archives, included, Text, columns);
@@ -208,16 +212,20 @@ async function readGroup(
     }));
   const { imported, fault } = importDesign(texts.map((text) => text.text).join('\n'), name);
   if (fault !== null) return { imported: null, fault };
-  const lines = imported.lines.map((readLine): ReadLine => {
-    let { line } = readLine;
+  const inItsFile = <T extends ReadLine | Remark>(entry: T): T => {
+    let { line } = entry;
     for (const { path, text, from } of texts) {
       const own = text.split('\n').length;
       if (line === null || line <= own)
-        return { ...readLine, part: path, line: line === null || archives.has(path) ? null : line + from };
+        return { ...entry, part: path, line: line === null || archives.has(path) ? null : line + from };
       line -= own;
     }
-    return readLine;
-  });
-  const remarks = [...imported.remarks, ...crossFileVariableRemarks(pieces ?? []).map((text) => assumed(text))];
+    return entry;
+  };
+  const lines = imported.lines.map(inItsFile);
+  const remarks = [
+    ...imported.remarks.map((remark) => (remark.line === null ? remark : inItsFile(remark))),
+    ...crossFileVariableRemarks(pieces ?? []).map((text) => assumed(text)),
+  ];
   return { imported: { ...imported, lines, remarks }, fault: null };
 }

@@ -28,13 +28,16 @@ export interface HclBlock {
   blocks: HclBlock[];
 }
 
+type OnDefault = (variable: HclBlock, value: HclValue) => void;
+
 /**
  * Parses HCL, the language of Terraform, into its blocks. Resolves references to variables with a default, to locals
  * and to attributes of other blocks.
  *
  * @param text the text of one file or of several, because the files of a folder form one module
+ * @param onDefault called whenever the default of a variable is used
  */
-export function readHcl(text: string): HclBlock[] {
+export function readHcl(text: string, onDefault: OnDefault): HclBlock[] {
   const heredocs = new Map<number, string>();
   // Replace each heredoc with an empty string, padded to keep all offsets and lines, because the parser needs many
   // seconds for a long heredoc.
@@ -43,7 +46,7 @@ export function readHcl(text: string): HclBlock[] {
     return `""${whole.slice(2).replaceAll(/[^\n]/g, ' ')}`;
   });
   const body = hclLanguage.parser.parse(plain).topNode.getChild('Body');
-  return body === null ? [] : new Module(plain, body, heredocs).blocks;
+  return body === null ? [] : new Module(plain, body, heredocs, onDefault).blocks;
 }
 
 const HEREDOC = /<<-?(\w+)\n([^]*?)\n?[ \t]*\1\b/g;
@@ -56,14 +59,16 @@ class Module {
   readonly #text: string;
   /** The texts of the heredocs, by offset. */
   readonly #heredocs: ReadonlyMap<number, string>;
+  readonly #onDefault: OnDefault;
   readonly #locals = new Map<string, Node>();
   /** The references being evaluated, to detect cycles. */
   readonly #open = new Set<string>();
   #steps = 0;
 
-  constructor(text: string, body: Node, heredocs: ReadonlyMap<number, string>) {
+  constructor(text: string, body: Node, heredocs: ReadonlyMap<number, string>, onDefault: OnDefault) {
     this.#text = text;
     this.#heredocs = heredocs;
+    this.#onDefault = onDefault;
     for (const block of body.getChildren('Block')) {
       if (this.#name(block.getChild('BlockType')) !== 'locals') continue;
       for (const node of block.getChild('Body')?.getChildren('Attribute') ?? [])
@@ -209,6 +214,8 @@ class Module {
     const given = (node.getChild('FunctionArguments')?.getChildren('Expression') ?? []).map((node) =>
       this.#value(node, own),
     );
+    // A text keeps an unresolved part as `${…}`. In a list or a map it would be lost without a word.
+    if (!OF_TEXTS.has(name) && given.some((value) => value instanceof Open)) return new Open(this.#written(node));
     return FUNCTIONS[name]?.(given) ?? new Open(this.#written(node));
   }
 
@@ -237,7 +244,10 @@ class Module {
       const block = this.blocks.find(isMine);
       if (block === undefined) return [new Open(name), []];
       const attributes = block.attributes();
-      return [root === 'var' ? (attributes['default'] ?? new Open(name)) : attributes, rest];
+      if (root !== 'var') return [attributes, rest];
+      const value = attributes['default'] ?? new Open(name);
+      if (!(value instanceof Open)) this.#onDefault(block, value);
+      return [value, rest];
     } finally {
       this.#open.delete(name);
     }
@@ -246,6 +256,8 @@ class Module {
 
 const asText = (value: HclValue | undefined): string => String(value ?? '');
 const asList = (value: HclValue | undefined): HclValue[] => entriesOf(value ?? null)?.map(([, value]) => value) ?? [];
+
+const OF_TEXTS = new Set(['lower', 'upper', 'tostring', 'format']);
 
 /** The supported Terraform functions. Each returns `undefined` for arguments that it cannot handle. */
 const FUNCTIONS: Readonly<Record<string, (given: HclValue[]) => HclValue | undefined>> = {
@@ -256,7 +268,7 @@ const FUNCTIONS: Readonly<Record<string, (given: HclValue[]) => HclValue | undef
   compact: ([list]) => asList(list).filter((value) => value !== '' && value !== null),
   concat: (lists) => lists.flatMap(asList),
   flatten: ([list]) => asList(list).flatMap((value) => (Array.isArray(value) ? value : [value])),
-  merge: (maps) => Object.assign({}, ...maps.map((map) => (map instanceof Open ? {} : map))) as HclObject,
+  merge: (maps) => Object.assign({}, ...maps) as HclObject,
   keys: ([map]) => entriesOf(map ?? null)?.map(([key]) => key),
   values: ([map]) => asList(map),
   lookup: ([map, key, otherwise]) => (map as HclObject | undefined)?.[asText(key)] ?? otherwise,
@@ -275,7 +287,8 @@ function entriesOf(value: HclValue): [HclValue, HclValue][] | null {
 
 function calculated(sign: string, a: HclValue, b: HclValue | undefined): HclValue | undefined {
   if (sign === '!' && typeof a === 'boolean') return !a;
-  if (sign === '==' || sign === '!=') return a instanceof Open ? undefined : (a === b) === (sign === '==');
+  if (sign === '==' || sign === '!=')
+    return a instanceof Open || b instanceof Open ? undefined : (a === b) === (sign === '==');
   if (typeof a === 'boolean' && typeof b === 'boolean') return sign === '&&' ? a && b : a || b;
   if (typeof a !== 'number') return undefined;
   if (b === undefined) return sign === '-' ? -a : undefined;

@@ -11,6 +11,8 @@ import { keepOfTopic, otherSettings } from './topic-keep.ts';
 import { withoutDefaults } from './without-defaults.ts';
 
 const RESOURCE = /^\s*(?:resource|module|variable|locals|provider|data)\b[^\n={]*\{/m;
+/** The types of resources that this importer reads. */
+const OF_DESIGNS = /^(?:jetstream_(?:stream|consumer|kv_bucket)|rabbitmq_binding)$|_topic$/;
 const MAX_NAMED = 25;
 /** The attributes of topics that this importer reads. */
 const OF_TOPICS = new Set(['topic_name', 'name', 'topic_id', 'config', 'for_each', 'count']);
@@ -24,7 +26,8 @@ const MAX_COPIES = 1_000;
  */
 export const importTerraform: ImportFormat = (source) => {
   if (!RESOURCE.test(source.text) || /^\s*[{[]/.test(source.text)) return null;
-  const blocks = readHcl(source.text);
+  const defaults = new Map<HclBlock, HclValue>();
+  const blocks = readHcl(source.text, (variable, value) => defaults.set(variable, value));
   const resources = blocks.filter((block) => block.type === 'resource' && block.labels.length === 2);
   const found = new Found();
   const others = new Set<string>();
@@ -34,6 +37,10 @@ export const importTerraform: ImportFormat = (source) => {
   for (const block of resources) {
     const [type = '', label = ''] = block.labels;
     const line = source.lineAt(block.offset);
+    if (!OF_DESIGNS.test(type)) {
+      found.leftOut(`${type} ${label}`, line, 'A design has nothing like it.');
+      continue;
+    }
     const { for_each: each, count } = block.attributes();
     if (each instanceof Open || count instanceof Open)
       found.remarks.push(assumed(`The file does not say how many of ${label} there are. The design has one.`, line));
@@ -86,19 +93,24 @@ export const importTerraform: ImportFormat = (source) => {
         else found.leftOut(`${type} ${label}`, line, 'It has no name.');
         for (const key of otherSettings(fields(values['config']))) others.add(`${key} of ${type}`);
         for (const key of Object.keys(values)) if (!OF_TOPICS.has(key)) others.add(`${key} of ${type}`);
-      } else if (type === 'rabbitmq_binding') {
+      } else {
         const [exchange, key, queue] = ['source', 'routing_key', 'destination'].map((item) => plainText(values[item]));
         // The keys `#` and `*` only mean that a queue gets everything from an exchange, so use the exchange's name
         // instead.
         const name = key && !/^[#*]$/.test(key) ? key : exchange;
         if (name) found.subject(name, line, queue ? { subscribers: [queue] } : {});
         else found.leftOut(`${type} ${label}`, line, 'It has neither an exchange nor a key.');
-      } else found.leftOut(`${type} ${label}`, line, 'A design has nothing like it.');
+      }
     }
   }
   if (streams.length + consumers.length + found.subjects.length === 0) return importCommands(source);
   for (const { type, labels } of blocks)
     if (!/^(?:resource|variable|locals|terraform)$/.test(type)) others.add([type, ...labels].join(' '));
+  // Whoever runs Terraform can give any variable another value.
+  for (const [{ labels, offset }, value] of defaults) {
+    const shown = typeof value === 'object' ? '' : `, ${JSON.stringify(value)}`;
+    found.remarks.push(assumed(`var.${labels[0]} has its default${shown}.`, source.lineAt(offset)));
+  }
   found.remarks.push(...ofTool.remarks());
   if (others.size > 0) found.remarks.push(leftOut(`Jetlab left out ${[...others].slice(0, MAX_NAMED).join(', ')}.`));
   return found.withConfigs('Terraform', source.name, streams, consumers);
