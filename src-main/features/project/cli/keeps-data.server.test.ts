@@ -65,3 +65,28 @@ test('`up` starts nothing from a broken file, and deletes no data without a ques
   expect(await jetlab(...restore.split(' '))).toMatchObject({ code: 0 });
   expect(await stored()).toBe(5);
 }, 120_000);
+
+test('`up --apply` does not ask about a stream in memory that it has just deleted', async () => {
+  await using computer = await cloneShop();
+  const folder = join(computer.home, 'own');
+  mkdirSync(folder);
+  const jetlab = computer.jetlabIn(folder);
+  const write = (lab: string, names: string[]): void => {
+    const streams = names.map((name) => `{ name: ${name}, subjects: [${name}], storage: memory }`);
+    writeFileSync(join(folder, 'design.yaml'), `version: 1\nname: a\nstreams: [${streams.join(', ')}]\n`);
+    writeFileSync(join(folder, 'jetlab.yaml'), `jetlab: project\nlab: { nodes: 1, ${lab} }\ndesign: design.yaml\n`);
+  };
+  write('', ['FIRST', 'SECOND']);
+  await jetlab('up', '--detach');
+  for (const name of ['FIRST', 'SECOND']) await jetlab('pub', name, 'x');
+
+  write('websocket: true', ['SECOND']);
+  const asked = await jetlab('up', '--apply', '--confirm', 'FIRST');
+  expect(asked).toMatchObject({ code: 1, err: expect.stringContaining('SECOND (1 message)') });
+  expect(asked.out + asked.err).not.toContain('FIRST (1 message)');
+  expect(asked.err.match(/--confirm websocket/g)).toHaveLength(1);
+
+  write('websocket: true', []);
+  expect(await jetlab('up', '--apply', '--confirm', 'SECOND')).toMatchObject({ code: 0 });
+  expect((await jetlab('listeners')).out).toContain('WebSocket: open');
+}, 120_000);

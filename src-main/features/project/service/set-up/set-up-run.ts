@@ -67,6 +67,22 @@ export class SetUpRun {
     }
   }
 
+  /**
+   * Runs a part of the set-up. If it leaves a change unconfirmed, returns a function that removes what the part has
+   * listed as outstanding or failed, so that it can run again.
+   */
+  async revocable(part: () => Promise<void>): Promise<(() => void) | null> {
+    const result = this.#result;
+    const before = { changes: result.changes.length, failures: result.failures.length };
+    await part();
+    const [changes, failures] = [result.changes.slice(before.changes), result.failures.slice(before.failures)];
+    if (changes.every((change) => this.isConfirmed(change))) return null;
+    return () => {
+      result.changes = result.changes.filter((change) => !changes.includes(change));
+      result.failures = result.failures.filter((failure) => !failures.includes(failure));
+    };
+  }
+
   done(change: ProjectChange, title = titleOf(change)): void {
     if (change.does !== 'create') this.#result.applied.push(change);
     else if (title !== '') this.#result.made.push(title);

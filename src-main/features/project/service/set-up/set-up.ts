@@ -16,14 +16,27 @@ import { setUpLoginMode, setUpUsers } from './logins.ts';
  * then their contents.
  */
 export async function setUp(context: SetUpContext): Promise<void> {
-  const finishLimits = await setUpLimits(context);
-  await setUpShape(context);
-  await setUpServer(context);
-  await setUpConfig(context);
-  await setUpLoginMode(context);
-  await setUpCallout(context);
-  await setUpListeners(context);
+  const { run } = context;
+  let finishLimits = async (): Promise<void> => {};
+  const settings = [
+    async () => void (finishLimits = await setUpLimits(context)),
+    ...[setUpShape, setUpServer, setUpConfig, setUpLoginMode, setUpCallout, setUpListeners].map(
+      (step) => () => step(context),
+    ),
+  ];
+  const unconfirmed = [];
+  for (const step of settings) {
+    const revoke = await run.revocable(step);
+    if (revoke !== null) unconfirmed.push({ step, revoke });
+  }
   await setUpContents(context, () => setUpUsers(context));
+  // A restart asks about the streams in memory. If this run has deleted them since, the question is out of date.
+  if (run.result.applied.some(({ does }) => does === 'delete')) {
+    for (const { step, revoke } of unconfirmed) {
+      revoke();
+      await step();
+    }
+  }
   await finishLimits();
 }
 
