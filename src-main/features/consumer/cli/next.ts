@@ -94,9 +94,14 @@ async function takeNext(lab: Lab, cli: Cli, id: string, config: ConsumerConfig, 
     }
   } while (isOpen && taken < count && performance.now() < deadline);
   for (const delivery of state.deliveries.toReversed()) printDelivery(cli, delivery, needsAck);
-  if (taken === 0) cli.out.remark(`No message came: ${state.lastEnd}.`);
   if (taken < count) await remarkFullWindow(lab, cli, state);
-  if (taken === 0 || state.deliveries.some((own) => own.state.at === 'unanswered')) process.exitCode = EXIT.refused;
+  if (taken === 0)
+    throw consumerError('consumer-no-message', {
+      stream: state.stream,
+      name: state.consumer,
+      reason: `${state.lastEnd}`,
+    });
+  if (state.deliveries.some((own) => own.state.at === 'unanswered')) process.exitCode = EXIT.refused;
 }
 
 function limitOf(value: number | null | undefined): number {

@@ -5,6 +5,10 @@ const catalogue = {
     message: `${d.name} is a push consumer, so nobody can ask it for its next message.`,
     help: `Subscribe to the subject that it delivers to: \`jetlab sub ${d.subject}\`.`,
   }),
+  'consumer-no-message': (d: { stream: string; name: string; reason: string }) => ({
+    message: `No message came: ${d.reason}.`,
+    help: `If you expect one, ask \`jetlab why ${d.stream}/${d.name}\`.`,
+  }),
   'consumer-change-loses': (d: {
     stream: string;
     consumer: string;

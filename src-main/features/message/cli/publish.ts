@@ -6,12 +6,13 @@ import { EXIT } from '#cli/exit-codes.ts';
 import { waitFor, withOwnedWork, type Lab } from '#cli/lab.ts';
 import { readBytes } from '#cli/text-file.ts';
 import { commandError } from '#domain/command-errors.ts';
-import { isJetlabError } from '#domain/errors.ts';
+import { isJetlabError, JetlabError, type ErrorData } from '#domain/errors.ts';
 import { natsError } from '#domain/nats-errors.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
 import { describeAckAsReply } from '../model/ack-remark.ts';
 import { EMPTY_DRAFT, NO_OPTIONS } from '../model/empty-draft.ts';
+import { messageError } from '../model/errors.ts';
 import { PAYLOAD_FILE } from '../model/payload-limit.ts';
 import type { PublishDraft, PublishOptions } from '../model/publish-draft.ts';
 import type { PublishPlan } from '../model/publish.ts';
@@ -189,12 +190,13 @@ async function gather(lab: Lab, cli: Cli, draft: PublishDraft): Promise<void> {
       ...contentLines(reply, style),
     ]);
   }
+  if (failure?.at === 'refused') throw JetlabError.fromData(failure.error as ErrorData);
+  if (failure === null && replies.length === 0) throw messageError('request-unanswered', { subject: draft.subject });
   const summary =
     failure === null ? [`${formatCountOf(replies.length + leftOut, 'answer')} came.`] : resultLines(failure);
   for (const line of summary) cli.out.remark(line);
   if (leftOut > 0) cli.out.remark(`Jetlab shows and checks only the first ${formatCountOf(replies.length, 'answer')}.`);
-  if (failure !== null || replies.length === 0 || replies.some(({ error }) => error !== null))
-    process.exitCode = EXIT.refused;
+  if (failure !== null || replies.some(({ error }) => error !== null)) process.exitCode = EXIT.refused;
 }
 
 async function sendMany(lab: Lab, cli: Cli, plan: PublishPlan): Promise<void> {

@@ -91,6 +91,9 @@ test('follows a work queue without taking from it, and `consumer next` takes one
     out: '',
     err: expect.stringContaining('No message came'),
   });
+  expect(JSON.parse((await next('--timeout', '200ms', '--json')).err)).toMatchObject({
+    error: { code: 'consumer-no-message' },
+  });
 });
 
 test('subscribes in a queue group for a number of messages, and prints all answers to a request', async () => {
@@ -123,6 +126,16 @@ test('subscribes in a queue group for a number of messages, and prints all answe
     return err.includes('only the first 1,000 answers') && err;
   });
   expect(many).toContain('1,002 answers came.');
+
+  const errorOf = async (subject: string): Promise<string> => {
+    const { code, out, err } = await lab.run('pub', subject, '--all', '--timeout', '200ms', '--json');
+    expect({ code, out }).toEqual({ code: 1, out: '' });
+    return (JSON.parse(err) as { error: { code: string } }).error.code;
+  };
+  expect(await errorOf('nobody')).toBe('no-responders');
+  client.subscribe('silent');
+  await client.flush();
+  await until('the request is not answered', async () => (await errorOf('silent')) === 'request-unanswered');
 });
 
 test('lists schedules with their next time, and cancels one', async () => {

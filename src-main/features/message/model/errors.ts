@@ -8,6 +8,10 @@ const keptLabels = {
 };
 
 const catalogue = {
+  'request-unanswered': (d: { subject: string }) => ({
+    message: `No answer to ${d.subject} came in time.`,
+    help: 'Check that the service answers, or wait longer with --timeout.',
+  }),
   'live-session-unknown': (_: Record<never, never>) => ({
     message: 'This live tail has ended.',
     help: 'Start it again. A live tail ends when the lab stops, or when nobody has looked at it for ten minutes.',
