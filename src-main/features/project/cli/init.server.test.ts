@@ -17,7 +17,7 @@ LIMIT = 4MB
 max_payload: $LIMIT
 websocket { port: 8080, no_tls: true }
 authorization {
-  users = [{ user: web, password: s3cret, permissions: { publish: "orders.>", subscribe: { deny: ["admin.>"] } } }]
+  users = [{ user: web, password: s3cret, allowed_connection_types: [STANDARD], permissions: { publish: "orders.>", subscribe: { deny: ["admin.>"] } } }]
 }
 `;
 
@@ -33,6 +33,7 @@ test('`init` starts from a Compose file and its server configuration, and lists 
 
   expect(code).toBe(0);
   expect(out).toMatch(/the flag DV.*line 4: the settings of websocket.*line 6: the password of web/s);
+  expect(out).toContain('line 6: allowed_connection_types of web');
   expect(out + readFileSync(join(folder, 'jetlab.yaml'), 'utf8')).not.toContain('s3cret');
   const up = await jetlab('up', '--detach');
   expect(up).toMatchObject({

@@ -120,6 +120,8 @@ function originsOf(websocket: ConfNode, leave: Leave): string[] {
   });
 }
 
+const USER_FIELDS = /^(?:user(?:name)?|pass(?:word)?|permissions?|authorization)$/i;
+
 function usersOf(authorization: ConfBlock, text: string, leave: Leave): TakenUser[] {
   const known = /^(?:users?|username|pass(?:word)?|(?:default_)?permissions?)$/i;
   for (const { key, start } of authorization.entries)
@@ -140,6 +142,11 @@ function usersOf(authorization: ConfBlock, text: string, leave: Leave): TakenUse
     }
     if (fieldOf(block, 'pass', 'password'))
       leave(block.start, `the password of ${name.value}`, 'in the lab it is the name of the user');
+    // The entries of `authorization` itself are listed above.
+    if (block !== authorization && block.kind === 'map')
+      for (const { key, start } of block.entries)
+        if (!USER_FIELDS.test(key) && !isVariable(key, text))
+          leave(start, `${key} of ${name.value}`, 'Jetlab takes only the name and the permissions of a user');
     const permissions = fieldOf(block, 'permissions', 'permission', 'authorization') ?? usual;
     const [publish, subscribe] = [
       fieldOf(permissions, 'publish', 'pub', 'import'),
