@@ -19,6 +19,8 @@ test.each<[string, number | null]>([
   ['1795271532883712345', 1_795_271_532_883],
   ['17952715328', null],
   ['25:00', null],
+  ['2026-02-31', null],
+  ['2026-13-01', null],
   ['soon', null],
   ['', null],
 ])('reads the time "%s"', (text, wanted) => {

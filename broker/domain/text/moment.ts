@@ -13,6 +13,9 @@ export function parseTime(text: string, now: number): number | null {
   const clock = /^(\d{1,2}):(\d{2})(?::(\d{2})(?:\.(\d{1,9}))?)?$/.exec(trimmed);
   if (clock) return atClock(clock, now);
   if (!/^\d{4}-\d{2}-\d{2}/.test(trimmed)) return null;
+  // Date.parse would take 31 February as a day in March.
+  const day = trimmed.slice(0, 10);
+  if (new Date(day).toJSON()?.slice(0, 10) !== day) return null;
   // A date without a time is local too; Date.parse would take it as UTC.
   const at = Date.parse(/^\d{4}-\d{2}-\d{2}$/.test(trimmed) ? `${trimmed}T00:00` : trimmed.replace(' ', 'T'));
   return Number.isNaN(at) ? null : at;
