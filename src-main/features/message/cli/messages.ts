@@ -79,9 +79,11 @@ export function messagesCommand(command: Command, cli: () => Cli): void {
         remarkTimes(cli(), options);
         if (options.search !== undefined) return search(lab, cli(), stream, options.search, options);
         const isWhole = options.export !== undefined || ranges.some((name) => name in options);
-        const { state } = await lab.host.call('stream.get', { name: stream });
+        const { state, config } = await lab.host.call('stream.get', { name: stream });
         const range = await rangeOf(lab, stream, state, { ...(isWhole ? {} : { last: USUAL_LAST }), ...options });
         if (options.export !== undefined) return exportRange(lab, range, options.export);
+        if (options.follow && (config.retention === 'workqueue' || config.retention === 'interest'))
+          cli().out.remark(`${stream} deletes acked messages, so you miss those that a consumer acks at once.`);
         if (options.follow) return follow(lab, cli(), range, state.last_ts);
         if ((await print(lab, cli(), range)) === 0 && options.last !== 0)
           cli().out.remark(`${stream} has no such message.`);
