@@ -259,7 +259,7 @@ function deleteStream(stream: string, live: LiveAssets): ApplyStep {
     loses:
       messages === 0
         ? []
-        : [messages === undefined ? `all messages of ${stream}` : `${messages} messages of ${stream}`],
+        : [messages === undefined ? `all messages of ${stream}` : `${formatCountOf(messages, 'message')} of ${stream}`],
     irreversible: null,
     ...(messages !== 0 && {
       question: `The stream has ${messages ? formatCountOf(messages, 'message') : 'messages'}.`,
