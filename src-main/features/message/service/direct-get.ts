@@ -105,6 +105,9 @@ function ask(
   { batch, silenceMs = SILENCE_MS, signal, headersFor }: DirectOptions,
 ): Promise<Answered> {
   const context = { request: `messages of ${stream}`, stream, timeoutMs: silenceMs };
+  // A connection can close while an earlier one is asked.
+  if (connection.isClosed() || connection.isDraining())
+    return Promise.reject(natsError('server-disconnected', context));
   const { promise, resolve, reject } = Promise.withResolvers<Answered>();
   let count = 0;
   let lastReceivedAt = performance.now();
@@ -112,11 +115,6 @@ function ask(
     if (count > 0) resolve({ at: 'read', pending: null });
     else reject(translateClientError(error, context));
   };
-  const timer = setInterval(() => {
-    if (!isLive()) fail(natsError('server-disconnected', context));
-    if (performance.now() - lastReceivedAt > silenceMs)
-      fail(natsError('server-timeout', { request: context.request, ms: silenceMs, isRead: true }));
-  }, POLL_MS);
   const inbox = createInbox();
   const subscription = connection.subscribe(inbox, {
     callback(error, message) {
@@ -144,6 +142,12 @@ function ask(
       }
     },
   });
+  // Start the timer only now. If subscribing throws, it would reject a promise that nobody awaits, which ends Jetlab.
+  const timer = setInterval(() => {
+    if (!isLive()) fail(natsError('server-disconnected', context));
+    if (performance.now() - lastReceivedAt > silenceMs)
+      fail(natsError('server-timeout', { request: context.request, ms: silenceMs, isRead: true }));
+  }, POLL_MS);
   // Set `requestSubject`, so that the client library reports a permission error for the request to this subscription,
   // as it does for its own requests.
   Object.assign(subscription, { requestSubject: apiSubjects.directGet(stream) });
