@@ -276,3 +276,6 @@ export const SERVER_ADVICE: Record<number, string> = {
   10226: 'The servers are already scaling or moving this stream. Wait until they finish.',
   10227: 'Only the server sets the header Nats-Stream-Source. Remove it.',
 };
+
+/** The server's error code for a stream that none of its servers runs. */
+export const STREAM_OFFLINE = 10118;

@@ -1,5 +1,5 @@
 /** The load generator, which publishes to a stream from its own process, and its building blocks for publishing. */
-export { AckGaps } from './ack-gaps.ts';
+export { AckGaps, GAP_MS } from './ack-gaps.ts';
 export { loadMessageId, type AckRange, type Acks } from './ack-log.ts';
 export { readAnswer, type Answer } from './answer.ts';
 export { NO_FIGURES } from './figures.ts';

@@ -1,5 +1,6 @@
 import { isJetlabError, JetlabError } from '#domain/errors.ts';
 import { streamGroupId } from '#domain/lab/raft-view.ts';
+import { STREAM_OFFLINE } from '#domain/server-codes.ts';
 import { subjectMatches } from '#domain/subject/subject.ts';
 import { filtersOf } from '#features/consumer/model/config/defaults.ts';
 import { consumersThatRemove } from '#features/message/service/read-schedules.ts';
@@ -21,7 +22,6 @@ import { counterOf, hasScheduleOn, lastExpectedOf, onSubjectOf, schedulerOf } fr
  * unresponsive only if it had time to respond.
  */
 const MIN_ANSWER_MS = 500;
-const STREAM_OFFLINE = 10118;
 
 export type StreamSources = Pick<Sources, 'target' | 'streams'> & { account: AccountSession };
 

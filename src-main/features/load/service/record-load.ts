@@ -1,3 +1,4 @@
+import { GAP_MS } from '#broker/load/index.ts';
 import type { AckGap } from '#domain/lab/load.ts';
 import type { Actor, NodeName } from '#domain/lab/node.ts';
 import { streamGroupId } from '#domain/lab/raft-view.ts';
@@ -70,7 +71,7 @@ export class LoadRecorder implements LoadListener {
     if (id === undefined) return;
     const { acked, failed, indeterminate } = run.figures;
     const failure = run.failure === null ? '' : ` ${run.failure}`;
-    const gap = run.longestGapMs === 0 ? 'No gap over 250 ms' : `Longest gap ${formatLength(run.longestGapMs)}`;
+    const gap = run.longestGapMs === 0 ? `No gap over ${GAP_MS} ms` : `Longest gap ${formatLength(run.longestGapMs)}`;
     this.#recorder.change(id, {
       open: false,
       endedAt: run.endedAt ?? Date.now(),

@@ -1,6 +1,7 @@
 import { isJetlabError, JetlabError } from '#domain/errors.ts';
 import type { RaftGroup } from '#domain/lab/raft.ts';
 import { natsError } from '#domain/nats-errors.ts';
+import { STREAM_OFFLINE } from '#domain/server-codes.ts';
 import { StreamConfig } from '#domain/stream/config/schema.ts';
 import type { ConsumerSummary } from '#features/consumer/model/consumer.ts';
 import { requireKnownToAll } from '#features/target/service/require-known-to-all.ts';
@@ -191,7 +192,6 @@ async function readIfUp({ target }: StreamParts, name: string): Promise<StreamDe
   }
 }
 
-const STREAM_OFFLINE = 10118;
 const UNANSWERED = new Set(['stream-offline', 'no-leader', 'server-timeout', 'server-disconnected']);
 
 /** Number of deleted sequences below `before`; `null` if there are too many to count. */
