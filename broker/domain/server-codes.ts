@@ -279,3 +279,5 @@ export const SERVER_ADVICE: Record<number, string> = {
 
 /** The server's error code for a stream that none of its servers runs. */
 export const STREAM_OFFLINE = 10118;
+/** The server's error code for a consumer that none of its servers runs. */
+export const CONSUMER_OFFLINE = 10119;

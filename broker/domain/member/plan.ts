@@ -137,13 +137,16 @@ class Planner {
     }
     const groups = planDeparture(this.#input.survey, { node, how: 'remove', recipients: this.#recipients(lab) });
     const moving = groups.filter(({ id, kind }) => kind === 'stream' && this.#input.survey.groups.get(id)?.desired);
-    const canSave = this.#connected.includes(node) && groups.some(losesData);
+    const losing = this.#connected.includes(node) ? groups.filter(losesData) : [];
+    // An evacuation leaves a replica that no other node can take. A replacement gets the node's tags, and can take it.
+    const canEvacuate = losing.every(({ kind, candidates }) => kind !== 'stream' || candidates.length > 0);
+    const saving = canEvacuate ? `evacuate ${node} first, or replace it` : `replace ${node} instead`;
     return {
       nodesAfter,
       groups,
       steps: [...this.#fence(node), ...this.#takeOut(node), ...catchUp(groups)],
       notes: [
-        ...(canSave ? [`To keep the data, evacuate ${node} first, or replace it.`] : []),
+        ...(losing.length > 0 ? [`To keep the data, ${saving}.`] : []),
         ...this.#describeReturn(node, groups),
         ...describeStranded(groups),
         ...moving.map(({ label }) => `${label} is being moved. A removal now can leave it without a leader.`),
@@ -335,7 +338,7 @@ function catchUp(groups: readonly PlannedGroup[]): PlannedStep[] {
   return groups.length === 0 ? [] : [steps.catchUp()];
 }
 
-/** A stream without a member is in no list of streams, so the user must learn of it here. */
+/** Warns of each stream that loses its last replica while no other node can take it. */
 function describeStranded(groups: readonly PlannedGroup[]): string[] {
   return groups
     .filter(({ kind, outcome, candidates }) => kind === 'stream' && outcome === 'lost' && candidates.length === 0)

@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from 'node:util';
 import { waitUntil } from '#broker/wait/index.ts';
 import type { RaftGroup } from '#domain/lab/raft.ts';
 import type { NodeAnswer } from '#features/target/service/node-answers.ts';
+import { withStranded } from '#features/target/service/stranded.ts';
 import type { Target } from '#features/target/service/target.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import type { BucketNodes } from './bucket-figures.ts';
@@ -44,9 +45,9 @@ export class BucketTracker<T extends Summary> {
   }
 
   #poll(): void {
-    const { status, watch } = this.#target;
+    const { groups, answers } = withStranded(this.#target);
     const before = this.cell.value;
-    const next = this.#listOf(status.groups.value, watch.answers, this.#target.runOrNull === null ? [] : before);
+    const next = this.#listOf(groups, answers, this.#target.runOrNull === null ? [] : before);
     if (isDeepStrictEqual(next, before)) return;
     const facts = (list: readonly T[]) =>
       list.map(({ config, leader, nodes, stale }) => ({ config, leader, nodes, stale }));

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { isDeepStrictEqual } from 'node:util';
-import { goDurationMs, nodesAcross, type Routez, type Varz } from '#broker/monitor/index.ts';
+import { goDurationMs, nodesAcross, type Routez, type StreamDetail, type Varz } from '#broker/monitor/index.ts';
 import { Emitter } from '#domain/emitter.ts';
 import type { Advisory } from '#domain/lab/advisory.ts';
 import type { Actor, NodeName, NodeState } from '#domain/lab/node.ts';
@@ -14,6 +14,7 @@ import type { LabStatus } from './lab-status.ts';
 import type { RouteReport } from './link-snapshots.ts';
 import type { NodeAssets } from './node-poller.ts';
 import { RaftTracker } from './raft-tracker.ts';
+import { StrandedStreams } from './stranded-streams.ts';
 import { messageCountOf, vitalsOf, type MessageCount } from './vitals.ts';
 
 /**
@@ -42,6 +43,7 @@ export class LabPoller {
   /** A Raft tracker for each edge node, because each edge has its own JetStream. */
   readonly #edges = new Map<NodeName, RaftTracker>();
   #run: LabRun | null = null;
+  #stranded: StrandedStreams | null = null;
   #counts = new Map<NodeName, MessageCount>();
   readonly #varz = new Map<NodeName, Varz | null>();
   #ticker: NodeJS.Timeout | null = null;
@@ -70,6 +72,10 @@ export class LabPoller {
     });
   }
 
+  get stranded(): StreamDetail[] {
+    return this.#stranded?.streams ?? [];
+  }
+
   readonly givenUp = new GivenUpCounts();
 
   /** The logs of a Raft group from the last answers of its peers; `null` while the group is unknown. */
@@ -95,8 +101,11 @@ export class LabPoller {
     const run = this.#run;
     if (run === null) return;
     const polls = [...run.pollers.values()].map((poller) => poller.refresh());
-    await Promise.race([Promise.all(polls), delay(ANSWER_MS, null, { ref: false })]);
-    if (this.#run === run) this.#derive();
+    const deadline = delay(ANSWER_MS, null, { ref: false });
+    await Promise.race([Promise.all(polls), deadline]);
+    if (this.#run !== run) return;
+    this.#derive();
+    await Promise.race([this.#findStranded(), deadline]);
   }
 
   /**
@@ -132,6 +141,7 @@ export class LabPoller {
 
   begin(run: LabRun): void {
     this.#run = run;
+    this.#stranded = new StrandedStreams(run.account, () => this.#notifyAssets());
     this.#forget();
     this.#counts.clear();
     this.givenUp.clear();
@@ -154,6 +164,7 @@ export class LabPoller {
   /** Discards the nodes' responses when the lab stops. The node states are kept. */
   end(): void {
     this.#run = null;
+    this.#stranded = null;
     this.close();
     this.#forget();
     this.#varz.clear();
@@ -270,7 +281,13 @@ export class LabPoller {
   #derive(): void {
     this.#reportGroups(this.#raft.derive(), Date.now());
     this.#listener.onGroups(this.#status.groups.value);
+    void this.#findStranded();
     this.#notifyAssets();
+  }
+
+  async #findStranded(): Promise<void> {
+    // During a start, the nodes report only the streams that they have recovered so far.
+    if (this.#status.intent !== 'starting') await this.#stranded?.update(this.#raft.groups, this.#status.nodes);
   }
 
   /**

@@ -5,6 +5,7 @@ import type { Finding, Verdict } from './finding.ts';
 import { advice, command } from './format.ts';
 import { isAway, noLeaderFor, Replica, reviveAll, states } from './replicas.ts';
 import { verdictOf } from './rule.ts';
+import { strandedCause } from './stranded.ts';
 
 /**
  * The facts for diagnosing a consumer about which no server returns information, because it is missing or its servers
@@ -25,6 +26,8 @@ export const SilentCase = z.object({
   nearest: z.array(z.string()),
   /** Set if the cluster has the consumer's configuration, but no server runs the consumer. */
   isNotRunning: z.literal(true).optional(),
+  /** Set if the stream's last replica was on a removed node. */
+  isStranded: z.literal(true).optional(),
   changes: Background.shape.changes.optional(),
 });
 export type SilentCase = z.infer<typeof SilentCase>;
@@ -44,13 +47,13 @@ export function diagnoseSilence(context: SilentCase): Verdict {
  * Predicts the next delivery for a consumer that does not respond. It is unknown unless the quorum is lost or the
  * consumer is missing, because servers that are only too busy to respond still deliver messages.
  */
-function nextOf({ what, replicas }: SilentCase): NextDelivery {
+function nextOf({ what, replicas, isStranded }: SilentCase): NextDelivery {
   const isLost = replicas.length > 0 && replicas.filter(isAway).length >= replicas.length / 2;
-  if (what !== 'silent' || isLost) return { gets: 'nothing', because: what, until: null, unknown: null };
+  if (what !== 'silent' || isLost || isStranded) return { gets: 'nothing', because: what, until: null, unknown: null };
   return { gets: 'unknown', because: 'no leader answers: its servers may be down, busy, or in an election' };
 }
 
-function causeOf({ stream, consumer, what, said, replicas, nearest, isNotRunning }: SilentCase): Finding {
+function causeOf({ stream, consumer, what, said, replicas, nearest, isNotRunning, isStranded }: SilentCase): Finding {
   const evidence = [{ label: 'Answer', value: said }, ...states(replicas)];
   const near = nearest.length === 0 ? '' : ` There is ${nearest.join(', ')}.`;
   if (what === 'no-stream')
@@ -62,6 +65,7 @@ function causeOf({ stream, consumer, what, said, replicas, nearest, isNotRunning
       effect: 'Clients of its consumers get an error.',
       ways: [command('List the streams', 'streams')],
     };
+  if (isStranded) return { code: 'consumer.no-leader', severity: 'critical', evidence, ...strandedCause(stream) };
   if (isNotRunning)
     return {
       code: 'consumer.not-running',

@@ -1,8 +1,10 @@
 import { isJetlabError, JetlabError } from '#domain/errors.ts';
 import { consumerGroupId, streamGroupId } from '#domain/lab/raft-view.ts';
+import { CONSUMER_OFFLINE, STREAM_OFFLINE } from '#domain/server-codes.ts';
 import { isSlip } from '#domain/subject/near-miss.ts';
 import { listConsumers } from '#features/stream/service/consumer-requests.ts';
 import { streamNames } from '#features/stream/service/stream-names.ts';
+import { isStranded } from '#features/target/service/stranded.ts';
 import { isTransient } from '#platform/nats/retry-during-election.ts';
 import type { SilentCase } from '../model/silence.ts';
 import { recentChanges } from './recent-changes.ts';
@@ -29,7 +31,7 @@ export async function silentCase(
     : isJetlabError(error, 'consumer-not-found')
       ? 'no-consumer'
       : 'silent';
-  if (what === 'silent' && !isTransient(error) && !isJetlabError(error, 'stream-offline')) throw error;
+  if (what === 'silent' && !isTransient(error) && !isOffline(error)) throw error;
   const names =
     what === 'silent'
       ? []
@@ -43,10 +45,16 @@ export async function silentCase(
     what,
     said: error.message,
     now: Date.now(),
+    ...(isStranded(target, stream) && { isStranded: true }),
     changes: await optional(recentChanges(past, { stream, consumer }), null),
     replicas: what === 'silent' ? (members.length > 0 ? members : membersOf(target, streamGroupId(stream))) : [],
     nearest: names.filter((name) => typeof name === 'string' && isSlip(name, own)).slice(0, MAX_NEAR) as string[],
   };
+}
+
+function isOffline(error: JetlabError): boolean {
+  if (!isJetlabError(error, 'server-refused')) return isJetlabError(error, 'stream-offline');
+  return error.details.serverCode === STREAM_OFFLINE || error.details.serverCode === CONSUMER_OFFLINE;
 }
 
 /** The case of a consumer that the cluster knows and no server runs. */

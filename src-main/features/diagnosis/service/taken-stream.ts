@@ -7,6 +7,7 @@ import { consumersThatRemove } from '#features/message/service/read-schedules.ts
 import { consumerDetail } from '#features/stream/service/consumer-info.ts';
 import { findConsumers } from '#features/stream/service/consumer-requests.ts';
 import { streamDetail } from '#features/stream/service/stream-info.ts';
+import { isStranded } from '#features/target/service/stranded.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { isTransient, retryDuringElection } from '#platform/nats/retry-during-election.ts';
 import { timeOf } from '../model/format.ts';
@@ -117,6 +118,7 @@ function silentStream({ target, streams }: StreamSources, name: string, info: un
     lastAt: null,
     replicas: reported.length === 0 || members.some(({ isDown }) => isDown) ? members : reported,
     isUp: false,
+    ...(isStranded(target, name) && { isStranded: true }),
     store: null,
     onSubject: null,
     lastExpected: null,

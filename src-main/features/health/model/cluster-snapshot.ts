@@ -11,6 +11,8 @@ const Group = RaftGroup.extend({
   leader: z.string().nullable(),
   /** The group's account, if the system account has reported it. */
   account: z.string().nullable().optional(),
+  /** Set for a stream of the lab whose last replica was on a removed node. */
+  isStranded: z.literal(true).optional(),
   members: z.array(RaftMember.extend({ node: z.string() })),
 });
 

@@ -10,6 +10,7 @@ import { accountFacts } from '#features/target/service/account-facts.ts';
 import { untoldGroups } from '#features/target/service/group-of.ts';
 import { newAnswers } from '#features/target/service/new-answers.ts';
 import type { NodeAnswer } from '#features/target/service/node-answers.ts';
+import { strandedGroups } from '#features/target/service/stranded.ts';
 import type { Target, TargetSession } from '#features/target/service/target.ts';
 import { Cell } from '#platform/rpc/cell.ts';
 import { serve, type Served } from '#platform/rpc/serve.ts';
@@ -164,7 +165,7 @@ export class HealthService {
         process: isOfLeaders ? null : status.state(node),
         ...(openOn && { openOn }),
       })),
-      groups: status.groups.value,
+      groups: [...status.groups.value, ...strandedGroups(this.#target)],
       account: this.#account,
       earlier: this.#trend?.[0] ?? null,
       ...(watch.apartMs === undefined ? {} : { apartMs: watch.apartMs }),

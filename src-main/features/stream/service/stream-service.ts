@@ -1,6 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { waitUntil } from '#broker/wait/index.ts';
 import type { ConsumerSummary } from '#features/consumer/model/consumer.ts';
+import { withStranded } from '#features/target/service/stranded.ts';
 import type { SubjectNames } from '#features/target/service/subject-names.ts';
 import type { Target } from '#features/target/service/target.ts';
 import { Cell } from '#platform/rpc/cell.ts';
@@ -85,9 +86,9 @@ export class StreamService {
   }
 
   #poll(): void {
-    const { status, watch } = this.#target;
+    const { groups, answers } = withStranded(this.#target);
     const before = this.#list.value;
-    const next = streamSummaries(status.groups.value, watch.answers, this.#target.runOrNull === null ? [] : before);
+    const next = streamSummaries(groups, answers, this.#target.runOrNull === null ? [] : before);
     if (!isDeepStrictEqual(next, before)) this.#list.set(next, isSameShape(next, before) ? 'measure' : 'now');
     this.#remember(next);
   }

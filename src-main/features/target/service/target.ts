@@ -1,6 +1,6 @@
 import type { ObservedPublish } from '#broker/link/index.ts';
 import type { Login } from '#broker/login/index.ts';
-import type { NodeMonitor } from '#broker/monitor/index.ts';
+import type { NodeMonitor, StreamDetail } from '#broker/monitor/index.ts';
 import type { AccountExtras } from '#domain/access/lab-access.ts';
 import type { NodeName, NodeState } from '#domain/lab/node.ts';
 import type { RaftGroup } from '#domain/lab/raft.ts';
@@ -64,6 +64,8 @@ export interface TargetStatus {
 /** The servers' last reports about streams and consumers. */
 export interface TargetPoller {
   readonly answers: readonly NodeAnswer[];
+  /** The lab's streams whose last replica was on a removed node. They have no Raft group, and are not in `answers`. */
+  readonly stranded?: readonly StreamDetail[];
   /** The poll interval in milliseconds, if it is longer than a few seconds. */
   readonly apartMs?: number;
   /** `true` while nothing is polled because nobody needs the lists. A change then never appears in them. */

@@ -48,6 +48,8 @@ const TakenStream = z.object({
     .default(null),
   /** The counter on the subject; `null` if not looked up. `value` is `null` if the last message is not a counter. */
   counter: z.object({ value: z.string().nullable() }).nullable().default(null),
+  /** Set if the stream's last replica was on a removed node. */
+  isStranded: z.literal(true).optional(),
   /** The key counts of a key-value bucket that has no space for the message; missing if not counted. */
   keyCounts: KeyCounts.optional(),
 });

@@ -5,6 +5,7 @@ import type { Remedy } from '../finding.ts';
 import { action, advice, ago, command } from '../format.ts';
 import { isAway, noLeaderFor, quorumOf, reviveAll, sinceSilent, states } from '../replicas.ts';
 import type { Rule } from '../rule.ts';
+import { strandedCause } from '../stranded.ts';
 import type { PublishCase, TakenCase } from './case.ts';
 import { refusedWith } from './facts.ts';
 
@@ -194,6 +195,7 @@ export const offline: Rule<TakenCase> = {
   code: 'publish.offline',
   judge({ stream, now }) {
     const { name, num_replicas: replicas = 1 } = stream.config;
+    if (stream.isStranded) return { severity: 'critical', evidence: [], ...strandedCause(name) };
     const away = stream.replicas.filter(isAway);
     const members = stream.replicas.length + 1;
     if (stream.isUp && quorumOf(stream.replicas))

@@ -1,4 +1,5 @@
 import { nameOfAsset, type Asset } from '#features/diagnosis/model/asset.ts';
+import { strandedCause } from '#features/diagnosis/model/stranded.ts';
 import {
   coverage,
   inconclusive,
@@ -60,6 +61,7 @@ function quorum(kind: Group['kind'], about: Pick<Check, 'code' | 'title' | 'why'
     severity: 'critical',
     judge: ofGroups([kind], (group) => {
       const { quorum: has, members } = group;
+      if (group.isStranded) return { ...strandedCause(nameOf(group)), evidence: { 'Nodes with a replica': 0 } };
       // Skip a group whose members are unknown, because a server may just be slow to report them. Only a report that a
       // replica is offline proves a lost quorum.
       if (members.length === 0) return UNREPORTED;
