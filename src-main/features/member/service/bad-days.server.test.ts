@@ -44,13 +44,14 @@ test('a stream that no node can take after a removal is announced, listed and di
     lab.call('doctor.consumer', { stream: 'ONE', consumer: 'c' }),
     lab.call('doctor.publish', { subject: 'ONE', size: null, headers: [] }),
   ]);
-  await lab.call('stream.remove', { name: 'ONE', confirm: 'ONE' });
+  const lost = await lab.call('stream.remove', { name: 'ONE', confirm: 'ONE' });
   await until('the list is empty', () => streams.value.length === 0);
   await on.addStream('ONE', pinnedTo('n1'), 1);
 
   const wayOut = 'jetlab stream rm ONE --confirm ONE';
   expect(plan.notes.join(' ')).toContain(wayOut);
   expect(plan.notes).toContain('To keep the data, replace n3 instead.');
+  expect(lost).toMatchObject({ messages: null, bytes: null });
   expect(listed).toMatchObject({ name: 'ONE', leader: null, replicas: [] });
   for (const { findings } of answers) expect(findings[0]?.ways.map(({ command }) => command)).toEqual([wayOut]);
   expect(await on.messagesOf('ONE')).toBe(1);

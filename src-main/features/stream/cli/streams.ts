@@ -57,9 +57,11 @@ export function streamCommand(stream: Command, cli: () => Cli): void {
             lost.snapshot === null
               ? ' Jetlab could take no snapshot, so you cannot undo this.'
               : ` Undo with: ${shownCommand(cli().site, 'undo', lost.snapshot)}`;
-          const messages =
-            lost.messages === null ? 'an unknown number of messages' : formatCountOf(lost.messages, 'message');
-          return `Deleted ${name} with ${messages}, ${formatBytes(lost.bytes)}.${undo}`;
+          const content =
+            lost.messages === null
+              ? 'an unknown number of messages'
+              : `${formatCountOf(lost.messages, 'message')}, ${formatBytes(lost.bytes)}`;
+          return `Deleted ${name} with ${content}.${undo}`;
         });
       }),
     );

@@ -59,12 +59,15 @@ export function streamHandlers(parts: StreamParts): Omit<Served<typeof streamPar
     return account;
   };
 
+  /** The stream's last known figures; `null` if no server has reported any. */
+  const lastReported = (name: string) => parts.list().find((item) => item.name === name && !item.untold) ?? null;
+
   async function lossesOf(name: string, what: Loss): Promise<Losses> {
     const { account } = target.run;
     requireAssetName('stream', name);
     const detail = await readIfUp(parts, name);
     if (what.kind === 'purge' && detail === null) up(name);
-    const known = parts.list().find((item) => item.name === name) ?? null;
+    const known = lastReported(name);
     const undo = what.kind === 'seal' ? NO_UNDO_OF_SEAL : await snapshots.undoOf(detail);
     // Only a deletion loses consumers. A purge and a seal keep them.
     const consumers = what.kind === 'remove' ? (detail?.state.consumers ?? known?.consumers ?? null) : 0;
@@ -153,7 +156,7 @@ export function streamHandlers(parts: StreamParts): Omit<Served<typeof streamPar
       requireConfirmed(confirm, name);
       const { account } = target.run;
       requireAssetName('stream', name);
-      const known = parts.list().find((item) => item.name === name) ?? null;
+      const known = lastReported(name);
       const counts = known === null ? null : { messages: known.messages, bytes: known.bytes };
       const lost = await parts.runAction({ kind: 'stream.remove', by: actor, stream: name }, async () => {
         const isUp = (await readIfUp(parts, name)) !== null;
