@@ -4,8 +4,8 @@ import { NODE_ROLES, POINTS, type NodeRole, type PointName } from '#features/clu
 export const POINT_NAMES = Object.keys(POINTS) as [PointName, ...PointName[]];
 
 /**
- * Returns the node role, such as `leader`, in the name of a screen element that a lesson points at; `null` if the name
- * has a fixed node, or is not about a node.
+ * Returns the node role in the name of a screen element: `leader` for `node.leader.kill`. Returns `null` for names
+ * without a role, such as `node.n1.kill` or `streams.list`.
  */
 export function roleIn(name: PointName): NodeRole | null {
   const [group, node = ''] = name.split('.');

@@ -28,7 +28,7 @@ export interface FeedPlan {
   payload: string | null;
   /** `request` for the subscriptions of a service. */
   how: 'jetstream' | 'request';
-  /** Whether a consumer of the programs waits for acks. */
+  /** Whether the programs read from a consumer that requires acks. */
   needsAcks: boolean;
   /**
    * Returns the programs' current consumers, so that `subjects` can change with them. `null` if `subjects` is fixed.
