@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import { until } from '#broker/testing/index.ts';
 import { TestCore } from '#core/testing/test-core.ts';
 import { EMPTY_DRAFT } from '#features/message/model/empty-draft.ts';
+import { newObjectBucketDraft } from '#features/object/model/object-bucket.ts';
 import { makeStream, publish, textsOf } from './testing/lab-content.ts';
 
 test('a resize keeps every acked message of a running publisher, which continues after a cancel too', async () => {
@@ -31,6 +32,8 @@ test('a resize keeps every acked message of a running publisher, which continues
   for await (const { type } of connection.status()) if (type === 'disconnect') break;
   const own = host.call('publish.send', { ...EMPTY_DRAFT, subject: 'a', body: 'own' });
   await expect(own).rejects.toMatchObject({ code: 'not-allowed' });
+  const unschedule = host.call('schedule.cancel', { stream: 'A', subject: 'a' });
+  await expect(unschedule).rejects.toMatchObject({ code: 'not-allowed' });
   await host.call('labState.cancel', null);
   await expect(cancelled).rejects.toMatchObject({ code: 'lab-state-cancelled' });
   await untilMoreAcks();
@@ -43,3 +46,23 @@ test('a resize keeps every acked message of a running publisher, which continues
   const stored = await textsOf(host, 'A');
   expect(acked.filter(({ text, seq }) => stored[seq - 1] !== text)).toEqual([]);
 }, 120_000);
+
+test('a resize is refused while an upload is paused', async () => {
+  await using lab = await TestCore.ready({ elections: 'quick' });
+  await lab.call('object.createBucket', { ...newObjectBucketDraft(), bucket: 'files' });
+  const { transfer } = await lab.call('object.putBegin', {
+    bucket: 'files',
+    name: 'a.bin',
+    size: null,
+    replaces: 0,
+    chunkSize: null,
+    description: '',
+    headers: {},
+    metadata: {},
+  });
+  await lab.call('object.pause', { transfer });
+
+  const resize = lab.call('lab.resize', { size: 1 });
+
+  await expect(resize).rejects.toMatchObject({ code: 'lab-busy' });
+});

@@ -2,11 +2,38 @@ import { commandError } from '#domain/command-errors.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
 import { WRITING_COMMANDS } from '#features/contract-names.ts';
 
-/** The commands that change streams, their messages or their consumers, except those that only stop or cancel work. */
+/** The parts of the contract whose commands change streams, their messages or their consumers. */
+const CHANGING_PARTS = new Set([
+  'applied',
+  'consumer',
+  'copy',
+  'deadLetters',
+  'design',
+  'kv',
+  'message',
+  'object',
+  'playground',
+  'project',
+  'publish',
+  'rename',
+  'request',
+  'schedule',
+  'snapshot',
+  'stream',
+  'trace',
+  'transfer',
+]);
+/** Commands of these parts that only end running work. */
+const ENDING = new Set([
+  'copy.cancel',
+  'design.stopSimulation',
+  'playground.close',
+  'publish.stop',
+  'stream.cancelMove',
+]);
+
 const CHANGING_STREAMS = new Set<string>(
-  WRITING_COMMANDS.filter((name) =>
-    /^(publish|message|stream|consumer|deadLetters|kv|object)\.(?!stop|cancel)/.test(name),
-  ),
+  WRITING_COMMANDS.filter((name) => CHANGING_PARTS.has(name.slice(0, name.indexOf('.'))) && !ENDING.has(name)),
 );
 
 /**
