@@ -18,9 +18,14 @@ const MIN_SHARE = 1 / 8;
  * order. Different code handles each, but a fault on "the next publish" would always hit the first of them.
  */
 export function alternatingOf(messages: readonly Message[]): PublishPattern[] {
-  const acked = messages.filter(({ first }) => first.reply !== null && first.batch === null && !isKeyWrite(first));
-  return [...Map.groupBy(acked, ({ first }) => first.program)].flatMap(([program, own]) => {
-    const outlets = own.map(({ stream, first }) => ({ program, stream, subject: shapeOf(first.subject) }));
+  const single = messages.filter(({ first }) => first.batch === null && !isKeyWrite(first));
+  return [...Map.groupBy(single, ({ first }) => first.program)].flatMap(([program, own]) => {
+    const outlets = own.map(({ stream, first }) => ({
+      program,
+      stream,
+      subject: shapeOf(first.subject),
+      asksForAck: first.reply !== null,
+    }));
     const turns = outlets.filter(({ subject }, i) => subject !== outlets[i - 1]?.subject);
     const all = Map.groupBy(outlets, ({ subject }) => subject);
     return [...Map.groupBy(turns, ({ subject }) => subject)].flatMap(([subject, same]) =>

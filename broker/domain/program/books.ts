@@ -1,6 +1,6 @@
 import { isInPeriod, killAfter, type ConsumerReading, type Evidence } from './evidence.ts';
 import { isOver, type Deliveries } from './judge-deliveries.ts';
-import { wasFine, type Sent, type Delivery } from './ledger.ts';
+import { isKeyWrite, isObjectChunk, isObjectWrite, shapeOf, wasFine, type Sent, type Delivery } from './ledger.ts';
 import { matchResults, type ResultMatch } from './match-results.ts';
 import type { Message } from './messages.ts';
 import type { Work } from './verdict.ts';
@@ -20,6 +20,8 @@ const MIN_RESULT_WAIT_MS = 2_000;
  * that no fault hit have the same number of results.
  */
 const MIN_REGULAR_SHARE = 0.9;
+/** With fewer inputs than this, equal numbers of results may be chance. */
+const MIN_SAMPLES = 5;
 
 export interface Entry {
   input: Deliveries;
@@ -42,6 +44,11 @@ export interface Output {
   max: number;
   /** Whether every input is expected to have a result in this stream. */
   isDue: boolean;
+  /**
+   * The kinds of subject on which every input that no fault has hit has the same number of results, with that number.
+   * Keys and objects are left out, because one result can take several writes.
+   */
+  perSubject: ReadonlyMap<string, number>;
 }
 
 /** The inputs and results of one program for one consumer. */
@@ -152,17 +159,33 @@ function outputOf(
   entries: readonly Entry[],
   dueBefore: number,
 ): Output | null {
-  const counts = entries
+  const samples = entries
     .filter(({ isTouched, isFinished, last }) => !isTouched && isFinished && last.reply !== 'term')
     .flatMap(({ matches: own, last }) => {
-      const { size } = new Set(own.flatMap(({ message }) => (message.stream === stream ? message : [])));
-      return size === 0 && (last.repliedAt ?? last.at) > dueBefore ? [] : size;
-    })
-    .toSorted((a, b) => a - b);
+      const results = new Set(own.flatMap(({ message }) => (message.stream === stream ? message : [])));
+      return results.size === 0 && (last.repliedAt ?? last.at) > dueBefore ? [] : [results];
+    });
+  const counts = samples.map(({ size }) => size).toSorted((a, b) => a - b);
   const [min = 0, usual = 0, max = 0] = [counts[0], counts[counts.length >> 1], counts.at(-1)];
-  if (matches.some(({ by }) => by === 'content')) return { stream, min, max, isDue: min > 0 };
+  const output = { stream, min, max, isDue: min > 0, perSubject: constantCounts(samples) };
+  if (matches.some(({ by }) => by === 'content')) return output;
   const isRegular = usual > 0 && counts.filter((count) => count === usual).length >= MIN_REGULAR_SHARE * counts.length;
-  return isRegular ? { stream, min: usual, max: usual, isDue: min > 0 } : null;
+  return isRegular ? { ...output, min: usual, max: usual } : null;
+}
+
+function constantCounts(samples: readonly ReadonlySet<Message>[]): Map<string, number> {
+  if (samples.length < MIN_SAMPLES) return new Map();
+  const [first = [], ...others] = samples.map(countBySubject);
+  return new Map([...first].filter(([subject, count]) => others.every((other) => other.get(subject) === count)));
+}
+
+/** Counts messages by their kind of subject, without writes of keys and objects. */
+export function countBySubject(messages: ReadonlySet<Message>): Map<string, number> {
+  const plain = [...messages].filter(
+    ({ first }) => !isKeyWrite(first) && !isObjectWrite(first) && !isObjectChunk(first),
+  );
+  const bySubject = Map.groupBy(plain, ({ first }) => shapeOf(first.subject));
+  return new Map([...bySubject].map(([subject, { length }]) => [subject, length]));
 }
 
 /** Summarizes one program's inputs and results for one consumer in the judged period. */
@@ -174,8 +197,10 @@ export function workOf({ program, stream, consumer, needsAcks, entries, outputs 
     )
     .toSorted((a, b) => a - b);
   // Count redeliveries after the judged period too, because an ack that was lost in the period causes one later.
+  const isCaused = ({ at, isFromNewConsumer }: Delivery) =>
+    isFromNewConsumer ? isInPeriod(at, evidence) : at >= evidence.from;
   const countAgain = (some: Entry[]) =>
-    some.reduce((sum, { arrived }) => sum + arrived.slice(1).filter(({ at }) => at >= evidence.from).length, 0);
+    some.reduce((sum, { arrived }) => sum + arrived.slice(1).filter(isCaused).length, 0);
   const isEarly = ({ delivery, attempt }: ResultMatch) =>
     delivery.reply === 'ack' && (delivery.repliedAt ?? Infinity) < (attempt.answeredAt ?? Infinity);
   const late = judged.flatMap(({ matches }) => matches.filter(isEarly));

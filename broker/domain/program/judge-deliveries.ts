@@ -114,7 +114,7 @@ function missedOf(own: Deliveries[], consumer: ConsumerReading, { streams, from,
 function formatMissed({ name, ackPolicy, maxDeliver }: ConsumerReading): string {
   const why =
     ackPolicy === 'explicit'
-      ? `has given it up or got an ack from somebody else (max_deliver is ${maxDeliver})`
+      ? `has given it up (max_deliver is ${maxDeliver}), got an ack from somebody else, or was created after it`
       : `counts it as done (ack_policy is ${ackPolicy})`;
   return `This message never reached the program, and ${name} ${why}.`;
 }

@@ -1,4 +1,4 @@
-import { combinedOf, type Book, type Books, type Entry, type Output } from './books.ts';
+import { combinedOf, countBySubject, type Book, type Books, type Entry, type Output } from './books.ts';
 import { judgeSetAside } from './dead-letters.ts';
 import { isInPeriod, killAfter, type Evidence } from './evidence.ts';
 import {
@@ -41,8 +41,11 @@ export function judgeWork({ all }: Books, evidence: Evidence, tally: Tally): Set
       for (const output of book.outputs) {
         const matches = entry.matches.filter(({ message }) => message.stream === output.stream);
         const isMissing = matches.length === 0 || (putsObjects && isUnfinishedPut(matches));
-        if (isMissing && output.isDue) judgeMissing(entry, output, { ...evidence, book }, tally);
+        if (isMissing && output.isDue) judgeMissing(entry, { stream: output.stream }, { ...evidence, book }, tally);
         if (!entry.isTouched) continue;
+        const subject = isMissing ? undefined : skippedSubject(matches, output);
+        if (subject !== undefined)
+          judgeMissing(entry, { stream: output.stream, subject }, { ...evidence, book }, tally);
         for (const alike of Map.groupBy(matches, ({ attempt }) => shapeOf(attempt.subject)).values()) {
           const copies = surplusOf(alike, output, isShared);
           if (copies === null) continue;
@@ -77,10 +80,37 @@ function isUnfinishedPut(matches: readonly ResultMatch[]): boolean {
   return matches.every(({ attempt, message }) => isObjectChunk(attempt) && message.sequences.length > 0);
 }
 
-/** Judges an input that has no result in this stream, although the program usually publishes one for every input. */
-function judgeMissing(entry: Entry, { stream }: Output, e: Evidence & { book: Book }, tally: Tally): void {
+/**
+ * Finds a subject on which an input has fewer results than every other input. Ignores an input with a result that is
+ * not stored, which `judgePublishes` judges, and one with a result on another subject in place of the usual one.
+ */
+function skippedSubject(matches: readonly ResultMatch[], { min, perSubject }: Output): string | undefined {
+  const messages = new Set(matches.map(({ message }) => message));
+  if (matches.some(({ message }) => message.sequences.length === 0)) return undefined;
+  const counts = countBySubject(messages);
+  if (messages.size >= min && [...counts.keys()].some((subject) => !perSubject.has(subject))) return undefined;
+  return [...perSubject].find(([subject, count]) => (counts.get(subject) ?? 0) < count)?.[0];
+}
+
+/**
+ * Whether the worker has terminated an input only because a fault made it come again. A worker that also terminates first deliveries
+ * may have refused its content.
+ */
+function isDropped({ last, input }: Entry, { entries }: Book): boolean {
+  if (last.reply !== 'term' || input.every(({ trip }) => trip === null)) return false;
+  return !entries.some(({ input: [first] }) => first.reply === 'term');
+}
+
+/** Judges an input that lacks a result in a stream or on a subject, although every other input gets one there. */
+function judgeMissing(
+  entry: Entry,
+  { stream, subject }: { stream: string; subject?: string },
+  e: Evidence & { book: Book },
+  tally: Tally,
+): void {
   const { last, isFinished, isTouched } = entry;
-  if (!isFinished || last.reply !== 'ack' || last.repliedAt === null) return;
+  if (!isFinished || last.repliedAt === null) return;
+  if (last.reply !== 'ack' && !isDropped(entry, e.book)) return;
   const kill = killAfter(last.repliedAt, e);
   const killedAt = kill !== null && kill - last.repliedAt < e.book.resultWaitMs ? kill : null;
   if (!isInPeriod(killedAt ?? last.repliedAt, e)) return;
@@ -89,19 +119,23 @@ function judgeMissing(entry: Entry, { stream }: Output, e: Evidence & { book: Bo
   const isGuessed = ({ matches }: Entry) =>
     matches.some(({ by, attempt }) => by === 'guess' && Math.abs(attempt.at - last.at) < e.book.resultWaitMs);
   if (e.book.entries.some(isGuessed)) return tally.cannotTell(UNTIED);
-  addLost(entry, `in ${stream}`, killedAt !== null, tally);
+  const where = subject === undefined ? `in ${stream}` : `on ${subject}`;
+  addLost(entry, where, killedAt !== null && last.attempt === 1, tally);
 }
 
 /** Counts an input that is finished and whose result is not stored. */
 export function addLost({ last }: Entry, where: string, wasKilled: boolean, tally: Tally): void {
   const end = 'No consumer delivers it again.';
+  if (wasKilled && last.reply === null)
+    return tally.addOnce('never-delivered-again', last, `It was killed before its result ${where} was stored. ${end}`);
   if (wasKilled)
     return tally.addOnce(
       'ack-before-work',
       last,
       `It acked this message, and was killed before its result ${where} was stored. ${end}`,
     );
-  const how = last.attempt > 1 ? 'got this message again and acked it' : 'acked this message';
+  const verb = last.reply === 'term' ? 'terminated' : 'acked';
+  const how = last.attempt > 1 ? `got this message again and ${verb} it` : `${verb} this message`;
   tally.addOnce('acked-without-result', last, `It ${how}, but its result ${where} is not stored. ${end}`);
 }
 
@@ -138,13 +172,17 @@ function surplusOf(
 
 function addRepeat(copies: [ResultMatch, ...ResultMatch[]], evidence: Evidence, tally: Tally): void {
   const [{ delivery, attempt, message }] = copies;
-  if (!isInPeriod(Math.max(attempt.at, wasFine(attempt) ? (delivery.repliedAt ?? 0) : 0), evidence)) return;
+  // A repeat counts for the fault that caused it: a crash that led to a new consumer, or else a lost ack.
+  const replay = copies[1]?.delivery.isFromNewConsumer ? copies[1].delivery : null;
+  const causedAt = replay?.at ?? Math.max(attempt.at, wasFine(attempt) ? (delivery.repliedAt ?? 0) : 0);
+  if (!isInPeriod(causedAt, evidence)) return;
   const isOneMessage = copies.every((match) => match.message === message);
   if (!isOneMessage && copies.some(({ by }) => by === 'guess')) return tally.cannotTell(UNTIED);
   const sequences = copies.map((match) => match.message.copies.get(match.attempt) ?? 0);
   const where = `${message.stream} has it as ${sequences.map((sequence) => `#${sequence}`).join(' and ')}.`;
   const cameAgain = copies.some((match) => match.delivery !== delivery);
-  const cause = cameAgain ? 'It got this message again' : 'It had no ack for the result of this message';
+  const again = `It got this message again${replay ? ' from the consumer that it created after the crash' : ''}`;
+  const cause = cameAgain ? again : 'It had no ack for the result of this message';
   if (isKeyWrite(attempt))
     return tally.addOnce(
       'update-repeated',

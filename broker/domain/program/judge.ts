@@ -10,6 +10,7 @@ import { judgePublishes } from './judge-publishes.ts';
 import { judgeWork } from './judge-work.ts';
 import { isSettled, LEDGER_LENGTH, type Sent } from './ledger.ts';
 import { messagesOf, type Message } from './messages.ts';
+import { joinRecreatedConsumers } from './recreated-consumers.ts';
 import { Tally } from './tally.ts';
 import type { DoneInput, ProgramVerdict } from './verdict.ts';
 
@@ -22,8 +23,9 @@ const MAX_UNANSWERED = 5;
  * with the contents of the streams. Messages that this evidence does not decide are counted as `open` or `unknown`.
  */
 export function judge(read: Evidence): ProgramVerdict {
-  const evidence = { ...read, ledger: { ...read.ledger, sent: resolveBatches(read.ledger.sent) } };
-  const { from, to, ledger, now } = evidence;
+  const ledger = { ...read.ledger, sent: resolveBatches(read.ledger.sent), taken: joinRecreatedConsumers(read) };
+  const evidence = { ...read, ledger };
+  const { from, to, now } = evidence;
   const isJudged = ({ at }: { at: number }) => isInPeriod(at, evidence);
   const all = messagesOf(evidence);
   const messages = all.filter(({ first }) => isJudged(first));

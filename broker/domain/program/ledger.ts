@@ -69,6 +69,8 @@ export interface Delivery extends Observed {
   sequence: number;
   /** 1 for the first delivery. */
   attempt: number;
+  /** Set if the message came again because the program created its consumer anew after a crash. */
+  isFromNewConsumer?: true;
   ackSubject: string;
   /** `false` if a fault kept the delivery from reaching the program. */
   hasArrived: boolean;

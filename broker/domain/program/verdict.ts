@@ -92,7 +92,13 @@ export const Lease = z.object({ program: z.string(), subject: z.string(), writes
 export type Lease = z.infer<typeof Lease>;
 
 /** A kind of subject on which a program publishes to a stream. Tokens that look like ids are `*`. */
-export const PublishPattern = z.object({ program: z.string(), stream: z.string(), subject: z.string() });
+export const PublishPattern = z.object({
+  program: z.string(),
+  stream: z.string(),
+  subject: z.string(),
+  /** `false` for a core NATS publish. */
+  asksForAck: z.boolean(),
+});
 export type PublishPattern = z.infer<typeof PublishPattern>;
 
 /** A piece of work that is done: a message that a program has acked, or one that a stream has acked to it. */

@@ -241,3 +241,49 @@ test('does not claim an exact loss if a program that reuses ids also had a faile
   expect(judge(evidence(publishes, entries)).unknown).toEqual([expect.stringContaining('whether it was new')]);
   expect(judge(evidence(publishes.slice(0, 2), entries.slice(0, 1))).unknown).toEqual([]);
 });
+
+const SIX = [1, 2, 3, 4, 5, 6];
+
+/** A stored result of the input `n`, which repeats its id. */
+const result = (at: number, n: number, sequence: number, subject = 'orders.new') =>
+  sent(at, sequence, sequence, { subject, gist: sequence, marks: [n] });
+
+const entriesOf = (publishes: Sent[]) =>
+  publishes.map(({ sequence, print, subject }) => entry(sequence ?? 0, print, { subject }));
+
+test.each([
+  { second: null, lost: 1 },
+  { second: 'orders.mailed', lost: 0 },
+  { second: 'orders.postponed', lost: 0 },
+])('counts $lost lost if a redelivered input has $second as its second result', ({ second, lost }) => {
+  const publishes = SIX.flatMap((n) => {
+    const subjects = ['orders.new', n < 6 ? 'orders.mailed' : second].filter((subject) => subject !== null);
+    return subjects.map((subject, i) => result(1_000 * n + 10 + i, n, 2 * n - 1 + i, subject));
+  });
+  const taken = SIX.map((n) => input(1_000 * n, n, n < 6 ? 1 : 2));
+
+  expect(judge(evidence(publishes, entriesOf(publishes), { taken }))).toMatchObject({ lost, unknown: [] });
+});
+
+test('counts a terminated redelivery as lost, unless the worker also terminates first deliveries', () => {
+  const publishes = [result(1_010, 1, 1)];
+  const dropped = { hasArrived: false, reply: null, repliedAt: null, trip: 'program.lose-delivery' } as const;
+  const terminated = (delivery: Delivery): Delivery => ({ ...delivery, reply: 'term' });
+  const taken = [input(1_000, 1, 1), { ...input(2_000, 2, 1), ...dropped }, terminated(input(3_000, 2, 2))];
+  const lostOf = (all: Delivery[]) => judge(evidence(publishes, entriesOf(publishes), { taken: all })).lost;
+
+  expect(lostOf(taken)).toBe(1);
+  expect(lostOf([...taken, terminated(input(4_000, 3, 1))])).toBe(0);
+});
+
+test('counts the work that a new consumer repeats after a crash, in the period of the crash', () => {
+  const taken = [
+    ...SIX.map((n) => input(500 * n, n, 1)),
+    ...SIX.map((n) => ({ ...input(6_000 + 500 * n, n, 1), consumer: 'next' })),
+  ];
+  const publishes = taken.map(({ at, sequence }, i) => result(at + 10, sequence, i + 1));
+  const twiceIn = (from: number, to: number) =>
+    judge(evidence(publishes, entriesOf(publishes), { taken, kills: [6_000], from, to })).handledTwice;
+
+  expect([twiceIn(0, 5_000), twiceIn(5_000, 10_000)]).toEqual([0, 6]);
+});

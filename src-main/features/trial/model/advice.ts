@@ -142,8 +142,8 @@ const ADVICE: Record<MistakeKind, [why: string, mend: string, code?: Lines]> = {
     'Make the Nats-Msg-Id name the message itself: not its customer or its kind, and no counter that starts again. Two messages about one order need two ids, also on different subjects.',
   ],
   'never-delivered-again': [
-    'A delivery can be lost on its way. Only a consumer that waits for an ack of each message, and may try again, notices that.',
-    'Give the consumer ack_policy explicit and a max_deliver above 1, and ack each message after its work.',
+    'A delivery can be lost on its way, or in a crash. Only a consumer that outlives the program, waits for an ack of each message and may try again notices that.',
+    'Give the consumer a durable name, ack_policy explicit and a max_deliver above 1, and ack each message after its work.',
     WORK_THEN_ACK,
   ],
   'retry-without-id': [

@@ -75,7 +75,8 @@ export function aimsOf(situation: Situation, context: TrialContext, leases: read
     if (['publishes', 'waits'].includes(situation.needs)) {
       const outlets = context.alternating.filter((outlet) => outlet.program === name);
       const others = targets.filter((each) => outlets.every((outlet) => outlet.stream !== each.stream));
-      return [...outlets, ...others].map((each) => ({ ...aim, ...each }));
+      const hit = outlets.filter(({ asksForAck }) => asksForAck || situation.needs === 'publishes');
+      return [...hit, ...others].map((each) => ({ ...aim, stream: each.stream, subject: each.subject }));
     }
     const acked = work.filter((item) => item.acked > 0);
     if (!['takes', 'acks', 'work'].includes(situation.needs) || acked.length === 0) return [aim];

@@ -36,7 +36,7 @@ export function killableOf(aims: readonly SituationAim[], { drive, check }: Tria
 /**
  * Kills each program in the middle of a piece of work, and starts the command again:
  *
- *     input ──► ✕ ──► result stored ──► ✕ ──► ack ──► ✕ (before each later result, and in work that --check alone sees)
+ *     input ──► ✕ ──► result ──► ✕ ──► further result ──► ✕ ──► ack ──► ✕ (in work that --check alone sees)
  */
 export async function crash(
   aims: readonly SituationAim[],
@@ -55,9 +55,9 @@ export async function crash(
     if (i > 0) await recover();
     if (!(await killAt(trip, context, situation))) return;
   }
-  for (const trip of lateTripsOf(aims, context)) {
+  for (const { trip, isLate } of furtherTripsOf(aims, context)) {
     await recover();
-    if (!(await killAt(trip, context, situation, LATE_RESULT_MS))) return;
+    if (!(await killAt(trip, context, situation, isLate ? LATE_RESULT_MS : 'after-ack'))) return;
   }
   if (check === null || underTest.isJob || aims.every(({ subject }) => subject !== undefined)) return;
   // Kill the program once more, right after an ack. The kill above dropped the ack, so the message was redelivered,
@@ -76,40 +76,52 @@ function isPublisher({ subject, consumer }: SituationAim): boolean {
  * Returns the trips that mark the moments for a kill: one before the result is stored, and one after it is stored but
  * before the work is marked as done.
  */
-function tripsOf(aim: SituationAim, { underTest }: TrialContext): FaultRecipe[] {
+function tripsOf(aim: SituationAim, { underTest, work }: TrialContext): FaultRecipe[] {
   const { program, subject, consumer } = aim;
   const first = SITUATIONS.crash.faults(aim);
   if (subject === undefined) return first;
-  if (consumer !== undefined) return [...first, { kind: 'program.lose-delivery-ack', program, consumer, count: 1 }];
+  // A worker's only consumer is not named, because it can have a new name after the first kill.
+  const isOnly = work.filter((item) => item.program === program && item.acked > 0).length === 1;
+  if (consumer !== undefined)
+    return [
+      ...first,
+      { kind: 'program.lose-delivery-ack', program, consumer: isOnly ? undefined : consumer, count: 1 },
+    ];
   const waits = underTest.programs.some(({ name, streams }) => name === program && streams.length > 0);
   return waits ? [...first, { kind: 'program.lose-ack', program, subject, count: 1 }] : first;
 }
 
 /**
- * Returns a trip for each further result that a worker stores after its ack. The trips of `tripsOf` miss that moment if
- * the worker stores another result before the ack, such as a status.
+ * Returns a trip for each further result of a worker, because those of `tripsOf` hit only the first. `isLate` says that
+ * the worker stores this result after its ack.
  */
-function lateTripsOf(aims: readonly SituationAim[], context: TrialContext): FaultRecipe[] {
+function furtherTripsOf(
+  aims: readonly SituationAim[],
+  context: TrialContext,
+): { trip: FaultRecipe; isLate: boolean }[] {
   const outlets = aimsOf(SITUATIONS['publish-lost'], context, []);
   if (typeof outlets === 'string') return [];
-  const isLate = ({ program, stream }: SituationAim) =>
-    context.work.some((work) => work.program === program && work.lateIn.includes(stream));
   return outlets
-    .filter((outlet) => isLate(outlet))
     .filter(({ program, subject }) => !aims.some((aim) => aim.program === program && aim.subject === subject))
-    .flatMap((outlet) => SITUATIONS.crash.faults(outlet));
+    .flatMap((outlet) => {
+      const own = context.work.filter(({ program, acked }) => program === outlet.program && acked > 0);
+      if (!own.some(({ resultsIn }) => resultsIn.includes(outlet.stream))) return [];
+      const isLate = own.some(({ lateIn }) => lateIn.includes(outlet.stream));
+      return SITUATIONS.crash.faults(outlet).map((trip) => ({ trip, isLate }));
+    });
 }
 
 /**
  * Kills the program when the trip hits, and restarts it. Returns `false` if it ended by itself before the kill.
  *
- * @param roundMs after this time without a hit, a fed worker gets another input
+ * @param nextInput when a fed worker gets another input if the trip has not hit: after so many milliseconds, or as soon
+ * as it has acked
  */
 async function killAt(
   trip: FaultRecipe,
   context: TrialContext,
   situation: RunningSituation,
-  roundMs = Infinity,
+  nextInput: number | 'after-ack' = Infinity,
 ): Promise<boolean> {
   const { view, underTest, drive, work } = context;
   await using faults = new Faults(view);
@@ -120,7 +132,9 @@ async function killAt(
   const isHit = () => faults.areProved || underTest.ended !== undefined;
   // If only some inputs lead to a result, the worker gets one input after the other until one does.
   const skipsSomeInputs =
-    situation.isOneAtATime && work.some(({ resultsIn, isResultDue }) => resultsIn.length > 0 && !isResultDue);
+    situation.isOneAtATime &&
+    (nextInput === 'after-ack' || work.some(({ resultsIn, isResultDue }) => resultsIn.length > 0 && !isResultDue));
+  const roundMs = nextInput === 'after-ack' ? Infinity : nextInput;
   const deadline = Date.now() + RESUME_TIMEOUT_MS;
   do {
     const acked = underTest.sum('acked');

@@ -3,7 +3,7 @@ import { appendFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { setTimeout as pause } from 'node:timers/promises';
-import { jetstream, jetstreamManager, type JsMsg } from '@nats-io/jetstream';
+import { jetstream, jetstreamManager, type JsMsg, type PubAck } from '@nats-io/jetstream';
 import { Kvm } from '@nats-io/kv';
 import { Objm } from '@nats-io/obj';
 import { connect } from '@nats-io/transport-node';
@@ -60,6 +60,45 @@ const SHAPES: Record<string, () => Promise<unknown>> = {
       else await store(message.string(), `mail-${id}`, 'lab.invoices.mailed');
       message.ack();
     }, `notifier-${argument}`),
+  /** Has two results for each message, and skips the second if the stream already had the first. */
+  shortcut: () =>
+    work(async (message) => {
+      const { duplicate } = await store(message.string(), `shortcut-${message.seq}`);
+      if (!duplicate) await store(message.string(), `shortcut-mail-${message.seq}`, 'lab.invoices.mailed');
+      message.ack();
+    }),
+  /** Stores each invoice carefully, and sends its audit record to another stream without asking for an ack. */
+  async audited() {
+    for (; ; await pause(100)) {
+      const id = crypto.randomUUID();
+      await store(id, id);
+      nc.publish('lab.orders.audit', id);
+    }
+  },
+  /** Terminates every message that comes again. */
+  impatient: () =>
+    work(async (message) => {
+      if (message.redelivered) return message.term();
+      await store(message.string(), `impatient-${message.seq}`);
+      message.ack();
+    }),
+  /**
+   * Creates a consumer at each start. The argument is its `deliver_policy`. With the flaw `new-id`, the ids of its
+   * results differ from process to process.
+   */
+  async ephemeral() {
+    const stream = `ephemeral-${argument}-${flaw}`;
+    const { streams, consumers } = await jetstreamManager(nc);
+    await streams.add({ name: stream, subjects: [`${stream}.>`] });
+    const { name } = await consumers.add(stream, {
+      ack_policy: 'explicit',
+      deliver_policy: argument === 'new' ? 'new' : 'all',
+    });
+    for await (const message of await (await js.consumers.get(stream, name)).consume()) {
+      await store(message.string(), `${flaw === 'new-id' ? name : stream}-${message.seq}`);
+      message.ack();
+    }
+  },
   /** Stores a first result, acks, and only then stores its invoice. The argument is the subject of the first. */
   hasty() {
     const name = `hasty-${argument.replaceAll('.', '-')}`;
@@ -242,8 +281,11 @@ function listen(listener: RequestListener): void {
   );
 }
 
-async function store(body: string, msgID: string, subject = 'lab.invoices.new'): Promise<void> {
-  while (!(await js.publish(subject, body, { msgID }).catch(() => null))) await pause(200);
+async function store(body: string, msgID: string, subject = 'lab.invoices.new'): Promise<PubAck> {
+  for (; ; await pause(200)) {
+    const ack = await js.publish(subject, body, { msgID }).catch(() => null);
+    if (ack !== null) return ack;
+  }
 }
 
 await SHAPES[shape]?.();
