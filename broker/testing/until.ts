@@ -30,7 +30,8 @@ export async function until<T>(
     await delay(options.everyMs ?? 20);
   }
   const last = options.lastSeen ? options.lastSeen() : seen;
-  throw new Error(`${condition}: not within ${withinMs} ms. Last seen: ${words(last)}`);
+  const failure = seen instanceof Error ? { cause: seen } : {};
+  throw new Error(`${condition}: not within ${withinMs} ms. Last seen: ${words(last)}`, failure);
 }
 
 function words(value: unknown): string {
