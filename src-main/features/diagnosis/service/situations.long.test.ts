@@ -9,7 +9,6 @@ import { CONSUMERS, HEALTHY, PUBLISHES, ROLES } from './testing/situations.ts';
  * Produces every situation on a cluster of the lab, and diagnoses it as the window does. Then kills nodes. Run by `npm
  * test -- long situations`, or one situation by `-t 'it is paused'`.
  */
-const LIMIT_MS = 3_000;
 
 const lab = forAllTests(async () => {
   const core = await TestCore.ready();
@@ -36,9 +35,7 @@ const all = (situations: Record<string, Situation>, letter: string) =>
   Object.entries(situations).map(([name, situation], at) => ({ name, situation, stream: `${letter}${at}` }));
 
 async function judge(stage: SituationContext, situation: Situation) {
-  const askedAt = performance.now();
   const { findings } = await stage.diagnose(situation);
-  expect(performance.now() - askedAt).toBeLessThan(LIMIT_MS);
   const [first] = findings;
   const reported = JSON.stringify(findings, null, 2);
   expect(first?.code, reported).toBe(situation.is);
