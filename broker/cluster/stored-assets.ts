@@ -8,6 +8,14 @@ export interface StoredAsset {
   consumer: string | null;
   /** The configured number of replicas; 0 for a consumer that has as many as its stream. */
   replicas: number;
+  /** The tags that a stream's placement demands. */
+  tags?: string[];
+}
+
+interface StoredConfig {
+  num_replicas?: number;
+  durable_name?: string;
+  placement?: { tags?: string[] };
 }
 
 /**
@@ -20,7 +28,8 @@ export async function storedAssets(storeDir: string): Promise<StoredAsset[]> {
   for (const account of await namesIn(root)) {
     for (const stream of await namesIn(join(root, account, 'streams'))) {
       const dir = join(root, account, 'streams', stream);
-      assets.push({ account, stream, consumer: null, replicas: (await configIn(dir)).num_replicas ?? 1 });
+      const { num_replicas = 1, placement } = await configIn(dir);
+      assets.push({ account, stream, consumer: null, replicas: num_replicas, tags: placement?.tags ?? [] });
       for (const consumer of await namesIn(join(dir, 'obs'))) {
         const { durable_name, num_replicas: replicas = 0 } = await configIn(join(dir, 'obs', consumer));
         if (durable_name) assets.push({ account, stream, consumer, replicas });
@@ -37,7 +46,7 @@ async function namesIn(dir: string): Promise<string[]> {
   return (await readdir(dir).catch(() => [])).filter((name) => !name.startsWith('.'));
 }
 
-async function configIn(dir: string): Promise<{ num_replicas?: number; durable_name?: string }> {
+async function configIn(dir: string): Promise<StoredConfig> {
   try {
     return JSON.parse(await readFile(join(dir, 'meta.inf'), 'utf8')) ?? {};
   } catch {

@@ -7,6 +7,7 @@ import { nodeOfChange, type PlanInput } from '#domain/member/plan.ts';
 import { groupName, surveyOf, type NodeReport, type Survey, type SurveyedGroup } from '#domain/member/survey.ts';
 import { portsIn } from '../cluster/cluster-layout.ts';
 import { peerIdOf } from '../cluster/peer-id.ts';
+import type { StoredAsset } from '../cluster/stored-assets.ts';
 import { jetStreamOn } from '../jetstream/ask-once.ts';
 import { MonitorError, NodeMonitor } from '../monitor/index.ts';
 import type { MemberLab } from './member-lab.ts';
@@ -62,7 +63,7 @@ async function groupsOnlyOn(node: NodeName, lab: MemberLab, survey: Survey): Pro
   const consumers = (lab.lastGroups?.() ?? []).filter(
     ({ isDurable, members }) => isDurable && members.length === 1 && members[0]?.node === node,
   );
-  const stored = [
+  const stored: (Omit<StoredAsset, 'account'> & { account: string | null })[] = [
     ...seen.map(({ name, replicas }) => ({ account: null, stream: name, consumer: null, replicas: replicas.length })),
     ...consumers.map(({ stream, consumer }) => ({ account: null, stream: stream ?? '', consumer, replicas: 1 })),
     ...(await cluster.storedAssets(node)).map((asset) => ({
@@ -71,7 +72,7 @@ async function groupsOnlyOn(node: NodeName, lab: MemberLab, survey: Survey): Pro
     })),
   ];
   const existing = await streamNames(lab, survey);
-  return stored.flatMap(({ account, stream, consumer, replicas }): SurveyedGroup[] => {
+  return stored.flatMap(({ account, stream, consumer, replicas, tags = [] }): SurveyedGroup[] => {
     const name = groupName(account, stream, consumer);
     // Leaves out the streams and consumers that were deleted after the node went down. Its disk still has them.
     const isDeleted =
@@ -79,7 +80,7 @@ async function groupsOnlyOn(node: NodeName, lab: MemberLab, survey: Survey): Pro
       (consumer !== null && replicas !== 1 && survey.groups.has(groupName(account, stream, null).id));
     if (isDeleted || survey.groups.has(name.id)) return [];
     const last = account === null && consumer === null ? seen.find((item) => item.name === stream) : undefined;
-    const group = { ...name, replicas: replicas || 1, isDurable: true, tags: [], leader: null, current: [] };
+    const group = { ...name, replicas: replicas || 1, isDurable: true, tags, leader: null, current: [] };
     return [{ ...group, members: [...(last?.replicas ?? [node])], desired: null, copies: new Map([[node, null]]) }];
   });
 }

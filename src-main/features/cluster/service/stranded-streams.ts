@@ -15,7 +15,9 @@ export class StrandedStreams {
   readonly #account: AccountSession;
   readonly #onChange: () => void;
   #streams: StreamDetail[] = [];
-  #reported = new Set<string>();
+  #reported = new Map<string, RaftGroup>();
+  /** The streams that vanished from the reports when their last node was removed. */
+  #onRemovedNodes = new Set<string>();
   #isDue = true;
   #reading: Promise<void> | null = null;
 
@@ -24,7 +26,7 @@ export class StrandedStreams {
     this.#onChange = onChange;
   }
 
-  /** The stranded streams, each with its configuration and without figures. */
+  /** The stranded streams, without figures. */
   get streams(): StreamDetail[] {
     return this.#streams.filter(({ name }) => !this.#reported.has(name));
   }
@@ -32,30 +34,46 @@ export class StrandedStreams {
   /** Takes the groups of the latest poll, and asks the meta leader if that is due. Never rejects. */
   async update(groups: readonly RaftGroup[], nodes: readonly NodeName[]): Promise<void> {
     const before = this.#reported;
-    this.#reported = new Set(groups.flatMap(({ stream }) => stream ?? []));
-    this.#isDue ||= [...before].some((name) => !this.#reported.has(name));
+    this.#reported = new Map(
+      groups.filter(({ kind }) => kind === 'stream').map((group) => [group.stream ?? '', group]),
+    );
+    for (const [name, { members }] of before) {
+      if (this.#reported.has(name)) continue;
+      this.#isDue = true;
+      if (members.every(({ node }) => !nodes.includes(node))) this.#onRemovedNodes.add(name);
+    }
     const meta = groups.find(({ kind, leader }) => kind === 'meta' && leader !== null);
-    if (this.#isDue && meta) this.#reading ??= this.#read(meta, nodes).finally(() => (this.#reading = null));
+    if (this.#isDue && meta && this.#reading === null) {
+      this.#isDue = false;
+      this.#reading = this.#read(meta, nodes)
+        .catch(() => void (this.#isDue = true))
+        .finally(() => (this.#reading = null));
+    }
     await this.#reading;
   }
 
+  /** Reads the names first, because STREAM.LIST is large, and waits 4 s for a stream that does not answer. */
   async #read(meta: RaftGroup, nodes: readonly NodeName[]): Promise<void> {
-    this.#isDue = false;
-    const found = await this.#listIfUnreported().catch(() => null);
-    // Ask again until every stream that the meta leader has is in the nodes' reports.
-    this.#isDue ||= found?.hasUnreported ?? true;
-    if (found === null) return;
-    const before = this.#streams;
-    this.#streams = found.listed.filter((stream) => before.includes(stream) || hasNoNodeLeft(stream, meta, nodes));
-    if (before.length + this.#streams.length > 0) this.#onChange();
+    const unreported = (await streamNames(this.#account)).filter((name) => !this.#reported.has(name));
+    this.#isDue ||= unreported.length > 0;
+    this.#onRemovedNodes = new Set(unreported.filter((name) => this.#onRemovedNodes.has(name)));
+    const known = this.#streams.filter(({ name }) => unreported.includes(name));
+    const unknown = unreported.filter((name) => known.every((stream) => stream.name !== name));
+    const found =
+      unknown.length === 0 ? [] : (await this.#list(meta, nodes)).filter(({ name }) => unknown.includes(name));
+    if (found.length === 0 && known.length === this.#streams.length) return;
+    this.#streams = [...known, ...found];
+    this.#onChange();
   }
 
-  /** Reads the names first, because STREAM.LIST is large, and waits 4 s for a stream in an election. */
-  async #listIfUnreported(): Promise<{ hasUnreported: boolean; listed: StreamDetail[] }> {
-    const unreported = (await streamNames(this.#account)).filter((name) => !this.#reported.has(name));
-    const known = this.#streams.filter(({ name }) => unreported.includes(name));
-    const listed = known.length === unreported.length ? known : detailsOf((await findStreams(this.#account)).infos);
-    return { hasUnreported: unreported.length > 0, listed: listed.filter(({ name }) => unreported.includes(name)) };
+  async #list(meta: RaftGroup, nodes: readonly NodeName[]): Promise<StreamDetail[]> {
+    const { infos, missing } = await findStreams(this.#account);
+    // For some minutes after a kill, the meta leader still waits for the removed node, and lists only the names of its
+    // streams.
+    const silent = missing
+      .filter((name) => this.#onRemovedNodes.has(name))
+      .map((name) => ({ config: { name }, cluster: {} }));
+    return [...detailsOf(infos).filter((stream) => hasNoNodeLeft(stream, meta, nodes)), ...detailsOf(silent)];
   }
 }
 
