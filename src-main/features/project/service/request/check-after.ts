@@ -7,6 +7,8 @@ import { failed, held, judged, type RequestCheck } from '../../model/request/out
 import type { Expectation } from '../../model/request/request-file.ts';
 
 const POLL_MS = 50;
+/** How long a consumer's count must stay as expected. Otherwise `gets: 1` would hold after the first of two messages. */
+const STEADY_MS = 500;
 
 /** The positions of streams and consumers before a step, in the same order as in the step's expectation. */
 export interface Positions {
@@ -38,13 +40,17 @@ export async function checksAfter(host: Host, expect: Expectation, before: Posit
   const once = (check: () => Promise<RequestCheck>) =>
     pollUntil(check, ({ isMet }) => isMet, { timeoutMs: eventually, everyMs: POLL_MS });
   // For an expectation that nothing happens, keep polling until it fails or the time is over.
-  const throughout = (check: () => Promise<RequestCheck>) =>
-    pollUntil(check, ({ isMet }) => !isMet, { timeoutMs: eventually, everyMs: POLL_MS });
+  const throughout = (check: () => Promise<RequestCheck>, timeoutMs = eventually) =>
+    pollUntil(check, ({ isMet }) => !isMet, { timeoutMs, everyMs: POLL_MS });
+  const steadily = async (check: () => Promise<RequestCheck>) => {
+    const reached = await once(check);
+    return reached.isMet ? throughout(check, Math.min(eventually, STEADY_MS)) : reached;
+  };
   return Promise.all([
     ...stored.map((item, i) => once(() => storedCheck(host, item, (before.streams[i] ?? 0) + 1))),
     ...keys.map((key, i) => (key.exists || before.keys[i] ? once : throughout)(() => keyCheck(host, key))),
     ...consumers.map((item, i) =>
-      (item.gets > 0 ? once : throughout)(() => consumerCheck(host, item, before.consumers[i] ?? 0)),
+      (item.gets > 0 ? steadily : throughout)(() => consumerCheck(host, item, before.consumers[i] ?? 0)),
     ),
   ]);
 }

@@ -1,12 +1,17 @@
 import { formatCountOf } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
+import { describeAckAsReply } from '#features/message/model/ack-remark.ts';
 import type { PublishResult } from '#features/message/model/publish.ts';
 import { compareBody, differences } from '../../model/request/differences.ts';
-import { judged, type RequestCheck } from '../../model/request/outcome.ts';
+import { ANY } from '../../model/request/fill-in.ts';
+import { failed, judged, type RequestCheck } from '../../model/request/outcome.ts';
 import type { Expectation, RequestStep } from '../../model/request/request-file.ts';
 
 type Expected = Partial<Expectation>;
 type Replied = Extract<PublishResult, { at: 'replied' }>;
+
+/** With these errors no stream has seen the message, so they do not show that it would be refused. */
+const OUTAGES: ReadonlySet<string> = new Set(['no-server', 'no-leader', 'stream-offline']);
 
 interface Asked {
   how: RequestStep['how'];
@@ -42,7 +47,9 @@ function arrivalCheck(how: Asked['how'], expect: Expected, result: PublishResult
   const seen = describeResult(result);
   if (refused !== false) {
     const reason = refused === true ? '' : ` with “${refused}”`;
-    const isMet = result.at === 'refused' && (refused === true || isReason(refused, result.error));
+    const isMet =
+      result.at === 'refused' &&
+      (refused === true || refused === '' ? !OUTAGES.has(result.error.code) : isReason(refused, result.error));
     return judged(isMet, [`The message is refused${reason}`, `The message was not refused${reason}`], seen);
   }
   if (answers === 0) {
@@ -54,6 +61,10 @@ function arrivalCheck(how: Asked['how'], expect: Expected, result: PublishResult
   if (how === 'core')
     return judged(result.at === 'sent', ['A server takes the message', 'No server took the message'], seen);
   if (how === 'request') {
+    // A file that expects a certain answer may mean the ack. Its comparison decides then.
+    const takesAnyAnswer = expect.answer === undefined || expect.answer === ANY;
+    if (result.at === 'replied' && result.ackOf !== undefined && !result.others && takesAnyAnswer)
+      return failed('No service answered', describeAckAsReply(result.ackOf));
     const isMet = result.at === 'replied' && (error !== undefined || result.error === null);
     const otherwise = result.at === 'replied' ? 'The answer is an error' : 'No service answered';
     return judged(isMet, ['A service answers', otherwise], seen);
@@ -81,7 +92,7 @@ function answerChecks({ answer, answers, error, headers }: Expected, result: Rep
   if (error !== undefined) {
     const [code] = valuesOf('Nats-Service-Error-Code');
     const reported = [code, result.error].filter(Boolean).join(' ');
-    const isMet = isCode(error) ? code === error : reported.includes(error);
+    const isMet = isCode(error) ? code === error : reported !== '' && reported.includes(error);
     const texts = [`The service refuses with ${error}`, `The service did not refuse with ${error}`] as const;
     checks.push(judged(isMet, texts, reported === '' ? 'it sent no error' : `it sent ${reported}`));
   }

@@ -11,6 +11,8 @@ import { until } from '#broker/testing/index.ts';
 import { tempFolder } from '#core/testing/temp-folder.ts';
 import { TestCore } from '#core/testing/test-core.ts';
 import { failures } from '../../model/request/outcome.ts';
+import { Expectation } from '../../model/request/request-file.ts';
+import { checksAfter, positionsOf } from './check-after.ts';
 
 const PROTO = `syntax = "proto3";
 message Scan { string parcel_id = 1; uint64 seq = 2; Kind kind = 3; repeated sint32 steps = 4; map<string, Part> parts = 5; }
@@ -107,6 +109,35 @@ test.each(PASSING)('request %# fails with any one misspelt field or changed expe
 
   expect(passed).toEqual([]);
   expect(mutants.length).toBeGreaterThan(50);
+});
+
+test('the ack of a stream is no answer of a service, unless the file expects it', async () => {
+  const request = 'jetlab: request\nsubject: parcels.price\nhow: request\n';
+
+  expect(await reasons(request)).toEqual([expect.stringContaining('the ack of the stream PARCELS')]);
+  expect(await reasons(`${request}expect: { answer: { stream: PARCELS } }`)).toEqual([]);
+});
+
+test('an expected error needs an error, also if its variable is empty', async () => {
+  const text = `jetlab: request\nvariables: { code: '' }\nsubject: prices\nhow: request\nexpect: { error: '{{code}}' }`;
+
+  expect(await reasons(text)).toEqual([expect.stringContaining('it sent no error')]);
+});
+
+test('a consumer that gets a second message a moment later has not got exactly one', async () => {
+  const { host } = lab.core;
+  const consumers = [{ stream: 'PARCELS', consumer: 'sorter', gets: 1 }];
+  const expected = Expectation.parse({ consumers });
+  const before = await positionsOf(host, expected);
+  const send = () => run('jetlab: request\nsubject: parcels.twice');
+  await send();
+  await until('the consumer has the first message', async () => (await checksAfter(host, expected, before))[0]?.isMet);
+  // Sends a message after each reading of the consumer, so that the order does not depend on time.
+  const call: typeof host.call = (name, input) => host.call(name, input).finally(send);
+
+  const [check] = await checksAfter({ ...host, call }, expected, before);
+
+  expect(check?.isMet).toBe(false);
 });
 
 test('values arrive as they are written', async () => {
