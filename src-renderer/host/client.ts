@@ -1,4 +1,5 @@
 import type { ConnectionId } from '#domain/connection/connection.ts';
+import { Emitter } from '#domain/emitter.ts';
 import type { JetlabError } from '#domain/errors.ts';
 import type { Host, ParamsOf, TopicName, ValueOf } from '#features/contracts.ts';
 import { WireClient } from '#platform/protocol/wire-client.ts';
@@ -31,7 +32,7 @@ export function createHostClient(
   let connection: Connection = { at: 'connecting' };
   let newsAt: number | null = null;
   const shared = new Map<string, SharedTopic>();
-  const listeners = new Set<() => void>();
+  const listeners = new Emitter();
 
   transport.open({
     onConnection(next) {
@@ -42,7 +43,7 @@ export function createHostClient(
         newsAt = null;
         wire.opened();
       } else wire.lost();
-      for (const listener of listeners) listener();
+      listeners.emit();
     },
     onFrame(frame) {
       if (frame.t === 'beat') newsAt = frame.at;
@@ -84,8 +85,7 @@ export function createHostClient(
     connection: () => connection,
     newsAt: () => newsAt,
     onConnection(listener) {
-      listeners.add(listener);
-      return () => listeners.delete(listener);
+      return listeners.on(listener);
     },
   };
 }

@@ -1,3 +1,4 @@
+import { Emitter } from '#domain/emitter.ts';
 import type { OutputOf } from '#features/contracts.ts';
 import { FrameCursor } from '#features/recording/model/frames.ts';
 import type { HostClient, PastSource } from '#renderer/host/index.ts';
@@ -35,7 +36,7 @@ const AHEAD_MS = 4_000;
  */
 class ReplaySource implements PastSource {
   readonly #host: HostClient;
-  readonly #listeners = new Set<() => void>();
+  readonly #listeners = new Emitter();
   #held: Held[] = [];
   /** The part that is shown; `none` where nothing was recorded, `null` while that is not known. */
   #shown: Held | 'none' | null = null;
@@ -59,8 +60,7 @@ class ReplaySource implements PastSource {
   isRecorded = (): boolean => this.#shown !== null && this.#shown !== 'none';
 
   subscribe = (listener: () => void): (() => void) => {
-    this.#listeners.add(listener);
-    return () => void this.#listeners.delete(listener);
+    return this.#listeners.on(listener);
   };
 
   isForeign(): boolean {
@@ -175,7 +175,7 @@ class ReplaySource implements PastSource {
   }
 
   #notify(): void {
-    for (const listener of Array.from(this.#listeners)) listener();
+    this.#listeners.emit();
   }
 }
 

@@ -1,10 +1,11 @@
 import { useSyncExternalStore } from 'react';
 import type { ConnectionId } from '#domain/connection/connection.ts';
+import { Emitter } from '#domain/emitter.ts';
 import { hrefOf, targetPath } from '#renderer/ui/target-path.ts';
 import { commitTypedText } from '#renderer/ui/typed-text.ts';
 import { leavePage } from './leave-page.ts';
 
-const listeners = new Set<() => void>();
+const listeners = new Emitter();
 
 /**
  * Returns the path of the current screen without the target prefix, such as `/streams/ORDERS`. It is read from the
@@ -52,20 +53,20 @@ export function usePath(): string {
 }
 
 function subscribe(listener: () => void): () => void {
-  listeners.add(listener);
+  const off = listeners.on(listener);
   // On Back or Forward, commit the text being typed in a field before any listener sees the navigation.
   // `addEventListener` ignores duplicates, so `commitTypedText` is registered only once.
   addEventListener('popstate', commitTypedText);
   addEventListener('popstate', listener);
   return () => {
-    listeners.delete(listener);
+    off();
     removeEventListener('popstate', listener);
   };
 }
 
 function notify(): void {
   commitTypedText();
-  for (const listener of listeners) listener();
+  listeners.emit();
 }
 
 function decoded(part: string): string {

@@ -1,3 +1,5 @@
+import { Emitter } from '#domain/emitter.ts';
+
 /**
  * Queues announcements for screen readers, at most one per second; those that are waiting are combined. The
  * `LiveAnnouncer` component shows `current()` in the page's single live region.
@@ -9,7 +11,7 @@ let spoken = '';
 let waiting: string[] = [];
 let timer: ReturnType<typeof setTimeout> | undefined;
 let lastAt = Number.NEGATIVE_INFINITY;
-const listeners = new Set<() => void>();
+const listeners = new Emitter();
 
 /**
  * Queues a sentence for screen readers. If the last announcement was less than a second ago, the sentence waits and is
@@ -26,8 +28,7 @@ export function current(): string {
 }
 
 export function subscribe(listener: () => void): () => void {
-  listeners.add(listener);
-  return () => listeners.delete(listener);
+  return listeners.on(listener);
 }
 
 /** Joins the newest `MAX_IN_ONE` sentences into one announcement. Older ones are only counted: "3 more changes." */
@@ -42,5 +43,5 @@ function speak(): void {
   lastAt = Date.now();
   spoken = summed(waiting);
   waiting = [];
-  for (const listener of listeners) listener();
+  listeners.emit();
 }

@@ -1,6 +1,7 @@
 import { lazy, Suspense, useSyncExternalStore, type ComponentType, type SuspenseProps } from 'react';
+import { Emitter } from '#domain/emitter.ts';
 
-const waiting = new Set<() => void>();
+const waiting = new Emitter();
 let arrived = 0;
 
 /** A component whose code loads when it is first shown, or when `preload` is called. Needs a `WhenLoaded` around it. */
@@ -25,10 +26,9 @@ export function WhenLoaded(props: Pick<SuspenseProps, 'children' | 'fallback'>) 
 
 function announceArrival(): void {
   arrived += 1;
-  for (const notify of waiting) notify();
+  waiting.emit();
 }
 
 function onArrival(notify: () => void): () => void {
-  waiting.add(notify);
-  return () => waiting.delete(notify);
+  return waiting.on(notify);
 }

@@ -1,3 +1,4 @@
+import { Emitter } from '#domain/emitter.ts';
 import type { IconName } from './icon-shapes.tsx';
 
 export interface ToastValue {
@@ -15,7 +16,7 @@ const SHOWN_MS = 6_000;
 let shown: readonly ToastValue[] = [];
 let nextId = 1;
 const timers = new Map<number, ReturnType<typeof setTimeout>>();
-const listeners = new Set<() => void>();
+const listeners = new Emitter();
 
 /** Shows a toast for 6 s; those in the tone `down` stay until dismissed. At most three are shown. */
 export function toast(value: Omit<ToastValue, 'id'>): number {
@@ -52,8 +53,7 @@ export function currentToasts(): readonly ToastValue[] {
 }
 
 export function subscribeToasts(listener: () => void): () => void {
-  listeners.add(listener);
-  return () => listeners.delete(listener);
+  return listeners.on(listener);
 }
 
 function stopTimer(id: number): void {
@@ -62,5 +62,5 @@ function stopTimer(id: number): void {
 }
 
 function notify(): void {
-  for (const listener of listeners) listener();
+  listeners.emit();
 }

@@ -1,4 +1,5 @@
 import { useEffect, useId } from 'react';
+import { Emitter } from '#domain/emitter.ts';
 
 /** Something that the user has typed and that exists only in this page. */
 export interface Unsaved {
@@ -17,7 +18,7 @@ interface Store<State> {
 
 /** The registry of unsaved work, by its source. `app/use-unsaved-guard.ts` asks before any of it is lost. */
 const registry = new Map<string, readonly Unsaved[]>();
-const listeners = new Set<() => void>();
+const listeners = new Emitter();
 
 /** All unsaved work of this page. */
 export function unsavedWork(): Unsaved[] {
@@ -31,8 +32,7 @@ export function hasUnsaved(source: string): boolean {
 
 /** Calls the listener after each change of the unsaved work. Returns a function that unsubscribes. */
 export function subscribeUnsaved(listener: () => void): () => void {
-  listeners.add(listener);
-  return () => listeners.delete(listener);
+  return listeners.on(listener);
 }
 
 /** Replaces the unsaved work of one source. */
@@ -40,7 +40,7 @@ export function setUnsaved(source: string, work: readonly Unsaved[]): void {
   if (JSON.stringify(registry.get(source) ?? []) === JSON.stringify(work)) return;
   if (work.length === 0) registry.delete(source);
   else registry.set(source, work);
-  for (const listener of listeners) listener();
+  listeners.emit();
 }
 
 /** Registers the unsaved work in a store that lives as long as the page. */

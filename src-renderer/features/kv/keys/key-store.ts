@@ -1,3 +1,4 @@
+import { Emitter } from '#domain/emitter.ts';
 import type { ErrorData } from '#domain/errors.ts';
 import type { KvKeysItem } from '#features/kv/model/kv-entry.ts';
 import type { Batch } from '#platform/protocol/contract.ts';
@@ -53,7 +54,7 @@ export class KeyStore {
   isPaused = false;
   lastChangeAt: number | null = null;
   version = 0;
-  readonly #listeners = new Set<() => void>();
+  readonly #listeners = new Emitter();
   readonly #recent: { at: number; count: number }[] = [];
   #delimiter = '.';
   #showsGone = false;
@@ -70,8 +71,7 @@ export class KeyStore {
   }
 
   subscribe = (listener: () => void): (() => void) => {
-    this.#listeners.add(listener);
-    return () => void this.#listeners.delete(listener);
+    return this.#listeners.on(listener);
   };
 
   current = (): number => this.version;
@@ -263,7 +263,7 @@ export class KeyStore {
     clearTimeout(this.#timer);
     this.#timer = undefined;
     this.version += 1;
-    for (const listener of Array.from(this.#listeners)) listener();
+    this.#listeners.emit();
   }
 }
 
