@@ -1,3 +1,4 @@
+import { htmlDocument } from '#domain/text/html-document.ts';
 import { svgText } from '#domain/text/svg-text.ts';
 import { NIGHT, PAPER, type Palette } from '../system/palette.ts';
 
@@ -18,17 +19,5 @@ tr:target{background:var(--bg-selected)}tr{scroll-margin:40vh}.down{color:var(--
 
 /** A single HTML file without scripts or network requests. It follows the reader's light or dark theme. */
 export function webPage(title: string, body: readonly string[]): string {
-  return `<!doctype html>
-<html lang="en">
-<meta charset="utf-8">
-<meta name="viewport" content="width=device-width">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
-<title>${svgText(title)}</title>
-<style>${STYLE}</style>
-<main>
-<h1>${svgText(title)}</h1>
-${body.join('\n')}
-</main>
-</html>
-`;
+  return htmlDocument({ title, css: STYLE, content: [`<h1>${svgText(title)}</h1>`, ...body].join('\n') });
 }

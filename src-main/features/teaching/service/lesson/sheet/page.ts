@@ -1,3 +1,4 @@
+import { htmlDocument } from '#domain/text/html-document.ts';
 import { COLUMNS, type SheetRow } from './sheet-row.ts';
 
 const STYLE = `
@@ -22,14 +23,9 @@ export function sheetPage(rows: readonly SheetRow[], now: Date): string {
     return `<table><caption>${escaped(learner)}</caption><thead><tr>${head}</tr></thead><tbody>${lines.join('\n')}</tbody></table>`;
   });
   const count = `${learners.length} ${learners.length === 1 ? 'learner' : 'learners'}`;
-  return `<!doctype html>
-<html lang="en"><head><meta charset="utf-8"><title>Jetlab class sheet</title>
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
-<style>${STYLE}</style></head>
-<body><h1>Class sheet</h1><p>${count}. Written ${escaped(now.toISOString().slice(0, 16).replace('T', ' '))} UTC.</p>
-${tables.join('\n')}
-</body></html>
-`;
+  const written = now.toISOString().slice(0, 16).replace('T', ' ');
+  const content = [`<h1>Class sheet</h1><p>${count}. Written ${written} UTC.</p>`, ...tables].join('\n');
+  return htmlDocument({ title: 'Jetlab class sheet', css: STYLE, content });
 }
 
 function escaped(text: string): string {
