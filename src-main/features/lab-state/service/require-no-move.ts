@@ -2,29 +2,40 @@ import { commandError } from '#domain/command-errors.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
 import { WRITING_COMMANDS } from '#features/contract-names.ts';
 
-/** The parts of the contract whose commands change streams, their messages or their consumers. */
-const CHANGING_PARTS = new Set([
-  'applied',
-  'consumer',
-  'copy',
-  'deadLetters',
-  'design',
-  'kv',
-  'message',
-  'object',
-  'playground',
-  'project',
-  'publish',
-  'rename',
-  'request',
-  'schedule',
-  'snapshot',
-  'stream',
-  'trace',
-  'transfer',
-]);
-/** Commands of these parts that only end running work. */
-const ENDING = new Set([
+/**
+ * The writing commands that may run during a move, by their name or its first word. Any other is refused, so a new
+ * command is safe without an entry here.
+ */
+const ALLOWED = new Set([
+  // These control the lab, or do not write to the user's streams past the links.
+  'access',
+  'alert',
+  'assistant',
+  'case',
+  'connection',
+  'experiment',
+  'fault',
+  'isolation',
+  'lab',
+  'labState',
+  'lecture',
+  'lesson',
+  'limits',
+  'listener',
+  'load',
+  'member',
+  'mock',
+  'node',
+  'partition',
+  'play',
+  'program',
+  'raft',
+  'rehearsal',
+  'rules',
+  'sample',
+  'template',
+  'trial',
+  // These only end running work.
   'copy.cancel',
   'design.stopSimulation',
   'playground.close',
@@ -32,8 +43,8 @@ const ENDING = new Set([
   'stream.cancelMove',
 ]);
 
-const CHANGING_STREAMS = new Set<string>(
-  WRITING_COMMANDS.filter((name) => CHANGING_PARTS.has(name.slice(0, name.indexOf('.'))) && !ENDING.has(name)),
+const REFUSED = new Set<string>(
+  WRITING_COMMANDS.filter((name) => !ALLOWED.has(name) && !ALLOWED.has(name.slice(0, name.indexOf('.')))),
 );
 
 /**
@@ -43,7 +54,7 @@ const CHANGING_STREAMS = new Set<string>(
  * @throws JetlabError `not-allowed`
  */
 export function requireNoMove(lab: LabService, name: string): void {
-  if (!lab.clientBlock.isOn || !CHANGING_STREAMS.has(name)) return;
+  if (!lab.clientBlock.isOn || !REFUSED.has(name)) return;
   throw commandError('not-allowed', {
     reason: 'Jetlab is moving the streams of the lab to new servers',
     wayOut: 'Nothing was changed. Try again when the lab is ready.',
