@@ -6,7 +6,7 @@ import { connectionError } from '../model/errors.ts';
 import type { RemoteTarget } from './remote-target.ts';
 
 /**
- * For each lab-only part of the contract, the words for what only the lab has, such as "a timeline". The error that
+ * For lab-only parts of the contract, the words for what only the lab has, such as "a timeline". The error that
  * refuses the part on other servers quotes them. The key is a command's name or its first word.
  */
 const LAB_LABELS: Record<string, string> = {
@@ -23,13 +23,16 @@ const LAB_LABELS: Record<string, string> = {
   lecture: 'lectures',
   lesson: 'lessons',
   limits: 'limits that Jetlab sets',
+  listener: 'listeners that Jetlab opens',
   load: 'load',
+  member: 'members that Jetlab can add and remove',
   metrics: 'metrics for Prometheus',
   node: 'nodes that Jetlab controls',
   presenter: 'a presenter',
   program: 'programs that Jetlab can watch, because their connections do not pass its links',
   raft: 'elections on request',
   recording: 'recordings',
+  recovery: 'regions that Jetlab can recover',
   timeline: 'a timeline',
 };
 
@@ -43,22 +46,22 @@ const still = (value: unknown): ValueSource<unknown> => ({
 /**
  * Implements the whole contract for servers outside the lab. Lab-only commands are refused with a reason.
  *
- * @param options.isPatient set for a CLI command: lists wait until they are complete, which can take minutes, and
+ * @param options.isCommandLine if set, lists wait until they are complete, which can take minutes, and
  * lab-only topics are refused. Without it, as for a window, lists fill gradually and lab-only topics stay empty
  */
 export function remoteContract(
   target: RemoteTarget,
   served: Partial<Served<Contract>>,
-  options: { isPatient: boolean },
+  options: { isCommandLine: boolean },
 ): Served<Contract> {
   const labOnly = Object.entries(contract).map(([name, spec]) => {
-    const what = LAB_LABELS[name] ?? LAB_LABELS[name.split('.')[0] ?? ''] ?? name;
+    const what = LAB_LABELS[name] ?? LAB_LABELS[name.split('.')[0] ?? ''] ?? 'this feature';
     const refuse = () => {
       throw connectionError('lab-only', { what });
     };
     // Accept any input, so that the caller gets the refusal and not a validation error.
     if (spec.kind === 'command') return [name, { spec: { ...spec, input: z.unknown() }, handler: refuse }];
-    if (options.isPatient) return [name, { spec: { ...spec, params: z.unknown() }, handler: refuse }];
+    if (options.isCommandLine) return [name, { spec: { ...spec, params: z.unknown() }, handler: refuse }];
     return [name, { spec, handler: () => still(spec.kind === 'topic' ? spec.remoteValue : undefined) }];
   });
   return {
@@ -67,7 +70,7 @@ export function remoteContract(
     'raft.groups': { spec: contract['raft.groups'], handler: () => target.status.groups },
     'lab.snapshot': { spec: contract['lab.snapshot'], handler: () => snapshotOf(target) },
     ...served,
-    ...afterFirstPoll(target, served, options.isPatient),
+    ...afterFirstPoll(target, served, options.isCommandLine),
   };
 }
 

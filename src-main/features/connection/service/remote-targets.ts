@@ -86,7 +86,7 @@ export class RemoteTargets {
   hostFor(id: ConnectionId, actor: Actor): Host {
     const { target, served, own } = this.#opened.get(id) ?? this.#open(id);
     const { registry, onBug } = this.#options;
-    const host = createHost(remoteContract(target, served, { isPatient: actor === 'cli' }), {
+    const host = createHost(remoteContract(target, served, { isCommandLine: actor === 'cli' }), {
       actor,
       onBug,
       admit: async (name) => {
