@@ -49,8 +49,8 @@ export interface RestoreOptions {
   renames?: Pick<SubjectNames, 'newNames' | 'bothNames'>;
   signal?: AbortSignal;
   /**
-   * Called with the request's times when the server has accepted the restore, and again with `null` just before the
-   * upload is completed.
+   * Called when the server has accepted the restore, with the times of the request and of its response. Called again
+   * with `null` just before the upload is completed.
    */
   onUpload?: (upload: { askedAt: number; acceptedAt: number } | null) => void;
   onProgress?: (progress: { bytes: number; total: number }) => void;
