@@ -27,3 +27,9 @@ export function givenUpRemedies({ stream, consumer, retention, canReset, hasDead
       : []),
   ];
 }
+
+/** Whether servers of this version can reset a consumer. */
+export function hasReset(version = ''): boolean {
+  const [major = 0, minor = 0] = version.replace(/^v/, '').split('.').map(Number);
+  return major > 2 || minor >= 14;
+}

@@ -73,7 +73,8 @@ async function caseOf(options: Sources, key: Key, watchMs: number): Promise<Cons
   const { account } = options.target.run;
   const first = await takeSample(options, key, ALL_MS);
   if ((await notRunning(account, [first.detail])).length > 0) return notRunningCase(key);
-  const observed = listen(account.pick('requests for messages'), key.stream, key.consumer, options.isOwn);
+  const connection = account.pick('requests for messages');
+  const observed = listen(connection, key.stream, key.consumer, options.isOwn);
   try {
     const [{ stream, ...around }] = await Promise.all([
       surroundings(options, key, first.detail),
@@ -115,6 +116,7 @@ async function caseOf(options: Sources, key: Key, watchMs: number): Promise<Cons
       naks: observed.naks,
       acks: observed.acks,
       limits: options.target.run.limits,
+      serverVersion: connection.info?.version,
     };
   } finally {
     observed.stop();

@@ -125,6 +125,8 @@ export const ConsumerCase = z.object({
   /** The stream's configuration and counters. This and the following fields are missing in older case files. */
   flow: StreamFlow.optional(),
   background: Background.optional(),
+  /** The version of the server that Jetlab is connected to. */
+  serverVersion: z.string().optional(),
   /** This field and `everMatching` are inputs of the tally, and are described in `TallyInput`. */
   firstNewSeq: z.number().nullable().optional(),
   everMatching: z.number().nullable().optional(),
@@ -175,6 +177,8 @@ export function standsStill({ first, second }: ConsumerCase): boolean {
 }
 
 export const isPush = ({ config }: ConsumerCase): boolean => (config.deliver_subject ?? '') !== '';
+
+export const deliversAll = ({ config }: ConsumerCase): boolean => (config.deliver_policy ?? 'all') === 'all';
 
 /** The number of outstanding messages: not yet delivered, or delivered without an ack. */
 export const owed = ({ second }: ConsumerCase): number => second.num_pending + second.num_ack_pending;

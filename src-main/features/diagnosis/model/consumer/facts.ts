@@ -3,7 +3,8 @@ import { nanosFromWire, writeDuration } from '#domain/text/duration.ts';
 import { nameOfClient } from '../clients.ts';
 import type { Remedy } from '../finding.ts';
 import { action, advice, ago, command, type Evidence } from '../format.ts';
-import { isPush, lastDelivery, type ConsumerCase } from './case.ts';
+import { hasReset } from '../given-up-remedies.ts';
+import { deliversAll, isPush, lastDelivery, type ConsumerCase } from './case.ts';
 
 /** Returns the consumer's counters as evidence for a finding, labelled with their names in the JetStream API. */
 export function figures(context: ConsumerCase): Evidence {
@@ -80,10 +81,12 @@ export function restart(
 }
 
 /**
- * Whether the server can reset the consumer, which requires the deliver policy `all` (`resetStartingSeq` in
- * server/consumer.go).
+ * Whether the server can reset the consumer, which requires nats-server 2.14 and the deliver policy `all`
+ * (`resetStartingSeq` in server/consumer.go).
  */
-export const isResettable = ({ config }: ConsumerCase): boolean => (config.deliver_policy ?? 'all') === 'all';
+export function isResettable(context: ConsumerCase): boolean {
+  return deliversAll(context) && (context.serverVersion === undefined || hasReset(context.serverVersion));
+}
 
 /** The clients whose pull requests were observed. */
 export function pullers({ pulls }: ConsumerCase): Evidence {

@@ -49,6 +49,9 @@ function cutOf(context: ConsumerCase): Cut | undefined {
   });
 }
 
+/** The `max_ack_pending` to propose for a client that reads too slowly. */
+const FEWER = 100;
+
 export const cut: Rule<ConsumerCase> = {
   code: 'consumer.cut',
   isFor: (context) =>
@@ -67,7 +70,9 @@ export const cut: Rule<ConsumerCase> = {
         : `No client is there now. ${waiting(owed(context))}.`,
       ways: [
         advice('Start the client again, and let it read faster'),
-        edit(context, 'Give it fewer messages at a time', 'max_ack_pending=100'),
+        ...(isLost || context.second.num_ack_pending <= FEWER
+          ? []
+          : [edit(context, 'Give it fewer messages at a time', `max_ack_pending=${FEWER}`)]),
       ],
     };
   },

@@ -1,10 +1,12 @@
 import { ruledOut } from '#domain/check-result.ts';
-import { hasWildcard } from '#domain/subject/subject.ts';
+import { isSlip } from '#domain/subject/near-miss.ts';
+import { hasWildcard, subjectsCollide } from '#domain/subject/subject.ts';
 import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
 import { describeLosses, reasonOfLoss } from '#features/consumer/model/retained.ts';
 import { advice, ago, command, messages, moment, waiting, timeOf } from '../format.ts';
 import type { Rule } from '../rule.ts';
 import {
+  deliversAll,
   filters,
   isAsked,
   isFull,
@@ -17,7 +19,7 @@ import {
   standsStill,
   type ConsumerCase,
 } from './case.ts';
-import { edit, editFilter, figures, isResettable, restart } from './facts.ts';
+import { edit, editFilter, figures, restart } from './facts.ts';
 
 /* The rules in this file find problems with the consumer's position, or with the messages that match its filter. */
 
@@ -129,7 +131,7 @@ export const passedOver: Rule<ConsumerCase> = {
 function hasSkippedAll(context: ConsumerCase): boolean {
   const { second, newest, now, apartMs } = context;
   const isUnused = second.delivered.consumer_seq === 0 && second.delivered.stream_seq === 0;
-  return isUnused && isResettable(context) && now - (newest?.at ?? now) > apartMs;
+  return isUnused && deliversAll(context) && now - (newest?.at ?? now) > apartMs;
 }
 
 /** The longest time until a work queue deletes the messages that its consumer has passed. */
@@ -201,7 +203,9 @@ export const matchesNothing: Rule<ConsumerCase> = {
     const canMatch = mayMatch(context) !== false;
     const near = context.nearest.length === 0 ? '' : ` The stream has ${context.nearest.join(', ')}.`;
     const named = own.join(', ');
-    const [typo] = context.nearest.filter((subject) => !hasWildcard(subject) || own.some(hasWildcard));
+    const [corrected, ...alternatives] = new Set(
+      context.nearest.flatMap((subject) => correctFilter(named, subject) ?? []),
+    );
     return {
       severity: canMatch && near === '' ? 'info' : 'warning',
       cause: canMatch
@@ -218,22 +222,29 @@ export const matchesNothing: Rule<ConsumerCase> = {
       effect: canMatch ? 'It gets the first such message that is published.' : 'The consumer will never get anything.',
       // Offer a command only for a typo. Any other filter could give the clients messages that are not meant for them.
       ways:
-        typo === undefined || own.length > 1
+        corrected === undefined || alternatives.length > 0 || own.length > 1
           ? [
               advice(
                 `If it should get some of these messages, choose a filter within ${subjects.join(', ') || 'their subjects'}`,
               ),
             ]
-          : editFilter(context, 'Correct the filter', withWildcardsOf(named, typo)),
+          : editFilter(context, 'Correct the filter', corrected),
     };
   },
 };
 
-/** Keeps a filter's wildcards when its typo is corrected: `order.*` and `orders.new` give `orders.*`. */
-function withWildcardsOf(filter: string, subject: string): string {
-  const [own, tokens] = [filter.split('.'), subject.split('.')];
-  if (own.length !== tokens.length) return subject;
-  return tokens.map((token, at) => (token !== '>' && hasWildcard(own[at] ?? '') ? own[at] : token)).join('.');
+/**
+ * Corrects the typo in a filter, and keeps its other tokens: `order.new.*` and `orders.>` give `orders.new.*`. Returns
+ * `null` if the result would not match the subject.
+ */
+function correctFilter(filter: string, subject: string): string | null {
+  if (!hasWildcard(filter)) return hasWildcard(subject) ? null : subject;
+  const tokens = subject.split('.');
+  const corrected = filter
+    .split('.')
+    .map((own, at) => (hasWildcard(own) || hasWildcard(tokens[at] ?? '>') ? own : tokens[at]))
+    .join('.');
+  return subjectsCollide(corrected, subject) && isSlip(corrected, filter) ? corrected : null;
 }
 
 export const onlyNew: Rule<ConsumerCase> = {
@@ -287,7 +298,9 @@ export const busy: Rule<ConsumerCase> = {
               advice(
                 isFull(context)
                   ? 'To be faster, let clients ack sooner, or raise max_ack_pending'
-                  : 'To be faster, start more clients',
+                  : isPush(context) && !context.config.deliver_group
+                    ? 'To share the work among clients, use a pull consumer or a deliver_group'
+                    : 'To be faster, start more clients',
               ),
             ],
     };

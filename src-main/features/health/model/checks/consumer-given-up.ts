@@ -1,7 +1,7 @@
 import { subjectMatches } from '#domain/subject/subject.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import { describeGivenUp, GIVEN_UP, givenUp } from '#features/consumer/model/given-up.ts';
-import { givenUpRemedies } from '#features/diagnosis/model/given-up-remedies.ts';
+import { givenUpRemedies, hasReset } from '#features/diagnosis/model/given-up-remedies.ts';
 import { keptWithoutAck } from '#features/diagnosis/model/retention/explain-retention.ts';
 import { ofConsumers, passes, unchecked, type Check } from '../check.ts';
 import { streamIn } from '../view.ts';
@@ -45,9 +45,3 @@ export const consumerGivenUp: Check = {
     };
   }),
 };
-
-/** Whether servers of this version can reset a consumer. */
-function hasReset(version = ''): boolean {
-  const [major = 0, minor = 0] = version.replace(/^v/, '').split('.').map(Number);
-  return major > 2 || minor >= 14;
-}

@@ -1,0 +1,35 @@
+import { expect, test } from 'vitest';
+import { at, diagnoseSample, NOW, stream } from './testing/sample-case.ts';
+
+/* Each case meets the condition of a rule, but does not prove all that the rule could say. */
+const said = (...facts: Parameters<typeof diagnoseSample>) => JSON.stringify(diagnoseSample(...facts).findings);
+const explicit = { ack_policy: 'explicit', ack_wait: 600e9, max_ack_pending: 1_000 } as const;
+const unused = { delivered: at(0, 0), ack_floor: at(0, 0) };
+const unmatched = { isMatched: false, newest: null };
+
+test.each([
+  ['ticket.closed.*', ['tickets.>'], 'tickets.closed.*'],
+  ['ticket.>', ['tickets.closed.eu', 'tickets.opened', 'tickets.>'], 'tickets.>'],
+  ['ticket.*', ['tickets.closed'], 'tickets.*'],
+  ['tickets_eu.>', ['tickets.eu.>'], undefined],
+  ['tickets', ['tickets.closed', 'tickets.opened'], undefined],
+])('the correction of the filter %s changes only its typo', (filter_subject, nearest, corrected) => {
+  const text = said(unused, { ...unmatched, config: { ...explicit, filter_subject }, nearest });
+
+  expect(/filter_subject=([^'"]+)/.exec(text)?.[1]).toBe(corrected);
+});
+
+test('a reset is offered only where the server has it', () => {
+  const facts = { config: { ...explicit, max_deliver: 2 }, of: { ...stream, retention: 'workqueue' } };
+
+  expect(said({ num_redelivered: 2 }, { ...facts, serverVersion: '2.14.0' })).toContain('consumer reset');
+  expect(said({ num_redelivered: 2 }, { ...facts, serverVersion: '2.10.27' })).not.toContain('consumer reset');
+});
+
+test('a push consumer without acks is offered neither max_ack_pending nor more clients', () => {
+  const config = { ack_policy: 'none', deliver_subject: 'to.me' } as const;
+  const cut = [{ node: 'n1', cid: 7, name: 'app', at: NOW, reason: 'Slow Consumer', subjects: ['to.me'] }];
+
+  expect(said({ push_bound: false }, { config, cut })).not.toContain('max_ack_pending=');
+  expect(said({ push_bound: true, num_pending: 5 }, { config }, unused)).toContain('or a deliver_group');
+});
