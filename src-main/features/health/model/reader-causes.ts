@@ -207,10 +207,10 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
   ),
   ofReaders(
     'stream.given-up',
-    'The stream keeps them. That consumer delivers them again only after a reset.',
+    'Giving up deletes no message. That consumer does not try them again by itself.',
     (reader) =>
       givenUpBy(reader).least > 0
-        ? `${reader.name} gave up ${describeGivenUp(givenUpBy(reader))} after max_deliver, ${reader.config.max_deliver}.`
+        ? `${reader.name} gave up ${describeGivenUp(givenUpBy(reader))} after max_deliver.`
         : null,
   ),
   ofReaders('stream.repeats', 'Its clients got the same messages again.', ({ name, tally, figures, config }) =>

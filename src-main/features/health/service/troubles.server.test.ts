@@ -89,7 +89,7 @@ test('an interest stream names the consumer that gave a message up', async () =>
   });
   worker.stop();
 
-  expect((await whyStream('KEPT')).findings[0]?.cause).toBe('w gave up 1 message after max_deliver, 2.');
+  expect((await whyStream('KEPT')).findings[0]?.cause).toBe('w gave up 1 message after max_deliver.');
 });
 
 test('a filter outside the stream gets no command that would widen it', async () => {

@@ -45,6 +45,30 @@ function inspectBlocking({ oldest, stream }: ConsumerCase): Remedy[] {
   return oldest ? [command(`Look at message ${oldest.seq}`, 'why', 'message', stream, String(oldest.seq))] : [];
 }
 
+/**
+ * The most messages in flight that can have been redelivered. `num_redelivered` also counts those that were given up,
+ * which only the consumer's state file tells apart.
+ */
+function retried({ second, held }: ConsumerCase): number {
+  const recorded = held?.filter(({ deliveries }) => deliveries > 1).length ?? Infinity;
+  return Math.min(second.num_redelivered, second.num_ack_pending, recorded);
+}
+
+/** The narrower sentences for a finding about retries, if its messages may have been given up instead. */
+function ifMaybeGivenUp(context: ConsumerCase): Pick<Cause, 'cause' | 'effect'> | null {
+  const {
+    config: { max_deliver: most = -1 },
+    second,
+    held,
+  } = context;
+  const mayHaveGivenUp = most > 0 && second.delivered.consumer_seq - second.num_ack_pending >= most;
+  if (held || !mayHaveGivenUp || !standsStill(context)) return null;
+  return {
+    cause: `${messages(second.num_redelivered)} had several deliveries and no ack.`,
+    effect: `The counters do not tell whether such a message is still in flight, or was given up after max_deliver. ${waiting(second.num_pending)}.`,
+  };
+}
+
 /* The rules in this file find problems caused by missing acks. */
 
 export const poison: Rule<ConsumerCase> = {
@@ -53,7 +77,7 @@ export const poison: Rule<ConsumerCase> = {
   judge(context) {
     const { first, second, naks } = context;
     const isNew = second.delivered.stream_seq > first.delivered.stream_seq;
-    const failing = Math.min(second.num_redelivered, second.num_ack_pending);
+    const failing = retried(context);
     // One redelivery is a normal retry. So report only if there are at least two for each failing message, or if
     // redeliveries went on between the two samples.
     const isRepeated =
@@ -82,6 +106,7 @@ export const poison: Rule<ConsumerCase> = {
         ...figures(context),
       ],
       effect: isBlocked ? `${waiting(second.num_pending)} behind them.` : 'Its clients get the same work each time.',
+      ...ifMaybeGivenUp(context),
       ways: [
         nak === undefined
           ? moreTime(context, 'If the work takes longer, give it more time')
@@ -160,7 +185,7 @@ export const full: Rule<ConsumerCase> = {
     // If nothing was redelivered yet, the clients may just be busy with long jobs, so report only `info`. Report a
     // warning if ack_wait has passed too: only a delayed nak or in-progress acks can then have prevented a redelivery.
     const isOverdue = now - (lastDelivery(context) ?? now) > ackWaitMs(config) && (config.backoff ?? []).length === 0;
-    const isAtWork = second.num_redelivered === 0;
+    const isAtWork = retried(context) === 0;
     const delayed = isOverdue && isAtWork && isAsked(context);
     const own = labLimit(context.limits, 'max_ack_pending', config.max_ack_pending);
     return {
@@ -223,12 +248,13 @@ export const backoff: Rule<ConsumerCase> = {
   code: 'consumer.backoff',
   isFor: (context) => (context.config.backoff ?? []).length > 0 && standsStill(context),
   judge(context) {
-    const { num_pending: pending, num_ack_pending: held, num_redelivered: again } = context.second;
+    const { num_pending: pending, num_ack_pending: held } = context.second;
+    const again = retried(context);
     const isUp = nextOf(context).gets === 'messages';
-    if (held === 0 || again === 0 || isUp || (pending > 0 && !(isFull(context) && again >= held))) return null;
+    if (again === 0 || isUp || (pending > 0 && !(isFull(context) && again >= held))) return null;
     return {
       severity: 'warning',
-      cause: `${messages(Math.min(again, held))} failed before and wait for the next step of the backoff.`,
+      cause: `${messages(again)} failed before and wait${again === 1 ? 's' : ''} for the next step of the backoff.`,
       since: lastDelivery(context),
       evidence: [
         { label: 'backoff', value: (context.config.backoff ?? []).map(duration).join(', ') },
@@ -236,6 +262,7 @@ export const backoff: Rule<ConsumerCase> = {
         ...figures(context),
       ],
       effect: untilWhen(context),
+      ...ifMaybeGivenUp(context),
       ways: [advice('Find out why the clients do not ack them'), ...inspectBlocking(context)],
     };
   },
@@ -288,27 +315,27 @@ export const gaveUp: Rule<ConsumerCase> = {
     }
     return {
       severity: 'warning',
-      cause: `The consumer gave up ${describeGivenUp(gone)} after max_deliver, ${context.config.max_deliver}.`,
+      cause: `The consumer gave up ${describeGivenUp(gone)} after max_deliver.`,
       since: null,
       evidence: [
         { label: 'max_deliver', value: String(context.config.max_deliver) },
         ...(gone.unknown === null ? [] : [{ label: 'Exact number', value: `unknown. ${gone.unknown}` }]),
         ...figures(context),
       ],
-      effect:
-        'The stream keeps them until a limit or somebody deletes them. The consumer delivers them again only after a reset.',
+      effect: 'Giving up deletes no message. The consumer does not try them again by itself.',
       ways: givenUpRemedies({ ...context, retention: context.of.retention, canReset: isResettable(context) }),
     };
   },
 };
 
-/** Reports messages that were given up and have left the stream since, so that the counters no longer show them. */
+/** Reports given-up messages that only the advisories show, and not the counters. */
 function gaveUpEarlier({ givenUp: count, config }: ConsumerCase): Cause {
   return {
     severity: 'info',
     cause: `The server has reported ${messages(count)} that reached max_deliver, ${config.max_deliver}, since Jetlab listens.`,
     evidence: [{ label: 'max_deliver', value: String(config.max_deliver) }],
-    effect: 'They were acked late, are gone from the stream, or are among those without an ack.',
+    effect:
+      'The counters do not tell whether they were acked late, are gone from the stream, or are still stored without an ack.',
     ways: [],
   };
 }

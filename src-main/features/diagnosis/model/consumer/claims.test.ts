@@ -33,3 +33,21 @@ test('a push consumer without acks is offered neither max_ack_pending nor more c
   expect(said({ push_bound: false }, { config, cut })).not.toContain('max_ack_pending=');
   expect(said({ push_bound: true, num_pending: 5 }, { config }, unused)).toContain('or a deliver_group');
 });
+
+test.each([{}, { backoff: [600e9, 700e9] }])('a first delivery after a given-up message is no retry: %o', (more) => {
+  const config = { ...explicit, max_deliver: 3, ...more };
+  const counters = { ...unused, delivered: at(4, 2, 2), num_ack_pending: 1, num_redelivered: 1, num_waiting: 1 };
+  const held = [{ seq: 2, deliveries: 1, due: NOW + 600_000 }];
+
+  expect(said(counters, { config, held })).not.toMatch(/again and again|failed before/);
+  expect(diagnoseSample(counters, { config }).findings[0]?.cause).toBe('1 message had several deliveries and no ack.');
+});
+
+test('given-up messages need not be stored, nor have reached the present max_deliver', () => {
+  const purged = { ...stream, messages: 0, first_seq: 11 };
+
+  const text = said({ num_redelivered: 2 }, { config: { ...explicit, max_deliver: 50 }, of: purged });
+
+  expect(text).toContain('gave up 2 messages after max_deliver.');
+  expect(text).not.toContain('keeps them');
+});

@@ -1,5 +1,4 @@
 import { subjectMatches } from '#domain/subject/subject.ts';
-import { formatCountOf } from '#domain/text/count.ts';
 import { describeGivenUp, GIVEN_UP, givenUp } from '#features/consumer/model/given-up.ts';
 import { givenUpRemedies, hasReset } from '#features/diagnosis/model/given-up-remedies.ts';
 import { keptWithoutAck } from '#features/diagnosis/model/retention/explain-retention.ts';
@@ -28,7 +27,7 @@ export const consumerGivenUp: Check = {
         (other.config.subjects ?? []).some((subject) => subjectMatches(advisory, subject)),
     );
     return {
-      cause: `${stream}/${name} gave up ${describeGivenUp(gone)} after ${formatCountOf(most, 'delivery', 'deliveries')}.`,
+      cause: `${stream}/${name} gave up ${describeGivenUp(gone)} after max_deliver.`,
       evidence: {
         max_deliver: most,
         num_redelivered,
