@@ -187,10 +187,11 @@ export const full: Rule<ConsumerCase> = {
     const isOverdue = now - (lastDelivery(context) ?? now) > ackWaitMs(config) && (config.backoff ?? []).length === 0;
     const isAtWork = retried(context) === 0;
     const delayed = isOverdue && isAtWork && isAsked(context);
+    const isAbove = second.num_ack_pending > (config.max_ack_pending ?? 0);
     const own = labLimit(context.limits, 'max_ack_pending', config.max_ack_pending);
     return {
       severity: isAtWork ? (delayed ? 'warning' : 'info') : 'critical',
-      cause: `Clients hold ${messages(second.num_ack_pending)} without an ack. That is the limit of the consumer, so it delivers no more.${delayed ? ' They are older than ack_wait: clients report progress, or have refused them with a delay (nak), which counts as not acked too.' : ''}${own.sentence}`,
+      cause: `Clients hold ${messages(second.num_ack_pending)} without an ack. That is ${isAbove ? 'above ' : ''}the limit of the consumer, so it delivers no more.${delayed ? ' They are older than ack_wait: clients report progress, or have refused them with a delay (nak), which counts as not acked too.' : ''}${own.sentence}`,
       since: lastDelivery(context),
       evidence: [
         { label: 'max_ack_pending', value: String(config.max_ack_pending) },
@@ -200,7 +201,7 @@ export const full: Rule<ConsumerCase> = {
         ...holders(context),
         ...figures(context),
       ],
-      effect: `${waiting(second.num_pending)}. The consumer goes on with the next ack. ${untilWhen(context)}`,
+      effect: `${waiting(second.num_pending)}. ${isAbove || second.paused ? '' : 'The consumer goes on with the next ack. '}${untilWhen(context)}`,
       ways: [
         advice('Check that the clients ack each message, and may publish to $JS.ACK.>'),
         ...(own.remedies.length > 0 ? own.remedies : [holdMore(context)]),
@@ -235,6 +236,7 @@ function isBlocked(context: ConsumerCase): boolean {
 
 /** Describes when an unacked message will be redelivered. */
 function untilWhen(context: ConsumerCase): string {
+  if (context.second.paused) return 'Nothing is delivered again during the pause.';
   const next = nextOf(context);
   if (next.gets === 'unknown') return `When one of them is delivered again is unknown, because ${next.because}.`;
   if (next.gets === 'messages') return describeNext(next);

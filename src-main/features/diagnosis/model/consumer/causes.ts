@@ -148,6 +148,9 @@ export function diagnoseConsumer(context: ConsumerCase): Verdict {
  */
 function forecast(context: ConsumerCase): NextDelivery {
   const next = nextOf(context);
+  const { max_waiting: most = 0 } = context.config;
+  if (most > 0 && context.second.num_waiting >= most && isWaiting(context, 'nothing-left', 'held'))
+    return { gets: 'unknown', because: 'the server refuses its requests while max_waiting is reached' };
   const hasRivals = next.gets === 'messages' && (context.second.num_waiting > 0 || !standsStill(context));
   const isTransient = !standsStill(context) && isWaiting(context, 'held', 'window');
   return hasRivals || isTransient ? { gets: 'unknown', because: 'other clients are taking its messages' } : next;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { at, diagnoseSample, NOW, stream } from './testing/sample-case.ts';
+import { at, diagnoseSample, NOW, replica, stream } from './testing/sample-case.ts';
 
 /* Each case meets the condition of a rule, but does not prove all that the rule could say. */
 const said = (...facts: Parameters<typeof diagnoseSample>) => JSON.stringify(diagnoseSample(...facts).findings);
@@ -50,4 +50,41 @@ test('given-up messages need not be stored, nor have reached the present max_del
 
   expect(text).toContain('gave up 2 messages after max_deliver.');
   expect(text).not.toContain('keeps them');
+});
+
+test('neither one ack nor the end of a pause frees a consumer above its max_ack_pending', () => {
+  const counters = { ...unused, delivered: at(4, 4, 3), num_pending: 6, num_ack_pending: 4 };
+
+  const text = said(
+    { ...counters, paused: true, pauseRemainingMs: 60_000 },
+    { config: { ...explicit, max_ack_pending: 2 } },
+  );
+
+  expect(text).toContain('above the limit');
+  expect(text).not.toMatch(/next ack|delivered again from/);
+});
+
+test('five replicas survive a second failure', () => {
+  const replicas = ['n2', 'n3', 'n4', 'n5'].map((node) => ({ ...replica, node, isDown: node === 'n5' }));
+
+  expect(said({}, { replicas })).toContain('need a majority');
+});
+
+test('waiting requests are not clients, and at max_waiting a new client is promised nothing', () => {
+  const config = { ...explicit, priority_policy: 'prioritized', max_waiting: 2 } as const;
+
+  expect(said({ num_waiting: 2 }, { config })).not.toContain('2 clients');
+  expect(diagnoseSample({ num_waiting: 2 }, { config }).next?.gets).toBe('unknown');
+});
+
+test('the other consumers of a work queue take only their own messages', () => {
+  const others = [{ name: 'mail', filters: ['orders.mail'], delivered: 2 }];
+
+  expect(said(unused, { ...unmatched, others, of: { ...stream, retention: 'workqueue' } })).toContain(
+    'mail took messages by other filters',
+  );
+});
+
+test('a push consumer without interest may have a wildcard subscriber', () => {
+  expect(said({ push_bound: false, num_pending: 2 }, { config: { deliver_subject: 'to.me' } })).toContain('wildcard');
 });

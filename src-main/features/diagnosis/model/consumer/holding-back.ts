@@ -87,7 +87,7 @@ export const prioritized: Rule<ConsumerCase> = {
     if (context.second.num_waiting < 2) return null;
     return {
       severity: 'info',
-      cause: `${context.second.num_waiting} clients wait, and those with the best priority get the messages first.`,
+      cause: `${context.second.num_waiting} requests wait, and those with the best priority get the messages first.`,
       since: null,
       evidence: [{ label: 'priority_policy', value: 'prioritized' }, ...figures(context)],
       effect: 'The others get messages only while no better one waits. No server tells the priority of a request.',

@@ -115,7 +115,7 @@ export const noSubscriber: Rule<ConsumerCase> = {
       cause: `No client subscribes to ${context.config.deliver_subject}${group}.`,
       since: quietSince(context),
       evidence: [{ label: 'deliver_subject', value: `${context.config.deliver_subject}${group}` }, ...figures(context)],
-      effect: `${waiting(owed(context))}.`,
+      effect: `${waiting(owed(context))}. A subscription with a wildcard does not count.`,
       ways: [
         advice('Start the client'),
         advice(

@@ -165,7 +165,7 @@ export const takenByOthers: Rule<ConsumerCase> = {
     const own = filters(context).join(', ') || '>';
     return {
       severity: 'info',
-      cause: `${context.stream} is a work queue, and ${others.map(({ name }) => name).join(', ')} took its messages.`,
+      cause: `${context.stream} is a work queue with no message for this consumer. ${others.map(({ name }) => name).join(', ')} took messages by other filters.`,
       since: null,
       evidence: [
         { label: `filter of ${context.consumer}`, value: own },

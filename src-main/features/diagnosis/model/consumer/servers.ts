@@ -74,7 +74,7 @@ export const replicaBehind: Rule<ConsumerCase> = {
       cause: `The replica on ${late.map(({ node }) => node).join(' and ')} is not up to date.`,
       since: sinceSilent(late, now),
       evidence: states(late),
-      effect: 'The others are enough to deliver. If one more fails, they are not.',
+      effect: 'The stream and the consumer each need a majority of their replicas.',
       ways: late.some(isAway) ? reviveAll(late) : [advice('Wait until it has caught up')],
     };
   },
