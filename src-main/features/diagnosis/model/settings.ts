@@ -28,6 +28,10 @@ export function streamSettings(config: StreamConfig): string {
     max_msgs_per_subject: replacesOldest && 'deletes the oldest, in spite of discard new',
     allow_direct: (config.num_replicas ?? 1) > 1 && 'any replica answers a get, also one that is behind',
     subject_delete_marker_ttl: config.max_msgs_per_subject !== 1 && 'also the shortest TTL of a message',
+    duplicate_window:
+      !isBucketStream(config.name) &&
+      !config.mirror &&
+      'a Nats-Msg-Id reused within it is acked, but neither stored nor counted',
     max_msg_size: 'the max_payload of the servers applies too',
     compression: 'sizes and limits count the bytes before it',
     storage: 'lost when all replicas stop',

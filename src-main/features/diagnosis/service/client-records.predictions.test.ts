@@ -79,6 +79,7 @@ function contradictions({ balance, findings, checks }: Verdict, truth: Truth): s
     truth.lost > 0 && has('consumer.missed', 'ruled-out') && 'a loss is ruled out',
     least('Repeated') > 0 !== has('consumer.repeats', 'found') && 'repetitions are no finding',
     least('Gone unread') > 0 && !has('consumer.missed', 'found') && 'a loss is no finding',
+    has('consumer.skipped', 'found') && 'skipped messages without a reset or a new filter',
     truth.unread === 0 && findings.some(({ code }) => code === 'consumer.missed') && 'a loss that did not happen',
   ].filter((problem) => problem !== false);
 }

@@ -3,6 +3,7 @@ import { formatCount, formatCountOf, formatFew } from '#domain/text/count.ts';
 import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
 import { describeGivenUp, givenUp } from '#features/consumer/model/given-up.ts';
 import { countSequences, skipsSequences, startOf } from '#features/diagnosis/model/balance/stream-balance.ts';
+import { unreadCaveat } from '#features/diagnosis/model/balance/tally.ts';
 import { severityOfRepeats, severityOfUnread } from '#features/diagnosis/model/consumer/repeats-and-losses.ts';
 import type { Finding } from '#features/diagnosis/model/finding.ts';
 import { advice, command, timeOf } from '#features/diagnosis/model/format.ts';
@@ -42,7 +43,7 @@ export function readerBalance({ consumers, silentConsumers }: StreamCase): Figur
           `${formatCount(open)} without an ack`,
           givenUpBy(reader).least > 0 && `${describeGivenUp(givenUpBy(reader))} given up`,
           `${formatCount(pending)} waiting`,
-          unread > 0 && `at least ${formatCount(unread)} gone unread`,
+          unread > 0 && `at least ${formatCount(unread)} gone unread by its counters`,
         ];
         const filter = reader.filters.length === 0 ? '' : `${formatFew(reader.filters, 2)}: `;
         return { label: `Consumer ${reader.name}`, value: filter + parts.filter(Boolean).join(', ') };
@@ -89,10 +90,10 @@ function unread(code: string, severity: Finding['severity']): Rule<StreamCase> {
   const describe = ({ name, tally, created }: StreamReader, context: StreamCase): string | null => {
     if (tally.unread === 0 || context.bucket !== null) return null;
     if (severityOfUnread(tally, { ...context, created }) !== severity) return null;
-    const doubt = tally.lost < tally.unread ? ', perhaps before it was created or reset' : '';
+    const doubt = unreadCaveat(tally, context.stream.config.mirror != null);
     return `At least ${formatCountOf(tally.unread, 'message')} went without a delivery to ${name}${doubt}.`;
   };
-  return ofReaders(code, 'No client of such a consumer gets them.', describe, severity);
+  return ofReaders(code, 'No client of such a consumer can get them now.', describe, severity);
 }
 
 /** Whether messages waited for the consumer at both samples, and it neither delivered one nor got an ack in between. */

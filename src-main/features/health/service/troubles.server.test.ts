@@ -440,3 +440,30 @@ test('no limit is raised that the stream or its seal keeps in force', async () =
   expect(verdicts[0].findings[0]?.ways.map(({ text }) => text).join()).toContain('consumer_limits');
   expect(verdicts.flatMap(commands).filter((command) => JSON.stringify(command).includes('edit'))).toEqual([]);
 });
+
+const said = ({ findings }: Verdict) => findings.map(({ cause, effect }) => `${cause} ${effect}`).join('\n');
+
+test('messages that a wider filter has skipped are counted', async () => {
+  const consumer = await make('WIDER', {}, { filter_subject: 'WIDER.b' }, 3);
+  await lab.js.publish('WIDER.b');
+  await ackAll(consumer, 1);
+  expect(said(await whyConsumer('WIDER'))).toContain('No cause found');
+
+  await lab.manager.consumers.update('WIDER', 'w', { filter_subject: 'WIDER.*' });
+
+  expect(said(await whyConsumer('WIDER'))).toContain('past at least 3 stored messages');
+});
+
+test.each([
+  ['limits', 3, 'past at least 2 stored messages'],
+  ['workqueue', 1, 'unless the consumer was reset'],
+] as const)('a reset by another client is named as a reason, with retention %s', async (retention, seq, text) => {
+  const name = `RESET_${retention}`;
+  await ackAll(await make(name, { retention }, {}, 4), 3);
+
+  await lab.connection.request(`$JS.API.CONSUMER.RESET.${name}.w`, JSON.stringify({ seq }), { timeout: 20_000 });
+
+  const verdict = await whyConsumer(name);
+  expect(said(verdict)).toContain(text);
+  expect(row(verdict, 'Delivered')).toBe('nothing since its counters began');
+});

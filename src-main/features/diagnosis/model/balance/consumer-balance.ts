@@ -3,9 +3,10 @@ import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
 import { describeGivenUp } from '#features/consumer/model/given-up.ts';
 import { givenUpOf, lastDelivery, lastStartOver, tally, type ConsumerCase } from '../consumer/case.ts';
+import { countSkipped } from '../consumer/skipped.ts';
 import { timeOf } from '../format.ts';
 import { skipsSequences, streamBalance } from './stream-balance.ts';
-import type { Tally } from './tally.ts';
+import { unreadCaveat, type Tally } from './tally.ts';
 
 /** The balance of a consumer: its message counts, shown after those of its stream. */
 export function consumerBalance(context: ConsumerCase): Figure[] {
@@ -22,7 +23,7 @@ export function consumerBalance(context: ConsumerCase): Figure[] {
     ...(flow
       ? streamBalance(flow, now)
       : [{ label: 'Stored', value: `${of.messages}, up to sequence ${of.last_seq}` }]),
-    { label: 'Delivered', value: deliveries === 0 ? 'nothing' : `${all}; ${meanwhile}` },
+    { label: 'Delivered', value: deliveries === 0 ? 'nothing since its counters began' : `${all}; ${meanwhile}` },
     ...(deliveries === 0 ? [] : [{ label: 'Repeated', value: repeated(context, counted) }, acked(context)]),
     { label: 'Waiting', value: waiting(context) },
     ...(counted.gone === 0 ? [] : [{ label: 'Gone unread', value: unread(context, counted) }]),
@@ -36,7 +37,7 @@ function lastAgo(at: number | null, now: number, what = 'the last'): string {
 function repeated(context: ConsumerCase, { repeats, provenRepeats, isExact }: Tally): string {
   const { config, second } = context;
   if (repeats === 0 && lastStartOver(context)) return 'unknown: its counters began again';
-  if (repeats === 0 && !isExact) return 'unknown; the counters show none';
+  if (repeats === 0 && (!isExact || countSkipped(context) > 0)) return 'unknown; the counters show none';
   if (repeats === 0) return `0 since it was created${config.mem_storage ? ', reset or restarted' : ' or reset'}`;
   const deliveries = second.delivered.consumer_seq;
   if (provenRepeats < repeats)
@@ -69,9 +70,10 @@ function waiting({ first, second, next, now, apartMs }: ConsumerCase): string {
   return `${formatCount(second.num_pending)} not delivered yet${age}${growth === 0 ? '' : change}`;
 }
 
-function unread({ flow }: ConsumerCase, { takesAll, unread: count, lost }: Tally): string {
+function unread({ flow, of }: ConsumerCase, counted: Tally): string {
+  const { takesAll, unread: count } = counted;
   if (skipsSequences(flow?.config)) return 'unknown: messages that the mirror filtered out count as gone too';
   if (!takesAll) return 'unknown: no server keeps the subjects of messages that are gone';
   if (count === 0) return 'unknown; the counters show none';
-  return `at least ${formatCount(count)}${lost < count ? ', perhaps before the consumer was created or reset' : ''}`;
+  return `at least ${formatCount(count)}${unreadCaveat(counted, of.mirror !== null)}`;
 }

@@ -79,6 +79,12 @@ export function tallyOf({ config, figures, stream, firstNewSeq, everMatching }: 
   return { ...counted, unread: Math.max(unread, lost), lost };
 }
 
+/** What else explains `unread`, as a clause to append. A reset by another client leaves no trace. */
+export function unreadCaveat({ lost, unread }: Tally, isMirror: boolean): string {
+  const older = lost < unread ? ' or created later' : '';
+  return `, unless the consumer was reset${older}${isMirror ? ', or the mirror never had them' : ''}`;
+}
+
 /** The sequence at which the consumer began; `null` if it cannot be derived from what the server reports. */
 function startOf(config: ConsumerConfig, stream: TallyInput['stream'], firstNewSeq: number | null): number | null {
   switch (config.deliver_policy ?? 'all') {

@@ -56,6 +56,7 @@ const RULES: readonly Rule<ConsumerCase>[] = [
   repeatsAndLosses.deletedUnacked,
   repeatsAndLosses.recreated,
   repeatsAndLosses.startedOver,
+  repeatsAndLosses.skippedStored,
   repeatsAndLosses.missed,
   storedTwice,
   wiped,
@@ -92,6 +93,7 @@ const MINOR = new Set(
     repeatsAndLosses.deletedUnacked,
     repeatsAndLosses.recreated,
     repeatsAndLosses.startedOver,
+    repeatsAndLosses.skippedStored,
     repeatsAndLosses.missed,
     storedTwice,
     wiped,
@@ -103,7 +105,12 @@ const EXPLAIN_REPEATS = new Set([acks.poison, acks.lateAcks, acks.backoff, acks.
 
 /** Findings that can explain missing or repeated messages even as `info`, so the answer must not say "No cause found". */
 const POSSIBLE_CAUSES = new Set(
-  [repeatsAndLosses.missed, repeatsAndLosses.deletedUnacked, repeatsAndLosses.startedOver].map(({ code }) => code),
+  [
+    repeatsAndLosses.missed,
+    repeatsAndLosses.deletedUnacked,
+    repeatsAndLosses.startedOver,
+    repeatsAndLosses.skippedStored,
+  ].map(({ code }) => code),
 );
 
 /** Diagnoses a consumer: its message counts (the balance), the causes that explain them, and related facts. */

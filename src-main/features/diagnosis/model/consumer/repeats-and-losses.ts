@@ -4,13 +4,14 @@ import { formatCount, formatCountOf, formatFew } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
 import type { Background } from '../background.ts';
 import { limitsAtWork, skipsSequences, type StreamFlow } from '../balance/stream-balance.ts';
-import type { Tally } from '../balance/tally.ts';
+import { unreadCaveat, type Tally } from '../balance/tally.ts';
 import { nameOfClient } from '../clients.ts';
 import type { Finding } from '../finding.ts';
 import { action, advice, duration, messages } from '../format.ts';
 import type { Rule } from '../rule.ts';
 import { isCopyBehind, isPush, lastStartOver, standsStill, tally, type ConsumerCase } from './case.ts';
 import { pullers } from './facts.ts';
+import { countSkipped } from './skipped.ts';
 
 /*
  * The rules in this file report repeated and missed deliveries that the counters prove, whether or not another rule
@@ -67,7 +68,7 @@ export const repeated: Rule<ConsumerCase> = {
     const counted = tally(context);
     const deliveries = second.delivered.consumer_seq;
     if (counted.repeats === 0) {
-      return counted.isExact && lastStartOver(context) === undefined
+      return counted.isExact && lastStartOver(context) === undefined && countSkipped(context) === 0
         ? ruledOut('It has delivered no message twice since its counters began.', {
             deliveries,
             'different messages': deliveries,
@@ -114,6 +115,25 @@ export const startedOver: Rule<ConsumerCase> = {
   },
 };
 
+/** Finds stored messages that the consumer has passed without counting a delivery. */
+export const skippedStored: Rule<ConsumerCase> = {
+  code: 'consumer.skipped',
+  isAside: true,
+  isFor: (context) => lastStartOver(context) === undefined,
+  judge(context) {
+    const count = countSkipped(context);
+    if (count === 0) return null;
+    return {
+      severity: 'info',
+      cause: `The consumer is past at least ${formatCountOf(count, 'stored message')} for which it counts no delivery.`,
+      evidence: [],
+      effect:
+        'A filter that is widened does not go back to earlier messages. The counters look the same after a reset, which forgets earlier deliveries.',
+      ways: [advice('If clients have missed them, read them with another consumer')],
+    };
+  },
+};
+
 const WHETHER_MISSED = 'Whether messages were gone before it got them';
 
 /** Finds messages that the stream removed before they were delivered. */
@@ -138,14 +158,13 @@ export const missed: Rule<ConsumerCase> = {
       const because = `${stream} has removed ${messages(counted.gone)}, and repeated deliveries can hide a loss in the counters`;
       return counted.repeats > 0 && limits.length > 0 ? notChecked(WHETHER_MISSED, because) : null;
     }
-    const isProven = counted.lost >= counted.unread;
     const meanwhile = skipped === 0 ? '' : `, ${skipped} of them in ${formatLength(context.apartMs)}`;
     const severity = severityOfUnread({ ...counted, lost: counted.lost + skipped }, context);
     return {
       severity,
-      cause: `At least ${messages(Math.max(counted.unread, skipped))} of ${stream} went without a delivery to this consumer${meanwhile}.`,
+      cause: `At least ${messages(Math.max(counted.unread, skipped))} of ${stream} went without a delivery to this consumer${meanwhile}${unreadCaveat(counted, of.mirror !== null)}.`,
       evidence: limits.map((value) => ({ label: 'Limit', value })),
-      effect: `No client of this consumer gets them.${isProven ? '' : ' The counters look the same for messages that went before the consumer was created or reset.'}`,
+      effect: 'No client of this consumer can get them now.',
       ways:
         severity === 'info' || limits.length === 0
           ? []

@@ -1,0 +1,31 @@
+import { subjectsCollide } from '#domain/subject/subject.ts';
+import { countSequences, startOf } from '../balance/stream-balance.ts';
+import { deliversAll, filters, isCopyBehind, standsStill, type ConsumerCase } from './case.ts';
+
+/**
+ * A lower bound of the stored messages that match the filter, and that the consumer counts neither as delivered nor
+ * as waiting.
+ */
+export function countSkipped(context: ConsumerCase): number {
+  const { flow, of, leader, config, first, second, everMatching } = context;
+  const { consumer_seq: deliveries, stream_seq: position } = second.delivered;
+  // A message that waits for its pace is in neither counter.
+  const isPaced = config.replay_policy === 'original' || (config.rate_limit_bps ?? 0) > 0;
+  if (!flow || position === 0 || of.retention !== 'limits' || !deliversAll(context) || isPaced) return 0;
+
+  // The stream was read after the consumer, so it has no message that was removed before the consumer passed it.
+  const { messages, last_seq: last } = flow.second;
+  const own = filters(context);
+  if (own.length === 0) return position > last ? 0 : Math.max(0, messages - (last - position) - deliveries);
+
+  // The matching messages were counted at another moment, and once for each filter that they match.
+  const isStill =
+    standsStill(context) &&
+    first.num_pending === second.num_pending &&
+    flow.first.last_seq === last &&
+    flow.first.messages === messages;
+  const overlaps = own.some((a, at) => own.slice(at + 1).some((b) => subjectsCollide(a, b)));
+  if (everMatching == null || !isStill || overlaps || isCopyBehind(of, leader)) return 0;
+  const matching = everMatching - countSequences(flow.second, startOf(flow.config)).gone;
+  return Math.max(0, matching - second.num_pending - deliveries);
+}
