@@ -106,13 +106,17 @@ export const storedTwice: Rule<{ flow?: StreamFlow | undefined; background?: Bac
   judge({ flow, background }) {
     const same = background?.newest?.sameId;
     if (!flow || !same) return null;
-    const window = duration(flow.config.duplicate_window);
+    const { mirror, duplicate_window: window } = flow.config;
     return {
       severity: 'warning',
       cause: `${flow.config.name} has the id ${same.id} twice: as ${same.seqs.join(' and ')}, stored ${formatLength(same.apartMs)} apart.`,
-      evidence: [{ label: 'duplicate_window', value: window }],
+      evidence: window ? [{ label: 'duplicate_window', value: duration(window) }] : [],
       effect: 'Consumers get both messages.',
-      ways: [advice('The stream knows an id only for its duplicate_window. Make that longer than the retries take')],
+      ways: [
+        advice(
+          `${mirror ? `Its origin ${mirror.name}` : 'The stream'} knows an id only for its duplicate_window. Make that longer than the retries take`,
+        ),
+      ],
     };
   },
 };
@@ -125,6 +129,8 @@ export const wiped: Rule<{ flow?: StreamFlow | undefined; background?: Backgroun
   judge({ flow, background }) {
     const wipe = background?.changes?.find(({ kind }) => kind === 'wipe');
     if (!flow || !wipe) return null;
+    // A message from before the wipe shows that another replica, a backup or an origin had the data.
+    if (flow.second.messages > 0 && Date.parse(flow.second.first_ts) < wipe.at) return null;
     return {
       severity: 'warning',
       cause: `${flow.config.name} has one replica, and its node was wiped.`,

@@ -14,12 +14,13 @@ export const streamFull: Rule<{ flow?: StreamFlow | undefined }> = {
     if (flow?.config.discard !== 'new' || flow.config.sealed === true) return null;
     const limit = reachedLimit(flow);
     if (limit === null || flow.second.last_seq > flow.first.last_seq) return null;
+    const mayReplace = (flow.config.max_msgs_per_subject ?? 0) > 0 && flow.config.discard_new_per_subject !== true;
     return {
       severity: 'warning',
       cause: `${flow.config.name} is full: it has ${limit.used}, and discard is new.`,
       since: timeOf(flow.second.last_ts),
       evidence: [],
-      effect: `It refuses ${limit.refused} (10077), so no consumer gets them.`,
+      effect: `It refuses ${limit.refused} (10077), so no consumer gets them.${mayReplace ? ' One that replaces an older message of its subject can still fit.' : ''}`,
       ways: [editStream(flow, 'Raise the limit', limit.raised)],
     };
   },

@@ -152,10 +152,10 @@ export const BUCKET_RULES: readonly Rule<StreamCase>[] = [
       const age = formatDuration(nanosFromWire(config.max_age ?? 0));
       return {
         severity: 'info',
-        cause: `${who} deletes each ${bucket === 'kv' ? 'key' : 'object'} ${age} after it was last written.`,
+        cause: `${who} deletes each ${bucket === 'kv' ? 'key' : 'object'} ${age} after it was last written${config.allow_msg_ttl === true ? ', unless it has a TTL of its own' : ''}.`,
         evidence: toFigures({ TTL: age }),
         effect: `What nobody writes again disappears, and readers do not find it.${(config.subject_delete_marker_ttl ?? 0) > 0 ? '' : ' Watchers are not notified, because the bucket has no subject_delete_marker_ttl.'}`,
-        ways: [advice('Write the key again before that, or raise the TTL')],
+        ways: [advice('Write it again before that, or raise the TTL')],
       };
     },
   },
@@ -177,7 +177,7 @@ export const BUCKET_RULES: readonly Rule<StreamCase>[] = [
     code: 'bucket.history',
     isFor: ({ bucket, copies }) => bucket === 'kv' && copies.length === 0,
     judge({ who, stream }) {
-      if ((stream.config.max_msgs_per_subject ?? 1) > 1) return null;
+      if (stream.config.max_msgs_per_subject !== 1) return null;
       return {
         severity: 'info',
         cause: `${who} keeps only the newest value of each key.`,

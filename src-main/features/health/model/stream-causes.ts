@@ -1,5 +1,5 @@
 import { ruledOut, toFigures } from '#domain/check-result.ts';
-import { subjectsCollide } from '#domain/subject/subject.ts';
+import { hasWildcard, subjectsCollide } from '#domain/subject/subject.ts';
 import { formatCountOf, formatFew } from '#domain/text/count.ts';
 import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
 import { countSequences, limitsAtWork, removersOf, startOf } from '#features/diagnosis/model/balance/stream-balance.ts';
@@ -149,7 +149,10 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
   {
     code: 'stream.captures-inboxes',
     judge({ who, stream: { config } }) {
-      const wide = (config.subjects ?? []).find((subject) => subjectsCollide(subject, '_INBOX.>'));
+      // The tokens after the prefix of an inbox are random, so only wildcards match them.
+      const wide = (config.subjects ?? []).find(
+        (subject) => subjectsCollide(subject, '_INBOX.>') && subject.split('.').slice(1).every(hasWildcard),
+      );
       if (wide === undefined) return null;
       return {
         severity: 'warning',
@@ -164,12 +167,17 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
   {
     code: 'stream.rolls',
     isFor: ({ bucket }) => bucket === null,
-    judge({ who, stream, flow, now }) {
+    judge({ who, stream, flow, consumers, now }) {
       const { config, state } = stream;
       const { came, gone } = countSequences(state, startOf(config));
       if (gone === 0) return ruledOut('No message is gone.', { 'came in': came, stored: state.messages });
       const limits = limitsAtWork(flow, now);
-      if (limits.length === 0) return null;
+      // Acks explain what is gone if the stream deletes acked messages, and its consumers got each message once.
+      const isConsumed =
+        (config.retention ?? 'limits') !== 'limits' &&
+        consumers.length > 0 &&
+        consumers.every(({ tally }) => tally.takesAll && tally.unread + tally.repeats === 0);
+      if (limits.length === 0 || isConsumed) return null;
       const isSurprise = config.discard === 'new' && limits.some((limit) => limit.startsWith('max_msgs_per_subject'));
       return {
         severity: isSurprise ? 'warning' : 'info',
@@ -177,7 +185,8 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
           ? `${who} deletes the oldest message of a full subject, although it has discard new.`
           : `${who} deletes its oldest messages to keep within ${limits.join(' and ')}.`,
         evidence: toFigures({ Messages: state.messages, Bytes: state.bytes, discard: config.discard ?? 'old' }),
-        effect: 'It does so whether or not consumers have read them, and publishers get no error.',
+        effect:
+          'It does so whether or not consumers have read them, and publishers get no error. No counter shows whether a message went that way.',
         ways: [
           isSurprise
             ? editStream(stream, 'Let it refuse the new message instead', 'discard_new_per_subject=true')
@@ -220,7 +229,7 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
           ? hasForgotten
             ? `No ${what} has arrived in ${lower(who)} since its server started${leaderStartedAt === null ? '' : ` ${formatUptime(now - leaderStartedAt)} ago`}. It is in memory, so earlier ones would be gone.`
             : `${who} has no ${what}s, and has used no sequence yet.`
-          : `The newest ${what} of ${lower(who)} was first stored ${formatUptime(age)} ago.`,
+          : `The last write to ${lower(who)} was ${config.mirror ? 'stored by its origin ' : ''}${formatUptime(age)} ago.`,
         evidence: toFigures({ 'Last sequence': state.last_seq, ...(isCopy ? {} : { Subjects: subjects }) }),
         effect: 'Readers that have caught up get nothing new.',
         ways: isCopy

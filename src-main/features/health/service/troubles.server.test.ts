@@ -467,3 +467,21 @@ test.each([
   expect(said(verdict)).toContain(text);
   expect(row(verdict, 'Delivered')).toBe('nothing since its counters began');
 });
+
+test('a limit is not blamed for acked work, and not ruled out after a large message', async () => {
+  const consumer = await make('WORKED', { retention: 'workqueue', discard: 'new', max_msgs_per_subject: 2 }, {}, 2);
+  await ackAll(consumer, 2);
+  await lab.js.publish('WORKED.b');
+  await ackAll(consumer, 1);
+  await make('LARGE', { max_bytes: 1_000 }, {}, 0);
+  for (const size of [850, 150]) await lab.js.publish('LARGE.a', 'x'.repeat(size));
+
+  expect(warnings(await whyStream('WORKED'))).toEqual([]);
+  expect(row(await whyStream('LARGE'), 'Gone')).toContain('by max_bytes');
+});
+
+test('a full stream still takes a message that replaces another', async () => {
+  await make('LATEST', { discard: 'new', max_bytes: 70, max_msgs_per_subject: 1 }, {}, 2);
+
+  expect(said(await whyStream('LATEST'))).toContain('can still fit');
+});

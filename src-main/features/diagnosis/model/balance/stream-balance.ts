@@ -28,6 +28,8 @@ export interface Sequences {
 
 /** A stream above this share of `max_bytes` may have deleted messages for that limit. */
 const NEARLY_FULL = 0.5;
+/** The room that deleting one message can leave: the largest `max_payload` that nats-server takes without a warning. */
+const MAX_MESSAGE_BYTES = 8 * 2 ** 20;
 
 /** The sequence of the first message that the stream ever stores. */
 export function startOf({ first_seq: first = 0, mirror }: Partial<StreamConfig> = {}): number {
@@ -68,7 +70,9 @@ export function limitsAtWork({ config, created, second: state }: StreamFlow, now
     discardsOld && count > 0 && came > count && `max_msgs ${formatCount(count)}`,
     discardsOld &&
       bytes > 0 &&
-      (mayHaveShrunk || state.messages === 0 || state.bytes > bytes * NEARLY_FULL) &&
+      (mayHaveShrunk ||
+        state.messages === 0 ||
+        state.bytes > Math.min(bytes * NEARLY_FULL, bytes - MAX_MESSAGE_BYTES)) &&
       `max_bytes ${formatBytes(bytes)}`,
     each > 0 && came > each && config.discard_new_per_subject !== true && `max_msgs_per_subject ${formatCount(each)}`,
     isOldestGone && age > 0 && (isCopy || now - (created ?? 0) >= age / 1e6) && `max_age ${duration(age)}`,

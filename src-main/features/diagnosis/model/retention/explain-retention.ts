@@ -165,8 +165,8 @@ function* byReaders({ config: { retention }, unanswered }: RetentionCase, holder
 function* byHand({ config }: RetentionCase): Generator<End> {
   const { sealed, deny_delete: noDelete, deny_purge: noPurge, allow_rollup_hdrs: rollup, mirror } = config;
   const endBy = (by: End['by'], text: string): End => ({ by, at: null, after: null, text });
-  if (sealed === true || mirror) return;
-  if (rollup === true && noPurge !== true)
+  if (sealed === true) return;
+  if (rollup === true && !mirror && noPurge !== true)
     yield endBy('rollup', 'A message with the header Nats-Rollup: sub on its subject, or all on any.');
   if (noDelete !== true) yield endBy('delete', 'Somebody deletes it.');
   if (noPurge !== true) yield endBy('purge', 'Somebody purges the stream, or its subject.');

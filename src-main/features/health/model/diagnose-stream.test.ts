@@ -1,0 +1,67 @@
+import { expect, test } from 'vitest';
+import type { StreamConfig } from '#domain/stream/config/schema.ts';
+import type { Background } from '#features/diagnosis/model/background.ts';
+import { diagnoseStream } from './diagnose-stream.ts';
+
+const STORED = '2026-12-24T12:00:00Z';
+const NOW = Date.parse(STORED) + 3_600_000;
+
+/** The diagnosis, as text, of a stream that stored two messages an hour ago. */
+function said(config: StreamConfig, background: Partial<Background> = {}): string {
+  const range = { first_seq: 1, first_ts: STORED, last_seq: 2, last_ts: STORED };
+  const state = { ...range, messages: 2, bytes: 80, consumers: 0, subjects: 1, deleted: 0 };
+  const cluster = { leader: null, group: null, replicas: [] };
+  return JSON.stringify(
+    diagnoseStream({
+      who: config.name,
+      stream: { config, state, cluster, revision: '', created: STORED, mirror: null, sources: [], move: null },
+      flow: { config, created: null, first: state, second: state, apartMs: 2_000 },
+      background: { changes: [], consumers: [], subscribers: [], newest: null, remarks: [], ...background },
+      bucket: config.name.startsWith('KV_') ? 'kv' : null,
+      keyCounts: null,
+      unusedChunks: null,
+      consumers: [],
+      silentConsumers: [],
+      schedules: { schedules: [], unread: 0 },
+      orphans: null,
+      members: [],
+      storage: { account: null, server: null },
+      copies: [],
+      origins: new Map(),
+      leaderStartedAt: null,
+      now: NOW,
+    }),
+  );
+}
+
+test('a wipe is no loss for a stream that has older messages', () => {
+  const wipedAt = (at: number) => said({ name: 'S' }, { changes: [{ kind: 'wipe', at, text: '' }] });
+
+  expect(wipedAt(NOW)).not.toContain('stream.wiped');
+  expect(wipedAt(NOW - 7_200_000)).toContain('stream.wiped');
+});
+
+test('only wildcards match the random part of an inbox', () => {
+  expect(said({ name: 'S', subjects: ['*.orders'] })).not.toContain('matches inboxes');
+  expect(said({ name: 'S', subjects: ['*.>'] })).toContain('matches inboxes');
+});
+
+test('the origin decides about the duplicates in a mirror', () => {
+  const text = said(
+    { name: 'M', mirror: { name: 'S' } },
+    { newest: { count: 2, withId: 2, copies: 1, sameId: { id: 'a', seqs: [1, 2], apartMs: 5_000 } } },
+  );
+
+  expect(text).toContain('Its origin S knows an id');
+});
+
+test('says that no counter has dropped duplicates', () => {
+  expect(said({ name: 'S', duplicate_window: 120e9 })).toContain('neither stored nor counted');
+});
+
+test('a bucket can have unlimited history, keys with their own TTL, and a deletion as its last write', () => {
+  const text = said({ name: 'KV_b', max_msgs_per_subject: -1, max_age: 7_200e9, allow_msg_ttl: true });
+
+  expect(text).toContain('unless it has a TTL of its own');
+  expect(text).not.toMatch(/only the newest value|newest key/);
+});
