@@ -91,7 +91,7 @@ export const duplicate: Check = ({ headers, stream, isInBatch }) => {
   if (stream.duplicate !== null) return isInBatch ? refuse(10201) : { at: 'duplicate', seq: stream.duplicate.seq };
   return stream.mayForgetId
     ? unknown(
-        `a deleted message may have had this id, and its id counts for the duplicate_window, ${duration(stream.config.duplicate_window)}`,
+        `a message that was deleted or not read may have had this id, and its id counts for the duplicate_window, ${duration(stream.config.duplicate_window)}`,
       )
     : null;
 };

@@ -172,7 +172,7 @@ export const serverFull: Rule<TakenCase> = {
         { label: `${limit} of ${store.node}`, value: formatBytes(store.most) },
         ...keyEvidence(takenCase.stream),
       ],
-      effect: 'It refuses each publish to any stream that it leads (10023).',
+      effect: `It refuses each publish to a stream with ${config.storage ?? 'file'} storage that it leads (10023).`,
       ways: [
         ...compactRemedies(config, keyCounts ?? null),
         advice(`Delete ${deletable(takenCase.stream)} on ${store.node}, or raise ${limit} in its configuration`),

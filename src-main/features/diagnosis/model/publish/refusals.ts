@@ -121,9 +121,9 @@ export const duplicate: Rule<TakenCase> = {
       if (stream.duplicate !== null || headers['Nats-Msg-Id'] === '') return null;
       return stream.mayForgetId
         ? notChecked('Whether its id was used before', 'a message that was deleted or not read may have had it')
-        : ruledOut('Its id is new.', {
+        : ruledOut('Its id was not used within the duplicate_window.', {
             duplicate_window: duration(stream.config.duplicate_window),
-            'Messages with this id': 0,
+            'Messages with this id in it': 0,
           });
     }
     const at = stream.duplicate?.at ?? null;

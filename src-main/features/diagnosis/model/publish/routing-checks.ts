@@ -28,7 +28,7 @@ export const denied: Rule<PublishCase> = {
       cause: `${user === null ? 'A client' : `The user ${user}`} may not publish to ${subject}.`,
       since: at,
       evidence: [{ label: `log of ${node}`, value: `Publish Violation, ${ago(at, now)}` }],
-      effect: 'The server drops these messages. Other users are not concerned.',
+      effect: 'The server drops the messages of this user.',
       ways: [
         advice('Allow the subject in the permissions of this user'),
         command('Read the log', 'logs', node, '--level', 'ERR'),
@@ -105,7 +105,7 @@ export const noStream: Rule<PublishCase> = {
       ],
       effect:
         (receivers ?? 0) > 0
-          ? `${formatCountOf(receivers ?? 0, 'client')} may get it, but nothing is stored. A JetStream publish ends with a timeout.`
+          ? `${formatCountOf(receivers ?? 0, 'client')} may get it, but nothing is stored. A JetStream publish gets a timeout, or the answer of a client in place of an ack.`
           : receivers === null
             ? 'A JetStream publish fails, with “no responders” or a timeout. A core publish reports nothing and is lost if no client listens.'
             : 'A JetStream publish fails with “no responders”. A core publish reports nothing and is lost if no client listens.',

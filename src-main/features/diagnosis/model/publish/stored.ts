@@ -58,7 +58,8 @@ export const noAck: Rule<TakenCase> = {
       cause: `${stream.config.name} stores messages but sends no acks.`,
       since: null,
       evidence: [{ label: 'no_ack', value: 'true' }],
-      effect: 'Publishers report a timeout, although the message is stored. Each retry stores it again.',
+      effect:
+        'Publishers report a timeout, although the message is stored. Each retry without a message id stores it again.',
       ways: [acksRemedy(stream)],
     };
   },
