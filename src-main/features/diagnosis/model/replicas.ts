@@ -20,7 +20,9 @@ export type Replica = z.infer<typeof Replica>;
  */
 export const SILENT_MS = 5_000;
 
-export const START_SERVERS = advice('Start the servers that are down. An election then takes up to 9 s');
+export const START_SERVERS = advice(
+  'Start the servers that are down. With several replicas, an election then takes up to 9 s',
+);
 
 /** Remedies that bring back the lab's nodes that are down. */
 export function reviveAll(replicas: readonly Replica[]): Remedy[] {

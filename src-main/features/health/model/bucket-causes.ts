@@ -125,7 +125,7 @@ export const BUCKET_RULES: readonly Rule<StreamCase>[] = [
         cause: `${who} is a mirror, and stores its keys under the subjects of its origin: ${formatFew(theirs)}.`,
         evidence: [],
         effect: 'A client that looks under the name of the mirror finds no key.',
-        ways: [advice('Open the bucket by the name of the origin, or give the mirror a subject transform')],
+        ways: [advice('Open the bucket by the name of the origin, or create a second mirror with a subject transform')],
       };
     },
   },

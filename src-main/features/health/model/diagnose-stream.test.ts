@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import type { Background } from '#features/diagnosis/model/background.ts';
-import { diagnoseStream } from './diagnose-stream.ts';
+import { diagnoseSilentStream, diagnoseStream } from './diagnose-stream.ts';
 
 const STORED = '2026-12-24T12:00:00Z';
 const NOW = Date.parse(STORED) + 3_600_000;
@@ -27,7 +27,7 @@ function said(config: StreamConfig, background: Partial<Background> = {}): strin
       members: [],
       storage: { account: null, server: null },
       copies: [],
-      origins: new Map(),
+      origins: new Map([['KV_origin', { name: 'KV_origin', subjects: ['$KV.origin.>'] }]]),
       leaderStartedAt: null,
       now: NOW,
     }),
@@ -64,4 +64,12 @@ test('a bucket can have unlimited history, keys with their own TTL, and a deleti
 
   expect(text).toContain('unless it has a TTL of its own');
   expect(text).not.toMatch(/only the newest value|newest key/);
+});
+
+test('a mirror cannot get a transform later', () => {
+  expect(said({ name: 'KV_b', mirror: { name: 'KV_origin' } })).toContain('second mirror with a subject transform');
+});
+
+test('a stream whose replicas are unknown is promised no election', () => {
+  expect(JSON.stringify(diagnoseSilentStream('S', [], 'stream is offline', []))).not.toContain('An election');
 });

@@ -100,7 +100,7 @@ export function diagnoseSilentStream(who: string, members: Replica[], said: stri
     evidence: [{ label: 'Answer', value: said }, ...states(members)],
     effect: isLost
       ? `It has ${members.length - away} of ${members.length} replicas, which is no quorum, so it takes no messages until a server is back.`
-      : 'Without a leader it takes no messages. An election takes 4 to 9 s.',
+      : 'Without a leader it takes no messages.',
     ways: reviveAll(members),
   };
   return { findings: [silent], checks };
