@@ -254,7 +254,12 @@ export function lastStartOver({ background, config, flow, replicas, created }: C
  * their messages again.
  */
 export function givenUpOf(context: ConsumerCase): GivenUp {
-  return givenUp(context.config, context.second, lastStartOver(context) ? 0 : context.givenUp);
+  const { config, second, held } = context;
+  const counted = givenUp(config, second, lastStartOver(context) ? 0 : context.givenUp);
+  if (!held || counted.most === null || counted.least === counted.most) return counted;
+  // The state file shows which of the redelivered messages are still in flight.
+  const count = Math.max(counted.least, counted.most - held.filter(({ deliveries }) => deliveries > 1).length);
+  return { least: count, most: count, unknown: null };
 }
 
 export const filters = ({ config }: ConsumerCase): string[] => filtersOf(config);

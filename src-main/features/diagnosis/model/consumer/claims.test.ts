@@ -40,6 +40,7 @@ test.each([{}, { backoff: [600e9, 700e9] }])('a first delivery after a given-up 
   const held = [{ seq: 2, deliveries: 1, due: NOW + 600_000 }];
 
   expect(said(counters, { config, held })).not.toMatch(/again and again|failed before/);
+  expect(said(counters, { config, held })).toContain('gave up 1 message');
   expect(diagnoseSample(counters, { config }).findings[0]?.cause).toBe('1 message had several deliveries and no ack.');
 });
 
