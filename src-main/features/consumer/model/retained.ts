@@ -79,6 +79,8 @@ export const KeptLoss = InterestLosses.extend({
   change: z.enum(['filter', 'reset', 'remove']),
   /** Milliseconds since the epoch. */
   at: z.number(),
+  /** Set if another tool made the change. The counts then lack the messages that were gone before Jetlab noticed it. */
+  isCountedLater: z.literal(true).optional(),
 });
 export type KeptLoss = z.infer<typeof KeptLoss>;
 

@@ -99,8 +99,15 @@ describe('messages that a stream deletes because a consumer changes', () => {
       const { findings } = await lab.call('doctor.consumer', { stream: 'QUEUE4', consumer: 'worker' });
       return findings.find(({ code }) => code === 'consumer.lost-by-change');
     });
-    expect(reported.cause).toBe(
-      'A change of its filter makes QUEUE4 delete 2 to 3 messages on QUEUE4.b within minutes.',
+    // The server can delete the two skipped messages before Jetlab counts them.
+    const { state } = await manager.streams.info('QUEUE4');
+    const counts =
+      state.first_seq <= 2 ? ['2 to 3 messages'] : ['2 to 3 messages', '1 to 2 messages', 'up to 1 message'];
+    expect(reported.cause).toBeOneOf(
+      counts.map(
+        (count) =>
+          `A change of its filter makes QUEUE4 delete ${count} on QUEUE4.b within minutes. More may have gone before Jetlab noticed the change.`,
+      ),
     );
   });
 

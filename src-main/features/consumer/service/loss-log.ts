@@ -47,10 +47,14 @@ export class LossLog {
     const own = this.#set.get(`${stream}/${change.name}`);
     if (own && keyOf(own) === keyOf(change.filters)) return;
     const losses = await interestLosses(account, stream, change, had).catch(() => null);
-    if (losses !== null) this.#remember(stream, change, losses);
+    if (losses !== null) this.#remember(stream, change, { ...losses, isCountedLater: true });
   }
 
-  #remember(stream: string, { name: consumer, kind: change }: InterestChange, losses: InterestLosses): void {
+  #remember(
+    stream: string,
+    { name: consumer, kind: change }: InterestChange,
+    losses: InterestLosses & Pick<KeptLoss, 'isCountedLater'>,
+  ): void {
     const all = this.#store.read('consumer-losses') ?? [];
     const entry = { ...losses, stream, consumer, change, at: Date.now() };
     this.#store.write('consumer-losses', [entry, ...all].slice(0, MAX_LOSSES));

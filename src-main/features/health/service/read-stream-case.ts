@@ -105,8 +105,8 @@ export async function readStreamCase(
 }
 
 /**
- * The stream's members. Servers call a dead one offline only after minutes, so until Jetlab knows of one, the leader's
- * times of last contact decide.
+ * Returns the stream's members. The servers mark a dead member as offline only after minutes, so a follower that the
+ * leader has not heard from counts as unreachable too.
  */
 function membersWith(target: Target, { config, cluster: { leader } }: StreamDetail, followers: Replica[]): Replica[] {
   const known = membersOf(target, streamGroupId(config.name));

@@ -144,9 +144,10 @@ export const lost: Rule<ConsumerCase> = {
     if (last === undefined) return null;
     const what = { filter: 'A change of its filter', reset: 'A reset', remove: 'Its deletion' }[last.change];
     const isOver = last.isAtOnce || now - last.at > WITHIN_MS;
+    const caveat = last.isCountedLater ? ' More may have gone before Jetlab noticed the change.' : '';
     return {
       severity: 'warning',
-      cause: `${what} ${isOver ? 'made' : 'makes'} ${stream} delete ${describeLosses(last)}${isOver ? '' : ' within minutes'}.`,
+      cause: `${what} ${isOver ? 'made' : 'makes'} ${stream} delete ${describeLosses(last)}${isOver ? '' : ' within minutes'}.${caveat}`,
       since: last.at,
       evidence: [{ label: 'Changed', value: ago(last.at, now) }],
       effect: `No client gets them. ${reasonOfLoss(last.change, consumer, last)}`,
