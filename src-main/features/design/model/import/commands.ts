@@ -1,16 +1,17 @@
-import { readNatsOptions, sizeOfNats, storageOfNats } from '#features/codegen/model/config/read-tool.ts';
 import type { PlannedConsumer, PlannedStream } from '../document.ts';
-import { kvStream, objectStream } from './buckets.ts';
 import { Found } from './found.ts';
-import { fields, type Fields, type ImportFormat } from './imported-design.ts';
-import { natsCommandIn, type NatsCommand } from './nats-command.ts';
+import type { Fields, ImportFormat } from './imported-design.ts';
+import { otherOptions, settingsIn, topicsIn } from './kafka-command.ts';
+import { assetOf, filesIn } from './nats-asset.ts';
+import { natsCommandIn } from './nats-command.ts';
 import { assumed, assumedWildcard, leftOut, type Remark } from './remark.ts';
-import { commandsIn, fileNameOf, filesIn, type Command } from './shell-commands.ts';
+import { commandsIn, fileNameOf, type Command } from './shell-commands.ts';
+import { withFunctions } from './shell-functions.ts';
+import { scriptLines } from './shell-words.ts';
 import type { ImportSource } from './source.ts';
 import { ToolDefaults } from './tool-defaults.ts';
 import { keepOfTopic, otherSettings } from './topic-keep.ts';
-import { withoutDefaults } from './without-defaults.ts';
-import { fieldNamed, readWritten } from './written-config.ts';
+import { fieldNamed } from './written-config.ts';
 
 const TOOLS = /\b(?:nats|kafka-topics(?:\.sh)?|rpk|PartitionCount)\b/;
 
@@ -24,21 +25,19 @@ export const importCommands: ImportFormat = (source) => {
   const found = new Found();
   const streams: PlannedStream[] = [];
   const consumers: PlannedConsumer[] = [];
-  const files = filesIn(source.text);
+  const commands = typeof source.documents[0] === 'object' ? scriptsIn(source) : commandsIn(source.text);
+  const files = filesIn(source, commands);
   /** Maps each command that adds nothing to a design to the first line where it occurs. */
   const others = new Map<string, number>();
   /** The lines whose command is computed at run time, such as `eval …`, and so cannot be imported. */
   const computed = new Set<number>();
   const ofTopics = new Set<string>();
   const ofTool = new ToolDefaults('the nats command');
-  for (const { words, line, isConditional } of typeof source.documents[0] === 'object'
-    ? scriptsIn(source)
-    : commandsIn(source.text)) {
+  for (const { words, line, isConditional } of commands) {
     const command = natsCommandIn(words);
     if (command === null) {
       const known = found.lines.length;
-      const { facts, why } = keepOfTopic(settingsIn(words));
-      for (const topic of topicsIn(words)) found.subject(topic, line, facts, why);
+      for (const topic of topicsIn(words)) addTopic(found, topic, line, settingsIn(words));
       if (found.lines.length > known) for (const option of otherOptions(words)) ofTopics.add(option);
       if (found.lines.length > known && isConditional)
         found.remarks.push(assumed(`The command ${UNDER_CONDITION}`, line));
@@ -48,13 +47,14 @@ export const importCommands: ImportFormat = (source) => {
       else if (name !== '' && !others.has(name)) others.set(name, line);
       continue;
     }
-    const { name, stream, config, problems, defaults = [] } = assetOf(command, files);
+    const { name, stream, config, problems, refusal, defaults = [] } = assetOf(command, line, files);
     const open = unset(name) ?? unset(stream ?? '');
     const shown = `nats ${command.is} add ${[stream, name].filter(Boolean).join(' ')}`.trim();
     const braces = command.options.map((word) => BRACES.exec(word)?.[0]).find(Boolean);
     if (open !== null) found.leftOut(shown, line, `The script does not say what ${open} is.`);
     else if (braces !== undefined) found.leftOut(shown, line, `It depends on the shell what ${braces} becomes.`);
     else if (name === '' && command.is !== 'consumer') found.leftOut(shown, line, 'It has no name.');
+    else if (refusal !== undefined) found.leftOut(shown, line, refusal);
     else if (stream === '') found.leftOut(shown, line, 'The consumer has no stream.');
     else {
       const [is, became] =
@@ -81,8 +81,10 @@ export const importCommands: ImportFormat = (source) => {
   for (const [at, line] of source.text.split('\n').entries()) {
     const [, topic, configs = ''] = /^Topic:\s*(\S+)\s.*PartitionCount:(?:.*Configs:\s*(\S+))?/.exec(line) ?? [];
     if (topic === undefined) continue;
-    const { facts, why } = keepOfTopic(settingsIn(configs.split(/,(?=[\w.]+=)/)));
-    found.subject(topic, at + 1, facts, why);
+    const settings = settingsIn(configs.split(/,(?=[\w.]+=)/));
+    addTopic(found, topic, at + 1, settings);
+    for (const setting of [...(line.match(/PartitionCount|ReplicationFactor/g) ?? []), ...otherSettings(settings)])
+      ofTopics.add(setting);
   }
   if (found.lines.length === 0) return null;
   found.remarks.push(...usedDefaults(source), ...ofTool.remarks());
@@ -107,15 +109,42 @@ const COMPUTED_COMMAND = /^(?:eval$|\$\{?\w+(?:\[[@*]\])?\}?$|(?:\S*\/)?nats\s)/
 const NOT_WORKED_OUT =
   'Jetlab cannot work out a command that the script puts together as it runs. Streams and consumers that it adds are missing.';
 
+/** Adds the subject for a topic. An unknown `${NAME}` in a longer name becomes a placeholder. */
+function addTopic(found: Found, topic: string, line: number, settings: Fields): void {
+  const open = unset(topic);
+  const unknown = `The script does not say what ${open} is.`;
+  if (open === topic || /\$(?!\{)|`/.test(topic)) return found.leftOut(`topic ${topic}`, line, unknown);
+  if (open !== null) found.remarks.push(assumed(`${unknown} The subject has a placeholder for it.`, line));
+  const { facts, why } = keepOfTopic(settings);
+  found.subject(topic, line, facts, why);
+}
+
 /**
  * Returns remarks that the import assumed the default in `${NAME:-default}`, which the environment can override. Skips
  * variables for connecting and logging in.
  */
 function usedDefaults(source: ImportSource): Remark[] {
+  const outside = withFunctions(scriptLines(source.text)).flatMap((part) => ('body' in part ? [] : part));
+  // The arguments of a function are known, but those of the script are not. A default can be a password: do not show it.
+  const ofArguments = outside.flatMap(({ text, line }) =>
+    [...text.matchAll(/(?:\b(\w+)="?)?\$\{(\d):?-([^{}$]+)\}/g)]
+      .filter(([, name = '', , value = '']) => !isForConnection(name, value))
+      .map(([, , at]) => assumed(`Argument ${at} of the script has its default.`, line)),
+  );
   // The first alternative consumes comments.
-  return [...source.text.matchAll(/#.*|\$\{([A-Za-z_]\w*):?-([^{}$]+)\}/g)]
-    .filter(([, name]) => name !== undefined && !/URL|SERVER|HOST|PORT|USER|PASS|TOKEN|CREDS/.test(name))
+  const ofVariables = [...source.text.matchAll(/#.*|\$\{([A-Za-z_]\w*):?-([^{}$]+)\}/g)]
+    .filter(([, name, value = '']) => name !== undefined && !isForConnection(name, value))
     .map(({ 1: name, 2: value, index }) => assumed(`${name} has its default, ${value}.`, source.lineAt(index)));
+  return [...ofArguments, ...ofVariables];
+}
+
+/** Whether a variable is for connecting or logging in: `NATS_USER`, but not `USER_STREAM`. Its value is never shown. */
+function isForConnection(name: string, value: string): boolean {
+  const isSetting = /(?:STREAM|CONSUMER|BUCKET|SUBJECTS?|TOPIC|REPLICAS|AGE|TTL|RETENTION|BYTES|MSGS)(?:_NAME|_MS)?$/i;
+  return (
+    value.includes('://') ||
+    (/URL|SERVER|HOST|(?<![A-Z])PORT|USER|PASS|TOKEN|CREDS/i.test(name) && !isSetting.test(name))
+  );
 }
 
 /** The name of a command, such as `nats pub` or `sleep`; empty for the control statements of a script. */
@@ -138,83 +167,22 @@ export const importCommandsInYaml: ImportFormat = (source) =>
 export const importScript: ImportFormat = (source) =>
   /^```|^\|?\s*:?-+:?\s*\|/m.test(source.text) ? null : importCommands(source);
 
-interface Asset {
-  name: string;
-  /** The stream of a consumer. */
-  stream?: string;
-  config: Fields;
-  problems: string[];
-  /** The fields that the `nats` command fills in. */
-  defaults?: string[];
-}
-
-function assetOf({ is, options }: NatsCommand, files: ReadonlyMap<string, Fields>): Asset {
-  if (is === 'kv' || is === 'object') return bucketOf(is, options);
-  const at = options.findIndex((word) => word.startsWith('--config'));
-  const file = at < 0 ? undefined : files.get(fileNameOf(options[at]?.split('=')[1] ?? options[at + 1] ?? ''));
-  const names = options.filter((word, i) => !word.startsWith('-') && (at < 0 || i !== at + 1));
-  const { config, problems, defaults } =
-    at < 0
-      ? readNatsOptions(is, options)
-      : { config: { ...file }, problems: file === undefined ? ['its file is not in the script'] : [], defaults: [] };
-  if (is === 'stream') {
-    const name = String(config['name'] ?? names[0] ?? '');
-    return { name, config: { ...withoutDefaults(is, config), name }, problems, defaults };
-  }
-  const name = String(config['durable_name'] ?? config['name'] ?? names[1] ?? '');
-  return { name, stream: names[0] ?? '', config: withoutDefaults(is, config), problems, defaults };
-}
-
-/** The options of `nats kv add` and `nats object add`. */
-const OF_BUCKETS = new Set(
-  'history ttl replicas max-value-size max-bucket-size description storage compress marker-ttl'.split(' '),
-);
-
-function bucketOf(is: 'kv' | 'object', options: readonly string[]): Asset {
-  const given: Fields = {};
-  const problems: string[] = [];
-  let name = '';
-  const rest = [...options];
-  for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
-    const [, no, option = '', value] = /^--(no-)?([\w-]+)(?:=([^]*))?$/.exec(word) ?? [];
-    if (option === '') name ||= word;
-    else if (option === 'compress') given[option] = no === undefined;
-    else if (OF_BUCKETS.has(option)) given[option] = value ?? rest.shift() ?? '';
-    else problems.push(`--${option} ${value ?? (rest[0]?.startsWith('--') === false ? rest.shift() : '')}`.trim());
-  }
-  const read = readWritten('stream', {
-    max_age: given['ttl'],
-    num_replicas: given['replicas'],
-    max_bytes: sizeOfNats(String(given['max-bucket-size'] ?? '')),
-    max_msg_size: sizeOfNats(String(given['max-value-size'] ?? '')),
-    max_msgs_per_subject: given['history'],
-    storage: storageOfNats(String(given['storage'] ?? '')),
-    subject_delete_marker_ttl: given['marker-ttl'],
-  });
-  const { config } = read;
-  const number = (field: string): number | undefined => config[field] as number | undefined;
-  const bucket = {
-    description: given['description'] as string | undefined,
-    history: number('max_msgs_per_subject'),
-    ttl: number('max_age'),
-    markerTtl: number('subject_delete_marker_ttl'),
-    maxValueSize: number('max_msg_size'),
-    maxBytes: number('max_bytes'),
-    storage: config['storage'] as 'file' | 'memory' | undefined,
-    replicas: number('num_replicas'),
-    compression: given['compress'] === true,
-  };
-  const isNamed = /^[\w-]+$/.test(name);
-  const stream = isNamed ? (is === 'kv' ? kvStream : objectStream)(name, bucket) : { name };
-  return { name: stream.name, config: { ...stream }, problems: [...problems, ...read.problems] };
-}
-
 /**
  * Returns the first unresolved part of a text: a variable that the script does not set, such as `$STREAM`, or a command
  * substitution. `null` if there is none.
  */
 function unset(text: string): string | null {
   return /\$\{[^}]*\}|\$\([^)]*\)?|`[^`]*`?|\$\w+|%\w+%|\{\{.*?\}\}/.exec(text)?.[0] ?? null;
+}
+
+/** Like `unset`, for the value of a field. A subject transform has `$1` and `{{wildcard(1)}}` of its own. */
+function unsetIn(value: unknown): string | null {
+  if (typeof value === 'string') return /^\$(?:JS|KV|O|SYS)\./.test(value) ? null : unset(value);
+  if (value === null || typeof value !== 'object') return null;
+  const inner = Object.entries(value as Fields).map(([key, item]) =>
+    key === 'dest' ? String(item).replaceAll(/\$\d+|\{\{\s*\w+\s*\([^)]*\)\s*\}\}/g, '*') : item,
+  );
+  return inner.map(unsetIn).find((open) => open !== null) ?? null;
 }
 
 /**
@@ -239,7 +207,7 @@ function withKnownValues(
   };
   const { subjects, filter_subject: filter, filter_subjects: filters, ...others } = config;
   for (const [field, value] of Object.entries(others)) {
-    const open = typeof value === 'string' && !/^\$(?:JS|KV|O|SYS)\./.test(value) ? unset(value) : null;
+    const open = unsetIn(value);
     const isOfTool = fieldNamed(kind, field) === null || (field === 'backoff' && !Array.isArray(value));
     if (open === null && !isOfTool) continue;
     problems.push(open === null ? `${field} ${String(value)}` : `${field}, because the script does not set ${open}`);
@@ -278,30 +246,4 @@ function scriptsIn(source: ImportSource): Command[] {
   };
   for (const document of source.documents) walk(document);
   return commands;
-}
-
-/** Reads the topic settings, such as `retention.ms=604800000`, from the words of a command. */
-function settingsIn(words: readonly string[]): Fields {
-  return fields(Object.fromEntries(words.filter((word) => /^[\w.]+=/.test(word)).map((word) => word.split('=', 2))));
-}
-
-/** Returns the options and settings of a topic-creating command that a design has no field for. */
-function otherOptions(words: readonly string[]): string[] {
-  const options = words.flatMap((word) => /^--[\w-]+/.exec(word)?.[0] ?? []);
-  const isRead = /^--(?:create|topic|config|topic-config|if-not-exists|bootstrap-server|zookeeper|brokers)$/;
-  return [...options.filter((option) => !isRead.test(option)), ...otherSettings(settingsIn(words))];
-}
-
-/** The topics that a command creates. */
-function topicsIn(words: readonly string[]): string[] {
-  const tool = words.findIndex((word) => /(?:^|\/)kafka-topics(?:\.sh)?$/.test(word));
-  if (tool >= 0 && words.includes('--create'))
-    return words.flatMap((word, at) =>
-      word === '--topic' ? [words[at + 1] ?? ''] : (/^--topic=(.+)/.exec(word)?.slice(1) ?? []),
-    );
-  const rpk = words.findIndex((word, at) => /(?:^|\/)rpk$/.test(word) && words[at + 1] === 'topic');
-  if (rpk < 0 || words[rpk + 2] !== 'create') return [];
-  const rest = words.slice(rpk + 3);
-  const end = rest.findIndex((word) => word.startsWith('-'));
-  return end < 0 ? rest : rest.slice(0, end);
 }

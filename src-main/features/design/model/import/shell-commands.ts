@@ -1,7 +1,15 @@
-import { fields, type Fields } from './imported-design.ts';
 import { endOfUncertainBlock, endsEarly, forgetChanged, withoutAssignments } from './shell-effects.ts';
 import { scopeOf, withArguments, withFunctions, type ShellFunction } from './shell-functions.ts';
-import { commandsOf, scriptLines, withDollars, type ScriptLine } from './shell-words.ts';
+import {
+  commandsOf,
+  quotedCommandsOf,
+  scriptLines,
+  splittingOf,
+  withDollars,
+  withoutQuotes,
+  type ScriptLine,
+  type Splitting,
+} from './shell-words.ts';
 
 /** The words of a command, and its line number in the script. */
 export interface Command {
@@ -14,21 +22,6 @@ export interface Command {
 /** The last part of a path. */
 export function fileNameOf(path: string): string {
   return path.split('/').at(-1) ?? '';
-}
-
-/** Finds the JSON files that a script itself writes, and returns their content by name. */
-export function filesIn(text: string): Map<string, Fields> {
-  const files = new Map<string, Fields>();
-  for (const [, path = '', , inner = ''] of text.matchAll(
-    /cat\s*>\s*(\S+)\s*<<-?\s*['"]?(\w+)['"]?\n([^]*?)\n\s*\2\n/g,
-  )) {
-    try {
-      files.set(fileNameOf(path.replaceAll(/["']/g, '')), fields(JSON.parse(inner)));
-    } catch {
-      // The file is not JSON, so ignore it.
-    }
-  }
-  return files;
 }
 
 const MAX_TURNS = 1_000;
@@ -47,6 +40,8 @@ const SUBSHELL = /(?<!\|)\|(?!\|)|\s&(?:\s|$)/;
 const KEYWORD = /^(?:do|then|else|\{|sudo|time|exec|!|if|elif|while|until)$/;
 /** Matches a command substitution or an arithmetic expansion, whose value is known only when the script runs. */
 const COMPUTED = /\$\(|`/;
+/** Matches a word that is one variable or argument, without quotes. */
+const UNQUOTED = /^\$(?:\w+|[@*]|\{\w+\})$/;
 /** A loop whose values are unknown. Its commands are listed once, with its variable unset. */
 const UNKNOWN_LOOP: Omit<Loop, 'from'> = { name: '', values: [''], isUncertain: true };
 
@@ -66,6 +61,7 @@ interface Scope {
   /** The arguments of the function; `null` outside of one, or if they are not known. */
   given: string[] | null;
   called: { lines: number };
+  splitting: Splitting;
 }
 
 /**
@@ -74,7 +70,13 @@ interface Scope {
  * is set under a condition, or by another command, stays in the words as it is written.
  */
 export function commandsIn(text: string): Command[] {
-  const scope: Scope = { variables: new Map(), functions: new Map(), given: null, called: { lines: 0 } };
+  const scope: Scope = {
+    variables: new Map(),
+    functions: new Map(),
+    given: null,
+    called: { lines: 0 },
+    splitting: splittingOf(text),
+  };
   return expandedCommands(scriptLines(text), scope)
     .map((command) => ({ ...command, words: command.words.map(withDollars) }))
     .map((command) =>
@@ -100,6 +102,12 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
   };
   const filledIn = (words: string[]): string[] =>
     words.flatMap((word) => (scope.given === null ? word : withArguments(word, scope.given)));
+  const wordsOf = (written: string): string[] => {
+    const words = filledIn([withoutQuotes(written)]);
+    if (scope.splitting !== 'at-blanks' || !UNQUOTED.test(written)) return words;
+    const values = words.flatMap((word) => expanded(word, variables));
+    return values.every((value) => /^\S+$/.test(value)) ? words : values.flatMap((value) => value.match(/\S+/g) ?? []);
+  };
   const add = (words: readonly string[], line: number, isConditional: boolean, runsOnce: boolean): void => {
     const [name = '', ...given] = words;
     const called = functions.get(name);
@@ -133,8 +141,8 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
       continue;
     }
     let isAfterTest = false;
-    for (const written of commandsOf(whole)) {
-      const words = filledIn(written);
+    for (const written of quotedCommandsOf(whole)) {
+      const words = written.flatMap(wordsOf);
       // Ask before the keywords are counted, because the command right after an `if` always runs.
       const isConditional = isUncertain() || isAfterTest || mayHaveEnded;
       isAfterTest ||= /^(?:\[\[?|test)$/.test(words[0] ?? '');
@@ -153,7 +161,8 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
       const assignments = assignmentsIn(words);
       const runsOnce = !isUncertain() && loops.length === 0 && !/&&|\|\|/.test(whole);
       if (first === 'for' || first === 'select') {
-        const values = third === 'in' && first === 'for' ? loopValues(words.slice(3), variables) : null;
+        const isSplitKnown = scope.splitting !== 'unknown' || !written.some((word) => UNQUOTED.test(word));
+        const values = third === 'in' && first === 'for' && isSplitKnown ? loopValues(words.slice(3), variables) : null;
         variables.delete(second);
         loops.push({
           ...UNKNOWN_LOOP,
@@ -212,6 +221,7 @@ function commandsOfCall(called: ShellFunction, given: readonly string[], caller:
     functions,
     given: given.map((word) => word.replaceAll('$', CALLERS_DOLLAR)),
     called: caller.called,
+    splitting: caller.splitting,
   });
   const { locals, canReturn } = scopeOf(called);
   for (const name of new Set([...caller.variables.keys(), ...variables.keys()])) {

@@ -71,21 +71,32 @@ export function withDollars(word: string): string {
 
 /** Splits a line into commands, and each command into words. Removes quotes and file redirections. */
 export function commandsOf(text: string): string[][] {
+  return quotedCommandsOf(text).map((words) => words.map(withoutQuotes));
+}
+
+/** Like `commandsOf`, but the words keep their quotes. */
+export function quotedCommandsOf(text: string): string[][] {
   const commands: string[][] = [[]];
   for (const [, end, comment, word] of text.matchAll(TOKEN)) {
     if (comment !== undefined) break;
     if (end === undefined) commands.at(-1)?.push(word ?? '');
     else commands.push([]);
   }
-  return commands.map((words) => {
-    const own = words.filter(
-      (word, at) => !REDIRECTED.test(word) && !SILENCED.test(word) && !REDIRECTED.test(words[at - 1] ?? ''),
-    );
-    return own.map(withoutQuotes);
-  });
+  return commands.map((words) =>
+    words.filter((word, at) => !REDIRECTED.test(word) && !SILENCED.test(word) && !REDIRECTED.test(words[at - 1] ?? '')),
+  );
 }
 
-function withoutQuotes(word: string): string {
+/** Where the shell splits the value of an unquoted variable into words. */
+export type Splitting = 'at-blanks' | 'never' | 'unknown';
+
+/** PowerShell and zsh do not split values. A script that sets `IFS` has its own separators. */
+export function splittingOf(script: string): Splitting {
+  if (/^#!.*\bzsh\b|^[ \t]*\$(?:env:)?\w+[ \t]*=/m.test(script)) return 'never';
+  return /\bIFS=(?!.*\bread\b)/.test(script) ? 'unknown' : 'at-blanks';
+}
+
+export function withoutQuotes(word: string): string {
   const plain = (text: string): string => text.replaceAll('$', PLAIN_DOLLAR);
   return word.replaceAll(
     /'([^']*)'|"((?:[^"\\]|\\[^])*)"|\\([^A-Za-z0-9])/g,

@@ -10,10 +10,18 @@ interface Kept {
 
 /** Derives a subject's `keep` from the `cleanup.policy` and `retention.ms` of a Kafka topic. */
 export function keepOfTopic(config: Fields): Kept {
-  if (String(config['cleanup.policy']).includes('compact')) return keepByKey({ keep: 'last' }, '');
-  const millis = Number(config['retention.ms'] ?? Number.NaN);
+  const { 'cleanup.policy': policy = 'delete', 'retention.ms': retention } = config;
+  const lost = (setting: string): string => `Left out: ${setting} ${String(config[setting])}.`;
+  if (!/^(?:compact|delete|[\s,[\]])+$/.test(String(policy)))
+    return { facts: {}, why: `${lost('cleanup.policy')} Without it, Jetlab does not know how long messages stay.` };
+  const millis = Number(retention ?? Number.NaN);
+  const unread = retention === undefined || millis === -1 ? '' : lost('retention.ms');
+  if (String(policy).includes('compact')) {
+    const { facts, why } = keepByKey({ keep: 'last' }, '');
+    return { facts, why: `${unread} ${why}`.trim() };
+  }
   if (millis === -1) return { facts: { keep: 'forever' }, why: '' };
-  return { facts: millis > 0 ? { keep: writeDuration(nanos({ millis })) } : {}, why: '' };
+  return millis > 0 ? { facts: { keep: writeDuration(nanos({ millis })) }, why: '' } : { facts: {}, why: unread };
 }
 
 /** The settings of a topic that `keepOfTopic` does not read. */

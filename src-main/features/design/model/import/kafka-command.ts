@@ -1,0 +1,36 @@
+import type { Fields } from './imported-design.ts';
+import { otherSettings } from './topic-keep.ts';
+
+/** Reads the topic settings, such as `retention.ms=604800000`, from the words of a command. */
+export function settingsIn(words: readonly string[]): Fields {
+  const settings = words.flatMap((word): [string, string][] => {
+    const [, key, value = ''] = /^(?:--(?:topic-)?config=)?([\w.]+)=([^]*)/.exec(word) ?? [];
+    return key === undefined ? [] : [[key, value]];
+  });
+  return Object.fromEntries(settings);
+}
+
+/** Returns the options and settings of a topic-creating command that a design has no field for. */
+export function otherOptions(words: readonly string[]): string[] {
+  const options = words.flatMap((word) => /^--[\w-]+|^-[pr]$/.exec(word)?.[0] ?? []);
+  // A variable that is not the value of an option can hold more options, and one after `--config` a setting.
+  const unknown = words.filter(
+    (word, at) => at > 0 && /^\$\{?\w+\}?$/.test(word) && /^(?!-)|^--config$/.test(words[at - 1] ?? ''),
+  );
+  const isRead = /^--(?:create|topic|config|topic-config|if-not-exists|bootstrap-server|zookeeper|brokers)$/;
+  return [...options.filter((option) => !isRead.test(option)), ...otherSettings(settingsIn(words)), ...unknown];
+}
+
+/** The topics that a command creates. */
+export function topicsIn(words: readonly string[]): string[] {
+  const tool = words.findIndex((word) => /(?:^|\/)kafka-topics(?:\.sh)?$/.test(word));
+  if (tool >= 0 && words.includes('--create'))
+    return words.flatMap((word, at) =>
+      word === '--topic' ? [words[at + 1] ?? ''] : (/^--topic=(.+)/.exec(word)?.slice(1) ?? []),
+    );
+  const rpk = words.findIndex((word, at) => /(?:^|\/)rpk$/.test(word) && words[at + 1] === 'topic');
+  if (rpk < 0 || words[rpk + 2] !== 'create') return [];
+  const rest = words.slice(rpk + 3);
+  const takesValue = /^-(?!-if-not-exists$|-verbose$|v$)(?:-[\w-]+|\w)$/;
+  return rest.filter((word, at) => !word.startsWith('-') && !takesValue.test(rest[at - 1] ?? '') && !/[<>]/.test(word));
+}

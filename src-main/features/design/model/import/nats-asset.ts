@@ -1,0 +1,162 @@
+import {
+  readNatsOptions,
+  sizeOfNats,
+  storageOfNats,
+  type ToolConfig,
+} from '#features/codegen/model/config/read-tool.ts';
+import { configIn } from '#features/config/model/config-in.ts';
+import { kvStream, objectStream } from './buckets.ts';
+import { fields, text, type Fields } from './imported-design.ts';
+import type { NatsCommand } from './nats-command.ts';
+import { fileNameOf, type Command } from './shell-commands.ts';
+import type { ImportSource } from './source.ts';
+import { withoutDefaults } from './without-defaults.ts';
+import { fieldNamed, readWritten } from './written-config.ts';
+
+interface Asset {
+  name: string;
+  /** The stream of a consumer. */
+  stream?: string;
+  config: Fields;
+  problems: string[];
+  /** The fields that the `nats` command fills in. */
+  defaults?: string[];
+  /** Why the command creates nothing. */
+  refusal?: string;
+}
+
+interface WrittenFile {
+  name: string;
+  line: number;
+  /** Whether the script surely writes it at that line, and not in a branch or a function. */
+  isSure: boolean;
+  /** `null` if the file is not JSON. */
+  content: Fields | null;
+}
+
+/** Finds the files that a script itself writes. It can write the same one several times. */
+export function filesIn(source: ImportSource, commands: readonly Command[]): WrittenFile[] {
+  const sure = new Set(commands.filter(({ isConditional }) => !isConditional).map(({ line }) => line));
+  const written = source.text.matchAll(/cat\s*>\s*(\S+)\s*<<-?\s*['"]?(\w+)['"]?\n([^]*?)\n\s*\2\n/g);
+  return Array.from(written, ({ 1: path = '', 3: inner = '', index }) => {
+    const line = source.lineAt(index);
+    const file = { name: fileNameOf(path.replaceAll(/["']/g, '')), line, isSure: sure.has(line) };
+    try {
+      return { ...file, content: fields(configIn(JSON.parse(inner))) };
+    } catch {
+      return { ...file, content: null };
+    }
+  });
+}
+
+/** The stream or consumer that the `nats` command in this line creates. */
+export function assetOf({ is, options }: NatsCommand, line: number, files: readonly WrittenFile[]): Asset {
+  if (is === 'kv' || is === 'object') return bucketOf(is, options);
+  const at = options.findIndex((word) => word.startsWith('--config'));
+  const inline = options[at]?.split('=')[1];
+  const own = at < 0 ? options : options.toSpliced(at, inline === undefined ? 2 : 1);
+  const file = contentOf(inline ?? options[at + 1] ?? '', line, files);
+  const { config, problems, defaults } = at < 0 ? readNatsOptions(is, own) : readFile(is, own, file);
+  if (is === 'stream') {
+    const name = String(config['name'] ?? '');
+    return { name, config: { ...withoutDefaults(is, config), name }, problems, defaults };
+  }
+  // The default of `nats` for a push consumer is none (natscli, consumer_command.go). That of a design is explicit.
+  if (at < 0 && 'deliver_subject' in config && !own.some((word) => /^--ack(?:=|$)/.test(word))) {
+    config['ack_policy'] = 'none';
+    defaults.push('ack_policy');
+  }
+  const name = String(config['durable_name'] ?? config['name'] ?? '');
+  return { name, stream: streamIn(own), config: withoutDefaults(is, config), problems, defaults };
+}
+
+/** What a file holds when the command in this line reads it, or why that is not known. */
+function contentOf(path: string, line: number, files: readonly WrittenFile[]): Fields | string {
+  const versions = files.filter(({ name }) => name === fileNameOf(path));
+  if (versions.length > 1 && !versions.every(({ isSure }) => isSure))
+    return 'its file, which the script writes in several places';
+  const file = versions.findLast((version) => versions.length === 1 || version.line <= line);
+  return file === undefined ? 'its file is not in the script' : (file.content ?? 'its file is not JSON');
+}
+
+/** The first argument of `nats consumer add`. Options and their values can stand before it. */
+function streamIn(options: readonly string[]): string {
+  // The reader returns only the second argument, so move the first one there.
+  return text(readNatsOptions('consumer', ['', ...options]).config['durable_name']) ?? '';
+}
+
+/** The options that `nats stream add` prefers to its file, with their fields (natscli, stream_command.go). */
+const OVER_FILE = new Map([
+  ['--subjects', 'subjects'],
+  ['--description', 'description'],
+  ['--replicas', 'num_replicas'],
+]);
+
+/** Reads a command with `--config`. A name on the command line replaces that in the file. */
+function readFile(kind: 'stream' | 'consumer', options: readonly string[], file: Fields | string): ToolConfig {
+  const config: Fields = {};
+  const problems = typeof file === 'string' ? [file] : [];
+  for (const [key, value] of Object.entries(fields(file))) {
+    // `nats` knows only the server's names: `num_replicas`, but not `replicas`.
+    if (key === 'filter_subject' || (fieldNamed(kind, key) ?? key) === key) config[key] = value;
+    else problems.push(`${key} in its file, which is no field of the server`);
+  }
+  const given = readNatsOptions(kind, options).config;
+  for (const option of options.flatMap((word) => /^--(?!defaults$|pull$)[\w-]+/.exec(word)?.[0] ?? [])) {
+    const field = kind === 'stream' ? OVER_FILE.get(option) : undefined;
+    if (field !== undefined && given[field] !== undefined) config[field] = given[field];
+    else problems.push(`${option} beside --config`);
+  }
+  const key = kind === 'stream' ? 'name' : 'durable_name';
+  const name = text(given[key]);
+  // A consumer whose file has no durable name stays ephemeral.
+  if (name !== undefined && (kind === 'stream' || typeof file === 'string' || key in config)) config[key] = name;
+  else if (name !== undefined && name !== config['name'])
+    problems.push(`the name ${name}, because its file has no durable_name`);
+  return { config, problems, defaults: [] };
+}
+
+/** The options of `nats kv add` and `nats object add`. */
+const OF_BUCKETS = new Set(['ttl', 'replicas', 'max-bucket-size', 'description', 'storage']);
+const OF_KV = new Set(['history', 'max-value-size', 'marker-ttl']);
+
+function bucketOf(is: 'kv' | 'object', options: readonly string[]): Asset {
+  const given: Fields = {};
+  const problems: string[] = [];
+  let name = '';
+  const rest = [...options];
+  for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
+    const [, no, option = '', value] = /^--(no-)?([\w-]+)(?:=([^]*))?$/.exec(word) ?? [];
+    if (option === '' && name === '') name = word;
+    else if (option === '') problems.push(`the argument ${word}`);
+    else if (option === 'compress') given[option] = no === undefined;
+    else if (OF_BUCKETS.has(option) || (is === 'kv' && OF_KV.has(option))) given[option] = value ?? rest.shift() ?? '';
+    else problems.push(`--${option} ${value ?? (rest[0]?.startsWith('--') === false ? rest.shift() : '')}`.trim());
+  }
+  const read = readWritten('stream', {
+    max_age: given['ttl'],
+    num_replicas: given['replicas'],
+    max_bytes: sizeOfNats(String(given['max-bucket-size'] ?? '')),
+    max_msg_size: sizeOfNats(String(given['max-value-size'] ?? '')),
+    max_msgs_per_subject: given['history'],
+    storage: storageOfNats(String(given['storage'] ?? '')),
+    subject_delete_marker_ttl: given['marker-ttl'],
+  });
+  const { config } = read;
+  const number = (field: string): number | undefined => config[field] as number | undefined;
+  const bucket = {
+    description: given['description'] as string | undefined,
+    history: number('max_msgs_per_subject'),
+    ttl: number('max_age'),
+    markerTtl: number('subject_delete_marker_ttl'),
+    maxValueSize: number('max_msg_size'),
+    maxBytes: number('max_bytes'),
+    storage: config['storage'] as 'file' | 'memory' | undefined,
+    replicas: number('num_replicas'),
+    compression: given['compress'] === true,
+  };
+  if (!/^[\w-]+$/.test(name))
+    return { name, config: {}, problems, refusal: 'The name of a bucket can have only letters, digits, - and _.' };
+  const stream = (is === 'kv' ? kvStream : objectStream)(name, bucket);
+  return { name: stream.name, config: { ...stream }, problems: [...problems, ...read.problems] };
+}
