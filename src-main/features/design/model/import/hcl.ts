@@ -10,7 +10,10 @@ export interface HclObject {
 /** A value that cannot be resolved from the file alone. Inside a string it stays `${…}`. */
 export class Open {
   readonly expression: string;
-  constructor(expression: string) {
+  /** The evaluated attributes and indexes of a reference: `b`, `0` and `id` for `a.b[count.index].id`. */
+  readonly steps: readonly string[];
+  constructor(expression: string, steps: readonly string[] = []) {
+    this.steps = steps;
     this.expression = expression;
   }
   toString(): string {
@@ -125,7 +128,7 @@ class Module {
       end = at;
     }
     if (steps.length === 0) return value;
-    const open = new Open(this.#text.slice(first.from, end.to));
+    const open = new Open(this.#text.slice(first.from, end.to), steps);
     const [root, rest] = value instanceof Open ? this.#referred(value.expression, steps) : [value, steps];
     let found: HclValue | undefined = root;
     for (const step of rest) {
@@ -173,7 +176,9 @@ class Module {
     return text === 'null' ? null : text === 'true';
   }
 
-  #template(node: Node, own: HclObject): string {
+  #template(node: Node, own: HclObject): HclValue {
+    // Directives such as `%{ if … }` are not evaluated.
+    if (/(?<!%)%\{/.test(this.#written(node))) return new Open(this.#written(node));
     const parts = childrenOf(node).map((part) => {
       if (part.name === 'TemplateLiteral') return unescaped(this.#written(part));
       if (part.name !== 'TemplateInterpolation') return '';
@@ -198,12 +203,14 @@ class Module {
     if (entries === null) return new Open(this.#written(node));
     const [first = null, second = null] = node.getChildren('Expression');
     const condition = node.getChild('ForCond')?.getChild('Expression') ?? null;
-    const results = entries.flatMap(([key, value]): [HclValue, HclValue][] => {
+    const results: [HclValue, HclValue][] = [];
+    for (const [key, value] of entries) {
       const [one = '', other] = names;
       const inner = { ...own, ...(other === undefined ? { [one]: value } : { [one]: key, [other]: value }) };
-      if (condition !== null && this.#value(condition, inner) === false) return [];
-      return [[this.#value(first, inner), second === null ? null : this.#value(second, inner)]];
-    });
+      const isTaken = condition === null || this.#value(condition, inner);
+      if (typeof isTaken !== 'boolean') return new Open(this.#written(node));
+      if (isTaken) results.push([this.#value(first, inner), second === null ? null : this.#value(second, inner)]);
+    }
     return node.name === 'ForObjectExpr'
       ? Object.fromEntries(results.map(([key, value]) => [String(key), value]))
       : results.map(([value]) => value);
@@ -244,6 +251,8 @@ class Module {
       const block = this.blocks.find(isMine);
       if (block === undefined) return [new Open(name), []];
       const attributes = block.attributes();
+      // Such a resource is a collection of its copies.
+      if ('for_each' in attributes || 'count' in attributes) return [new Open(name), []];
       if (root !== 'var') return [attributes, rest];
       const value = attributes['default'] ?? new Open(name);
       if (!(value instanceof Open)) this.#onDefault(block, value);
@@ -276,7 +285,8 @@ const FUNCTIONS: Readonly<Record<string, (given: HclValue[]) => HclValue | undef
   lower: ([text]) => asText(text).toLowerCase(),
   upper: ([text]) => asText(text).toUpperCase(),
   tostring: ([value]) => asText(value),
-  format: ([form, ...given]) => asText(form).replaceAll(/%[sdv]/g, () => asText(given.shift())),
+  format: ([form, ...given]) =>
+    /%[^sdv]/.test(asText(form)) ? undefined : asText(form).replaceAll(/%[sdv]/g, () => asText(given.shift())),
 };
 
 function entriesOf(value: HclValue): [HclValue, HclValue][] | null {

@@ -1,7 +1,7 @@
-import type { PlannedSubject } from '../document.ts';
 import { Found } from './found.ts';
 import { fields, items, text, type Fields, type ImportFormat } from './imported-design.ts';
-import { resourcesIn } from './kubernetes.ts';
+import { isTemplate, RENDER, resourcesIn } from './kubernetes.ts';
+import { addBindings } from './rabbitmq-bindings.ts';
 import { changed, leftOut } from './remark.ts';
 import type { ImportSource } from './source.ts';
 import { unusedFields } from './unused-fields.ts';
@@ -22,31 +22,14 @@ export const importRabbitMq: ImportFormat = (source) => {
   const { exchanges, queues, bindings } = topology;
   const found = new Found();
   const types = new Map(exchanges.map((exchange) => [text(exchange['name']), text(exchange['type'])]));
-  const sources = new Map<string, Set<string>>();
-  for (const binding of bindings) {
-    const key = text(binding['routing_key']) ?? '';
-    sources.set(key, (sources.get(key) ?? new Set()).add(text(binding['source']) ?? ''));
-  }
-  for (const binding of bindings) {
-    const key = text(binding['routing_key']) ?? '';
-    const exchange = text(binding['source']) ?? '';
-    const queue = text(binding['destination']) ?? '';
-    const line = source.lineOf(binding, 'routing_key') ?? source.lineOf(binding, 'source');
-    const shown = [exchange, key, queue].filter(Boolean).join(' → ');
-    const type = types.get(exchange);
-    const usesKey = key !== '' && type !== 'fanout' && type !== 'headers';
-    // Check whether several exchanges use this routing key. If so, the key alone cannot be the subject, because it
-    // means a different message in each exchange.
-    const isShared = (sources.get(key)?.size ?? 0) > 1;
-    const name = !usesKey || /^[#*]$/.test(key) ? `${exchange}${usesKey ? `.${key}` : ''}` : key;
-    const subject = usesKey && isShared && name === key && exchange !== '' ? `${exchange}.${key}` : name;
-    const facts: Partial<PlannedSubject> = binding['destination_type'] === 'exchange' ? {} : { subscribers: [queue] };
-    const why = !usesKey && key !== '' ? `A ${type} exchange does not use the key ${key}.` : '';
-    if (subject === '') found.leftOut(shown, line, 'It has neither an exchange nor a key.');
-    else found.subject(subject, line, facts, why);
-    if (usesKey && subject !== key)
-      found.remarks.push(changed(`The key ${key} has the name of its exchange ${exchange} before it.`, line));
-  }
+  const read = bindings.map((binding) => ({
+    exchange: text(binding['source']) ?? '',
+    key: String(binding['routing_key'] ?? ''),
+    destination: text(binding['destination']) ?? '',
+    isToExchange: binding['destination_type'] === 'exchange',
+    line: source.lineOf(binding, 'routing_key') ?? source.lineOf(binding, 'source'),
+  }));
+  addBindings(found, read, types);
   const bound = new Set(bindings.flatMap((binding) => [binding['source'], binding['destination']]));
   for (const queue of queues) {
     const name = text(queue['name']) ?? '';
@@ -62,6 +45,7 @@ export const importRabbitMq: ImportFormat = (source) => {
     found.remarks.push(
       changed(`The virtual hosts ${[...hosts].join(', ')} are one design now, but RabbitMQ keeps them apart.`),
     );
+  if (isTemplate(source)) found.remarks.push(leftOut(RENDER));
   const unused = unusedFields(source.documents, USED);
   if (unused !== null) found.remarks.push(leftOut(unused));
   return found.imported('RabbitMQ definitions', source.name);

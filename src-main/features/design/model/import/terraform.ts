@@ -4,7 +4,8 @@ import { kvStream } from './buckets.ts';
 import { importCommands } from './commands.ts';
 import { Found } from './found.ts';
 import { Open, readHcl, type HclBlock, type HclObject, type HclValue } from './hcl.ts';
-import { fields, type ImportFormat } from './imported-design.ts';
+import { fields, text, type ImportFormat } from './imported-design.ts';
+import { addBindings, type Binding } from './rabbitmq-bindings.ts';
 import { assumed, assumedWildcard, leftOut } from './remark.ts';
 import { ToolDefaults } from './tool-defaults.ts';
 import { keepOfTopic, otherSettings } from './topic-keep.ts';
@@ -34,6 +35,7 @@ export const importTerraform: ImportFormat = (source) => {
   const ofTool = new ToolDefaults('the Terraform provider');
   const streams: PlannedStream[] = [];
   const consumers: PlannedConsumer[] = [];
+  const bindings: Binding[] = [];
   for (const block of resources) {
     const [type = '', label = ''] = block.labels;
     const line = source.lineAt(block.offset);
@@ -44,7 +46,9 @@ export const importTerraform: ImportFormat = (source) => {
     const { for_each: each, count } = block.attributes();
     if (each instanceof Open || count instanceof Open)
       found.remarks.push(assumed(`The file does not say how many of ${label} there are. The design has one.`, line));
-    for (const own of copiesOf(block)) {
+    const copies = copiesOf(block);
+    if (copies.length === 0) found.leftOut(`${type} ${label}`, line, 'Its count or for_each gives no copy.');
+    for (const own of copies) {
       const values = block.attributes(own);
       const put = (is: 'stream' | 'consumer', became: string, problems: readonly string[]): void => {
         const why = problems.length === 0 ? '' : `Left out: ${problems.join(', ')}.`;
@@ -66,14 +70,19 @@ export const importTerraform: ImportFormat = (source) => {
         put('stream', name, problems);
       } else if (type === 'jetstream_consumer') {
         const { config, problems } = readConfig('consumer');
-        const stream = streamOf(values['stream_id'], resources, own);
+        const { stream, isKnown } = streamOf(values['stream_id'], resources);
+        if (!isKnown)
+          found.remarks.push(
+            assumed(`The file does not name the stream of ${label}. Jetlab calls it ${stream}.`, line),
+          );
         const name = plainText(values['durable_name']) ?? label;
         if (plainText(values['durable_name']) === null) problems.push('a durable_name, which is not in the file');
         consumers.push({ ...config, stream, durable_name: name });
         put('consumer', `${stream}/${name}`, problems);
       } else if (type === 'jetstream_kv_bucket') {
+        // Terraform converts a text of digits to a number.
         const number = (field: string): number | undefined =>
-          typeof values[field] === 'number' ? values[field] : undefined;
+          /^-?\d+$/.test(String(values[field])) ? Number(values[field]) : undefined;
         const stream = kvStream(plainText(values['name']) ?? label, {
           description: plainText(values['description']) ?? undefined,
           history: number('history'),
@@ -84,25 +93,43 @@ export const importTerraform: ImportFormat = (source) => {
           replicas: number('replicas'),
         });
         streams.push(stream);
-        const lost = Object.entries(values).filter(([key, value]) => !OF_BUCKETS.has(key) || openIn(value).length > 0);
+        const lost = Object.entries(values).filter(([key, value]) =>
+          NUMBERS_OF_BUCKETS.has(key)
+            ? value !== null && number(key) === undefined
+            : !OF_BUCKETS.has(key) || openIn(value).length > 0,
+        );
         put('stream', stream.name, [...lost.map(([key]) => key), ...block.blocks.map((inner) => inner.type)]);
       } else if (type.endsWith('_topic')) {
         const name = values['topic_name'] ?? values['name'] ?? values['topic_id'];
-        const { facts, why } = keepOfTopic(fields(values['config']));
+        const config = values['config'] instanceof Open ? {} : fields(values['config']);
+        const { facts, why } = keepOfTopic(config);
         if (typeof name === 'string' || name instanceof Open) found.subject(String(name), line, facts, why);
         else found.leftOut(`${type} ${label}`, line, 'It has no name.');
-        for (const key of otherSettings(fields(values['config']))) others.add(`${key} of ${type}`);
+        for (const open of openIn(name ?? null))
+          found.remarks.push(
+            assumed(`The file does not say what ${open} is. The subject has a placeholder for it.`, line),
+          );
+        if (values['config'] instanceof Open) others.add(`config of ${type} ${label}`);
+        for (const key of [...otherSettings(config), ...block.blocks.map((inner) => inner.type)])
+          others.add(`${key} of ${type}`);
         for (const key of Object.keys(values)) if (!OF_TOPICS.has(key)) others.add(`${key} of ${type}`);
       } else {
-        const [exchange, key, queue] = ['source', 'routing_key', 'destination'].map((item) => plainText(values[item]));
-        // The keys `#` and `*` only mean that a queue gets everything from an exchange, so use the exchange's name
-        // instead.
-        const name = key && !/^[#*]$/.test(key) ? key : exchange;
-        if (name) found.subject(name, line, queue ? { subscribers: [queue] } : {});
-        else found.leftOut(`${type} ${label}`, line, 'It has neither an exchange nor a key.');
+        const [exchange = '', key = '', destination = ''] = NAMES_OF_BINDINGS.map(
+          (name) => plainText(values[name]) ?? '',
+        );
+        const open = NAMES_OF_BINDINGS.filter((name) => openIn(values[name] ?? null).length > 0);
+        if (open.includes('routing_key')) {
+          found.leftOut(`${type} ${label}`, line, 'The file does not say what its routing_key is.');
+          continue;
+        }
+        bindings.push({ exchange, key, destination, isToExchange: values['destination_type'] === 'exchange', line });
+        for (const name of open)
+          found.remarks.push(leftOut(`The file does not say what the ${name} of ${label} is.`, line));
+        for (const name of Object.keys(values)) if (!OF_BINDINGS.has(name)) others.add(`${name} of ${type}`);
       }
     }
   }
+  addBindings(found, bindings, exchangeTypes(resources));
   if (streams.length + consumers.length + found.subjects.length === 0) return importCommands(source);
   for (const { type, labels } of blocks)
     if (!/^(?:resource|variable|locals|terraform)$/.test(type)) others.add([type, ...labels].join(' '));
@@ -116,9 +143,21 @@ export const importTerraform: ImportFormat = (source) => {
   return found.withConfigs('Terraform', source.name, streams, consumers);
 };
 
-const OF_BUCKETS = new Set(
-  'name description history ttl max_value_size max_bucket_size storage replicas count for_each'.split(' '),
-);
+const NUMBERS_OF_BUCKETS = new Set(['history', 'ttl', 'max_value_size', 'max_bucket_size', 'replicas']);
+const OF_BUCKETS = new Set(['name', 'description', 'storage', 'count', 'for_each']);
+const NAMES_OF_BINDINGS = ['source', 'routing_key', 'destination'];
+const OF_BINDINGS = new Set([...NAMES_OF_BINDINGS, 'destination_type', 'count', 'for_each']);
+
+/** The type of each exchange of RabbitMQ, by its name. */
+function exchangeTypes(resources: readonly HclBlock[]): Map<unknown, string | undefined> {
+  const types = new Map<unknown, string | undefined>();
+  for (const block of resources.filter(({ labels }) => labels[0] === 'rabbitmq_exchange')) {
+    const settings = block.blocks.find(({ type }) => type === 'settings');
+    for (const own of copiesOf(block))
+      types.set(block.attributes(own)['name'], text(settings?.attributes(own)['type']));
+  }
+  return types;
+}
 
 /** The local variables, such as `each`, for each copy of a block. */
 function copiesOf(block: HclBlock): HclObject[] {
@@ -189,12 +228,19 @@ function plainText(value: HclValue | undefined): string | null {
 
 /**
  * Returns the name of a stream, given a reference such as `jetstream_stream.ORDERS.id` or the provider's id for the
- * stream.
+ * stream. If the file does not have the name, it is made from the reference.
  */
-function streamOf(id: HclValue | undefined, resources: readonly HclBlock[], own: HclObject): string {
-  const written = id instanceof Open ? id.expression : String(id ?? '');
+function streamOf(id: HclValue | undefined, resources: readonly HclBlock[]): { stream: string; isKnown: boolean } {
+  const written = String(id ?? '').replace(/^\$\{([^]*)\}$/, '$1');
   const label = /^jetstream_stream\.([\w-]+)/.exec(written)?.[1];
-  if (label === undefined) return written.replace(/^JETSTREAM_STREAM_/, '') || 'STREAM';
+  if (label === undefined)
+    return { stream: written.replace(/^JETSTREAM_STREAM_/, '') || 'STREAM', isKnown: Boolean(plainText(id)) };
   const block = resources.find((resource) => resource.labels[0] === 'jetstream_stream' && resource.labels[1] === label);
-  return plainText(block?.attributes(own)['name']) ?? label;
+  const copies = block === undefined ? [] : copiesOf(block);
+  const index = id instanceof Open ? id.steps[1] : undefined;
+  const copy = copies.find(
+    ({ each, count }) => copies.length === 1 || String(fields(each)['key'] ?? fields(count)['index']) === index,
+  );
+  const name = copy === undefined ? null : plainText(block?.attributes(copy)['name']);
+  return { stream: name ?? label, isKnown: name !== null };
 }

@@ -1,0 +1,62 @@
+import type { Found } from './found.ts';
+import { changed, leftOut } from './remark.ts';
+
+/** A binding of RabbitMQ. A name that the file does not have is empty. */
+export interface Binding {
+  exchange: string;
+  key: string;
+  destination: string;
+  isToExchange: boolean;
+  line: number | null;
+}
+
+/** The exchanges that every broker has and that ignore the key, with their types. */
+const BUILT_IN = new Map([
+  ['amq.fanout', 'fanout'],
+  ['amq.headers', 'headers'],
+  ['amq.match', 'headers'],
+]);
+
+/**
+ * Adds a subject for each binding, with its queue as a subscriber.
+ *
+ * @param types the type of each exchange, by its name
+ */
+export function addBindings(
+  found: Found,
+  bindings: readonly Binding[],
+  types: ReadonlyMap<unknown, string | undefined>,
+): void {
+  const exchangesOfKey = new Map<string, Set<string>>();
+  for (const { key, exchange } of bindings)
+    exchangesOfKey.set(key, (exchangesOfKey.get(key) ?? new Set()).add(exchange));
+  /** The exchanges whose name is missing in a subject, with the first line of each. */
+  const dropped = new Map<string, number | null>();
+  for (const { exchange, key, destination, isToExchange, line } of bindings) {
+    const type = types.get(exchange) ?? BUILT_IN.get(exchange);
+    const usesKey = key !== '' && type !== 'fanout' && type !== 'headers';
+    // A lone wildcard, or a key that several exchanges use, means other messages in each exchange.
+    const needsExchange = exchange !== '' && (/^[#*]$/.test(key) || (exchangesOfKey.get(key)?.size ?? 0) > 1);
+    const subject = !usesKey ? exchange : needsExchange ? `${exchange}.${key}` : key;
+    if (subject === '') {
+      found.leftOut(`binding ${destination}`.trim(), line, 'It has neither an exchange nor a key.');
+      continue;
+    }
+    const why = !usesKey && key !== '' ? `A ${type} exchange does not use the key ${key}.` : '';
+    found.subject(subject, line, isToExchange || destination === '' ? {} : { subscribers: [destination] }, why);
+    if (found.lines.at(-1)?.is === 'left out') continue;
+    if (!usesKey)
+      found.remarks.push(
+        changed(`The binding uses no key, so its subject has the name of the exchange ${exchange}.`, line),
+      );
+    else if (needsExchange)
+      found.remarks.push(changed(`The key ${key} has the name of its exchange ${exchange} before it.`, line));
+    else if (exchange !== '' && !dropped.has(exchange)) dropped.set(exchange, line);
+    if (isToExchange)
+      found.remarks.push(leftOut(`The design does not pass ${subject} on to the exchange ${destination}.`, line));
+  }
+  for (const [exchange, line] of dropped)
+    found.remarks.push(
+      leftOut(`Jetlab left out the name of the exchange ${exchange}, and took its keys as subjects.`, line),
+    );
+}
