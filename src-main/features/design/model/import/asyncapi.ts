@@ -21,7 +21,7 @@ import {
   type ReadLine,
 } from './imported-design.ts';
 import { isOnlyDescribed, readName } from './read-name.ts';
-import { assumed, leftOut, type Remark } from './remark.ts';
+import { assumed, changed, leftOut, type Remark } from './remark.ts';
 import { unusedFields } from './unused-fields.ts';
 
 /** Imports an AsyncAPI document in YAML or JSON. */
@@ -58,6 +58,8 @@ export function importAsyncApi(document: unknown, lineOf: (id: string) => number
   const isVersion2 = version.startsWith('2');
   const placeholders = placeholdersByName(design.placeholders);
   const subjects = new Map<string, PlannedSubject>();
+  /** The parameters of the channels so far. */
+  const parameters = new Map<string, Placeholder>();
   const proposed: string[] = [];
   const byChannel = new Map<string, { channel: Fields; planned: PlannedSubject[] }>();
   for (const [id, raw] of Object.entries(fields(root['channels']))) {
@@ -86,12 +88,17 @@ export function importAsyncApi(document: unknown, lineOf: (id: string) => number
       leaveOut('Its address names no subject.');
       continue;
     }
+    const address = isVersion2 ? id : text(channel['address']);
+    // FastStream adds a colon and the name of a function to the address.
+    if (address !== undefined && !named.some((name) => `${address}:`.startsWith(`${name}:`)))
+      remarks.push(changed(`The design has ${named.join(', ')} from a binding in place of ${address}.`, lineOf(id)));
     const planned = read.map(({ subject, lost }) => {
       const planned = subjects.get(subject) ?? { subject };
       const isKnown = subjects.has(subject);
       subjects.set(subject, planned);
-      addFacts(planned, channel, root);
-      if (isVersion2) addOperations2(planned, channel, design.name, root);
+      const onLoss: OnLoss = (sentence) => remarks.push(leftOut(`${subject} ${sentence}`, lineOf(id)));
+      addFacts(planned, channel, root, onLoss);
+      if (isVersion2) addOperations2(planned, channel, design.name, root, onLoss);
       const count = messagesOf(channel, root);
       const first = count > 1 ? `It has ${count} messages, and the design has the payload of the first one.` : '';
       const why = [lost, first, isKnown ? 'The same subject again.' : ''].filter(Boolean).join(' ');
@@ -100,9 +107,25 @@ export function importAsyncApi(document: unknown, lineOf: (id: string) => number
     });
     for (const name of planned.flatMap((item) => placeholderNames(item.subject))) {
       const parameter = resolve(root, fields(channel['parameters'])[name]);
+      // A channel that does not describe its parameter contradicts no other.
+      if (placeholders.has(name) && Object.keys(parameter).length === 0) continue;
+      const own = placeholderOf(name, parameter);
+      const earlier = parameters.get(name) ?? own;
+      const values = earlier.values && own.values && [...new Set([...earlier.values, ...own.values])];
+      if (earlier.type !== own.type)
+        remarks.push(
+          leftOut(
+            `{${name}} has the type ${own.type} here. The design has ${earlier.type}, from an earlier channel.`,
+            lineOf(id),
+          ),
+        );
+      else if (values?.length !== earlier.values?.length || values?.length !== own.values?.length)
+        remarks.push(
+          changed(`{${name}} has other values in an earlier channel. The design allows all of them.`, lineOf(id)),
+        );
+      parameters.set(name, { ...earlier, ...(values && { values }) });
       const known = placeholders.get(name);
-      const values = strings(parameter['enum']);
-      if (known === undefined) placeholders.set(name, placeholderOf(name, parameter));
+      if (known === undefined) placeholders.set(name, own);
       else if (known.type === 'enum' && values !== undefined) placeholders.set(name, { ...known, values });
     }
     byChannel.set(id, { channel, planned });
@@ -124,6 +147,8 @@ export function importAsyncApi(document: unknown, lineOf: (id: string) => number
       );
       continue;
     }
+    if (operation['action'] !== 'send' && operation['action'] !== 'receive')
+      remarks.push(assumed(`The action of operation ${id} is neither send nor receive. Jetlab takes it as receive.`));
     // Without `x-service`, take the service from the operation id, which Jetlab's own export writes as
     // `billing.receive.ordersPaid`.
     const service = text(operation['x-service']) ?? /^(.+?)\.(?:send|receive)\./.exec(id)?.[1] ?? design.name;
@@ -134,6 +159,14 @@ export function importAsyncApi(document: unknown, lineOf: (id: string) => number
   design.placeholders = [...placeholders.values()];
   const schemas = fields(fields(root['components'])['schemas']);
   design.schemas = Object.entries(schemas).map(([name, schema]) => ({ name, schema }));
+  // A channel that is left out has its own entry.
+  const taken = [...byChannel.values()].flatMap(({ channel, planned }) => (planned.length > 0 ? channel : []));
+  const open = [...new Set(openReferences(root, [taken, root['components']]))];
+  const more = open.length > MAX_NAMED ? ` and ${open.length - MAX_NAMED} more` : '';
+  if (open.length > 0)
+    remarks.push(
+      leftOut(`The file does not have what these references point to: ${open.slice(0, MAX_NAMED).join(', ')}${more}.`),
+    );
   const isNumbered = fields(root['info'])['version'] !== '1.0.0';
   // A content type of JSON is not reported as ignored, because the payloads of a design are always JSON.
   const isJson = !/"(?:defaultContentType|contentType)":"(?!application\/json")/.test(JSON.stringify(document));
@@ -145,6 +178,7 @@ export function importAsyncApi(document: unknown, lineOf: (id: string) => number
   return { kind: `AsyncAPI ${version}`.trim(), design, remarks, lines, parts: [] };
 }
 
+const MAX_NAMED = 5;
 const CONTENT_TYPES = [
   'defaultContentType',
   'components/messages/*/contentType',
@@ -231,8 +265,13 @@ function messagesOf(channel: Fields, root: Fields): number {
   );
 }
 
-function addFacts(planned: PlannedSubject, channel: Fields, root: Fields): void {
+/** Reports what a subject loses, by a sentence that continues its name. */
+type OnLoss = (sentence: string) => void;
+
+function addFacts(planned: PlannedSubject, channel: Fields, root: Fields, onLoss: OnLoss): void {
   const purpose = text(channel['description']) ?? text(channel['summary']) ?? text(channel['title']);
+  if (purpose !== undefined && purpose !== (planned.purpose ?? purpose))
+    onLoss('has several descriptions, and the design has the last one.');
   if (purpose !== undefined) planned.purpose = purpose;
   const kind = SUBJECT_KINDS.find((kind) => kind === channel['x-kind']);
   const durability = DURABILITIES.find((durability) => durability === channel['x-durability']);
@@ -243,26 +282,32 @@ function addFacts(planned: PlannedSubject, channel: Fields, root: Fields): void 
   const owner = text(channel['x-owner']);
   if (owner !== undefined) planned.owner = owner;
   const [message] = Object.values(fields(channel['messages']));
-  if (message !== undefined) addMessage(planned, resolve(root, message), root);
+  if (message !== undefined) addMessage(planned, resolve(root, message), root, onLoss);
 }
 
 /**
  * Sets the payload of a subject from an AsyncAPI message. A subject has only one payload, so the first of `oneOf` is
  * used.
  */
-function addMessage(planned: PlannedSubject, given: Fields, root: Fields): void {
+function addMessage(planned: PlannedSubject, given: Fields, root: Fields, onLoss: OnLoss): void {
   const message = Array.isArray(given['oneOf']) ? resolve(root, given['oneOf'][0]) : given;
+  const earlier = planned.schema;
   const payload = message['payload'];
   const ref = text(fields(payload)['$ref']);
   if (ref?.startsWith('#/components/schemas/') === true) planned.schema = keyIn(ref.slice(ref.lastIndexOf('/') + 1));
   else if (typeof payload === 'boolean') planned.schema = payload;
   else if (typeof payload === 'object' && payload !== null) planned.schema = fields(payload);
-  const [example] = Array.isArray(message['examples']) ? (message['examples'] as unknown[]) : [];
+  if (earlier !== undefined && JSON.stringify(earlier) !== JSON.stringify(planned.schema)) {
+    onLoss('has several payloads, and the design has only one.');
+    delete planned.example;
+  }
+  const [example, ...others] = items(message['examples']);
+  if (others.length > 0) onLoss('has several examples, and the design has the first one.');
   const shown = message['x-example'] ?? fields(resolve(root, example))['payload'];
   if (shown !== undefined) planned.example = shown;
 }
 
-function addOperations2(planned: PlannedSubject, channel: Fields, service: string, root: Fields): void {
+function addOperations2(planned: PlannedSubject, channel: Fields, service: string, root: Fields, onLoss: OnLoss): void {
   for (const [verb, list] of [
     ['publish', 'subscribers'],
     ['subscribe', 'publishers'],
@@ -271,7 +316,7 @@ function addOperations2(planned: PlannedSubject, channel: Fields, service: strin
     const operation = fields(channel[verb]);
     addService(planned, list === 'publishers', service, queueOf(operation, root) ?? queueOf(channel, root));
     const message = resolve(root, operation['message']);
-    if (Object.keys(message).length > 0) addMessage(planned, message, root);
+    if (Object.keys(message).length > 0) addMessage(planned, message, root, onLoss);
   }
 }
 
@@ -310,19 +355,19 @@ function addressesOf(channel: Fields, root: Fields): string[] | null {
     const name = text(topic) ?? text(named) ?? text(fields(queue)['name']) ?? text(destination);
     if (name !== undefined) return [name];
   }
-  const address = routingKeyOf(channel, root) ?? text(channel['address']);
-  return address === undefined ? null : [address];
+  const address = text(channel['address']);
+  return routingKeysOf(channel, root) ?? (address === undefined ? null : [address]);
 }
 
 /**
- * Finds the routing key in a channel's operations. FastStream puts it there, and names a publisher's channel after the
+ * Finds the routing keys in a channel's operations. FastStream puts them there, and names a publisher's channel after the
  * exchange.
  */
-function routingKeyOf(channel: Fields, root: Fields): string | undefined {
+function routingKeysOf(channel: Fields, root: Fields): string[] | undefined {
   for (const verb of ['publish', 'subscribe']) {
     const { cc } = fields(resolve(root, fields(channel[verb])['bindings'])['amqp']);
-    const key = text(cc) ?? text(items(cc)[0]);
-    if (key !== undefined) return key;
+    const keys = [cc].flat().flatMap((key) => text(key) ?? []);
+    if (keys.length > 0) return keys;
   }
   return undefined;
 }
@@ -362,15 +407,25 @@ function resolve(root: Fields, value: unknown): Fields {
   for (let step = 0; step < 10; step += 1) {
     const ref = text(found['$ref']);
     if (ref === undefined || !ref.startsWith('#/')) return found;
-    let next: unknown = root;
-    for (const part of ref.slice(2).split('/')) {
-      const holder = fields(next);
-      const key = keyIn(part);
-      next = Object.hasOwn(holder, key) ? holder[key] : undefined;
-    }
-    found = fields(next);
+    found = fields(targetOf(root, ref));
   }
   return found;
+}
+
+/** The value that a reference inside the document points to. */
+function targetOf(root: Fields, ref: string): unknown {
+  let next: unknown = root;
+  for (const key of ref.slice(2).split('/').map(keyIn))
+    next = typeof next === 'object' && next !== null && Object.hasOwn(next, key) ? (next as Fields)[key] : undefined;
+  return next;
+}
+
+/** The references to other files, and to missing components. Others can be relative to their schema. */
+function openReferences(root: Fields, value: unknown): string[] {
+  if (typeof value !== 'object' || value === null) return [];
+  const ref = text(fields(value)['$ref']) ?? '#';
+  const isOpen = !ref.startsWith('#') || (ref.startsWith('#/components/') && targetOf(root, ref) === undefined);
+  return isOpen ? [ref] : Object.values(value).flatMap((inner) => openReferences(root, inner));
 }
 
 /** Decodes one segment of a reference into a key. References are URIs, so braces can be percent-encoded. */
