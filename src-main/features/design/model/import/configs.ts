@@ -13,14 +13,17 @@ import { readWritten } from './written-config.ts';
 export const importConfigs: ImportFormat = (source) => {
   const found = source.documents.flatMap(itemsIn).map(assetOf);
   const lines: ReadLine[] = [];
-  const known = new Set<string>();
-  /**
-   * Records the name, and returns whether it was seen before. Duplicates occur because each server reports its own
-   * replica.
-   */
-  const isKnown = (name: string): boolean => known.size === known.add(name).size;
   if (found.length === 0 || found.includes(null)) return null;
   const remarks: Remark[] = [];
+  const known = new Map<string, string>();
+  /** Records the name, and returns whether it was seen before. Each server reports its own replica, so equal ones are usual. */
+  const isKnown = (name: string, config: Fields, line: number | null): boolean => {
+    const [first, own] = [known.get(name), JSON.stringify(config)];
+    if (first === undefined) known.set(name, own);
+    else if (first !== own)
+      remarks.push(leftOut(`The file has ${name} more than once, and the design has the first one.`, line));
+    return first !== undefined;
+  };
   const others = new Set(source.documents.flatMap(besideConfigs));
   const streams: PlannedStream[] = [];
   const consumers: PlannedConsumer[] = [];
@@ -45,7 +48,7 @@ export const importConfigs: ImportFormat = (source) => {
       if (asset.stream === '' && onlyStream === undefined)
         remarks.push(assumed(`The file does not name the stream of the consumer. Jetlab calls it ${stream}.`, line));
       const consumer = { ...config, stream };
-      if (isKnown(`${stream}/${consumerName(consumer)}`)) continue;
+      if (isKnown(`${stream}/${consumerName(consumer)}`, config, line)) continue;
       consumers.push(consumer);
       if (text(config['name']) !== undefined && config['name'] !== consumerName(consumer))
         remarks.push(leftOut(`The name ${String(config['name'])} differs from the durable_name, which counts.`, line));
@@ -56,7 +59,7 @@ export const importConfigs: ImportFormat = (source) => {
         remarks.push(
           assumed(`The configuration has no name, so Jetlab calls the stream ${name}, after the file.`, line),
         );
-      if (isKnown(name)) continue;
+      if (isKnown(name, config, line)) continue;
       streams.push({ ...config, name });
       put('stream', name);
     }

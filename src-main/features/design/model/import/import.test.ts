@@ -209,6 +209,7 @@ accounts {
   });
   expect(design.mappings.map((mapping) => mapping.account)).toEqual(['SHOP', 'FLEET']);
   expect(notes).toEqual([
+    'FLEET imports ping from SYS, which is not in the design.',
     'Several accounts use the same subjects, each for itself: old, orders.made. The design has each of them once. If they mean different things, take one account alone.',
   ]);
   expect(lines.find((line) => line.is === 'subject' && line.became === 'orders.made')).toMatchObject({

@@ -55,6 +55,11 @@ export function withoutIncluded(
   return files.filter(({ path }) => !taken.has(path));
 }
 
+/** The files that a server configuration includes. */
+export function includesIn(text: string): string[] {
+  return text.split('\n').flatMap((line) => INCLUDE.exec(line)?.[1] ?? []);
+}
+
 /** Resolves an include path: `./accounts.conf` in `shop/server.conf` is `shop/accounts.conf`. */
 function resolved(from: string, name: string): string {
   const parts = name.startsWith('/') ? [] : from.split('/').slice(0, -1);

@@ -4,7 +4,7 @@ import { FOR_CONTROLLER, readNack } from '#features/codegen/model/config/read-na
 import { kvBucketOf, kvStreamName, kvSubjectPrefix } from '#features/kv/model/kv-key.ts';
 import { consumerName, type PlannedConsumer, type PlannedStream } from '../document.ts';
 import { kvStream, objectStream } from './buckets.ts';
-import { designOf, text, type ImportFormat, type ReadLine } from './imported-design.ts';
+import { designOf, text, type Fields, type ImportFormat, type ReadLine } from './imported-design.ts';
 import { isTemplate, RENDER, resourcesIn, titleOf, type Resource } from './kubernetes.ts';
 import { assumed, leftOut, type Remark } from './remark.ts';
 import { unusedFields } from './unused-fields.ts';
@@ -111,6 +111,8 @@ function assetOf(
     return { stream: { ...config, ...(Boolean(spec['maxAge']) && { max_age: age as number }), name: own } };
   }
   const config: Record<string, unknown> = { ack_policy: 'none', ...read.config };
+  if (text(spec['durableName']) === undefined)
+    remarks.push(leftOut(`${name} sets no durableName, so the consumer has no name.`, resource.line));
   if (spec['ackPolicy'] === undefined && !resource.open.has('ackPolicy'))
     remarks.push(assumed(`${name} sets no ackPolicy. NACK then uses none, and so does the design.`, resource.line));
   if (spec['ackWait'] === undefined) {
@@ -143,7 +145,13 @@ const OF_BUCKETS = [
 const OF_STREAMS = ['mirror', 'sources', 'placement', 'republish'];
 
 /** @throws JetlabError `invalid-config` for an unknown field */
-function bucketOf({ apiVersion, kind, name, spec, line }: Resource, remarks: Remark[]): PlannedStream {
+function bucketOf({ apiVersion, kind, name, spec: given, line }: Resource, remarks: Remark[]): PlannedStream {
+  const spec: Fields = {};
+  for (const [field, value] of Object.entries(given)) {
+    const problem = problemOfBucket(kind, field, value);
+    if (problem === null) spec[field] = value;
+    else remarks.push(leftOut(`${field} of ${name} is ${JSON.stringify(value)}, but ${problem}.`, line));
+  }
   const number = (field: string): number | undefined => (typeof spec[field] === 'number' ? spec[field] : undefined);
   const duration = (field: string): number | undefined => {
     const written = text(spec[field]);
@@ -172,6 +180,18 @@ function bucketOf({ apiVersion, kind, name, spec, line }: Resource, remarks: Rem
   return kind === 'KeyValue'
     ? copyingKv(bucket, { ...kvStream(bucket, options), ...shared })
     : { ...objectStream(bucket, options), ...shared, ...metadata };
+}
+
+/** Why a bucket cannot take this value; `null` if it can. */
+function problemOfBucket(kind: string, field: string, value: unknown): string | null {
+  if (value === null || value === '') return null;
+  const ofOtherKind = kind === 'KeyValue' ? ['metadata'] : ['history', 'maxValueSize', 'limitMarkerTtl'];
+  if (ofOtherKind.includes(field)) return `Jetlab does not read it for the kind ${kind}`;
+  if (/^(?:history|maxValueSize|maxBytes|replicas)$/.test(field) && !Number.isInteger(value))
+    return 'must be a whole number';
+  if (field === 'ttl' && typeof value !== 'string' && value !== 0) return 'must have a unit';
+  if (field === 'storage' && value !== 'file' && value !== 'memory') return 'must be file or memory';
+  return field === 'compression' && typeof value !== 'boolean' ? 'must be true or false' : null;
 }
 
 /**

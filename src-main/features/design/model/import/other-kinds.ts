@@ -1,5 +1,8 @@
 import { fields, type Fields } from './imported-design.ts';
+import { includesIn } from './includes.ts';
 import type { ImportSource } from './source.ts';
+
+const SERVER_CONF = 'It looks like a configuration of nats-server, but has no accounts, permissions or mappings.';
 
 /**
  * Known kinds of file that have nothing to import. Each entry has a function that recognizes the kind, and the
@@ -31,7 +34,7 @@ const KINDS: readonly [is: (source: ImportSource, first: Fields) => boolean, sen
   [({ text }) => /^\s*syntax\s*=\s*"proto\d"/m.test(text), 'It is a Protobuf file. A schema has no subjects.'],
   [
     ({ text }) => /^\s*(?:port|listen|jetstream|leafnodes|cluster|server_name|http_port)\s*[:={ ]/m.test(text),
-    'It looks like a configuration of nats-server, but has no accounts, permissions or mappings.',
+    SERVER_CONF,
   ],
   [({ text }) => /^\s*<(?:!doctype|html|\?xml)/i.test(text), 'It is an HTML or XML page.'],
 ];
@@ -52,7 +55,9 @@ export function printedReport({ text }: ImportSource): string | null {
 /** Explains why a text that no importer accepts has nothing to import; `null` if Jetlab does not recognize its kind. */
 export function otherKind(source: ImportSource): string | null {
   const first = fields(source.documents[0]);
-  return KINDS.find(([is]) => is(source, first))?.[1] ?? null;
+  const sentence = KINDS.find(([is]) => is(source, first))?.[1] ?? null;
+  const unread = sentence === SERVER_CONF ? includesIn(source.text).join(', ') : '';
+  return unread === '' ? sentence : `${SERVER_CONF} It includes ${unread}. Import the whole folder.`;
 }
 
 /** The explanation for stream.tar.s2, which `nats stream backup` writes. */

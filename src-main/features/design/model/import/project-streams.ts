@@ -43,14 +43,20 @@ export const importProjectStreams: ImportFormat = (source) => {
 function walk(value: unknown, into: Assets, depth: number): void {
   if (value === null || typeof value !== 'object' || depth > MAX_LEVELS) return;
   for (const [key, inner] of Object.entries(value)) {
-    const assets = STREAMS.test(key) ? assetsIn(inner) : [];
-    if (typeof inner !== 'object' && !Array.isArray(value)) into.others.add(key);
+    const assets = STREAMS.test(key) ? assetsIn('stream', inner) : [];
+    const hasScalar = [inner].flat().some((item) => typeof item !== 'object');
+    if (hasScalar && !Array.isArray(value)) into.others.add(key);
     if (assets.length === 0 && !(depth === 0 && key === 'consumers')) walk(inner, into, depth + 1);
     if (depth > 0 && assets.length > 0) into.isForeign = true;
     for (const asset of assets) addStream(asset, into);
   }
   if (depth > 0) return;
-  for (const item of assetsIn(fields(value)['consumers'])) {
+  for (const item of consumersIn(
+    fields(value)['consumers'],
+    'consumers',
+    into.source.lineOf(value, 'consumers'),
+    into,
+  )) {
     const stream = text(item.config['stream'] ?? item.config['stream_name'] ?? item.config['streamName']);
     if (stream === undefined)
       into.found.leftOut(item.name, into.source.lineWith(item.name), 'The consumer has no stream.');
@@ -65,11 +71,14 @@ interface Named {
 }
 
 /** The items of a list, or of a map by name, if they are streams or consumers. */
-function assetsIn(value: unknown): Named[] {
+function assetsIn(kind: 'stream' | 'consumer', value: unknown): Named[] {
   const isByName = !Array.isArray(value);
   const all = Object.entries(typeof value === 'object' && value !== null ? value : {}).map(([key, one]): Named => {
     const config = fields(one);
-    const named = text(config['name'] ?? config['stream'] ?? config['durable'] ?? config['durable_name']);
+    const ownKey = Object.keys(config).find(
+      (name) => fieldNamed(kind, name) === (kind === 'stream' ? 'name' : 'durable_name'),
+    );
+    const named = text(config['name'] ?? config[ownKey ?? 'name']);
     return { name: named ?? (isByName ? key : ''), config, isByName };
   });
   // One stream alone: `stream: { name: ORDERS, subjects: … }`.
@@ -88,7 +97,7 @@ function isAsset(config: Fields): boolean {
 }
 
 function addStream({ name, config, isByName }: Named, into: Assets): void {
-  const own = Object.entries(config).filter(([key]) => !CONSUMERS.test(key));
+  const own = Object.entries(config).filter(([key]) => !holdsConsumers(key));
   const { config: read, problems, unknown } = readWritten('stream', Object.fromEntries(own));
   into.isForeign ||=
     isByName || own.some(([key]) => fieldNamed('stream', key) !== key) || own.length < Object.keys(config).length;
@@ -96,18 +105,25 @@ function addStream({ name, config, isByName }: Named, into: Assets): void {
   for (const key of unknown) delete read[key];
   into.streams.push({ ...read, name });
   put(into, 'stream', name, config, remarks);
-  for (const [key, inner] of Object.entries(config)) if (CONSUMERS.test(key)) addConsumers(key, inner, name, into);
+  for (const [key, inner] of Object.entries(config)) if (holdsConsumers(key)) addConsumers(key, inner, name, into);
+}
+
+/** Whether a key of a stream lists its consumers. `max_consumers` does not. */
+function holdsConsumers(key: string): boolean {
+  return CONSUMERS.test(key) && !/^max(?:imum)?[._-]?consumers$/i.test(key);
 }
 
 function addConsumers(key: string, value: unknown, stream: string, into: Assets): void {
-  const all = assetsIn(value);
-  for (const item of all) addConsumer(item, stream, into);
-  if (all.length === 0 && Object.keys(value ?? {}).length > 0)
-    into.found.leftOut(
-      `${key} of ${stream}`,
-      into.source.lineWith(key),
-      'Not each has a name, and a filter or an ack policy.',
-    );
+  for (const item of consumersIn(value, `${key} of ${stream}`, into.source.lineWith(key), into))
+    addConsumer(item, stream, into);
+}
+
+/** The consumers in a list or map. If it has something else too, all are reported as left out. */
+function consumersIn(value: unknown, title: string, line: number | null, { found }: Assets): Named[] {
+  const all = assetsIn('consumer', value);
+  const isGiven = typeof value === 'number' || Object.keys(value ?? {}).length > 0;
+  if (all.length === 0 && isGiven) found.leftOut(title, line, 'Not each has a name, and a filter or an ack policy.');
+  return all;
 }
 
 function addConsumer({ name, config }: Named, stream: string, into: Assets): void {

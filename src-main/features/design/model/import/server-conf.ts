@@ -2,7 +2,7 @@ import type { PermissionList, PlannedMapping, PlannedRole } from '#domain/access
 import type { PlannedAccount } from '../document.ts';
 import { readConf, type ConfMap, type ConfValue } from './conf-reader.ts';
 import { designOf, fields, items, text, type Fields, type ImportFormat, type ReadLine } from './imported-design.ts';
-import { changed, leftOut } from './remark.ts';
+import { changed, leftOut, type Remark } from './remark.ts';
 import type { ImportSource } from './source.ts';
 import { unusedFields } from './unused-fields.ts';
 
@@ -56,6 +56,7 @@ export const importServerConf: ImportFormat = (source) => {
   const sharing = parts.filter((part) => part.shared.length > 0).map((part) => part.account);
   if (!areApart && sharing.length > 0)
     remarks.push(leftOut(`Jetlab took only the subjects in the exports and imports of ${sharing.join(', ')}.`));
+  if (areApart) remarks.push(...parts.flatMap((part) => lostImports(part, names, source)));
   const roles = new Map<string, PlannedRole>();
   const lines: ReadLine[] = [];
   for (const { account, users, mappings } of parts) {
@@ -173,15 +174,17 @@ function optionsIn(source: ImportSource): ReturnType<typeof readConf> | null {
 
 const TEMPLATE = /\{\{-?\s*[^{}]*\}\}|<%|\{%/;
 const SYSTEM = 'It is the account of the servers themselves.';
-const OF_USERS = ['user', 'username', 'nkey', 'permissions/**', 'permission/**'];
+const OF_PERMISSIONS = [
+  ...['publish', 'pub', 'import', 'subscribe', 'sub', 'export'].flatMap((list) => [`${list}/allow`, `${list}/deny`]),
+  ...['allow_responses', 'publish_allow_responses'].flatMap((key) => [`${key}/max`, `${key}/expires`]),
+].flatMap((path) => ['permissions', 'permission', 'default_permissions'].map((key) => `${key}/${path}`));
+const OF_USERS = ['user', 'username', 'nkey', ...OF_PERMISSIONS];
 const OF_ACCOUNTS = [
   ...OF_USERS.map((user) => `users/${user}`),
   'user',
   'mappings/**',
   'maps/**',
-  'default_permissions/**',
-  'permissions/**',
-  'permission/**',
+  ...OF_PERMISSIONS,
   ...['stream/**', 'service/**', 'accounts'].map((item) => `exports/${item}`),
   ...['stream/**', 'service/**', 'to', 'prefix'].map((item) => `imports/${item}`),
 ];
@@ -240,6 +243,19 @@ function plannedAccount({ account, exports, imports }: Part, names: ReadonlySet<
     ...(exports.length > 0 ? { exports } : {}),
     ...(known.length > 0 ? { imports: known } : {}),
   };
+}
+
+/** Remarks about the imports that `plannedAccount` leaves out. */
+function lostImports({ account, imports }: Part, names: ReadonlySet<string>, source: ImportSource): Remark[] {
+  return imports
+    .flatMap(({ stream, service }) => stream ?? service ?? [])
+    .filter((from) => !names.has(from.account))
+    .map((from) =>
+      leftOut(
+        `${account} imports ${from.subject} from ${from.account}, which is not in the design.`,
+        source.lineWith(from.subject),
+      ),
+    );
 }
 
 /** The part of a YAML file that has the options of the server, such as the values of a Helm chart. */

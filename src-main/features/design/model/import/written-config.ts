@@ -163,7 +163,13 @@ export function readWritten(kind: Kind, values: Record<string, unknown>): Writte
       const name = field.name.replace('!', '');
       if (read === undefined)
         problems.push(`${key} is ${JSON.stringify(value)}, which is no ${UNITS[field.unit] ?? 'value of it'}`);
-      else config[name] = field.name.startsWith('!') ? read === false : read;
+      else {
+        const wire = field.name.startsWith('!') ? read === false : read;
+        // Two keys can mean one field, as `filter_subject` and `filter_subjects` do. An empty list yields to the other.
+        if (!(name in config) || isEmptyList(config[name])) config[name] = wire;
+        else if (!isEmptyList(wire) && JSON.stringify(wire) !== JSON.stringify(config[name]))
+          problems.push(`${key} is ${JSON.stringify(value)}, but ${name} is already set`);
+      }
     }
   }
   const { filter_subjects: filters, ...rest } = config;
@@ -173,6 +179,10 @@ export function readWritten(kind: Kind, values: Record<string, unknown>): Writte
     problems,
     unknown,
   };
+}
+
+function isEmptyList(value: unknown): boolean {
+  return Array.isArray(value) && value.length === 0;
 }
 
 const UNITS: Partial<Record<FieldUnit, string>> = {

@@ -1,0 +1,49 @@
+import { expect, test } from 'vitest';
+import { importDesign } from './index.ts';
+import { gapsOf, read } from './testing/read-import.ts';
+
+const nack = (kind: string, spec: string): string =>
+  `apiVersion: jetstream.nats.io/v1beta2\nkind: ${kind}\nmetadata: { name: x }\nspec: { ${spec} }`;
+const PROJECT = 'streams:\n  A: { subjects: [a.b], max_consumers: 4 }\n';
+
+test('an empty list of filters does not remove the filter', () => {
+  const text = JSON.stringify({ ack_policy: 'all', filter_subject: 'a.b', filter_subjects: [] });
+
+  expect(read(text).design.consumers).toMatchObject([{ filter_subject: 'a.b' }]);
+});
+
+test('a stream of a project keeps its limit of consumers', () => {
+  expect(read(PROJECT).design.streams).toMatchObject([{ max_consumers: 4 }]);
+});
+
+test('a consumer of a project has its own name, not that of its stream', () => {
+  expect(read(`${PROJECT}consumers:\n  billing: { stream: A, filter: a.b }`).design.consumers).toMatchObject([
+    { stream: 'A', durable_name: 'billing' },
+  ]);
+});
+
+test('a ttl without a unit sets no age limit', () => {
+  expect(read(nack('KeyValue', 'bucket: x, ttl: 3600')).design.streams).toMatchObject([{ max_age: 0 }]);
+});
+
+test('a server configuration that is refused names the files that it includes', () => {
+  expect(importDesign('port: 4222\ninclude ./users.conf', 'a').fault).toContain('It includes ./users.conf.');
+});
+
+test.each([
+  ['ttl of x', nack('KeyValue', 'ttl: 3600')],
+  ['maxBytes of x', nack('KeyValue', 'maxBytes: 1Gi')],
+  ['storage of x', nack('KeyValue', 'storage: Memory')],
+  ['compression of x', nack('KeyValue', 'compression: s2')],
+  ['history of x', nack('ObjectStore', 'history: 5')],
+  ['no durableName', nack('Consumer', 'streamName: A')],
+  ['A more than once', '[{"name":"A","subjects":["a"]},{"name":"A","subjects":["b"]}]'],
+  ['ttl is "1h"', 'streams:\n  A: { subjects: [a.b], max_age: 7d, ttl: 1h }'],
+  ['line 3: consumers', `${PROJECT}consumers:\n  - { stream: A, name: billing }`],
+  ['events', `${PROJECT}events: [c.d]`],
+  ['permissions.Publish', 'authorization { users: [{ user: a, permissions: { Publish: [a.b] } }] }'],
+  ['allow_responses.ttl', 'authorization { users: [{ user: a, permissions: { allow_responses: { ttl: "1m" } } }] }'],
+  ['A imports z.y from Z', 'accounts { A { imports: [{ stream: { account: Z, subject: z.y } }] }, B {} }'],
+])('the account names %j', (named, text) => {
+  expect(gapsOf(text)).toContain(named);
+});
