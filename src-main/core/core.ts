@@ -59,7 +59,7 @@ async function openServices(options: CoreOptions, ends: AsyncDisposableStack): P
   const opened = openLab(platform);
   const servers = openServers(platform, opened, { extensions: TARGET_EXTENSIONS, keychain });
   const tools = await openLabTools(platform, opened, servers, { serveMetrics, shutdown: shutdown.resolve });
-  for (const app of OPTIONAL_FEATURES) app({ ...platform, ...opened, ...servers, ...tools });
+  for (const open of OPTIONAL_FEATURES) open({ ...platform, ...opened, ...servers, ...tools });
 
   const { router, workspace, log } = platform;
   const { lab, recordings, sleeps } = opened;

@@ -92,8 +92,8 @@ export function targetServices(options: TargetServiceOptions, ends: AsyncDisposa
   const losses = new LossLog(store);
   const consumers = new ConsumerService({ target, losses, listener });
   const extensions = options.extensions.map((extension) => extension(options));
-  const names = extensions.find((one) => one.names !== undefined)?.names ?? namesAsTheyAre;
-  const schemas = schemasOf(extensions.flatMap((one) => one.schemas ?? []).toReversed());
+  const names = extensions.find((extension) => extension.names !== undefined)?.names ?? namesAsTheyAre;
+  const schemas = schemasOf(extensions.flatMap((extension) => extension.schemas ?? []).toReversed());
   const snapshots = ends.use(new SnapshotService({ target, dir: files.snapshots, listener, journal, renames: names }));
   const streams = new StreamService({
     target,
@@ -164,6 +164,6 @@ export function targetServices(options: TargetServiceOptions, ends: AsyncDisposa
   // through `host`.
   const served: typeof below & Partial<Served<Contract>> = { ...below };
   const host = createPartOfHost(served, { actor: 'app' });
-  Object.assign(served, ...extensions.map((one) => one.serve({ snapshots, losses, schemas, host })));
+  Object.assign(served, ...extensions.map((extension) => extension.serve({ snapshots, losses, schemas, host })));
   return { served, streams, names, live, playground, publish };
 }

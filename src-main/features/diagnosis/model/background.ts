@@ -67,7 +67,7 @@ export function backgroundFacts(
       ? `${name} (${filters.join(' ') || 'all subjects'}${to ? `, delivers to ${to}` : ''})`
       : `${name} (does not answer)`,
   );
-  const listeners = (subscribers ?? []).map((one) => `${nameOfClient(one)} on ${one.subject}`);
+  const listeners = (subscribers ?? []).map((client) => `${nameOfClient(client)} on ${client.subject}`);
   return [
     ...remarks.map((value) => ({ label: 'The server says', value })),
     ...(readers.length === 0

@@ -2,7 +2,7 @@ import type { NodeState } from '#domain/lab/node.ts';
 import { formatClock } from '#domain/text/elapsed.ts';
 import type { Finding } from '#features/diagnosis/model/finding.ts';
 import { advice, command } from '#features/diagnosis/model/format.ts';
-import { byWords } from '#features/timeline/model/format-actor.ts';
+import { formatByActor } from '#features/timeline/model/format-actor.ts';
 
 const HOW = { 'never-started': 'was never started', stopped: 'was stopped', killed: 'was killed' } as const;
 
@@ -18,7 +18,7 @@ export function processCause(node: string, state: NodeState): Finding | null {
       return {
         code: 'node.stopped',
         severity: 'info',
-        cause: `${node} ${state.how === 'lame-duck' ? 'ended after lame duck mode, which was started' : HOW[state.how]}${byWords(state.by)}.`,
+        cause: `${node} ${state.how === 'lame-duck' ? 'ended after lame duck mode, which was started' : HOW[state.how]}${formatByActor(state.by)}.`,
         evidence: [since],
         effect: away,
         ways: [start],
@@ -41,7 +41,7 @@ export function processCause(node: string, state: NodeState): Finding | null {
       return {
         code: 'node.paused',
         severity: 'info',
-        cause: `${node} was paused${byWords(state.by)}. Its process exists, but does not run.`,
+        cause: `${node} was paused${formatByActor(state.by)}. Its process exists, but does not run.`,
         evidence: [since],
         effect: 'Clients that are connected to it wait without an error.',
         ways: [command('Resume it', 'resume', node)],
@@ -61,7 +61,7 @@ export function processCause(node: string, state: NodeState): Finding | null {
       return {
         code: 'node.stopping',
         severity: 'info',
-        cause: `${node} ${state.at === 'stopping' ? 'is being stopped' : 'was put into lame duck mode'}${byWords(state.by)}.`,
+        cause: `${node} ${state.at === 'stopping' ? 'is being stopped' : 'was put into lame duck mode'}${formatByActor(state.by)}.`,
         evidence: [since],
         effect: 'It sends its clients to other nodes, then ends.',
         ways: [start],

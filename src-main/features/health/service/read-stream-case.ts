@@ -86,7 +86,7 @@ export async function readStreamCase(
       figures,
       filters: filtersOf(own),
       created: timeOf(created),
-      earlier: earlier.find((one) => one.name === consumer && one.created === created)?.figures ?? null,
+      earlier: earlier.find((sample) => sample.name === consumer && sample.created === created)?.figures ?? null,
       tally: tallyOf({ config: own, figures, stream: counted, firstNewSeq: null, everMatching: null }),
     })),
     silentConsumers: listed?.filter(({ detail }) => detail === null).map((silent) => silent.name) ?? null,

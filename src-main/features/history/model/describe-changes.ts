@@ -6,7 +6,7 @@ import { shownValue } from '#features/config/model/shown-value.ts';
 import { consumerFields } from '#features/consumer/model/config/index.ts';
 import { streamFields } from '#features/stream/model/config/index.ts';
 import { kindInfo, type EventKind } from '#features/timeline/model/event-kinds.ts';
-import { byWords } from '#features/timeline/model/format-actor.ts';
+import { formatByActor } from '#features/timeline/model/format-actor.ts';
 import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
 import { nodeAsset, parseAssetId, formatAsset } from './asset.ts';
 import type { Change, SeenChange } from './change.ts';
@@ -31,7 +31,7 @@ export function describeSeen(seen: SeenChange, events: readonly TimelineEvent[])
   const by = event?.actor ?? null;
   // Say that the time is uncertain if there was a gap between the samples: the computer slept, or the lab was off.
   const when = after !== null && at - after > MINUTE_MS ? `, at some time after ${formatDateAndClock(after)}` : '';
-  return { ...seen, at, after, text: `${formatSeen(seen)}${byWords(by)}${when}.`, by, event: event?.id ?? null };
+  return { ...seen, at, after, text: `${formatSeen(seen)}${formatByActor(by)}${when}.`, by, event: event?.id ?? null };
 }
 
 /** The timeline actions that can explain each kind of change. */
@@ -124,7 +124,7 @@ function ofNode(event: TimelineEvent, events: readonly TimelineEvent[]): Change 
   );
   const again = next === undefined ? '' : ` It was ready again after ${formatLength(next.at - event.at)}.`;
   // For an operation on a node, write a short text, because the event's own text also contains the proof of the fault.
-  const text = operation === null ? event.text : `${node} ${operation.didHow}${byWords(event.actor)}.`;
+  const text = operation === null ? event.text : `${node} ${operation.didHow}${formatByActor(event.actor)}.`;
   return changeOf(event, 'node', nodeAsset(node), `${text}${operation?.leavesGroups === false ? '' : again}`);
 }
 
@@ -133,7 +133,7 @@ function ofLab(event: TimelineEvent): Change | null {
   if (inHistory === 'lab') return changeOf(event, 'lab', 'lab', event.text);
   if (inHistory === 'fault' && event.severity === 'info') {
     const ended = event.endedAt === null ? '' : ` It ended after ${formatLength(event.endedAt - event.at)}.`;
-    return changeOf(event, 'lab', 'lab', `Fault${byWords(event.actor)}: ${event.title}.${ended}`);
+    return changeOf(event, 'lab', 'lab', `Fault${formatByActor(event.actor)}: ${event.title}.${ended}`);
   }
   return inHistory === 'data' && event.severity === 'info'
     ? changeOf(event, 'data', event.group ?? '', event.text)

@@ -3,7 +3,7 @@ import type { AckGap } from '#domain/lab/load.ts';
 import type { Actor, NodeName } from '#domain/lab/node.ts';
 import { streamGroupId } from '#domain/lab/raft-view.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
-import { byWords } from '#features/timeline/model/format-actor.ts';
+import { formatByActor } from '#features/timeline/model/format-actor.ts';
 import { withWhy } from '#features/timeline/service/format-election.ts';
 import type { Recorder } from '#features/timeline/service/recorder.ts';
 import type { LoadListener } from './load-service.ts';
@@ -35,7 +35,7 @@ export class LoadRecorder implements LoadListener {
       at: run.startedAt,
       open: true,
       title: `Load on ${plan.stream}`,
-      text: `${figure(plan.rate)} messages of ${figure(plan.size)} B per second to ${plan.subjects.join(', ')}, started${byWords(by)}.`,
+      text: `${figure(plan.rate)} messages of ${figure(plan.size)} B per second to ${plan.subjects.join(', ')}, started${formatByActor(by)}.`,
       actor: by,
       group: streamGroupId(plan.stream),
       facts: { runId: run.runId, stream: plan.stream, rate: plan.rate, size: plan.size },

@@ -74,7 +74,7 @@ export class GapStories {
       return isPresent() ? verdict : null;
     };
     let notStored = 0;
-    const tell = (verdict: ProgramVerdict) => {
+    const report = (verdict: ProgramVerdict) => {
       notStored = verdict.troubled.notStored;
       reported.story = describeGap(name, reported.gap, verdict);
       this.#recorder.gap(program, reported.gap, reported.story);
@@ -82,13 +82,13 @@ export class GapStories {
     for (const ms of READINGS_AFTER_MS) {
       const verdict = await readAfter(ms);
       if (verdict === null) return;
-      tell(verdict);
+      report(verdict);
       if (verdict.open === 0 && verdict.unknown.length === 0) break;
     }
     for (const ms of LATE_READINGS_AFTER_MS) {
       const verdict = notStored === 0 ? null : await readAfter(ms);
       if (verdict === null) return;
-      if (verdict.unread.length === 0 && verdict.troubled.notStored < notStored) tell(verdict);
+      if (verdict.unread.length === 0 && verdict.troubled.notStored < notStored) report(verdict);
     }
   }
 }

@@ -1,7 +1,7 @@
 import type { Actor } from '#domain/lab/node.ts';
 
 /** Formats the actor for the end of a sentence: " by you", " from the command line"; empty if the actor is unknown. */
-export function byWords(by: Actor | null): string {
+export function formatByActor(by: Actor | null): string {
   switch (by) {
     case 'app':
       return ' by you';

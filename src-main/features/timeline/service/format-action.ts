@@ -2,7 +2,7 @@ import { formatShape } from '#domain/lab/lab-shape.ts';
 import { operationOfEvent, type NodeOperation } from '#domain/lab/node-operations.ts';
 import type { Actor, NodeName } from '#domain/lab/node.ts';
 import type { TimelineAction } from '#platform/rpc/with-timeline.ts';
-import { byWords } from '../model/format-actor.ts';
+import { formatByActor } from '../model/format-actor.ts';
 
 const DONE = {
   'stream.create': 'created',
@@ -27,12 +27,12 @@ export interface ActionLabels {
 
 /** Returns the title and the text for an operation on a node: "n1 killed", "n1 was killed with SIGKILL by you." */
 export function describeNodeOperation({ title, didHow }: NodeOperation, node: NodeName, by: Actor): ActionLabels {
-  return { title: `${node} ${title}`, text: `${node} ${didHow}${byWords(by)}.` };
+  return { title: `${node} ${title}`, text: `${node} ${didHow}${formatByActor(by)}.` };
 }
 
 /** Returns the title and the text of the timeline event for an action. */
 export function formatAction(action: TimelineAction, groupLabel: (id: string) => string): ActionLabels {
-  const by = byWords(action.by);
+  const by = formatByActor(action.by);
   switch (action.kind) {
     case 'lab.start':
       return { title: 'Start all', text: `Every node that was down was started${by}.` };

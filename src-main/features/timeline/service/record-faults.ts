@@ -3,7 +3,7 @@ import { operationOfEvent } from '#domain/lab/node-operations.ts';
 import { consumerGroupId } from '#domain/lab/raft-view.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
 import type { EventKind } from '../model/event-kinds.ts';
-import { byWords } from '../model/format-actor.ts';
+import { formatByActor } from '../model/format-actor.ts';
 import { describeNodeOperation } from './format-action.ts';
 import type { Recorder } from './recorder.ts';
 
@@ -119,7 +119,7 @@ function textOf(injection: Injection): string {
 function whatOf({ recipe, nodes: [node], title, by: actor }: Injection): string {
   const operation = operationOfEvent(`fault.${recipe.kind}`);
   if (operation !== null && node !== undefined) return describeNodeOperation(operation, node, actor).text;
-  const by = byWords(actor).trim();
+  const by = formatByActor(actor).trim();
   return `Fault: ${title}${by === '' ? '' : `, ${by}`}.`;
 }
 

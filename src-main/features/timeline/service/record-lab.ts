@@ -14,7 +14,7 @@ import {
 } from '#platform/rpc/with-timeline.ts';
 import type { Journal } from '#platform/workspace/journal.ts';
 import type { EventKind } from '../model/event-kinds.ts';
-import { byWords } from '../model/format-actor.ts';
+import { formatByActor } from '../model/format-actor.ts';
 import type { TimelineEvent } from '../model/timeline.ts';
 import { AdvisoryBursts } from './advisory-bursts.ts';
 import { formatAction } from './format-action.ts';
@@ -56,7 +56,7 @@ export class LabRecorder implements LabListener {
       return noListener.onAction(action);
     const done = formatAction(action, (group) => this.#groups.labelOf(group));
     const attempt = formatAttempt(action);
-    const started = `${attempt}, started${byWords(action.by)}.`;
+    const started = `${attempt}, started${formatByActor(action.by)}.`;
     const isLasting = LASTING.test(action.kind);
     const { title, text } = isLasting ? { title: attempt, text: started } : done;
     const event = this.#recorder.add({
@@ -86,7 +86,7 @@ export class LabRecorder implements LabListener {
         const reason = error instanceof Error ? error.message : String(error);
         end({
           title: `${attempt}: refused`,
-          text: `${attempt}${byWords(action.by)} was refused: ${reason}`,
+          text: `${attempt}${formatByActor(action.by)} was refused: ${reason}`,
           severity: 'late',
         });
       },
@@ -96,7 +96,7 @@ export class LabRecorder implements LabListener {
   onJob(job: Job): (result: string, outcome?: JobOutcome) => void {
     const { kind, title, stream, by } = job;
     const endEntry = this.#journal && journalJobs(this.#journal).onJob(job);
-    const text = `${title}, started${byWords(by)}.`;
+    const text = `${title}, started${formatByActor(by)}.`;
     // Keep the event open during the job. If it is still open at the next start, Jetlab exited during the job.
     const { id } = this.#recorder.add({
       lane: 'actions',
@@ -129,7 +129,7 @@ export class LabRecorder implements LabListener {
           lane: 'actions',
           kind: 'lab.start',
           title: 'Lab started',
-          text: `The lab was started${byWords(by)}.`,
+          text: `The lab was started${formatByActor(by)}.`,
           actor: by,
         });
         break;
@@ -141,7 +141,7 @@ export class LabRecorder implements LabListener {
           lane: 'actions',
           kind: 'lab.stop',
           title: 'Lab stopped',
-          text: `The lab was stopped${byWords(by)}.`,
+          text: `The lab was stopped${formatByActor(by)}.`,
           actor: by,
         });
         break;

@@ -10,7 +10,7 @@ import {
 import type { MemberOperation, MemberPlan } from '#domain/member/member-change.ts';
 import { nodeOfChange } from '#domain/member/plan.ts';
 import type { Journal } from '#platform/workspace/journal.ts';
-import { byWords } from '../model/format-actor.ts';
+import { formatByActor } from '../model/format-actor.ts';
 import type { Recorder } from './recorder.ts';
 
 /** Adds a change of the lab's members to the timeline. Call the returned function when the change has ended. */
@@ -22,7 +22,7 @@ export function recordMemberChange(
 ): (ended: MemberOperation) => void {
   const { change, isGone, newNode, groups } = plan;
   const attempt = formatChange(change);
-  const started = `${attempt}, started${byWords(by)}.`;
+  const started = `${attempt}, started${formatByActor(by)}.`;
   const node = nodeOfChange(change);
   const facts = {
     // The node that gives up its leaderships or clients in this change. Empty if that node is already down, because it

@@ -29,7 +29,7 @@ export const ItemLine = memo(function ItemLine(props: ItemLineProps) {
     return (
       <div id={id} role="row" aria-rowindex={rowIndex} className={cx(styles.mark, styles[item.kind])} style={position}>
         <span role="gridcell">
-          {item.kind === 'mark' ? <MarkWords mark={item.mark} /> : <GapWords from={item.from} to={item.to} />}
+          {item.kind === 'mark' ? <MarkText mark={item.mark} /> : <GapText from={item.from} to={item.to} />}
         </span>
       </div>
     );
@@ -88,7 +88,7 @@ const markLabels: Record<Mark['at'], string> = {
   both: 'delivered and acked up to here',
 };
 
-function MarkWords({ mark }: { mark: Mark }) {
+function MarkText({ mark }: { mark: Mark }) {
   return (
     <>
       <Icon name="users" size={12} />
@@ -102,7 +102,7 @@ function MarkWords({ mark }: { mark: Mark }) {
   );
 }
 
-function GapWords({ from, to }: { from: number; to: number }) {
+function GapText({ from, to }: { from: number; to: number }) {
   return (
     <span className={styles.words}>
       <Icon name="trash" size={12} />

@@ -66,7 +66,7 @@ export interface TableForm {
   uses: ColumnUse[];
 }
 
-/** Normalizes a title: `Subject(s):` and `subjects` give the same key, so that a choice also fits the next file. */
+/** Normalizes a column title, such as `Subject(s):` to `subject`. The user's choice for a column is saved under this key. */
 export function columnKey(title: string): string {
   return title
     .replaceAll(/[`*:]|\(s\)/g, '')

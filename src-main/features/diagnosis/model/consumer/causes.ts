@@ -130,8 +130,8 @@ export function diagnoseConsumer(context: ConsumerCase): Verdict {
   const isKnown = judged.isExplained || findings.some(({ code }) => !MINOR.has(code));
   // Lower the other findings of a paused consumer to `info`: a pause is intentional, and the user may have stopped the
   // clients too. Findings about lost or repeated messages keep their severity.
-  const lowered = findings.map((one) =>
-    isPaused && !MINOR.has(one.code) ? { ...one, severity: 'info' as const } : one,
+  const lowered = findings.map((finding) =>
+    isPaused && !MINOR.has(finding.code) ? { ...finding, severity: 'info' as const } : finding,
   );
   const isAside = ({ code, severity }: Finding): number => Number(severity === 'info' && MINOR.has(code));
   return verdictOf({

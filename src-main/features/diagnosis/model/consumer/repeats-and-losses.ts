@@ -226,7 +226,7 @@ export const fannedOut: Rule<ConsumerCase> = {
   isAside: true,
   judge({ config: { deliver_subject: subject }, listeners }) {
     const plain = (listeners ?? []).filter(
-      (one) => one.subject === subject && one.queue === null && !one.name?.startsWith('jetlab-'),
+      (client) => client.subject === subject && client.queue === null && !client.name?.startsWith('jetlab-'),
     );
     if (plain.length < 2) return null;
     return {

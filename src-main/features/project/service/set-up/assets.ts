@@ -105,7 +105,9 @@ function awaitsSuccessor({ run }: SetUpContext, id: string, changes: Changes): b
 async function plannedAgain(context: SetUpContext, source: SyncSource, ids: string[], file: string): Promise<Changes> {
   if (ids.length === 0) return new Map();
   const { changes } = await planWithLeaders(context, source);
-  return new Map(changes.filter((one) => ids.includes(idOf(one))).map((one) => [idOf(one), { ...one, file }]));
+  return new Map(
+    changes.filter((change) => ids.includes(idOf(change))).map((change) => [idOf(change), { ...change, file }]),
+  );
 }
 
 /** Plans the sync, with retries, because after a start the streams do not answer until they have a leader. */

@@ -98,7 +98,7 @@ function choose(
   );
 }
 
-const plainOf = ({ all }: Readings): unknown => all.find((one) => ['number', 'boolean'].includes(typeof one));
+const plainOf = ({ all }: Readings): unknown => all.find((value) => ['number', 'boolean'].includes(typeof value));
 const keyOf = (path: readonly PropertyKey[]): string => path.map(String).join('\n');
 
 type Issue = Misfit & { keys?: string[]; errors?: Issue[][] };
