@@ -24,6 +24,7 @@ test('each routing key is a subject, and the address that they replace is named'
 test.each([
   ['sent.yaml', withMessage({ $ref: 'sent.yaml' })],
   ['messages/gone', withMessage({ $ref: '#/components/messages/gone' })],
+  ['vnd.apache.avro', withMessage({ payload: { schemaFormat: 'application/vnd.apache.avro', schema: {} } })],
   ['several examples', withMessage({ examples: [{ payload: 1 }, { payload: 2 }] })],
   [
     'several payloads',

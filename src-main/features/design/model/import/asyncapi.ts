@@ -292,7 +292,7 @@ function addFacts(planned: PlannedSubject, channel: Fields, root: Fields, onLoss
 function addMessage(planned: PlannedSubject, given: Fields, root: Fields, onLoss: OnLoss): void {
   const message = Array.isArray(given['oneOf']) ? resolve(root, given['oneOf'][0]) : given;
   const earlier = planned.schema;
-  const payload = message['payload'];
+  const payload = jsonSchemaOf(message, onLoss);
   const ref = text(fields(payload)['$ref']);
   if (ref?.startsWith('#/components/schemas/') === true) planned.schema = keyIn(ref.slice(ref.lastIndexOf('/') + 1));
   else if (typeof payload === 'boolean') planned.schema = payload;
@@ -305,6 +305,18 @@ function addMessage(planned: PlannedSubject, given: Fields, root: Fields, onLoss
   if (others.length > 0) onLoss('has several examples, and the design has the first one.');
   const shown = message['x-example'] ?? fields(resolve(root, example))['payload'];
   if (shown !== undefined) planned.example = shown;
+}
+
+/** Returns a message's payload schema, unless it has a format such as Avro. */
+function jsonSchemaOf(message: Fields, onLoss: OnLoss): unknown {
+  const { payload } = message;
+  // Version 3 wraps the schema and its format in the payload. Version 2 has the format beside the payload.
+  const wrapped = text(fields(payload)['schemaFormat']);
+  const format = wrapped ?? text(message['schemaFormat']);
+  if (format === undefined || /asyncapi|openapi|application\/schema\+/.test(format))
+    return wrapped === undefined ? payload : fields(payload)['schema'];
+  onLoss(`has a payload of the format ${format}, and a design takes only JSON Schema.`);
+  return undefined;
 }
 
 function addOperations2(planned: PlannedSubject, channel: Fields, service: string, root: Fields, onLoss: OnLoss): void {

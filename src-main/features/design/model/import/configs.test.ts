@@ -47,3 +47,10 @@ test.each([
 ])('the account names %j', (named, text) => {
   expect(gapsOf(text)).toContain(named);
 });
+
+test.each([
+  ['{PREFIX}', 'streams:\n  A: { subjects: ["${PREFIX}.a"] }'],
+  ['$USER', 'accounts { A { users: [{ user: $USER, permissions: { publish: [a.b] } }] } }'],
+])('the variable %s that stays in a design is named', (variable, text) => {
+  expect(gapsOf(text)).toContain(`${variable} is. The design has it as written.`);
+});

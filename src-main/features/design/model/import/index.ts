@@ -12,6 +12,7 @@ import { importKafka } from './kafka.ts';
 import { importMosquitto } from './mosquitto.ts';
 import { importNack } from './nack.ts';
 import { importNamedValues } from './named-values.ts';
+import { openVariables } from './open-variables.ts';
 import { otherKind, printedReport } from './other-kinds.ts';
 import { importPage } from './page.ts';
 import { importPrintedInfo } from './printed-info.ts';
@@ -103,6 +104,7 @@ export function importDesign(
       ...twins.map((text) => leftOut(text)),
       ...roundedNumbers(source.text, design).map(({ offset, text }) => leftOut(`${text}.`, source.lineAt(offset))),
       ...unpadded.map(({ offset, text }) => assumed(`${text}.`, source.lineAt(offset))),
+      ...(format === importDesignText ? [] : openVariables(design, source)),
       ...refusedIn(design).map((text) => changed(text)),
     ];
     return {

@@ -44,7 +44,11 @@ export function addBindings(
     }
     const why = !usesKey && key !== '' ? `A ${type} exchange does not use the key ${key}.` : '';
     found.subject(subject, line, isToExchange || destination === '' ? {} : { subscribers: [destination] }, why);
-    if (found.lines.at(-1)?.is === 'left out') continue;
+    const entry = found.lines.at(-1);
+    if (entry?.is === 'left out') {
+      if (exchange !== '') entry.why += ` The binding belongs to the exchange ${exchange}.`;
+      continue;
+    }
     if (!usesKey)
       found.remarks.push(
         changed(`The binding uses no key, so its subject has the name of the exchange ${exchange}.`, line),

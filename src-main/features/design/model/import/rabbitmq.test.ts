@@ -47,3 +47,7 @@ test('a binding with an unknown key is left out', () => {
   expect(read(text).design.subjects).toHaveLength(1);
   expect(gapsOf(text)).toContain('routing_key');
 });
+
+test.each(FORMS)('%s: a binding that is left out names its exchange', (_, write) => {
+  expect(gapsOf(write(SENT, { ...SENT, source: 'shop', routing_key: '#.paid' }))).toContain('the exchange shop');
+});

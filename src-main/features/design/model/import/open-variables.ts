@@ -1,0 +1,23 @@
+import { consumerName, type Design } from '../document.ts';
+import { assumed, type Remark } from './remark.ts';
+import type { ImportSource } from './source.ts';
+
+/**
+ * Names each variable, such as `${PREFIX}`, that is still in a name or a subject of an imported design. The tool that
+ * reads the original file would fill it in.
+ */
+export function openVariables({ streams, consumers, roles }: Design, source: ImportSource): Remark[] {
+  const names = [...streams, ...roles].map(({ name }) => name).concat(consumers.map(consumerName));
+  const subjects = [
+    ...streams.flatMap((stream) => stream.subjects ?? []),
+    ...consumers.flatMap((consumer) => consumer.filter_subjects ?? consumer.filter_subject ?? []),
+  ];
+  const variables = [
+    ...[...names, ...subjects].flatMap((text) => text.match(/\$\{[^{}]+\}/g) ?? []),
+    // Only a user's name is taken for a variable without braces, because `$KV` and `$MQTT_msgs` are the server's own.
+    ...roles.flatMap(({ name }) => name.match(/^\$\w+$/) ?? []),
+  ];
+  return [...new Set(variables)].map((variable) =>
+    assumed(`The file does not say what ${variable} is. The design has it as written.`, source.lineWith(variable)),
+  );
+}
