@@ -133,7 +133,11 @@ test('a consumer that gets a second message a moment later has not got exactly o
   await send();
   await until('the consumer has the first message', async () => (await checksAfter(host, expected, before))[0]?.isMet);
   // Sends a message after each reading of the consumer, so that the order does not depend on time.
-  const call: typeof host.call = (name, input) => host.call(name, input).finally(send);
+  const call: typeof host.call = async (name, input) => {
+    const answer = await host.call(name, input);
+    await send();
+    return answer;
+  };
 
   const [check] = await checksAfter({ ...host, call }, expected, before);
 
