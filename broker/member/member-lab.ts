@@ -15,6 +15,6 @@ export interface MemberLab {
   prepare?(node: NodeName, replacing: NodeName | undefined): Promise<void>;
   /** The streams of the lab's account as they were last seen, to find out what an unresponsive node had in memory. */
   lastSeen?(): readonly { name: string; replicas: readonly NodeName[] }[];
-  /** The Raft groups of the lab's account as they were last seen, to find out the same for consumers. */
+  /** The last known Raft groups of the lab's account. They show which consumers exist only on a node that is down. */
   lastGroups?(): readonly RaftGroup[];
 }

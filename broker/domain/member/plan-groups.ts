@@ -127,7 +127,8 @@ function candidatesFor(group: SurveyedGroup, survey: Survey, departure: Departur
     const fitting = recipients.filter((recipient) => fits(group, recipient)).map((recipient) => recipient.node);
     const chosen = chosenWithout(node, group);
     if (chosen === null) return fitting.filter(isFree);
-    // An old member that is down is behind too, so a node that can take the replica comes first.
+    // Two kinds of member are not current: one that is receiving the replica, and an old member that is down. Prefer
+    // the first kind.
     const behind = chosen.filter((name) => name !== group.leader && !group.current.includes(name));
     const arriving = behind.filter((name) => fitting.includes(name));
     return arriving.length > 0 ? arriving : behind;

@@ -138,7 +138,8 @@ class Planner {
     const groups = planDeparture(this.#input.survey, { node, how: 'remove', recipients: this.#recipients(lab) });
     const moving = groups.filter(({ id, kind }) => kind === 'stream' && this.#input.survey.groups.get(id)?.desired);
     const losing = this.#connected.includes(node) ? groups.filter(losesData) : [];
-    // An evacuation leaves a replica that no other node can take. A replacement gets the node's tags, and can take it.
+    // An evacuation cannot move a replica whose placement fits no other node. A replacement can, because the new node
+    // gets the old node's tags.
     const canEvacuate = losing.every(({ kind, candidates }) => kind !== 'stream' || candidates.length > 0);
     const saving = canEvacuate ? `evacuate ${node} first, or replace it` : `replace ${node} instead`;
     return {
@@ -228,7 +229,11 @@ class Planner {
     };
   }
 
-  /** The steps that copy every replica of a connected node to others. The change starts `starting` first. */
+  /**
+   * Plans the steps that move every replica of a connected node to other nodes.
+   *
+   * @param starting a node that the change starts first
+   */
   #moveOff(node: NodeName, recipients: readonly Recipient[], starting?: NodeName): Draft {
     const { survey, version, account } = this.#input;
     if (compareVersions(version, EVACUATE_SINCE) >= 0) {
@@ -266,7 +271,7 @@ class Planner {
 
   #describeReturn(node: NodeName, groups: readonly PlannedGroup[]): string[] {
     if (this.#connected.includes(node) || !groups.some(losesData)) return [];
-    // What was in memory has ended with the process.
+    // If the node's process has exited, its memory streams are already lost.
     const hasEnded = ['stopped', 'crashed'].includes(this.#input.states[node]?.at ?? '');
     return [
       `If ${node} can come back, let it, and replace it then: that keeps the data${hasEnded ? ' on its disk' : ''}.`,
@@ -306,8 +311,10 @@ class Planner {
   }
 
   /**
-   * A group hands a replica over only with a majority of its own members. This counts members, because a leader stays
-   * in office for some seconds after it has lost its majority. `starting` is a node that the change starts first.
+   * Refuses the change if a group lacks the quorum that it needs to move a replica. Counts the reachable members,
+   * because a group still reports its leader for some seconds after losing its quorum.
+   *
+   * @param starting a node that the change starts first, and that therefore counts as reachable
    */
   #requireMajorities(groups: readonly PlannedGroup[], starting?: NodeName): void {
     for (const { label, members, outcome } of groups) {

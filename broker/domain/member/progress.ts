@@ -66,7 +66,7 @@ export function resultOf(
   now: Survey,
   isRemoved: boolean,
 ): MemberResult {
-  // Without a majority no node counts as connected.
+  // Without a majority, `connected` is empty. Use the nodes whose monitor port answers instead.
   const present = now.connected.length > 0 ? now.connected : now.answering;
   const absentOf = (members: readonly NodeName[] = []): NodeName[] => members.filter((node) => !present.includes(node));
   return {

@@ -40,7 +40,7 @@ export function judgeIds(messages: readonly Message[], { results }: Books, evide
   let count = 0;
   let sharesWithinInput = false;
   for (const message of repeated) {
-    // If the stream has nothing under this id, the check of the publishes counts the loss.
+    // Skip an id under which the stream has stored nothing: `judgePublishes` counts that loss.
     if (!message.attempts.some(({ answer }) => answer === 'stored' || answer === 'duplicate')) continue;
     for (const reuse of reusesIn(message, context)) {
       const { attempt, tries, other } = reuse;
@@ -62,7 +62,8 @@ export function judgeIds(messages: readonly Message[], { results }: Books, evide
       }
     }
   }
-  // A program that gives new messages a used id may have done so after a failure too, and then lost more than counted.
+  // If the program reuses ids, a publish that looks like a retry may really be a new, lost message. Report such
+  // publishes as undecided.
   for (const message of count > 0 ? repeated : []) {
     if (mayHideReuse(message, context) || (sharesWithinInput && mayHideResult(message, context)))
       tally.cannotTell(MAY_BE_NEW);
@@ -99,14 +100,17 @@ function reusesIn({ attempts, copies }: Message, context: Context): Reuse[] {
   return reuses;
 }
 
-/** What tells two messages with one id apart. A stream compares ids across all its subjects. */
+/**
+ * The subject and content of a publish. They distinguish messages with the same Nats-Msg-Id, which a stream
+ * deduplicates across all its subjects.
+ */
 function variantOf(attempt: Sent): string {
   return `${attempt.subject} ${contentOf(attempt)}`;
 }
 
 /**
- * Whether a publish is a further result of its input, and no repeat of `other`: that one had succeeded, and the input
- * had come only once. Two consumers of one input may be there to give the same result, but not on two subjects.
+ * Whether `attempt` is an additional result of its input, and not a retry of `other`. That is so if `other` succeeded
+ * and the input was not redelivered. If several consumers deliver the input, equal subjects count as a repeat.
  */
 function isFurtherResult(attempt: Sent, other: Sent, context: Context): boolean {
   const deliveries = (context.arrived.get(inputOf(attempt, context)) ?? []).filter(
@@ -161,7 +165,10 @@ function mayHideReuse({ attempts }: Message, context: Context): boolean {
   return hasFailed && new Set(attempts.map(variantOf)).size > 1 && !(isStored && areInputsKnown);
 }
 
-/** Whether an id has more variants than were judged: after a fault, a further result looks like a repeated one. */
+/**
+ * Whether an id was used for more distinct messages than `reusesIn` has found. After a fault, an additional result
+ * cannot be distinguished from a retry.
+ */
 function mayHideResult(message: Message, context: Context): boolean {
   const variants = [...Map.groupBy(message.attempts, variantOf).values()].flatMap((tries) => tries.slice(0, 1));
   const judged = reusesIn(message, context).filter(({ tries }) => tries.some(({ answer }) => answer === 'duplicate'));

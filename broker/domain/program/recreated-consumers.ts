@@ -32,8 +32,8 @@ interface Span {
 }
 
 /**
- * Finds the consumer that took over from each acked one: the only one that began right after the kill that ended it,
- * with the same program, stream and kind of subject.
+ * Maps each consumer that a worker acked to the consumer that replaced it after a kill. A replacement has the same
+ * program, stream and kind of subject, and begins before the next kill. Consumers with several candidates are left out.
  */
 function successorsOf(evidence: Evidence): Map<string, string> {
   const spans = [...Map.groupBy(evidence.ledger.taken, consumerOf).values()].flatMap((own): Span[] => {

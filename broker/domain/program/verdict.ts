@@ -70,7 +70,7 @@ export const Work = z.object({
   rejected: z.number(),
   /** Deliveries of inputs that had reached the program before. */
   again: z.number(),
-  /** The repeated deliveries whose input has no result that Jetlab can see. */
+  /** How many of the redeliveries were of an input for which Jetlab saw no result. */
   againUnseen: z.number(),
   /** The streams in which the program stores its results. Empty if Jetlab sees no results. */
   resultsIn: z.array(z.string()),

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { takesLeaderAway } from './takes-leader-away.ts';
 
-// The links in `resolved` decide, whatever the recipe has aimed at.
+// Any recipe will do, because the function under test reads only the links in `resolved`.
 const recipe = { kind: 'link.cut', link: { around: { by: 'node', node: 'n1' } } } as const;
 
 test.each([

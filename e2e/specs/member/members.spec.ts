@@ -92,7 +92,8 @@ test('a removal does not lose a stream that was created after its preview', asyn
   await chooseFor(page, 'n3', 'Remove n3…');
   await expect(remove).toBeEnabled();
 
-  // The first comes when the dialog asks for no name, the second when the name is typed.
+  // Create a stream behind the open preview twice: before the dialog asks to type the node's name, and after it is
+  // typed.
   for (const name of ['FIRST', 'SECOND']) {
     await host.call('stream.create', { name, num_replicas: 1, placement: { cluster: '', tags: ['node:n3'] } });
     await remove.click();

@@ -45,7 +45,7 @@ export function ChangeDialog({ change, title = formatChange(change), children, o
   const begin = async (): Promise<void> => {
     if (plan === null) return;
     await startChange(host, plan).catch((thrown: unknown) => {
-      // A refusal can mean that the lab is no longer as the preview shows it.
+      // Load the preview again, because the host also refuses a change whose preview is outdated.
       setRefusals((count) => count + 1);
       throw thrown;
     });

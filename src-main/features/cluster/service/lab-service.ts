@@ -59,7 +59,10 @@ export class LabService {
   #starting: Promise<void> | null = null;
   /** The promise of the stop that is in progress. Set only if that stop cancelled a start. */
   #stopping: Promise<void> | null = null;
-  /** Set from a start until somebody stops the lab. A restart in between must not take the address from its clients. */
+  /**
+   * Whether a restart must reuse the current ports, so that clients can reconnect. Set from a start until the user
+   * stops the lab.
+   */
   #keepsPorts = false;
   #last: Promise<unknown> = Promise.resolve();
   readonly #beforeServers: (() => void | Promise<void>)[] = [];

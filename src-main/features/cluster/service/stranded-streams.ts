@@ -85,8 +85,8 @@ function hasNoNodeLeft(
 ): boolean {
   if (cluster === null || cluster.leader !== null) return false;
   if (cluster.replicas.some(({ name }) => nodes.includes(name))) return false;
-  // A meta leader does not name a server that it has not heard from since its own start. That can be a removed node,
-  // but also one that is only down.
+  // The meta leader omits the name of a server that has not contacted it since the leader started. So a missing name
+  // proves a removal only while all of the lab's nodes are running.
   const running = meta.members.filter(({ role }) => role === 'leader' || role === 'follower');
   return running.length === nodes.length;
 }

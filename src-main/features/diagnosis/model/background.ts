@@ -129,7 +129,8 @@ export const wiped: Rule<{ flow?: StreamFlow | undefined; background?: Backgroun
   judge({ flow, background }) {
     const wipe = background?.changes?.find(({ kind }) => kind === 'wipe');
     if (!flow || !wipe) return null;
-    // A message from before the wipe shows that another replica, a backup or an origin had the data.
+    // Nothing was lost if the stream has a message from before the wipe: it was refilled from a replica, a backup or a
+    // source.
     if (flow.second.messages > 0 && Date.parse(flow.second.first_ts) < wipe.at) return null;
     return {
       severity: 'warning',

@@ -18,7 +18,7 @@ export interface Rule<Case> {
   judge(context: Case): Cause | RuledOut | NotChecked | null;
 }
 
-/** What a list of rules has found, ruled out and not checked. */
+/** The result of running diagnosis rules: the findings, and the outcome of each check. */
 export type Judged = Pick<Verdict, 'findings' | 'checks'>;
 
 /**

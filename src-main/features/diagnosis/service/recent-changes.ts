@@ -6,7 +6,7 @@ import { kindInfo } from '#features/timeline/model/event-kinds.ts';
 import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
 import type { RecentChange } from '../model/background.ts';
 
-/** What Jetlab has recorded about some servers. */
+/** Reads Jetlab's history and timeline of a target. */
 export interface Past {
   /** The recorded changes in this period; `null` if Jetlab has no history of these servers. */
   changes(range: Range & { things: string[] }): Promise<ChangeReport | null>;

@@ -46,7 +46,7 @@ export async function takenBy(
   });
   if (info === null) return silentStream(options, name, await listedInfo(options, name, subject));
   const { state, config, cluster } = streamDetail(info);
-  // Check the answer for a leader, because a replica also answers while the stream has none.
+  // An answer does not prove that the stream has a leader: without one, a follower answers.
   const isLeaderless = cluster.leader === null && cluster.replicas.length > 0;
   if (isLeaderless || isCutOff(options.target, streamGroupId(name), cluster.leader))
     return silentStream(options, name, isLeaderless ? info : null);

@@ -29,7 +29,7 @@ export function labRemedies(node: string, view: View): Remedy[] {
       command(text, 'node', verb, node, ...(only.length > 0 ? ['--confirm', node] : [])),
     );
   const remove = `remove it, which leaves a group one replica short if no other node can take it. ${deletes}`;
-  // A full lab has no ports for the new node of a replacement.
+  // Offer no replacement at the maximum number of nodes, because the new node would start before the old one leaves.
   if (meta.members.length >= MAX_NODES) return [start, change('remove', `If it will not come back, ${remove}`)];
   return [
     start,

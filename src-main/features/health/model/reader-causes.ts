@@ -146,8 +146,8 @@ function describeGrowth({ name, earlier, figures }: StreamReader, { flow }: Stre
 }
 
 /**
- * A lower bound of the `held` messages that no consumer counts. The consumers are read after the stream, so only a
- * message that was stored at both samples, and owed at neither, cannot have been acked in between.
+ * Returns a lower bound for the stored messages that no consumer has pending. Counts only messages that were stored at
+ * both samples, because any other may have been acked between reading the stream and reading its consumers.
  */
 function unclaimedOf(held: number, { flow: { first, second }, consumers }: StreamCase): number {
   const isOldestAmong = held === second.messages && second.first_seq <= first.last_seq;
@@ -175,7 +175,8 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
   unread('stream.unread-earlier', 'info'),
   {
     code: 'stream.unwanted',
-    // A consumer without a filter has its own count of unread messages.
+    // Applies only if all consumers have filters. The balance of an unfiltered consumer already shows the undelivered
+    // messages.
     isFor: ({ stream: { config }, consumers, silentConsumers }) =>
       config.retention === 'interest' &&
       !skipsSequences(config) &&

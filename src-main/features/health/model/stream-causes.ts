@@ -172,7 +172,8 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
       const { came, gone } = countSequences(state, startOf(config));
       if (gone === 0) return ruledOut('No message is gone.', { 'came in': came, stored: state.messages });
       const limits = limitsAtWork(flow, now);
-      // Acks explain what is gone if the stream deletes acked messages, and its consumers got each message once.
+      // Messages count as removed by acks if the stream has work queue or interest retention, and each consumer got
+      // each message exactly once.
       const isConsumed =
         (config.retention ?? 'limits') !== 'limits' &&
         consumers.length > 0 &&

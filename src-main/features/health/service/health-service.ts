@@ -234,8 +234,8 @@ export class HealthService {
   }
 
   /**
-   * Judges a stream or a consumer by new figures. Those of the last poll can be from before a remedy, and would
-   * contradict the balance beside them.
+   * Runs the health checks of a stream or consumer on freshly read state. The last poll can be older than a fix that
+   * the user has just made, and would then contradict the rest of the diagnosis.
    */
   async #findingsAbout(asset: Asset): Promise<Finding[]> {
     const target = this.#target;

@@ -3,11 +3,11 @@ import type { LabService } from '#features/cluster/service/lab-service.ts';
 import { WRITING_COMMANDS } from '#features/contract-names.ts';
 
 /**
- * The writing commands that may run during a move, by their name or its first word. Any other is refused, so a new
- * command is safe without an entry here.
+ * The writing commands that may run while a resize moves the streams, by name or by first word. All others are refused,
+ * including commands that are added later.
  */
 const ALLOWED = new Set([
-  // These control the lab, or do not write to the user's streams past the links.
+  // These commands control the lab, or write only through the client links, which are blocked during a move.
   'access',
   'alert',
   'assistant',

@@ -151,7 +151,10 @@ export class MemberService {
   }
 }
 
-/** Clients go on working while the user reads a preview, so the node can get an only copy after it was made. */
+/**
+ * Refuses a change that would lose more data than its preview showed. That happens if a client creates a stream with
+ * one replica on the node while the user reads the preview.
+ */
 function requireShown({ change, groups }: MemberPlan, shown: readonly string[]): void {
   const unseen = groups.find((group) => losesData(group) && !shown.includes(group.id));
   if (unseen)

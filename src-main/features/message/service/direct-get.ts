@@ -105,7 +105,7 @@ function ask(
   { batch, silenceMs = SILENCE_MS, signal, headersFor }: DirectOptions,
 ): Promise<Answered> {
   const context = { request: `messages of ${stream}`, stream, timeoutMs: silenceMs };
-  // A connection can close while an earlier one is asked.
+  // The caller tries several connections in turn, and this one may have closed meanwhile.
   if (connection.isClosed() || connection.isDraining())
     return Promise.reject(natsError('server-disconnected', context));
   const { promise, resolve, reject } = Promise.withResolvers<Answered>();

@@ -27,7 +27,7 @@ export interface DesignMapProps {
   typeOf: (token: string) => string | null;
   /** The path of the selected token; `null` for none. */
   selected: string | null;
-  /** The paths of further selected tokens. */
+  /** The paths of the tokens that are selected in addition to `selected`. */
   also: ReadonlySet<string>;
   /** Tokens that the search found. */
   found: ReadonlySet<string> | null;

@@ -74,7 +74,7 @@ function addWorker(input: CodeInput & { kind: 'consumer' }, values: readonly Val
   addValues(code, values, 'consumer', dialect, '    ');
   code.add(`}));
 
-// Ends after the message at hand.
+// Finishes the current message, then stops.
 using var end = new CancellationTokenSource();
 Console.CancelKeyPress += (_, pressed) =>
 {

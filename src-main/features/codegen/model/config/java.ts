@@ -121,7 +121,7 @@ function addWorker(
             ConsumerInfo info = retry(() -> jsm.addOrUpdateConsumer(${stream}, ConsumerConfiguration.builder()`);
   addValues(code, explicitValues, 'consumer', dialect, '                ');
   code.add('                .build()));').add('');
-  code.add(`            // Ends after the message at hand.
+  code.add(`            // Finishes the current message, then stops.
             AtomicBoolean isRunning = new AtomicBoolean(true);
             Thread main = Thread.currentThread();
             Runtime.getRuntime().addShutdownHook(new Thread(() -> {

@@ -76,7 +76,7 @@ export function readNatsOptions(kind: Kind, words: readonly string[]): ToolConfi
       values[name] = isMany ? [...((values[name] ?? []) as unknown[]), ...items] : value;
     }
   }
-  // Such a word can be a variable that holds more options.
+  // Report surplus arguments, because one can be a shell variable that expands to more options.
   for (const word of names.slice(kind === 'stream' ? 1 : 2)) problems.push(`the argument ${word}`);
   const read = readTool(values, fields);
   const config = kind === 'stream' ? streamOf(read.config, names) : consumerOf(read.config, names, problems);

@@ -163,7 +163,7 @@ function addWorker(
     let consumer = retry(|| js.create_consumer_on_stream(config.clone(), ${text(input.stream)})).await?;
     let mut messages = consumer${stream}.messages().await?;
 
-    // Ends after the message at hand.
+    // Finishes the current message, then stops.
     let mut end = std::pin::pin!(tokio::signal::ctrl_c());
     loop {
         let message = tokio::select! {

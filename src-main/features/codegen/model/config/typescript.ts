@@ -66,7 +66,7 @@ function addWorker(
 
 const consumer = await retry(() => jetstream(nc).consumers.get${isPush ? 'PushConsumer' : ''}(${stream}, name));
 ${isPush ? '' : SHORT_PULLS_COMMENT}const messages = await consumer.consume(${isPush ? '' : `{ ${limits.join(', ')} }`});
-// Ends after the message at hand.
+// Finishes the current message, then stops.
 for (const signal of ['SIGINT', 'SIGTERM'] as const) process.once(signal, () => messages.stop());
 
 for await (const message of messages) {`);

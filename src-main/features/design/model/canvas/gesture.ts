@@ -26,7 +26,7 @@ export interface Edit {
   element: ElementId | null;
 }
 
-/** One thing that a gesture can do. */
+/** An edit of the design that the canvas offers for a gesture, such as a drag. */
 export interface Offer {
   /** A short text shown on the box under the pointer: "Add to the filter of billing". */
   label: string;

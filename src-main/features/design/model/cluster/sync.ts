@@ -34,7 +34,7 @@ export function declaredBy({ streams, consumers, mappings, roles }: Design): Dec
  * For each field that the user has removed from the design since `earlier`, sets the default that a new stream or
  * consumer would have.
  *
- * @param maxAckPending the account's limit. A consumer that is above it by default gets it, as a new one would
+ * @param maxAckPending the account's limit, which caps the default of `max_ack_pending`
  */
 export function withDefaults(design: Design, earlier: Declared, live: LiveAssets, maxAckPending = Infinity): Design {
   // Returns the default of each field that was removed from `item`. Skips fields that the live asset lacks: the server

@@ -107,7 +107,7 @@ export function importAsyncApi(document: unknown, lineOf: (id: string) => number
     });
     for (const name of planned.flatMap((item) => placeholderNames(item.subject))) {
       const parameter = resolve(root, fields(channel['parameters'])[name]);
-      // A channel that does not describe its parameter contradicts no other.
+      // Keep the known description of a parameter if this channel has none.
       if (placeholders.has(name) && Object.keys(parameter).length === 0) continue;
       const own = placeholderOf(name, parameter);
       const earlier = parameters.get(name) ?? own;
@@ -159,7 +159,7 @@ export function importAsyncApi(document: unknown, lineOf: (id: string) => number
   design.placeholders = [...placeholders.values()];
   const schemas = fields(fields(root['components'])['schemas']);
   design.schemas = Object.entries(schemas).map(([name, schema]) => ({ name, schema }));
-  // A channel that is left out has its own entry.
+  // Check only the imported channels, because the skipped ones are already reported.
   const taken = [...byChannel.values()].flatMap(({ channel, planned }) => (planned.length > 0 ? channel : []));
   const open = [...new Set(openReferences(root, [taken, root['components']]))];
   const more = open.length > MAX_NAMED ? ` and ${open.length - MAX_NAMED} more` : '';
@@ -265,7 +265,7 @@ function messagesOf(channel: Fields, root: Fields): number {
   );
 }
 
-/** Reports what a subject loses, by a sentence that continues its name. */
+/** Reports a detail of a subject that the import cannot keep. The sentence follows the subject's name. */
 type OnLoss = (sentence: string) => void;
 
 function addFacts(planned: PlannedSubject, channel: Fields, root: Fields, onLoss: OnLoss): void {
@@ -432,7 +432,10 @@ function targetOf(root: Fields, ref: string): unknown {
   return next;
 }
 
-/** The references to other files, and to missing components. Others can be relative to their schema. */
+/**
+ * Lists the `$ref`s that cannot be resolved: those to other files and to missing components. Other local references are
+ * not checked, because they can be relative to their schema.
+ */
 function openReferences(root: Fields, value: unknown): string[] {
   if (typeof value !== 'object' || value === null) return [];
   const ref = text(fields(value)['$ref']) ?? '#';

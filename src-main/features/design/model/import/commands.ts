@@ -125,7 +125,8 @@ function addTopic(found: Found, topic: string, line: number, settings: Fields): 
  */
 function usedDefaults(source: ImportSource): Remark[] {
   const outside = withFunctions(scriptLines(source.text)).flatMap((part) => ('body' in part ? [] : part));
-  // The arguments of a function are known, but those of the script are not. A default can be a password: do not show it.
+  // The script's own arguments are unknown, so `${1:-default}` gets its default. Report that without the value, which
+  // can be a password.
   const ofArguments = outside.flatMap(({ text, line }) =>
     [...text.matchAll(/(?:\b(\w+)="?)?\$\{(\d):?-([^{}$]+)\}/g)]
       .filter(([, name = '', , value = '']) => !isForConnection(name, value))
@@ -175,7 +176,10 @@ function unset(text: string): string | null {
   return /\$\{[^}]*\}|\$\([^)]*\)?|`[^`]*`?|\$\w+|%\w+%|\{\{.*?\}\}/.exec(text)?.[0] ?? null;
 }
 
-/** Like `unset`, for the value of a field. A subject transform has `$1` and `{{wildcard(1)}}` of its own. */
+/**
+ * Like `unset`, but searches the nested value of a field. `$1` and `{{wildcard(1)}}` in the destination of a subject
+ * transform are NATS syntax, and do not count as variables.
+ */
 function unsetIn(value: unknown): string | null {
   if (typeof value === 'string') return /^\$(?:JS|KV|O|SYS)\./.test(value) ? null : unset(value);
   if (value === null || typeof value !== 'object') return null;

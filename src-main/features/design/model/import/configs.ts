@@ -16,7 +16,10 @@ export const importConfigs: ImportFormat = (source) => {
   if (found.length === 0 || found.includes(null)) return null;
   const remarks: Remark[] = [];
   const known = new Map<string, string>();
-  /** Records the name, and returns whether it was seen before. Each server reports its own replica, so equal ones are usual. */
+  /**
+   * Records a name, and returns whether it was seen before. Equal duplicates are not reported, because a cluster's
+   * report lists a stream once for each replica.
+   */
   const isKnown = (name: string, config: Fields, line: number | null): boolean => {
     const [first, own] = [known.get(name), JSON.stringify(config)];
     if (first === undefined) known.set(name, own);

@@ -221,7 +221,8 @@ class Module {
     const given = (node.getChild('FunctionArguments')?.getChildren('Expression') ?? []).map((node) =>
       this.#value(node, own),
     );
-    // A text keeps an unresolved part as `${…}`. In a list or a map it would be lost without a word.
+    // String functions keep an unresolved argument visible as `${…}`. List and map functions would drop it silently, so
+    // the whole call stays unresolved.
     if (!OF_TEXTS.has(name) && given.some((value) => value instanceof Open)) return new Open(this.#written(node));
     return FUNCTIONS[name]?.(given) ?? new Open(this.#written(node));
   }
@@ -251,7 +252,7 @@ class Module {
       const block = this.blocks.find(isMine);
       if (block === undefined) return [new Open(name), []];
       const attributes = block.attributes();
-      // Such a resource is a collection of its copies.
+      // A resource with `for_each` or `count` is a collection of instances, so a reference to it stays unresolved.
       if ('for_each' in attributes || 'count' in attributes) return [new Open(name), []];
       if (root !== 'var') return [attributes, rest];
       const value = attributes['default'] ?? new Open(name);

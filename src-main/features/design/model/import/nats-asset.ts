@@ -28,7 +28,7 @@ interface Asset {
 interface WrittenFile {
   name: string;
   line: number;
-  /** Whether the script surely writes it at that line, and not in a branch or a function. */
+  /** Whether the script always writes the file, and not only in a branch or a function. */
   isSure: boolean;
   /** `null` if the file is not JSON. */
   content: Fields | null;
@@ -61,7 +61,8 @@ export function assetOf({ is, options }: NatsCommand, line: number, files: reado
     const name = String(config['name'] ?? '');
     return { name, config: { ...withoutDefaults(is, config), name }, problems, defaults };
   }
-  // The default of `nats` for a push consumer is none (natscli, consumer_command.go). That of a design is explicit.
+  // `nats` gives a push consumer the ack policy `none` by default (natscli, consumer_command.go). Write that down,
+  // because the default of a design is `explicit`.
   if (at < 0 && 'deliver_subject' in config && !own.some((word) => /^--ack(?:=|$)/.test(word))) {
     config['ack_policy'] = 'none';
     defaults.push('ack_policy');
@@ -81,7 +82,7 @@ function contentOf(path: string, line: number, files: readonly WrittenFile[]): F
 
 /** The first argument of `nats consumer add`. Options and their values can stand before it. */
 function streamIn(options: readonly string[]): string {
-  // The reader returns only the second argument, so move the first one there.
+  // `readNatsOptions` returns only the second argument, as `durable_name`. Prepend an empty argument to get the first.
   return text(readNatsOptions('consumer', ['', ...options]).config['durable_name']) ?? '';
 }
 

@@ -14,7 +14,8 @@ export function openVariables({ streams, consumers, roles }: Design, source: Imp
   ];
   const variables = [
     ...[...names, ...subjects].flatMap((text) => text.match(/\$\{[^{}]+\}/g) ?? []),
-    // Only a user's name is taken for a variable without braces, because `$KV` and `$MQTT_msgs` are the server's own.
+    // `$NAME` without braces counts as a variable only in a user name. In subjects and stream names, `$KV` and
+    // `$MQTT_msgs` are literal.
     ...roles.flatMap(({ name }) => name.match(/^\$\w+$/) ?? []),
   ];
   return [...new Set(variables)].map((variable) =>

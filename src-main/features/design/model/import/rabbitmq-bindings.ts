@@ -35,7 +35,8 @@ export function addBindings(
   for (const { exchange, key, destination, isToExchange, line } of bindings) {
     const type = types.get(exchange) ?? BUILT_IN.get(exchange);
     const usesKey = key !== '' && type !== 'fanout' && type !== 'headers';
-    // A lone wildcard, or a key that several exchanges use, means other messages in each exchange.
+    // Prefix the subject with the exchange if the key alone is ambiguous: it is a lone wildcard, or several exchanges
+    // use it.
     const needsExchange = exchange !== '' && (/^[#*]$/.test(key) || (exchangesOfKey.get(key)?.size ?? 0) > 1);
     const subject = !usesKey ? exchange : needsExchange ? `${exchange}.${key}` : key;
     if (subject === '') {

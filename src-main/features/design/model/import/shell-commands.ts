@@ -54,7 +54,7 @@ interface Loop {
   isUncertain: boolean;
 }
 
-/** What is known at a place in a script. */
+/** The variables, functions and arguments that are known at one line of a script. */
 interface Scope {
   variables: Map<string, string[]>;
   functions: Map<string, ShellFunction>;
@@ -90,7 +90,7 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
   const loops: Loop[] = [];
   /** How many `if` and `case` statements are open. */
   let conditions = 0;
-  /** The texts that end the open blocks of `endOfUncertainBlock`. */
+  /** For each open block whose commands may not run, the text that closes it (see `endOfUncertainBlock`). */
   const blockEnds: string[] = [];
   let mayHaveEnded = false;
   const isUncertain = () => conditions > 0 || blockEnds.length > 0 || loops.some((loop) => loop.isUncertain);
@@ -143,7 +143,7 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
     let isAfterTest = false;
     for (const written of quotedCommandsOf(whole)) {
       const words = written.flatMap(wordsOf);
-      // Ask before the keywords are counted, because the command right after an `if` always runs.
+      // Compute this before `if` is counted below, because the condition of an `if` always runs.
       const isConditional = isUncertain() || isAfterTest || mayHaveEnded;
       isAfterTest ||= /^(?:\[\[?|test)$/.test(words[0] ?? '');
       for (; KEYWORD.test(words[0] ?? ''); words.shift()) {
@@ -179,7 +179,8 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
       else if (first === 'shift' && scope.given !== null)
         scope.given = runsOnce && /^\d*$/.test(second) ? scope.given.slice(Number(second || 1)) : null;
       else if (assignments.length > 0 && !words.some((word) => /(?:^|\/)nats$/.test(word))) {
-        // `A=1 command` does not keep the value, and `declare -i` computes it.
+        // Trust only plain assignments: `A=1 command` sets A for that command alone, and `declare -i` evaluates the
+        // value.
         const isPlain = first.includes('=') ? withoutAssignments(words).length === 0 : !/^-\w*[ilun]/.test(second);
         const staysInShell = !SUBSHELL.test(whole.replaceAll(/'[^']*'|"[^"]*"/g, ''));
         for (const { name, given } of assignments) {

@@ -24,7 +24,10 @@ export function withoutAssignments(words: readonly string[]): readonly string[] 
   return at < 0 ? [] : words.slice(at);
 }
 
-/** Whether a command ends its script or function without an error. An `exit 1` is left to scripts that fail. */
+/**
+ * Whether a command is a successful `exit` or `return`. Failing exits are ignored, because the import assumes that the
+ * script succeeds.
+ */
 export function endsEarly([name = '', code = '0']: readonly string[]): boolean {
   return (name === 'exit' || name === 'return') && code === '0';
 }

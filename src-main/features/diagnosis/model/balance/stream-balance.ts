@@ -28,7 +28,10 @@ export interface Sequences {
 
 /** A stream above this share of `max_bytes` may have deleted messages for that limit. */
 const NEARLY_FULL = 0.5;
-/** The room that deleting one message can leave: the largest `max_payload` that nats-server takes without a warning. */
+/**
+ * How far a full stream can be below `max_bytes` after it has discarded one message. This is the largest `max_payload`
+ * that nats-server accepts without a warning.
+ */
 const MAX_MESSAGE_BYTES = 8 * 2 ** 20;
 
 /** The sequence of the first message that the stream ever stores. */

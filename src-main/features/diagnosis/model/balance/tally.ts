@@ -79,7 +79,10 @@ export function tallyOf({ config, figures, stream, firstNewSeq, everMatching }: 
   return { ...counted, unread: Math.max(unread, lost), lost };
 }
 
-/** What else explains `unread`, as a clause to append. A reset by another client leaves no trace. */
+/**
+ * Returns a clause with the harmless explanations for messages that were removed undelivered. A reset is always among
+ * them, because Jetlab cannot see a reset by another client.
+ */
 export function unreadCaveat({ lost, unread }: Tally, isMirror: boolean): string {
   const older = lost < unread ? ' or created later' : '';
   return `, unless the consumer was reset${older}${isMirror ? ', or the mirror never had them' : ''}`;

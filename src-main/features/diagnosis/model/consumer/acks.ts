@@ -46,15 +46,18 @@ function inspectBlocking({ oldest, stream }: ConsumerCase): Remedy[] {
 }
 
 /**
- * The most messages in flight that can have been redelivered. `num_redelivered` also counts those that were given up,
- * which only the consumer's state file tells apart.
+ * An upper bound for the redelivered messages that still wait for an ack. `num_redelivered` also counts messages that
+ * reached `max_deliver`; only the consumer's state file distinguishes the two.
  */
 function retried({ second, held }: ConsumerCase): number {
   const recorded = held?.filter(({ deliveries }) => deliveries > 1).length ?? Infinity;
   return Math.min(second.num_redelivered, second.num_ack_pending, recorded);
 }
 
-/** The narrower sentences for a finding about retries, if its messages may have been given up instead. */
+/**
+ * Returns more cautious texts for a finding about redeliveries if its messages may already have reached `max_deliver`;
+ * otherwise `null`.
+ */
 function ifMaybeGivenUp(context: ConsumerCase): Pick<Cause, 'cause' | 'effect'> | null {
   const {
     config: { max_deliver: most = -1 },

@@ -9,16 +9,18 @@ import { deliversAll, filters, isCopyBehind, standsStill, type ConsumerCase } fr
 export function countSkipped(context: ConsumerCase): number {
   const { flow, of, leader, config, first, second, everMatching } = context;
   const { consumer_seq: deliveries, stream_seq: position } = second.delivered;
-  // A message that waits for its pace is in neither counter.
+  // A message that is held back by the replay policy or a rate limit counts as neither pending nor delivered.
   const isPaced = config.replay_policy === 'original' || (config.rate_limit_bps ?? 0) > 0;
   if (!flow || position === 0 || of.retention !== 'limits' || !deliversAll(context) || isPaced) return 0;
 
-  // The stream was read after the consumer, so it has no message that was removed before the consumer passed it.
+  // The stream's state was read after the consumer's, so `messages` cannot include one that was deleted before the
+  // consumer reached it.
   const { messages, last_seq: last } = flow.second;
   const own = filters(context);
   if (own.length === 0) return position > last ? 0 : Math.max(0, messages - (last - position) - deliveries);
 
-  // The matching messages were counted at another moment, and once for each filter that they match.
+  // The count of matching messages comes from a separate request, and counts a message once for each filter. So use it
+  // only if nothing has changed and the filters do not overlap.
   const isStill =
     standsStill(context) &&
     first.num_pending === second.num_pending &&

@@ -24,7 +24,7 @@ export function neededBytes({ stream, subject, headerBytes, size }: Arrival): nu
   return storedBytes(stream.config, { subject: subject.length, headerBytes, size });
 }
 
-/** Marks a refusal that rests on the average size, where a smaller message would fit. */
+/** Adds the caveat that a smaller message would fit, if the predicted refusal assumes the average message size. */
 function unlessSmaller(arrival: Arrival, left: number): { unless?: string[] } {
   const mayFit = arrival.size === null && neededBytes({ ...arrival, size: 0 }) <= left;
   return mayFit ? { unless: ['the message is smaller than the average of the stored ones'] } : {};

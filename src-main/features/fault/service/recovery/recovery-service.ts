@@ -357,8 +357,8 @@ function doneUpTo({ config, delivered, ack_floor: floor, num_ack_pending: open }
 }
 
 /**
- * Waits until the former stream has given up its subjects. After a cut, it still stores messages until its servers have
- * caught up with the meta group.
+ * Waits until the original stream reports the placeholder subject in place of its own subjects. After a network
+ * partition, it keeps storing messages until its servers have caught up with the meta group.
  */
 async function untilAside(account: AccountSession, stream: string): Promise<StreamDetail> {
   const read = () => retryDuringElection(null, () => readStream(account, stream));

@@ -37,7 +37,7 @@ export function onLab(lab: TestCore) {
       await until(`the list has ${name}`, () => group(`consumer/${name}/c`)?.leader);
     },
 
-    /** The messages of a stream, as its leader tells an application. */
+    /** Returns the number of messages that the stream's leader reports to a client. */
     async messagesOf(name: string): Promise<number> {
       await using app = await client();
       const read = () => app.manager.streams.info(name).catch(() => null);

@@ -142,7 +142,7 @@ function usersOf(authorization: ConfBlock, text: string, leave: Leave): TakenUse
     }
     if (fieldOf(block, 'pass', 'password'))
       leave(block.start, `the password of ${name.value}`, 'in the lab it is the name of the user');
-    // The entries of `authorization` itself are listed above.
+    // Skip `authorization` itself, whose unknown fields were already reported.
     if (block !== authorization && block.kind === 'map')
       for (const { key, start } of block.entries)
         if (!USER_FIELDS.test(key) && !isVariable(key, text))

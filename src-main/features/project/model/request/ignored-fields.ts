@@ -23,7 +23,7 @@ interface Section {
  */
 export function errorOfUnknown({ path, name, value, known, nearest }: Unknown, section: Section): string | null {
   const unknown = `Jetlab does not know the field ${name}`;
-  // In other readers of YAML it brings in the fields of an anchor, and any of them can matter.
+  // Other YAML parsers treat `<<` as a merge key, so ignoring it could drop an expectation.
   if (name === '<<') return 'Jetlab does not merge fields with <<. Write them out';
   if (nearest !== null) return `${unknown}. The nearest known name is ${nearest}`;
   if (path.includes(section.name) || typeof path.at(-2) === 'string')
@@ -32,7 +32,8 @@ export function errorOfUnknown({ path, name, value, known, nearest }: Unknown, s
   if (section.fields.includes(name)) return `${unknown} here. It belongs in ${section.name}`;
   const names = [section.name, ...section.synonyms];
   const words = name.split(/[-_. ]|(?=[A-Z])/).map((word) => word.toLowerCase());
-  // Such as `expect_error` or `onlyIf`. Notes such as `test_id` and `x-test-case` are the user's own.
+  // Refuse names that contain a known word, such as `expect_error` or `onlyIf`. Allow annotations, such as `test_id`
+  // and `x-test-case`.
   const isNote = words[0] === 'x' || /^(?:id|name|notes?|owner|by|url)$/.test(words.at(-1) ?? '');
   const isCompound = !isNote && words.some((word) => names.includes(word));
   const isInItsPlace =

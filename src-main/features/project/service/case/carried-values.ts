@@ -29,8 +29,8 @@ export function carriedValues(
 }
 
 /**
- * Says only what is known. A message is searched for every value that its run has read, because a kept answer can bring
- * one back. So a match does not prove that this request has read it: "prod" is also a part of "production-key".
+ * Describes where a value from outside the project was found. For a message it says only "contains", because a match
+ * can be chance: "prod" is also a part of "production-key".
  */
 function factOf({ source, usedBy }: OutsideValue): string {
   return usedBy === PROJECT_FILE

@@ -61,7 +61,7 @@ function arrivalCheck(how: Asked['how'], expect: Expected, result: PublishResult
   if (how === 'core')
     return judged(result.at === 'sent', ['A server takes the message', 'No server took the message'], seen);
   if (how === 'request') {
-    // A file that expects a certain answer may mean the ack. Its comparison decides then.
+    // A stream's ack is no answer of a service, unless the file expects a specific answer. That is compared separately.
     const takesAnyAnswer = expect.answer === undefined || expect.answer === ANY;
     if (result.at === 'replied' && result.ackOf !== undefined && !result.others && takesAnyAnswer)
       return failed('No service answered', describeAckAsReply(result.ackOf));

@@ -68,8 +68,8 @@ export class SetUpRun {
   }
 
   /**
-   * Runs a part of the set-up. If it leaves a change unconfirmed, returns a function that removes what the part has
-   * listed as outstanding or failed, so that it can run again.
+   * Runs one step of the set-up. If the step needs a confirmation that it does not have, returns a function that
+   * removes the step's changes and failures from the result, so that it can run again.
    */
   async revocable(part: () => Promise<void>): Promise<(() => void) | null> {
     const result = this.#result;

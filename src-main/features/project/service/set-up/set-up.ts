@@ -30,7 +30,7 @@ export async function setUp(context: SetUpContext): Promise<void> {
     if (revoke !== null) unconfirmed.push({ step, revoke });
   }
   await setUpContents(context, () => setUpUsers(context));
-  // A restart asks about the streams in memory. If this run has deleted them since, the question is out of date.
+  // Retry the unconfirmed steps after a deletion: a restart needs no confirmation once its memory streams are deleted.
   if (run.result.applied.some(({ does }) => does === 'delete')) {
     for (const { step, revoke } of unconfirmed) {
       revoke();

@@ -80,7 +80,8 @@ function tripsOf(aim: SituationAim, { underTest, work }: TrialContext): FaultRec
   const { program, subject, consumer } = aim;
   const first = SITUATIONS.crash.faults(aim);
   if (subject === undefined) return first;
-  // A worker's only consumer is not named, because it can have a new name after the first kill.
+  // Omit the consumer's name if the worker has only one, because an ephemeral consumer gets a new name after the first
+  // kill.
   const isOnly = work.filter((item) => item.program === program && item.acked > 0).length === 1;
   if (consumer !== undefined)
     return [

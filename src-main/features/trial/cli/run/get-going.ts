@@ -73,7 +73,10 @@ function isStored(subject: string, { streams }: TrialContext['view']): boolean {
   return streams.some(({ subjects }) => subjects.some((pattern) => subjectMatches(subject, pattern)));
 }
 
-/** Decides what Jetlab publishes for the programs. `null` if they get work without that. */
+/**
+ * Plans the test messages that Jetlab publishes for the programs. Returns `null` if they already get messages from
+ * elsewhere.
+ */
 async function feedPlanOf(context: TrialContext, plan: TrialPlan): Promise<Omit<FeedPlan, 'needsAcks'> | null> {
   const { view, underTest, drive } = context;
   const { payload } = plan;

@@ -11,7 +11,7 @@ export interface Parts {
   order: 'work-first' | 'ack-first' | 'skips-redeliveries';
   /** The Nats-Msg-Id of a result. `coarse` is the same for two pieces of work. */
   ids: 'same' | 'none' | 'new' | 'coarse';
-  /** What it does when a publish fails. */
+  /** What the generated program does when a publish fails. */
   onError: 'retries' | 'ignores' | 'naks';
   workMs: number;
   concurrency: number;

@@ -20,7 +20,7 @@ export interface Endpoints {
   login: Login;
 }
 
-/** What the process measures. */
+/** The part of Play's status that the process of the stand-ins measures. */
 export interface Figures extends Pick<
   PlayStatus,
   'measuredAt' | 'scaledDown' | 'flows' | 'streams' | 'balance' | 'trace'
