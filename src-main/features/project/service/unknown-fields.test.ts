@@ -29,3 +29,39 @@ test('fields that << would merge are not passed over', () => {
   expect(parseRequest(`jetlab: request\n${steps}`).problems).toMatchObject([{ line: 4, text }]);
   expect(parseMock(`jetlab: mock\nsubject: a\n${answers}`).problems).toMatchObject([{ line: 5, text }]);
 });
+
+test.each([
+  ['a body', 'subject: a\nbody:\n  id: 1\n  expect:\n    stream: A', 6],
+  ['a part of a body', 'subject: a\nbody:\n  items:\n    - id: 1\n      expect: { stream: A }', 6],
+  ['a text', 'subject: a\nbody: |\n  {"id": 1}\n  expect:\n    stream: A', 3],
+  ['variables', 'subject: a\nvariables:\n  id: 1\n  expect: { stream: A }', 5],
+  ['the body of a step', 'steps:\n  - subject: a\n    body:\n      id: 1\n      expect: { stream: A }', 6],
+])('an expect that is indented into %s is refused', (_, text, line) => {
+  expect(parseRequest(`jetlab: request\n${text}\n`).problems).toMatchObject([
+    { line, text: expect.stringContaining('The field expect is inside') },
+  ]);
+});
+
+test('a when that is indented into the body of an answer is refused', () => {
+  const text = 'jetlab: mock\nsubject: a\nanswers:\n  - body:\n      id: 1\n      when: { subject: a }\n';
+
+  expect(parseMock(text).problems).toMatchObject([{ line: 6, text: expect.stringContaining('when is inside body') }]);
+});
+
+test.each([
+  'body: { expect: rain }',
+  'body: { expect: { weather: rain } }',
+  'body: { expect: { answer: 1 } }\nexpect: {}',
+  'body: b\ndata: a note',
+])('a request can have %j', (text) => {
+  expect(parseRequest(`jetlab: request\nsubject: a\n${text}\n`).problems).toEqual([]);
+});
+
+test('a body under another name is refused, because the message would be empty', () => {
+  const text = expect.stringContaining('name is body');
+  const steps = 'steps:\n  - { subject: a }\n  - { subject: a, data: b }\n';
+
+  expect(request('payload').problems).toMatchObject([{ line: 4, text }]);
+  expect(parseRequest(`jetlab: request\n${steps}`).problems).toMatchObject([{ line: 4, text }]);
+  expect(parseMock('jetlab: mock\nsubject: a\nanswers:\n  - reply: b\n').problems).toMatchObject([{ line: 4, text }]);
+});

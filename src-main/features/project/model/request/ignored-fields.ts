@@ -1,7 +1,7 @@
 import { nearestName } from '#domain/text/nearest-name.ts';
 
 /** A field of a request or a mock that its schema does not have. */
-interface Unknown {
+export interface Unknown {
   path: readonly PropertyKey[];
   name: string;
   value: unknown;
@@ -10,7 +10,7 @@ interface Unknown {
 }
 
 /** The field that holds the expectations of a request, or the condition of a mock's answer. */
-interface Section {
+export interface Section {
   name: string;
   fields: readonly string[];
   /** The names that other tools use for this field. */

@@ -2,6 +2,7 @@ import { fileError } from '#domain/text/file-errors.ts';
 import { readYamlFile, type ReadYaml, type Wrong } from '#platform/workspace/files/yaml/read-yaml-file.ts';
 import type { UnknownField } from '#platform/workspace/files/yaml/unknown-fields.ts';
 import { errorOfUnknown } from '../../model/request/ignored-fields.ts';
+import { bodyUnderOtherName, indentedSection } from '../../model/request/misplaced-fields.ts';
 import {
   Expectation,
   RequestSequence,
@@ -23,8 +24,10 @@ type Single = typeof SingleRequest._output;
  * @param folder of the request file; with it, each `bodyFile` is checked too
  */
 export function parseRequest(text: string, folder?: string): ReadYaml<RequestFile> {
-  const problemsOf = (step: RequestStep, path: PropertyKey[]): Wrong[] => [
+  const problemsOf = (step: RequestStep & Partial<Single>, path: PropertyKey[], unknown: UnknownField[]): Wrong[] => [
     ...wrongIn(step, path),
+    ...(step.expect === undefined ? indentedSection({ body: step.body, variables: step.variables }, path, EXPECT) : []),
+    ...(step.body === undefined && step.bodyFile === undefined ? bodyUnderOtherName(unknown, path, BODY_NAMES) : []),
     ...(folder === undefined ? [] : bodyFileProblems(folder, step, path)),
   ];
   const remarksOf = (step: RequestStep, path: PropertyKey[]): Wrong[] =>
@@ -33,7 +36,7 @@ export function parseRequest(text: string, folder?: string): ReadYaml<RequestFil
     const read = readYamlFile<Single>(
       text,
       SingleRequest,
-      (step, unknown) => [...problemsOf(step, []), ...wrongFields(unknown)],
+      (step, unknown) => [...problemsOf(step, [], unknown), ...wrongFields(unknown)],
       (file) => [...plainSecrets(file, []), ...remarksOf(file, [])],
     );
     if (read.file === null) return nameFields<RequestFile>('request', read);
@@ -42,7 +45,10 @@ export function parseRequest(text: string, folder?: string): ReadYaml<RequestFil
   const read = readYamlFile<Sequence>(
     text,
     RequestSequence,
-    ({ steps }, unknown) => [...steps.flatMap((step, i) => problemsOf(step, ['steps', i])), ...wrongFields(unknown)],
+    ({ steps }, unknown) => [
+      ...steps.flatMap((step, i) => problemsOf(step, ['steps', i], unknown)),
+      ...wrongFields(unknown),
+    ],
     (file) => [...plainSecrets(file, []), ...file.steps.flatMap((step, i) => remarksOf(step, ['steps', i]))],
   );
   if (read.file === null) return nameFields<RequestFile>('request', read);
@@ -55,6 +61,8 @@ export function requireValid(path: string, text: string): RequestFile {
   if (file === null) throw fileError('project-file-invalid', { file: path, problems });
   return file;
 }
+
+const BODY_NAMES = ['payload', 'data', 'json'];
 
 const EXPECT = {
   name: 'expect',
