@@ -10,8 +10,18 @@ import type { Expectation, RequestStep } from '../../model/request/request-file.
 type Expected = Partial<Expectation>;
 type Replied = Extract<PublishResult, { at: 'replied' }>;
 
-/** With these errors no stream has seen the message, so they do not show that it would be refused. */
-const OUTAGES: ReadonlySet<string> = new Set(['no-server', 'no-leader', 'stream-offline']);
+/**
+ * With these errors no stream or service has seen the message, so they do not show that it would be refused. The cause
+ * can be an outage or a misspelt subject.
+ */
+const NOT_REACHED: ReadonlySet<string> = new Set([
+  'no-server',
+  'no-leader',
+  'stream-offline',
+  'no-stream-listens',
+  'mapped-to-nowhere',
+  'no-responders',
+]);
 
 interface Asked {
   how: RequestStep['how'];
@@ -49,7 +59,7 @@ function arrivalCheck(how: Asked['how'], expect: Expected, result: PublishResult
     const reason = refused === true ? '' : ` with “${refused}”`;
     const isMet =
       result.at === 'refused' &&
-      (refused === true || refused === '' ? !OUTAGES.has(result.error.code) : isReason(refused, result.error));
+      (refused === true || refused === '' ? !NOT_REACHED.has(result.error.code) : isReason(refused, result.error));
     return judged(isMet, [`The message is refused${reason}`, `The message was not refused${reason}`], seen);
   }
   if (answers === 0) {

@@ -106,6 +106,8 @@ function wrongIn({ body, bodyFile, how, expect }: RequestStep, path: PropertyKey
     if (expect?.[field] !== undefined && how !== 'jetstream')
       addProblem(`expect.${field}`, 'Only a stream sends an ack. Leave out how');
   }
+  if (expect?.within !== undefined && how === 'core')
+    addProblem('expect.within', 'With how: core, no ack or answer comes that Jetlab could time');
   const excluded = [
     ...(expect?.refused ? (['stream', 'duplicate', 'answer', 'answers', 'error', 'headers'] as const) : []),
     ...(expect?.answers === 0 ? (['answer', 'error', 'headers', 'within'] as const) : []),

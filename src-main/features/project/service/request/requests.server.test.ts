@@ -118,6 +118,21 @@ test('the ack of a stream is no answer of a service, unless the file expects it'
   expect(await reasons(`${request}expect: { answer: { stream: PARCELS } }`)).toEqual([]);
 });
 
+test('a message that reaches nobody is not refused, unless the file gives that reason', async () => {
+  const request = 'jetlab: request\nsubject: parcles.p1\noptions: { expectedStream: OTHER }\n';
+
+  expect(await reasons(`${request}expect: { refused: true }`)).toEqual([expect.stringContaining('was not refused')]);
+  expect(await reasons('jetlab: request\nsubject: nobody\nhow: request\nexpect: { refused: true }')).toHaveLength(1);
+  expect(await reasons(`${request}expect: { refused: No stream }`)).toEqual([]);
+  expect(await reasons(`${request.replace('parcles', 'parcels')}expect: { refused: true }`)).toEqual([]);
+});
+
+test('a core message has no time that could be expected', async () => {
+  await expect(run('jetlab: request\nsubject: a\nhow: core\nexpect: { within: 1s }')).rejects.toThrow(
+    'no ack or answer',
+  );
+});
+
 test('an expected error needs an error, also if its variable is empty', async () => {
   const text = `jetlab: request\nvariables: { code: '' }\nsubject: prices\nhow: request\nexpect: { error: '{{code}}' }`;
 
