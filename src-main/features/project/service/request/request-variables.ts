@@ -11,6 +11,15 @@ export class KeptValues {
   readonly values: Variables = {};
   /** The secrets that earlier files have read, by their source. A kept value can contain one. */
   readonly hidden = new Map<string, string>();
+
+  /**
+   * Takes the values that a file has kept. Forgets those that it has failed to keep, so that later files do not use the
+   * value of an earlier one.
+   */
+  replace({ steps }: RequestFile, kept: Variables): void {
+    for (const name of steps.flatMap(({ keep }) => Object.keys(keep))) delete this.values[name];
+    Object.assign(this.values, kept);
+  }
 }
 
 /** Where the variables of a request come from, beside its own file. */

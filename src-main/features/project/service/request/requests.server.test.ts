@@ -215,3 +215,14 @@ test('a folder passes kept values on, and runs or names each of its files', asyn
   lab.write('requests/day/3.yaml', 'subject: parcels.x\nexpect: { stream: PARCELS }');
   await expect(send()).rejects.toThrow('lacks the line jetlab: request');
 });
+
+test('after a file has failed to keep a value, no later file sends the earlier one', async () => {
+  lab.write('requests/stale/1.yaml', 'jetlab: request\nsubject: prices\nhow: request\nkeep: { id: answer.id }');
+  lab.write('requests/stale/2.yaml', 'jetlab: request\nsubject: nobody\nhow: request\nkeep: { id: answer.id }');
+  lab.write('requests/stale/3.yaml', 'jetlab: request\nsubject: parcels.cancel.{{id}}');
+
+  const { sent } = await lab.core.call('request.runFolder', { folder: 'stale/', environment: null });
+
+  expect(sent.map(({ outcome }) => outcome.isMet)).toEqual([true, false, false]);
+  expect(sent[2]?.outcome.steps[0]?.result).toBeNull();
+});

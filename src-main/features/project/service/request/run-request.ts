@@ -52,7 +52,7 @@ export async function runRequest(file: RequestFile, options: RunOptions): Promis
   const { environment, name } = options;
   const tookMs = performance.now() - startedAt;
   const later = file.steps.slice(steps.length).map((step) => step.name ?? step.subject);
-  if (options.kept) Object.assign(options.kept.values, kept);
+  options.kept?.replace(file, kept);
   const more = { ...(later.length > 0 && { unsent: later }), ...(environment !== undefined && { environment }) };
   return { name: file.name ?? name, at, tookMs, steps, isMet, ...more };
 }
