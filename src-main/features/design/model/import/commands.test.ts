@@ -36,8 +36,27 @@ test('names the line of a command in a ConfigMap, and what the script does not s
 
   expect(design.streams).toMatchObject([{ name: 'EU', subjects: ['*.a', 'eu.b'] }]);
   expect(lines.slice(0, 2)).toMatchObject([
-    { line: 5, is: 'left out', why: 'The script does not say what $NAME is.' },
+    { line: 5, is: 'left out', why: 'Jetlab cannot work out what $NAME is.' },
     { line: 6, is: 'stream', why: expect.stringContaining('$REGION') as string },
+  ]);
+});
+
+test('names each command that changes or deletes a configuration, with its line', () => {
+  const { remarks } = read(
+    [
+      'nats stream add A --subjects a --max-age 1h',
+      'nats -s localhost str edit A --max-age 30d -f',
+      'docker exec nats nats stream edit A --replicas 3 -f',
+      'nats consumer rm A old -f',
+      'nats kv del settings colour',
+    ].join('\n'),
+  );
+
+  expect(remarks.filter(({ kind }) => kind === 'left out')).toMatchObject([
+    { line: 2, text: expect.stringContaining('does not follow nats stream edit') as string },
+    { line: 3, text: expect.stringContaining('does not follow nats stream edit') as string },
+    { line: 4, text: expect.stringContaining('does not follow nats consumer rm') as string },
+    { text: 'Jetlab left out the other commands: nats kv del (line 5).' },
   ]);
 });
 

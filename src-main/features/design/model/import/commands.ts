@@ -3,7 +3,7 @@ import { Found } from './found.ts';
 import type { Fields, ImportFormat } from './imported-design.ts';
 import { otherOptions, settingsIn, topicsIn } from './kafka-command.ts';
 import { assetOf, filesIn } from './nats-asset.ts';
-import { natsCommandIn } from './nats-command.ts';
+import { natsChangeIn, natsCommandIn } from './nats-command.ts';
 import { assumed, assumedWildcard, leftOut, type Remark } from './remark.ts';
 import { commandsIn, fileNameOf, type Command } from './shell-commands.ts';
 import { withFunctions } from './shell-functions.ts';
@@ -35,6 +35,11 @@ export const importCommands: ImportFormat = (source) => {
   const ofTool = new ToolDefaults('the nats command');
   for (const { words, line, isConditional } of commands) {
     const command = natsCommandIn(words);
+    const change = command === null ? natsChangeIn(words) : null;
+    if (change !== null) {
+      found.remarks.push(leftOut(`Jetlab does not follow ${change}. The design lacks what it changes.`, line));
+      continue;
+    }
     if (command === null) {
       const known = found.lines.length;
       for (const topic of topicsIn(words)) addTopic(found, topic, line, settingsIn(words));
@@ -51,7 +56,7 @@ export const importCommands: ImportFormat = (source) => {
     const open = unset(name) ?? unset(stream ?? '');
     const shown = `nats ${command.is} add ${[stream, name].filter(Boolean).join(' ')}`.trim();
     const braces = command.options.map((word) => BRACES.exec(word)?.[0]).find(Boolean);
-    if (open !== null) found.leftOut(shown, line, `The script does not say what ${open} is.`);
+    if (open !== null) found.leftOut(shown, line, `Jetlab cannot work out what ${open} is.`);
     else if (braces !== undefined) found.leftOut(shown, line, `It depends on the shell what ${braces} becomes.`);
     else if (name === '' && command.is !== 'consumer') found.leftOut(shown, line, 'It has no name.');
     else if (refusal !== undefined) found.leftOut(shown, line, refusal);
@@ -112,7 +117,7 @@ const NOT_WORKED_OUT =
 /** Adds the subject for a topic. An unknown `${NAME}` in a longer name becomes a placeholder. */
 function addTopic(found: Found, topic: string, line: number, settings: Fields): void {
   const open = unset(topic);
-  const unknown = `The script does not say what ${open} is.`;
+  const unknown = `Jetlab cannot work out what ${open} is.`;
   if (open === topic || /\$(?!\{)|`/.test(topic)) return found.leftOut(`topic ${topic}`, line, unknown);
   if (open !== null) found.remarks.push(assumed(`${unknown} The subject has a placeholder for it.`, line));
   const { facts, why } = keepOfTopic(settings);

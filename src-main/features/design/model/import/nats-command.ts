@@ -22,16 +22,34 @@ const ALONE = /^--(?:no-)?(?:tls-?first|trace|context)$/;
  * command.
  */
 export function natsCommandIn(words: readonly string[]): NatsCommand | null {
-  // Try each occurrence of `nats`, because the prefix can contain that word too, as the name of a container or a
-  // namespace.
-  for (const [at, word] of words.entries()) {
-    const command = /(?:^|[\\/])nats(?:\.exe)?$/.test(word) ? commandOf(words.slice(at + 1)) : null;
-    if (command !== null) return command;
-  }
-  return null;
+  const command = candidatesIn(words).find(
+    ({ is, verb }) => /^(?:add|create|new)$/.test(verb) && !(is === 'kv' && verb === 'create'),
+  );
+  return command === undefined ? null : { is: command.is, options: command.options };
 }
 
-function commandOf(words: readonly string[]): NatsCommand | null {
+/**
+ * The name of a `nats` command that changes, copies or deletes a configuration, such as `nats stream edit`. Returns
+ * `null` for any other command.
+ */
+export function natsChangeIn(words: readonly string[]): string | null {
+  // In a bucket, `update` and `del` are also used for a single key or object.
+  const command = candidatesIn(words).find(({ is, verb }) =>
+    is === 'kv' || is === 'object' ? verb === 'edit' : /^(?:edit|update|copy|cp|rm|del|delete)$/.test(verb),
+  );
+  return command === undefined ? null : `nats ${command.is} ${command.verb}`;
+}
+
+type Candidate = NatsCommand & { verb: string };
+
+/** Tries each occurrence of `nats`, because a prefix can contain that word too, as the name of a container or a namespace. */
+function candidatesIn(words: readonly string[]): Candidate[] {
+  return words.flatMap((word, at) =>
+    /(?:^|[\\/])nats(?:\.exe)?$/.test(word) ? (commandOf(words.slice(at + 1)) ?? []) : [],
+  );
+}
+
+function commandOf(words: readonly string[]): Candidate | null {
   const own: string[] = [];
   const rest = [...words];
   for (let word = rest.shift(); word !== undefined; word = rest.shift()) {
@@ -40,6 +58,5 @@ function commandOf(words: readonly string[]): NatsCommand | null {
   }
   const [kind = '', verb = '', ...options] = own;
   const is = KINDS.find(([, pattern]) => pattern.test(kind))?.[0];
-  if (is === undefined || !/^(?:add|create|new)$/.test(verb) || (is === 'kv' && verb === 'create')) return null;
-  return { is, options: options.filter((word) => word !== '--') };
+  return is === undefined ? null : { is, verb, options: options.filter((word) => word !== '--') };
 }
