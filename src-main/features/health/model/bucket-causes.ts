@@ -1,5 +1,5 @@
 import { notChecked, ruledOut, toFigures } from '#domain/check-result.ts';
-import { subjectsCollide } from '#domain/subject/subject.ts';
+import { canMatch, storedSubjects } from '#domain/subject/stored-subjects.ts';
 import { formatBytes } from '#domain/text/bytes.ts';
 import { formatCountOf, formatFew } from '#domain/text/count.ts';
 import { formatDuration, nanosFromWire } from '#domain/text/duration.ts';
@@ -9,6 +9,7 @@ import { editStream } from '#features/diagnosis/model/publish/facts.ts';
 import type { Rule } from '#features/diagnosis/model/rule.ts';
 import { describeUnusedChunks, REMOVE_CHUNKS, UPLOAD_MS } from '#features/object/model/unused-chunks.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
+import { renamesSubjects } from './renames-subjects.ts';
 import { NEAR } from './share.ts';
 import { lower, type StreamCase } from './stream-case.ts';
 
@@ -98,19 +99,20 @@ export const BUCKET_RULES: readonly Rule<StreamCase>[] = [
     isFor: ({ bucket }) => bucket === 'kv',
     judge({ who, stream: { config }, origins }) {
       const own = `$KV.${config.name.slice('KV_'.length)}.>`;
-      const sources = (config.sources ?? []).filter(({ name, subject_transforms: transforms }) => {
-        const subjects = origins.get(name)?.subjects ?? [];
-        const isRenamed = (transforms ?? []).some(({ dest }) => dest) || config.subject_transform != null;
-        return !isRenamed && subjects.length > 0 && !subjects.some((subject) => subjectsCollide(subject, own));
+      // A mirror that renames nothing is read by the name of its origin. The next rule reports it.
+      const copied = config.mirror && renamesSubjects(config.mirror) ? [config.mirror] : (config.sources ?? []);
+      const foreign = copied.flatMap((source) => {
+        const subjects = storedSubjects({ sources: [source], subject_transform: config.subject_transform }, origins);
+        return subjects?.length && !canMatch([own], subjects) ? { name: source.name, subjects } : [];
       });
-      if (sources.length === 0) return null;
-      const theirs = formatFew(sources.flatMap(({ name }) => origins.get(name)?.subjects ?? []));
+      if (foreign.length === 0) return null;
+      const theirs = formatFew([...new Set(foreign.flatMap(({ subjects }) => subjects))]);
       return {
         severity: 'warning',
-        cause: `${who} stores what it copies from ${formatFew(sources.map(({ name }) => name))} under ${theirs}, and its clients look under ${own}.`,
-        evidence: toFigures({ subject_transforms: 'none' }),
-        effect: 'No client finds these keys.',
-        ways: [advice(`Create a bucket whose sources have subject transforms from ${theirs} to ${own}`)],
+        cause: `${who} stores what it copies from ${formatFew(foreign.map(({ name }) => name))} under ${theirs}, and its clients look under ${own}.`,
+        evidence: [],
+        effect: 'A client that opens this bucket does not find these keys.',
+        ways: [advice('Create a second bucket NAME, with subject transforms whose destination begins with $KV.NAME')],
       };
     },
   },
@@ -119,7 +121,7 @@ export const BUCKET_RULES: readonly Rule<StreamCase>[] = [
     isFor: ({ bucket }) => bucket === 'kv',
     judge({ who, stream: { config }, origins }) {
       const theirs = origins.get(config.mirror?.name ?? '')?.subjects;
-      if (!theirs || (config.mirror?.subject_transforms ?? []).length > 0) return null;
+      if (!theirs || renamesSubjects(config.mirror)) return null;
       return {
         severity: 'info',
         cause: `${who} is a mirror, and stores its keys under the subjects of its origin: ${formatFew(theirs)}.`,

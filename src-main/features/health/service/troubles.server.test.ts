@@ -108,6 +108,30 @@ test('a bucket whose source has no transform says that no client finds its keys'
   expect(warnings(await whyStream('copy'))).toContain('bucket.foreign-subjects');
 });
 
+test('a bucket has the keys that its transforms lead to its own subjects, and names the others', async () => {
+  const kvm = new Kvm(lab.js);
+  await (await kvm.create('prices')).put('tea', '3');
+  const from = (dest: string) => ({ name: 'KV_prices', subject_transforms: [{ src: '$KV.prices.>', dest }] });
+  const copies = {
+    renamed: { mirror: from('$KV.renamed.>') },
+    astray: { mirror: from('prices.>') },
+    sourced: { subjects: ['$KV.sourced.>'], sources: [from('prices.>')] },
+  };
+  for (const [name, config] of Object.entries(copies)) {
+    await lab.manager.streams.add({ name: `KV_${name}`, max_msgs_per_subject: 1, ...config });
+    await until('it has copied', async () => (await lab.manager.streams.info(`KV_${name}`)).state.messages === 1);
+  }
+
+  for (const name of Object.keys(copies)) {
+    const isFound = (await (await kvm.open(name)).get('tea')) !== null;
+    const verdict = await whyStream(name);
+
+    expect(isFound).toBe(name === 'renamed');
+    expect(row(verdict, 'Keys')).toBe(`${Number(isFound)} with a value, 0 deleted`);
+    expect(warnings(verdict)).toEqual(isFound ? [] : ['bucket.foreign-subjects']);
+  }
+});
+
 test('the row of a consumer that keeps up is as new as that of its stream', async () => {
   const worker = await (await make('LIVE', {}, {}, 0)).consume({ callback: (message) => message.ack() });
   let isOver = false;
