@@ -132,6 +132,24 @@ test('a bucket has the keys that its transforms lead to its own subjects, and na
   }
 });
 
+test('an ack_wait in the wrong unit is raised to the default, and repetitions are seen to have ended', async () => {
+  const consumer = await make('HASTY', {}, { ack_wait: nanos(20) }, 1);
+  const copies: JsMsg[] = [];
+  const worker = await consumer.consume({ callback: (message) => void copies.push(message) });
+  await until('it has repeated the message', () => copies.length > 12);
+
+  const during = await whyConsumer('HASTY');
+  await copies[0]?.ackAck();
+  await worker.close();
+  const after = await whyConsumer('HASTY');
+
+  expect(JSON.stringify(commands(during))).toContain('ack_wait=30s');
+  expect(after.findings[0]?.evidence[0]).toEqual({
+    label: expect.stringMatching(/^Repeated in/),
+    value: 'the counters show none',
+  });
+});
+
 test('the row of a consumer that keeps up is as new as that of its stream', async () => {
   const worker = await (await make('LIVE', {}, {}, 0)).consume({ callback: (message) => message.ack() });
   let isOver = false;

@@ -1,5 +1,5 @@
 import { notChecked, ruledOut } from '#domain/check-result.ts';
-import { formatCountOf } from '#domain/text/count.ts';
+import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
 import { ackWaitMs } from '#features/consumer/model/at-work.ts';
 import { describeNext } from '#features/consumer/model/describe-next.ts';
@@ -22,7 +22,7 @@ import {
   standsStill,
   type ConsumerCase,
 } from './case.ts';
-import { edit, figures, isResettable, moreTime } from './facts.ts';
+import { edit, figures, isResettable, moreTime, repeatsMeanwhile } from './facts.ts';
 
 /**
  * Returns evidence about which clients hold the unacked messages. They are known for a push consumer; no server reports
@@ -156,10 +156,12 @@ export const lateAcks: Rule<ConsumerCase> = {
     if (standsStill(context) || isRefused || all < FEW || again < all * MANY || !goesOn) return null;
     return {
       severity: 'warning',
-      cause: `At least ${again} of ${all} deliveries were repetitions: no ack came within ack_wait, ${duration(config.ack_wait)}, or a client refused.`,
+      // The sentence leaves out the value of ack_wait, because earlier deliveries may have had another.
+      cause: `At least ${formatCount(again)} of ${formatCount(all)} deliveries were repetitions: no ack came within ack_wait, or a client refused.`,
       since: null,
       evidence: [
         { label: 'ack_wait', value: duration(config.ack_wait) },
+        repeatsMeanwhile(context),
         ...(acks == null ? [] : [{ label: 'Acks', value: `${acks} in ${formatLength(context.apartMs)}` }]),
         ...figures(context),
       ],

@@ -104,6 +104,18 @@ test('late acks are named also in the moment in which all repeated messages are 
   expect(verdict(over, {}, before)).toEqual(['consumer.repeats warning', 'consumer.behind info']);
 });
 
+test('earlier repetitions are not attributed to the present ack_wait', () => {
+  const before = { num_pending: 20, delivered: at(3_000, 20, 0), ack_floor: at(3_000, 20, 0) };
+  const after = { num_pending: 18, delivered: at(3_004, 22, 0), ack_floor: at(3_004, 22, 0) };
+
+  const [late] = diagnoseSample(after, { config: explicit }, before).findings;
+
+  expect(late?.cause).toBe(
+    'At least 2,982 of 3,004 deliveries were repetitions: no ack came within ack_wait, or a client refused.',
+  );
+  expect(late?.evidence).toContainEqual({ label: expect.stringMatching(/^Repeated in/), value: 'at least 2' });
+});
+
 test('a replica that is a few entries behind under load is well', () => {
   const busy = { ...replica, node: 'n2', current: false, lag: 6, silentMs: 3 };
 

@@ -1,5 +1,7 @@
-import { formatCountOf } from '#domain/text/count.ts';
+import type { Figure } from '#domain/check-result.ts';
+import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { nanosFromWire, writeDuration } from '#domain/text/duration.ts';
+import { formatLength } from '#domain/text/elapsed.ts';
 import { nameOfClient } from '../clients.ts';
 import type { Remedy } from '../finding.ts';
 import { action, advice, ago, command, type Evidence } from '../format.ts';
@@ -24,6 +26,18 @@ export function figures(context: ConsumerCase): Evidence {
   ];
 }
 
+/** The deliveries that were repeated between the two samples. They tell a present trouble from a past one. */
+export function repeatsMeanwhile({ first, second, apartMs }: ConsumerCase): Figure {
+  const deliveries = second.delivered.consumer_seq - first.delivered.consumer_seq;
+  const passed = second.delivered.stream_seq - first.delivered.stream_seq;
+  // The position moves back only in a reset, across which the counters cannot be compared.
+  const least = passed < 0 ? 0 : deliveries - passed;
+  return {
+    label: `Repeated in ${formatLength(apartMs)}`,
+    value: least > 0 ? `at least ${formatCount(least)}` : 'the counters show none',
+  };
+}
+
 /**
  * Returns a remedy that edits the consumer. In the window it opens the consumer's form; in a terminal it is a command
  * that changes one field.
@@ -38,17 +52,21 @@ export function edit(
   return action('consumer.edit', { stream, consumer }, config.durable_name ? remedy : { ...remedy, nats: null });
 }
 
+/** The server's default. Ten times a wait that was given in the wrong unit is still too short. */
+const MIN_ACK_WAIT_NS = 30e9;
+
 /**
- * Returns a remedy that makes the time until redelivery ten times as long. If the consumer has a backoff, the remedy
- * changes the backoff, because the server then ignores ack_wait.
+ * Returns a remedy that makes the time until redelivery at least ten times as long. If the consumer has a backoff, the
+ * remedy changes the backoff, because the server then ignores ack_wait.
  */
 export function moreTime(context: ConsumerCase, text: string): Remedy {
-  const longer = (nanos = 0): string => writeDuration(nanosFromWire(nanos * 10));
+  const write = (nanos: number): string => writeDuration(nanosFromWire(nanos));
+  const wait = Math.max((context.config.ack_wait ?? 0) * 10, MIN_ACK_WAIT_NS);
   const steps = context.config.backoff ?? [];
   return edit(
     context,
     text,
-    steps.length > 0 ? `backoff=${steps.map(longer).join(',')}` : `ack_wait=${longer(context.config.ack_wait)}`,
+    steps.length > 0 ? `backoff=${steps.map((step) => write(step * 10)).join(',')}` : `ack_wait=${write(wait)}`,
   );
 }
 

@@ -10,7 +10,7 @@ import type { Finding } from '../finding.ts';
 import { action, advice, duration, messages } from '../format.ts';
 import type { Rule } from '../rule.ts';
 import { isCopyBehind, isPush, lastStartOver, standsStill, tally, type ConsumerCase } from './case.ts';
-import { pullers } from './facts.ts';
+import { pullers, repeatsMeanwhile } from './facts.ts';
 import { countSkipped } from './skipped.ts';
 
 /*
@@ -82,7 +82,10 @@ export const repeated: Rule<ConsumerCase> = {
     return {
       severity: severityOfRepeats(counted, deliveries),
       cause: `At least ${formatCount(counted.repeats)} of ${formatCountOf(deliveries, 'delivery', 'deliveries')} repeated a message${unless}.`,
-      evidence: naks.length === 0 ? [] : [{ label: 'Refused (nak)', value: `${naks.length} while Jetlab listened` }],
+      evidence: [
+        repeatsMeanwhile(context),
+        ...(naks.length === 0 ? [] : [{ label: 'Refused (nak)', value: `${naks.length} while Jetlab listened` }]),
+      ],
       effect: `The server delivers again when a client refuses a message, or has not acked it within ${wait}. That time also runs while the message waits in the client.`,
       ways: [
         advice(
