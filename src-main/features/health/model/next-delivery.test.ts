@@ -37,4 +37,6 @@ test.each([
   const last = 50 + second.num_pending;
   const next = nextByFigures(HOUR + 11_000, config, second, { last_seq: last, messages: last });
   expect(report.findings.find((finding) => finding.code === code)?.effect).toContain(describeNext(next));
+  // A client whose requests the server refuses leaves the same counters as no client.
+  expect(report.findings.map(({ cause }) => cause).join()).not.toContain('no client asks');
 });

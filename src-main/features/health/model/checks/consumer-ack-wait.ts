@@ -23,13 +23,13 @@ export const consumerAckWait: Check = {
     if (mayBeAtWork(config, at - last))
       return passes({ 'Last delivery': `${formatUptime(at - last)} ago`, ack_wait: formatUptime(ackWaitMs(config)) });
     return {
-      cause: `${formatCountOf(open, 'message')} of ${stream}/${name} had no ack since the last delivery, ${formatUptime(at - last)} ago, and no client asks.`,
+      cause: `${formatCountOf(open, 'message')} of ${stream}/${name} had no ack since the last delivery, ${formatUptime(at - last)} ago, and no client waits for messages.`,
       evidence: {
         num_ack_pending: open,
         ack_wait: formatUptime(ackWaitMs(config)),
       },
       effect: describeNext(nextOf(consumer, view)),
-      ways: ['Start the client again'],
+      ways: ['Start the client again, if it does not run'],
     };
   }),
 };

@@ -13,7 +13,7 @@ export const consumerPending: Check = {
   code: 'JETLAB_CONSUMER_PENDING',
   title: 'Consumers that fall behind',
   why: 'Messages are processed late, or deleted by a limit of the stream before anybody gets them.',
-  how: 'For 10 s, more than one batch waits and it grows. The batch is max_batch, or max_ack_pending. More than two that do not grow are a note if no client is there. Paused consumers, and those of the last minute, are left out.',
+  how: 'For 10 s, more than one batch waits and it grows. The batch is max_batch, or max_ack_pending. More than two that do not grow are a note if no client waits. Paused consumers, and those of the last minute, are left out.',
   severity: 'warning',
   afterMs: LASTING_MS,
   judge: ofConsumers((consumer, view) => {
@@ -28,6 +28,7 @@ export const consumerPending: Check = {
     if (at - Date.parse(created) < FRESH_MS) return inconclusive('the consumer is less than a minute old');
     const before = earlier?.pending[id];
     const grows = before !== undefined && pending > before;
+    // The counters do not show a client whose requests are refused, or one that is between two requests.
     const hasClients = num_waiting > 0 || num_ack_pending > 0 || push_bound;
     // Report a backlog only if it grows, or is large and has no client. Many pending messages are normal after a burst
     // and with long jobs.
@@ -37,10 +38,13 @@ export const consumerPending: Check = {
         : passes({ num_pending: pending, Before: before });
     return {
       severity: grows ? 'warning' : 'info',
-      cause: `${formatCountOf(pending, 'message')} wait for ${stream}/${name}${hasClients ? '' : ', and no client asks for them'}.`,
+      cause: `${formatCountOf(pending, 'message')} wait for ${stream}/${name}${hasClients ? '' : ', and no client waits for them'}.`,
       evidence: { num_pending: pending, Batch: batch, ...(before === undefined ? {} : { 'At the last look': before }) },
       effect: grows ? 'It falls further behind.' : describeNext(nextOf(consumer, view)),
-      ways: [hasClients ? 'Run more clients' : 'Start its client', ['Find out why', 'why', `${stream}/${name}`]],
+      ways: [
+        hasClients ? 'Run more clients' : 'Start its client, if it does not run',
+        ['Find out why', 'why', `${stream}/${name}`],
+      ],
     };
   }),
 };
