@@ -46,9 +46,10 @@ test('a stream: sealed, without interest, held by consumers, quiet', async () =>
     codes: ['stream.held'],
     text: 'QUEUE keeps 3 messages until worker acked them.',
   });
-  expect((await why({ kind: 'stream', stream: 'EMPTY' })).text).toBe(
-    'EMPTY has no messages, and has used no sequence yet.',
-  );
+  expect(await why({ kind: 'stream', stream: 'EMPTY' })).toMatchObject({
+    codes: ['stream.quiet', 'stream.fine'],
+    text: expect.stringContaining('EMPTY has no messages, and has used no sequence yet.'),
+  });
   await expect(why({ kind: 'stream', stream: 'NOWHERE' })).rejects.toMatchObject({ code: 'stream-not-found' });
 });
 
@@ -79,7 +80,7 @@ test('a bucket answers to its own name, in the words of buckets', async () => {
 
   const { codes, text } = await why({ kind: 'stream', stream: 'settings' });
 
-  expect(codes).toEqual(['stream.quiet', 'bucket.ttl', 'bucket.history']);
+  expect(codes).toEqual(['bucket.ttl', 'stream.quiet', 'bucket.history']);
   expect(text).toContain('The bucket settings deletes each key 1 h after it was last written.');
 });
 

@@ -31,6 +31,8 @@ const SAME_AS: Readonly<Record<string, string>> = {
   JETLAB_CONSUMER_GIVEN_UP: 'consumer.gave-up',
   OPT_SYS_003: 'consumer.full',
 };
+/** Findings that are true of many healthy streams. They come after the others, and do not count as a cause. */
+const NOTES = new Set(['stream.quiet', 'bucket.history']);
 const BUCKET = /^(?:KV|OBJ)_/;
 
 export interface Examiner {
@@ -74,7 +76,10 @@ export async function diagnoseAsset(examiner: Examiner, asset: Asset): Promise<V
 
 function verdict(asset: Asset, { findings, ...rest }: Judged & Partial<Verdict>, found: readonly Finding[]): Verdict {
   const about = nameOfAsset(asset);
-  const all = [...findings, ...found].toSorted((a, b) => RANK[a.severity] - RANK[b.severity]);
+  const isNote = ({ code }: Finding): boolean => NOTES.has(code);
+  const all = [...findings, ...found].toSorted(
+    (a, b) => RANK[a.severity] - RANK[b.severity] || Number(isNote(a)) - Number(isNote(b)),
+  );
   const fine: Finding = {
     code: `${asset.kind}.fine`,
     severity: 'info',
@@ -86,7 +91,7 @@ function verdict(asset: Asset, { findings, ...rest }: Judged & Partial<Verdict>,
   return verdictOf({
     about,
     at: Date.now(),
-    findings: all.every(({ code }) => code === 'bucket.history') ? [...all, fine] : all,
+    findings: all.every(isNote) ? [...all, fine] : all,
     ...rest,
   });
 }
