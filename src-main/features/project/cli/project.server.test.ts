@@ -142,6 +142,14 @@ test('a request that is not as expected ends with 1 and says why', async () => {
   expect(out).toContain('total: expected 2, got 1');
 });
 
+test('a variable of --var that no request uses is named', async () => {
+  await writeFile(join(shop, 'var.yaml'), 'jetlab: request\nsubject: notes\nhow: core\nbody: "{{note}}"\n');
+
+  const { err } = await jetlab('request', 'run', 'var.yaml', '--var', 'note=a', '--var', 'nte=b');
+
+  expect(err.match(/No request uses the variable \w+/g)).toEqual(['No request uses the variable nte']);
+});
+
 test('a file with a mistake replaces an earlier JUnit report by an error', async () => {
   await writeFile(join(shop, 'typo.yaml'), 'jetlab: request\nsubject: a\nexpct: { stream: A }\n');
   await writeFile(join(shop, 'earlier.xml'), '<testsuites tests="1" failures="0"/>');

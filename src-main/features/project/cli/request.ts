@@ -23,7 +23,7 @@ import { parseProject, readProject, type Project } from '../service/read-project
 import { parseRequest } from '../service/request/parse-request.ts';
 import { nameIn } from '../service/request/request-files.ts';
 import { RequestHistory } from '../service/request/request-history.ts';
-import { KeptValues } from '../service/request/request-variables.ts';
+import { KeptValues, unusedVariables } from '../service/request/request-variables.ts';
 import { runRequest, type RunOptions } from '../service/request/run-request.ts';
 import { NO_SECRETS, Secrets } from '../service/request/secrets.ts';
 import { duringExperiment } from './during.ts';
@@ -103,12 +103,13 @@ async function run(paths: readonly string[], options: Flags, cli: Cli): Promise<
     environment: options.env,
     outsideValues: targetCli.context === null ? new OutsideValues(workspaceDir) : undefined,
   };
+  const files = requests.map(({ file }) => ({ ...file, variables: { ...file.variables, ...sends.variables } }));
+  for (const name of unusedVariables(files, options.var)) out.remark(`No request uses the variable ${name} of --var.`);
   const outcomes = await withOwnedWork(targetCli, async (lab) => {
     const print = (sent: Outcomes[number]) => out.item(sent, (style) => outcomeLines(sent, style));
     if (options.during === undefined) return sendAll(lab, requests, sends, print);
     const all: Outcomes = [];
     const round = async () => void all.push(...(await sendAll(lab, requests, sends, () => undefined)));
-    const files = requests.map(({ file }) => ({ ...file, variables: { ...file.variables, ...sends.variables } }));
     const end = await duringExperiment(lab, options.during, files, round);
     const { name: experiment, verdict, faults, streams } = end;
     out.answer({ experiment, verdict, faults, streams, requests: all }, (style) => duringLines(end, all, style));

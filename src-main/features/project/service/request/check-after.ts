@@ -77,6 +77,8 @@ async function storedCheck(host: Host, wanted: Expectation['stored'][number], fr
 
 async function keyCheck(host: Host, wanted: Expectation['keys'][number]): Promise<RequestCheck> {
   const { bucket, key, value, exists } = wanted;
+  // A pattern such as `order.*` is never found, so `exists: false` would always hold for it.
+  if (/[*>]/.test(key)) return failed(`${bucket} cannot have a key ${key}`, 'a key has no wildcards');
   const entry = await entryOf(host, wanted);
   const [has, hasNot] = [`${bucket} has the key ${key}`, `${bucket} has no key ${key}`];
   if (entry === null) return (exists ? failed : held)(hasNot, 'it has no value');

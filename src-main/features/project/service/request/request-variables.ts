@@ -47,6 +47,12 @@ export function outsideNamesOf(file: RequestFile): string[] {
   return (['env', 'secret'] as const).flatMap((kind) => fieldNamesIn(text, kind));
 }
 
+/** The names of the given variables that none of the requests uses. */
+export function unusedVariables(files: readonly RequestFile[], given: Variables): string[] {
+  const used = new Set(files.flatMap((file) => usedVariablesOf(file, given).used.map(([name]) => name)));
+  return Object.keys(given).filter((name) => !used.has(name));
+}
+
 /**
  * Finds the variables that a request uses. The returned `text` contains the steps and the values of those variables.
  */

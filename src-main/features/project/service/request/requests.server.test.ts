@@ -133,6 +133,12 @@ test('a core message has no time that could be expected', async () => {
   );
 });
 
+test('a key with a wildcard is not proved to be missing', async () => {
+  const text = `jetlab: request\nsubject: parcels.p1\nexpect: { keys: [{ bucket: tracking, key: 'p*', exists: false }] }`;
+
+  expect(await reasons(text)).toEqual([expect.stringContaining('tracking cannot have a key p*')]);
+});
+
 test('an expected error needs an error, also if its variable is empty', async () => {
   const text = `jetlab: request\nvariables: { code: '' }\nsubject: prices\nhow: request\nexpect: { error: '{{code}}' }`;
 

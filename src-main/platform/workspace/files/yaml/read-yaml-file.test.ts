@@ -61,3 +61,18 @@ test('an error names the value as it was written', () => {
     'it must be a number, not "Yes"',
   ]);
 });
+
+test.each([
+  ['count: 1\ntext: !important note', 'drops a first word'],
+  ['count: 1\nany: { price: 12,50 }', '50 is read as a field of its own'],
+  ['count: 1\nany: [{ note: hello, world }]', 'world is read as a field of its own'],
+])('names text that YAML takes for syntax: %j', (text, says) => {
+  expect(read(text)).toMatchObject({ remarks: [{ line: 2, text: expect.stringContaining(says) }] });
+});
+
+test.each(['text: "!important note"', 'text: !!str 12', 'any: { price: "12,50", note: , id: {{id}} }', 'any: [a, b]'])(
+  'has no remark on %j',
+  (text) => {
+    expect(read(text)).toEqual({ file: expect.anything(), problems: [] });
+  },
+);

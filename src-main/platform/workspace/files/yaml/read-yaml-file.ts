@@ -4,6 +4,7 @@ import { pastedYaml } from '#domain/text/pasted-text.ts';
 import { offsetsIn } from '#domain/yaml/parse-yaml.ts';
 import { parseTypedYaml } from '#domain/yaml/typed-yaml.ts';
 import { readAsWritten } from './as-written.ts';
+import { misreadText } from './misread-text.ts';
 import { namesAt, unknownFields, type UnknownField } from './unknown-fields.ts';
 
 /** An error in the text of a file. Line and column start at 1. */
@@ -120,7 +121,10 @@ function checkDocument<T>(
   const wrong = check(file, unknown).map(({ path, text: message }) => problem(path, message));
   if (wrong.length > 0) return refused(wrong);
   if (remark === undefined) return { file, problems: [] };
-  const remarks = [...unknown.map(describeUnknown), ...remark(file)].map(({ path, text }) => problem(path, text));
+  const remarks = [
+    ...[...unknown.map(describeUnknown), ...remark(file)].map(({ path, text }) => problem(path, text)),
+    ...misreadText(document).map(({ offset, text }) => ({ ...at(offset), field: '', text })),
+  ];
   return { file, problems: [], ...(remarks.length > 0 && { remarks: inOrder(remarks) }) };
 }
 
