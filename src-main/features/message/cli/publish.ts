@@ -170,7 +170,10 @@ async function readBody(lab: Lab, path: string): Promise<string> {
 async function sendOne(lab: Lab, cli: Cli, draft: PublishDraft): Promise<void> {
   const result = await lab.host.call('publish.send', draft);
   if (result.at === 'replied' && !cli.out.isJson) {
-    process.stdout.write(Buffer.from(result.payload, 'base64'));
+    const answer = Buffer.from(result.payload, 'base64');
+    process.stdout.write(answer);
+    // A pipe gets the exact bytes. In a terminal, a remark or the prompt would look like a part of the answer.
+    if (process.stdout.isTTY && answer.length > 0 && answer.at(-1) !== 0x0a) process.stdout.write('\n');
     if (result.error !== null) cli.out.remark(`The service answered with an error: ${result.error}`);
     if (result.ackOf !== undefined) cli.out.remark(describeAckAsReply(result.ackOf));
     if (result.others) cli.out.remark(`${formatCountOf(result.others, 'more answer')} came. This is the first one.`);

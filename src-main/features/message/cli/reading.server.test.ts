@@ -138,6 +138,15 @@ test('subscribes in a queue group for a number of messages, and prints all answe
   await until('the request is not answered', async () => (await errorOf('silent')) === 'request-unanswered');
 });
 
+test.runIf(process.platform === 'linux')('in a terminal, the answer to a request ends its line', async () => {
+  await using client = await open();
+  client.subscribe('price', { callback: (_, message) => void message.respond('12') });
+  await client.flush();
+
+  expect((await lab.startInTerminal('pub', 'price', '', '--request').ended()).out).toMatch(/^12\r?\n$/);
+  expect((await lab.run('pub', 'price', '', '--request')).out).toBe('12');
+});
+
 test('lists schedules with their next time, and cancels one', async () => {
   await lab.json(
     'stream',
