@@ -60,6 +60,17 @@ test.each<[string, Record<string, string>, object, RegExp?]>([
     { lab: { nodes: 1 } },
     /service other/,
   ],
+  [
+    'a service that creates the streams',
+    {
+      'compose.yml': compose(
+        {},
+        { init: { image: 'natsio/nats-box:0.14', command: 'nats --password s3cret str add A' } },
+      ),
+    },
+    { lab: { nodes: 1 } },
+    /service init: its commands/,
+  ],
   ['a cluster', { 'compose.yml': compose(PEER, { b: PEER, c: PEER }) }, { lab: { nodes: 3 } }],
   [
     'a mounted port',

@@ -5,6 +5,8 @@ import type { ServerSetUp } from './from-server-conf.ts';
 
 /** Matches the official NATS image, from any registry, and captures its tag. */
 const NATS_IMAGE = /^(?:.*\/)?nats(?::([^@]*))?(?:@.*)?$/;
+/** Matches the image of the NATS tools, with which Compose files commonly create their streams. */
+const TOOLS_IMAGE = /(?:^|\/)nats-box(?:[:@]|$)/;
 /**
  * Matches the flags that are not imported, because the lab has its own JetStream, monitoring, ports, names and routes.
  */
@@ -38,6 +40,10 @@ export function fromCompose(
   const left = all
     .filter((own) => !servers.includes(own))
     .map(([other]) => `${file}, service ${other}: it is not started in one cluster with ${name}.`);
+  for (const [other] of servicesOf(texts).filter(([, { image }]) => TOOLS_IMAGE.test(image)))
+    left.push(
+      `${file}, service ${other}: its commands: streams and consumers go into a design, buckets into jetlab.yaml.`,
+    );
   const leave = (what: string, reason: string): void => void left.push(`${file}, service ${name}: ${what}: ${reason}.`);
   const nodes = servers.length >= 5 ? 5 : servers.length >= 2 ? 3 : 1;
   if (nodes !== servers.length) leave(`${servers.length} servers`, `a lab has 1, 3 or 5, so it gets ${nodes}`);
