@@ -39,6 +39,10 @@ const catalogue = {
     message: `Jetlab could not compare ${d.streams.join(', ')} with the lab, because no leader answers.`,
     help: 'Start the nodes that are down, and repeat `jetlab up`.',
   }),
+  'set-up-not-replicated': (d: { stream: string; node: string; replicas: number }) => ({
+    message: `${d.stream} should have ${d.replicas} replicas, but is still only on ${d.node}. It may refuse messages.`,
+    help: `Start the nodes that are down, if any. Otherwise \`jetlab restart ${d.node}\` lets the server finish the change.`,
+  }),
   'set-up-stopped': (d: { reason: string }) => ({
     message: `The set-up stopped with only a part of its changes made: ${d.reason.replace(/\.$/, '')}.`,
     help: '`jetlab design history` shows which. Repeat `jetlab up` to go on.',

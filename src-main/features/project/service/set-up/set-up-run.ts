@@ -8,6 +8,11 @@ export type SetUpMode = 'preview' | 'missing' | 'all';
 
 type Source = Pick<ProjectChange, 'file' | 'line'>;
 
+/** The code with which a single server refuses replicas. The line to change may be in another file than the stream. */
+const NOT_CLUSTERED = '(10074)';
+const MORE_NODES =
+  'The lab has one node. Ask for one replica, or write `nodes: 3` under `lab` in jetlab.yaml. Then run `jetlab up --apply`.';
+
 /** One set-up. It decides which changes are made, and collects the result. A failure does not stop the other changes. */
 export class SetUpRun {
   readonly mode: SetUpMode;
@@ -99,7 +104,7 @@ export class SetUpRun {
         reason,
         mayBeBlocked,
         mayNeedConfirm: this.mode === 'all' && this.#result.changes.some((other) => !this.isConfirmed(other)),
-        steps: recreateSteps(change),
+        steps: reason.includes(NOT_CLUSTERED) ? MORE_NODES : recreateSteps(change),
       }),
     );
   }

@@ -9,6 +9,7 @@ import { setUpConfig, setUpServer, setUpShape } from './lab-settings.ts';
 import { setUpLimits } from './limits.ts';
 import { setUpListeners } from './listeners.ts';
 import { setUpLoginMode, setUpUsers } from './logins.ts';
+import { checkReplicas } from './replicas.ts';
 
 /**
  * Updates the lab to match the project's files, as far as the mode of the run allows. It can run any number of times,
@@ -38,6 +39,7 @@ export async function setUp(context: SetUpContext): Promise<void> {
     }
   }
   await finishLimits();
+  await checkReplicas(context);
 }
 
 /**

@@ -1,0 +1,42 @@
+import { pollUntil } from '#broker/wait/index.ts';
+import { idOf } from '#features/config/model/asset-change.ts';
+import { projectError } from '../../model/errors.ts';
+import { nameIn } from '../request/request-files.ts';
+import { LEADERS_WAIT, type SetUpContext } from './context.ts';
+
+/**
+ * Records a failure for each stream of the project that stays alone on its node although it should have more replicas.
+ * Its configuration matches the files, so no comparison shows this. nats-server 2.15.1 does it to a stream that was
+ * restored with three replicas, as in a resize, and then scaled to one and back: it stores nothing until its node
+ * restarts.
+ */
+export async function checkReplicas(context: SetUpContext): Promise<void> {
+  const { project, run, record } = context;
+  if (run.mode === 'preview') return;
+  const prefix = idOf({ kind: 'stream', name: '' });
+  const design = { file: nameIn(project.folder, project.design ?? project.file), line: null };
+  const sources = new Map<string, Parameters<typeof run.fail>[0]>([
+    ...project.buckets.map(({ bucket }, at) => [`KV_${bucket}`, project.sourceOf('buckets', at)] as const),
+    ...project.objectStores.map(({ bucket }, at) => [`OBJ_${bucket}`, project.sourceOf('objectStores', at)] as const),
+  ]);
+  for (const id of Object.keys(record.design)) if (id.startsWith(prefix)) sources.set(id.slice(prefix.length), design);
+  await Promise.all(
+    Array.from(sources, async ([stream, source]) => {
+      const alone = await pollUntil(
+        () => readAlone(context, stream),
+        (found) => found === null,
+        LEADERS_WAIT,
+      );
+      if (alone !== null) run.fail(source, projectError('set-up-not-replicated', { stream, ...alone }));
+    }),
+  );
+}
+
+/** The node of a stream that has none of its further replicas yet. A replica that is catching up counts as present. */
+async function readAlone({ host }: SetUpContext, name: string): Promise<{ node: string; replicas: number } | null> {
+  // Ignore the error: the other steps report a stream that is missing or has no leader.
+  const stream = await host.call('stream.get', { name }).catch(() => null);
+  if (!stream?.move || stream.cluster.leader === null) return null;
+  const { replicas, members } = stream.move;
+  return replicas > 1 && members.length === 0 ? { node: stream.cluster.leader, replicas } : null;
+}
