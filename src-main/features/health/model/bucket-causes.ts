@@ -1,4 +1,5 @@
 import { notChecked, ruledOut, toFigures } from '#domain/check-result.ts';
+import type { StreamSource } from '#domain/stream/config/schema.ts';
 import { canMatch, storedSubjects } from '#domain/subject/stored-subjects.ts';
 import { formatBytes } from '#domain/text/bytes.ts';
 import { formatCountOf, formatFew } from '#domain/text/count.ts';
@@ -9,7 +10,6 @@ import { editStream } from '#features/diagnosis/model/publish/facts.ts';
 import type { Rule } from '#features/diagnosis/model/rule.ts';
 import { describeUnusedChunks, REMOVE_CHUNKS, UPLOAD_MS } from '#features/object/model/unused-chunks.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
-import { renamesSubjects } from './renames-subjects.ts';
 import { NEAR } from './share.ts';
 import { lower, type StreamCase } from './stream-case.ts';
 
@@ -193,4 +193,9 @@ export const BUCKET_RULES: readonly Rule<StreamCase>[] = [
 
 function isNearLimit({ config: { max_msgs: messages = -1, max_bytes: bytes = -1 }, state }: StreamDetail): boolean {
   return (messages > 0 && state.messages > messages * NEAR) || (bytes > 0 && state.bytes > bytes * NEAR);
+}
+
+/** Whether a mirror or source stores messages under other subjects. A transform without a destination only filters. */
+function renamesSubjects(origin: StreamSource | null | undefined): boolean {
+  return (origin?.subject_transforms ?? []).some(({ dest }) => dest);
 }

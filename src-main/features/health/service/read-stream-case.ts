@@ -26,7 +26,6 @@ import { readStream, subjectCounts } from '#features/stream/service/read-stream.
 import { streamDetail } from '#features/stream/service/stream-info.ts';
 import { accountFacts } from '#features/target/service/account-facts.ts';
 import type { Target } from '#features/target/service/target.ts';
-import { renamesSubjects } from '../model/renames-subjects.ts';
 import type { StreamCase } from '../model/stream-case.ts';
 
 const MAX_SUBJECTS = 100_000;
@@ -56,8 +55,7 @@ export async function readStreamCase(
     readBackground(sources, { stream: first.detail }, reading),
     optional(originsOf(run.account, config), new Map<string, StreamDetail['config']>()),
     forgottenAt(run, first.detail),
-    // A mirror that renames subjects has its keys under its own name, like a bucket that is no mirror.
-    countKeysOfStream(run.account, renamesSubjects(config.mirror) ? { ...config, mirror: undefined } : config),
+    countKeysOfStream(run.account, config),
     name.startsWith('OBJ_') && state.subjects <= MAX_SUBJECTS
       ? optional(countUnusedChunks(run.account, name.slice('OBJ_'.length)), null)
       : null,

@@ -12,6 +12,8 @@ export const KvBucketSummary = z.object({
   /** The bucket's options. */
   config: KvBucketDraft,
   stream: z.string(),
+  /** Only for a mirror with a subject transform: the prefix under which it stores the keys. */
+  keyPrefix: z.string().optional(),
   /**
    * The number of subjects in the bucket's stream, which is the number of keys, including deleted ones whose marker
    * still exists. `null` if a source without a transform may have added subjects that are not keys of this bucket.

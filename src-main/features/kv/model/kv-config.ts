@@ -105,6 +105,14 @@ function transformTail(keys: string): string {
     .join('.');
 }
 
+/**
+ * The prefix under which a mirror's subject transform stores the keys, such as `$KV.copy.`. Returns `undefined` if the
+ * stream is no mirror or keeps the subjects of its origin.
+ */
+export function renamedKeyPrefix({ mirror }: StreamConfig): string | undefined {
+  return (mirror?.subject_transforms ?? []).flatMap(({ dest }) => dest?.match(/^\$KV\.[\w-]+\./) ?? [])[0];
+}
+
 /** The options of a bucket from a stream's configuration; `null` if the stream is not a bucket. */
 export function kvDraftOf(config: StreamConfig): KvBucketDraft | null {
   const bucket = kvBucketOf(config.name);

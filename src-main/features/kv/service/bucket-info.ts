@@ -3,14 +3,15 @@ import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import { checkSubject, describeSubjectProblem } from '#domain/subject/subject.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { kvError } from '../model/errors.ts';
-import { kvDraftOf, type KvBucketDraft } from '../model/kv-config.ts';
+import type { KvBucketSummary } from '../model/kv-bucket.ts';
+import { kvDraftOf, renamedKeyPrefix, type KvBucketDraft } from '../model/kv-config.ts';
 import { checkKey, kvStreamName, kvSubjectPrefix } from '../model/kv-key.ts';
 
 /** Where the keys of a bucket are: the stream, and the prefix of their subjects. */
 export interface BucketInfo {
   bucket: string;
   stream: string;
-  /** The prefix of the keys' subjects, such as `$KV.fleet.`. A mirror has the prefix of its origin. */
+  /** The prefix of the keys' subjects, such as `$KV.fleet.`. A mirror has that of its origin, or of its transform. */
   prefix: string;
   config: KvBucketDraft;
 }
@@ -24,15 +25,18 @@ export interface BucketInfo {
 export async function findBucket(
   account: AccountSession,
   bucket: string,
-  known: readonly { config: KvBucketDraft }[],
+  known: readonly Pick<KvBucketSummary, 'config' | 'keyPrefix'>[],
 ): Promise<BucketInfo> {
   const listed = known.find((item) => item.config.bucket === bucket);
-  return bucketInfoOf(listed?.config ?? (await readConfig(account, bucket)).draft);
+  if (listed) return bucketInfoOf(listed.config, listed.keyPrefix);
+  const { raw, draft } = await readConfig(account, bucket);
+  return bucketInfoOf(draft, renamedKeyPrefix(raw));
 }
 
-export function bucketInfoOf(config: KvBucketDraft): BucketInfo {
+/** @param keyPrefix the result of `renamedKeyPrefix` for the bucket's stream */
+export function bucketInfoOf(config: KvBucketDraft, keyPrefix?: string): BucketInfo {
   const { bucket, mirror } = config;
-  return { bucket, stream: kvStreamName(bucket), prefix: kvSubjectPrefix(mirror ?? bucket), config };
+  return { bucket, stream: kvStreamName(bucket), prefix: keyPrefix ?? kvSubjectPrefix(mirror ?? bucket), config };
 }
 
 /**

@@ -2,7 +2,7 @@ import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import { readWhole } from '#features/bucket/service/read-whole.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import type { KeyCounts } from '../model/key-counts.ts';
-import { kvDraftOf } from '../model/kv-config.ts';
+import { kvDraftOf, renamedKeyPrefix } from '../model/kv-config.ts';
 import { bucketInfoOf, type BucketInfo } from './bucket-info.ts';
 import { operationOf } from './kv-message.ts';
 
@@ -45,5 +45,5 @@ async function countWithTtls(account: AccountSession, { stream, prefix }: Bucket
  */
 export async function countKeysOfStream(account: AccountSession, config: StreamConfig): Promise<KeyCounts | null> {
   const bucket = kvDraftOf(config);
-  return bucket && countWithTtls(account, bucketInfoOf(bucket));
+  return bucket && countWithTtls(account, bucketInfoOf(bucket, renamedKeyPrefix(config)));
 }

@@ -2,7 +2,7 @@ import type { StreamInfo } from '@nats-io/jetstream';
 import { expect, test } from 'vitest';
 import { forAllTests } from '#broker/testing/for-all-tests.ts';
 import { until } from '#broker/testing/index.ts';
-import { newKvDraft } from '../model/kv-config.ts';
+import { kvStreamConfig, newKvDraft } from '../model/kv-config.ts';
 import { KvLab, textOf } from './testing/kv-lab.ts';
 
 const at = forAllTests(() => KvLab.open());
@@ -121,6 +121,19 @@ test('reads the keys of a mirror, and refuses to write to it', async () => {
     code: 'read-only-bucket',
     details: { origin: 'origin' },
   });
+});
+
+test('reads the keys of a mirror whose transform renames them', async () => {
+  await (await at.bucket('stock')).put('a.b', 'one');
+  const config = kvStreamConfig(newKvDraft({ bucket: 'renamed', mirror: 'stock' }));
+  const mirror = { name: 'KV_stock', subject_transforms: [{ src: '$KV.stock.>', dest: '$KV.renamed.>' }] };
+  await at.app.request('$JS.API.STREAM.CREATE.KV_renamed', JSON.stringify({ ...config, mirror }), { timeout: 30_000 });
+
+  const entry = await until('the mirror has it', async () => (await at.get('renamed', 'a.b')).entry);
+
+  expect(textOf(entry.value)).toBe('one');
+  const seen = at.keys('renamed');
+  await until('it is listed', () => seen.keys.has('a.b'));
 });
 
 test('copies the chosen keys of a source into a bucket', async () => {

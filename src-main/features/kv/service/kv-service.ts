@@ -21,7 +21,7 @@ import type { kvCompare } from '../contract/kv-compare.ts';
 import { kvKey } from '../contract/kv-key.ts';
 import { kvError } from '../model/errors.ts';
 import type { KvBucketSummary } from '../model/kv-bucket.ts';
-import { hasForeignSubjects, kvDraftOf } from '../model/kv-config.ts';
+import { hasForeignSubjects, kvDraftOf, renamedKeyPrefix } from '../model/kv-config.ts';
 import { kvStreamName } from '../model/kv-key.ts';
 import { findBucket, type BucketInfo } from './bucket-info.ts';
 import { createBucket, updateBucket } from './bucket-life.ts';
@@ -214,10 +214,12 @@ function kvBuckets(
   return listBuckets({ prefix: 'KV_', groups, answers, known }, ({ name, config: wire, state, created }, nodes) => {
     const stream = { name, ...wire } as StreamConfig;
     const config = kvDraftOf(stream);
+    const keyPrefix = renamedKeyPrefix(stream);
     return (
       config && {
         config,
         ...nodes,
+        ...(keyPrefix && { keyPrefix }),
         subjects: hasForeignSubjects(stream) ? null : state.num_subjects,
         messages: state.messages,
         bytes: state.bytes,
