@@ -36,7 +36,7 @@ export function consumerTrouble(consumerState: ConsumerState): { rank: number; t
   const isAlone = isPush ? figures.push_bound === false : figures.num_waiting === 0 && inFlight === 0;
   if (next.gets === 'messages' && isAlone) {
     const sinceMs = consumerState.now - Date.parse(figures.delivered.last_active ?? '');
-    if (isPush || Number.isNaN(sinceMs)) return { rank: 2, text: isPush ? 'Nobody listens' : 'Nobody pulls' };
+    if (isPush || Number.isNaN(sinceMs)) return { rank: 2, text: isPush ? 'Nobody listens' : 'No pull request waits' };
     if (sinceMs > BETWEEN_PULLS_MS) return { rank: 2, text: 'No delivery for over a minute' };
   }
   const { least, most } = consumerState.givenUp;

@@ -31,7 +31,13 @@ test('lists the consumers of all streams with lag and trouble, worst first', asy
   );
 
   expect(both).toMatchObject([
-    { stream: 'JOBS', name: 'slow', kind: 'pull', figures: { num_pending: 20 }, trouble: { text: 'Nobody pulls' } },
+    {
+      stream: 'JOBS',
+      name: 'slow',
+      kind: 'pull',
+      figures: { num_pending: 20 },
+      trouble: { text: 'No pull request waits' },
+    },
     { stream: 'CALM', name: 'fine', trouble: { text: null } },
   ]);
   expect(own.value.map((item) => item.name)).toEqual(['fine']);

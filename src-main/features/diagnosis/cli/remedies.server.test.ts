@@ -147,7 +147,7 @@ test('a worker between two batches is not said to be missing', async () => {
 
   await (await (await jetstream(connection).consumers.get('BATCH', 'w')).next())?.ackAck();
 
-  expect(before.out).toContain('Nobody pulls');
+  expect(before.out).toContain('No pull request waits');
   expect((await lab.run('consumers', 'BATCH')).out).toMatch(/ Behind\n/);
 });
 
