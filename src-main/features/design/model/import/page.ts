@@ -51,8 +51,9 @@ export const importPage: ImportFormat = (source) => {
   for (const { from, to } of blocks) {
     const block = lines.slice(from + 1, to).join('\n');
     if (!CONFIGURES.test(block)) continue;
+    const ofBlock = new ImportSource(block, source.name);
     for (const format of IN_BLOCKS) {
-      const read = format(new ImportSource(block, source.name));
+      const read = format(ofBlock);
       if (read === null) continue;
       if ('design' in read && hasItems(read.design)) {
         const own = (read.lines ?? []).map((line) => ({
