@@ -13,11 +13,11 @@ import { readLink, type LinkFaults } from './read-link.ts';
 
 interface LinkControlsProps {
   target: LinkTarget;
-  /** Faults that are set at the moment shown. */
+  /** The active faults: now, or at the past moment that is selected on the timeline. */
   injections: readonly Injection[];
   /**
-   * `hold` offers only the button that holds back data. The inspector of a node uses it, because its Isolate control
-   * already offers cut and black hole.
+   * Which buttons for stopping traffic to show. `hold` leaves out cut and black hole; the inspector of a node uses it,
+   * because its Isolate control already offers those two.
    */
   stops?: 'all' | 'hold';
 }

@@ -7,7 +7,7 @@ export interface HclObject {
   [key: string]: HclValue;
 }
 
-/** A value that cannot be resolved from the file alone. Inside a string it stays `${…}`. */
+/** A value that cannot be resolved from the file alone. In a string, it is written as `${…}`. */
 export class Open {
   readonly expression: string;
   /** The evaluated attributes and indexes of a reference: `b`, `0` and `id` for `a.b[count.index].id`. */
@@ -113,8 +113,8 @@ class Module {
   /**
    * Evaluates a value with the attributes and indexes after it: `local.topics["orders"].name`.
    *
-   * @param next the node that follows it. The parser puts the attributes of an expression's last operand after the
-   * whole expression.
+   * @param next the syntax node at which those attributes and indexes begin. It is not always the next sibling: in
+   * `1 + var.n`, the parser puts `.n` after the whole sum.
    */
   #operand(first: Node, own: HclObject, next: Node | null = first.nextSibling): HclValue {
     if (first.name === 'Operation' && first.firstChild !== null) return this.#operation(first.firstChild, own, next);

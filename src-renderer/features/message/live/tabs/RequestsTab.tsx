@@ -16,7 +16,7 @@ interface RequestsTabProps {
 /** Requests with their replies and response times. */
 export function RequestsTab({ status, onWatchReplies }: RequestsTabProps) {
   const { isWatched, asked, answered, waiting, silent } = status.exchanges;
-  // Ignore errors here, because the list of messages shows when the tail has ended.
+  // The call fails once the live tail has ended. Ignore that error, because the message list already reports the end.
   const { answer: exchanges } = useAnswer('live.exchanges', isWatched ? { id: status.id, count: 100 } : undefined, {
     again: `${asked} ${answered} ${silent}`,
   });

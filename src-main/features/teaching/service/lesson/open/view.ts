@@ -16,7 +16,7 @@ import { resultRows } from './results.ts';
 
 const CLEANUP = { id: 'put-back', kind: 'cleanup' as const, title: 'Restore the lab' };
 
-/** The open lesson for a screen. Pure: the same state and facts always give the same view. */
+/** Builds what the window shows of the open lesson, from the lesson's state and the facts about the lab. */
 export function viewOf(state: LessonState, facts: Facts): LessonRun {
   const { file, profile, index, furthest } = state;
   const marks = [...file.steps, CLEANUP].map(({ id, kind, title }, at) => ({
@@ -51,7 +51,7 @@ function stepView(state: LessonState, facts: Facts): LessonStepView {
   const text = (of: string | undefined) => (of === undefined ? [] : blocksOf(of, (name) => measured(state, name)));
   const judged = step !== null && 'until' in step && step.until !== undefined ? judge(step.until, facts) : null;
   const doneBy = step === null ? null : (state.doneBy.get(step.id) ?? null);
-  // Once a step that needs all its comparisons is done, keep showing each as met, even if the lab changes later.
+  // After a step with an `all` condition is done, show each part of the condition as met, even if the lab changes.
   const parts = judged?.parts.map((part) =>
     doneBy !== null && judged.mode === 'all' ? { ...part, isMet: true } : part,
   );
