@@ -38,7 +38,7 @@ test('one `up --apply` makes changes that depend on each other', async () => {
   for (const subject of ['work', 'work', 'news']) await jetstream(client).publish(subject, 'kept');
   const succeeded = { code: 0, err: '' };
 
-  // A work queue takes the new consumer only without the old one. One undo takes back both.
+  // A work queue refuses overlapping consumers, so the old one is deleted first. One undo reverts both steps.
   pull({ worker: 'w2' });
   expect(await jetlab('up', '--apply')).toMatchObject(succeeded);
   expect(await pending('WORK')).toEqual({ w2: 2 });
@@ -50,7 +50,7 @@ test('one `up --apply` makes changes that depend on each other', async () => {
   expect(await jetlab('up', '--apply', '--confirm', 'WORK/w1')).toMatchObject(succeeded);
   expect(await pending('WORK')).toEqual({ w2: 1 });
 
-  // The new stream fits max_streams only without the old one.
+  // The old stream is deleted first, because two streams would exceed max_streams.
   pull({ stream: 'B' });
   expect(await jetlab('up', '--apply')).toMatchObject(succeeded);
   expect(await pending('B')).toEqual({ c: 0 });
@@ -60,7 +60,7 @@ test('one `up --apply` makes changes that depend on each other', async () => {
   expect(await jetlab('up', '--apply')).toMatchObject(succeeded);
   expect(await pending('NEWS')).toEqual({ r2: 1 });
 
-  // This one does not, so the deletion still needs a confirmation.
+  // A consumer that starts at new messages does not keep it, so the deletion still needs a confirmation.
   pull({ reader: 'r3, deliver_policy: new' });
   expect(await jetlab('up', '--apply')).toMatchObject({ code: 1, out: expect.stringContaining('deletes 1 message') });
   expect(await pending('NEWS')).toEqual({ r2: 1, r3: 0 });
