@@ -65,6 +65,23 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
     },
   },
   {
+    code: 'stream.moving',
+    judge({ who, stream: { move, cluster } }) {
+      if (move === null || move.to.length === 0 || cluster.leader === null) return null;
+      const cause = `${who} is being moved or scaled to ${move.to.toSorted().join(', ')}.`;
+      const evidence = toFigures({ 'The server says': move.text });
+      if (move.to.length === 1 || move.members.length > 0)
+        return { severity: 'info', cause, evidence, effect: 'Its leader can change meanwhile.', ways: [] };
+      return {
+        severity: 'warning',
+        cause: `${cause} It is still only on ${cluster.leader}.`,
+        evidence,
+        effect: 'A scale-up usually leaves this state at once. If it stays in it, publishes can time out.',
+        ways: [advice(`If all nodes run and this stays so, restart ${cluster.leader}`)],
+      };
+    },
+  },
+  {
     code: 'stream.no-interest',
     isFor: ({ stream }) => stream.config.retention === 'interest',
     judge({ who, stream: { state } }) {
