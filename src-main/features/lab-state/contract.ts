@@ -59,7 +59,11 @@ export const labState = {
    */
   'lab.resize': command({
     effect: 'write',
-    input: z.object({ size: PlainShape }),
+    input: z.object({
+      size: PlainShape,
+      /** The streams of the account LAB that do not get more replicas when a single node becomes a cluster. */
+      keepReplicas: z.array(z.string()).optional(),
+    }),
     output: Done.extend(Resized.shape),
   }),
   'labState.rename': command({

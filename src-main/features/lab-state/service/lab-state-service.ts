@@ -79,7 +79,8 @@ export class LabStateService {
         this.#timed(() => reportingLogins(this.#context, () => restoreState(this.#context, input, actor))),
       'labState.make': (input, { actor }) =>
         this.#timed(() => loadReadyMade(this.#context, this.#requireReadyMade(input.id), input, actor)),
-      'lab.resize': ({ size }, { actor }) => this.#timed(() => reshapeLab(this.#context, size, actor)),
+      'lab.resize': ({ size, keepReplicas }, { actor }) =>
+        this.#timed(() => reshapeLab(this.#context, size, actor, keepReplicas)),
       'labState.rename': ({ id, name, note }) => {
         savedStates.requireFreeName(name, id);
         return this.#reported(savedStates.change(id, { name, note }));

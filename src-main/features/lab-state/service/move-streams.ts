@@ -96,13 +96,22 @@ export class StreamMove {
     }
   }
 
-  async unpack({ account, edges }: Accounts, from: LabShape, to: LabShape): Promise<void> {
+  /** @param keepReplicas the streams that must not get more replicas */
+  async unpack(
+    { account, edges }: Accounts,
+    from: LabShape,
+    to: LabShape,
+    keepReplicas: readonly string[],
+  ): Promise<void> {
     this.#work.step('making', this.#packed.length);
     for (const { edge, config, holders, folder } of this.#packed) {
       const at = edge === null ? account : edges.get(edge);
       const fitted = (config: StreamConfig): StreamConfig => {
+        if (edge !== null) return config;
         const { placement: _placement, ...rest } = config;
-        return edge === null ? { ...rest, ...fittedStream(config, holders, from, to) } : config;
+        const moved = { ...rest, ...fittedStream(config, holders, from, to) };
+        if (!keepReplicas.includes(config.name)) return moved;
+        return { ...moved, num_replicas: Math.min(moved.num_replicas ?? 1, config.num_replicas ?? 1) };
       };
       if (at === undefined) (config.storage === 'memory' ? this.lost : this.left).push(config.name);
       else if (folder === null) {

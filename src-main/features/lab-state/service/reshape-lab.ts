@@ -20,15 +20,24 @@ import { untilLed } from './until-led.ts';
 /** The folder of the packed streams while they move to a lab of another shape. */
 export const MOVING = 'moving';
 
-/** Gives the lab another number of nodes or other sites, and moves its streams there. */
-export async function reshapeLab(context: LabStateContext, shape: LabShape, by: Actor): Promise<Resized> {
+/**
+ * Gives the lab another number of nodes or other sites, and moves its streams there.
+ *
+ * @param keepReplicas the streams of the account LAB that must not get more replicas
+ */
+export async function reshapeLab(
+  context: LabStateContext,
+  shape: LabShape,
+  by: Actor,
+  keepReplicas: readonly string[] = [],
+): Promise<Resized> {
   const before = settingsOf(context);
   if (isDeepStrictEqual(shape, before.size)) return { kept: [], emptied: [], left: [], lost: [] };
   const [now, then] = [before.size, shape].map((item) => nodesOf(item).length);
   requireMemory(then ?? 0, (then ?? 0) - (isOn(context.lab) ? (now ?? 0) : 0));
   const name = formatShape(shape);
   requireIdle(context.hostFor(by), `A lab of ${name}`);
-  return moveStreams(context, { kind: 'lab.resize', by, size: shape }, name, { ...before, size: shape });
+  return moveStreams(context, { kind: 'lab.resize', by, size: shape }, name, { ...before, size: shape }, keepReplicas);
 }
 
 /** Restarts the lab with other settings and empty storage, and then restores its streams. */
@@ -37,6 +46,7 @@ export async function moveStreams(
   action: TimelineAction,
   name: string,
   after: LabSettings,
+  keepReplicas: readonly string[] = [],
 ): Promise<Resized> {
   const { lab, savedStates, work } = context;
   const { by } = action;
@@ -64,7 +74,8 @@ export async function moveStreams(
           await untilLed(context.hostFor(by), []);
           for (const { account, move } of moves) {
             const isThere = account === LAB_ACCOUNT || after.access?.tenants.some(({ name }) => name === account);
-            if (isThere) await inAccount(lab.run, account, (at) => move.unpack(at, before.size, after.size));
+            const unchanged = account === LAB_ACCOUNT ? keepReplicas : [];
+            if (isThere) await inAccount(lab.run, account, (at) => move.unpack(at, before.size, after.size, unchanged));
           }
         },
       });

@@ -6,8 +6,8 @@ import { expect, test } from 'vitest';
 import { until } from '#broker/testing/index.ts';
 import { cloneShop } from './testing/shop.ts';
 
-test('when a project grows from one node to three, `up` succeeds only if the stream gets its replicas', async () => {
-  await using computer = await cloneShop();
+/** A project with a running lab of one node, whose stream ORDERS has one message. */
+async function projectOfOneNode(computer: Awaited<ReturnType<typeof cloneShop>>) {
   const folder = join(computer.home, 'team');
   mkdirSync(folder);
   const jetlab = computer.jetlabIn(folder);
@@ -21,6 +21,38 @@ test('when a project grows from one node to three, `up` succeeds only if the str
   pull(1, 1);
   expect((await jetlab('up')).code).toBe(0);
   expect((await jetlab('pub', 'orders', 'first')).code).toBe(0);
+  return { jetlab, pull };
+}
+
+/** @param out the output of `up`, which has the addresses of the lab */
+async function expectThreeReplicas(out: string): Promise<void> {
+  await using client = await connect({ servers: out.match(/nats:\/\/[\d.:]+/g) ?? [] });
+  const manager = await jetstreamManager(client, { checkAPI: false });
+  await until('ORDERS has three current replicas', async () => {
+    const { cluster } = await manager.streams.info('ORDERS');
+    return cluster?.replicas?.filter(({ current }) => current).length === 2;
+  });
+  expect((await jetstream(client).publish('orders', 'second')).seq).toBe(2);
+}
+
+test('a project grows from one node to three, and later gives its stream three replicas', async () => {
+  await using computer = await cloneShop();
+  const { jetlab, pull } = await projectOfOneNode(computer);
+  pull(3, 1);
+  expect((await jetlab('up', '--apply')).code).toBe(0);
+
+  pull(3, 3);
+  const { code, out, err } = await jetlab('up', '--apply');
+
+  expect(code, err).toBe(0);
+  await expectThreeReplicas(out);
+});
+
+test('`up` succeeds only if a stream gets its replicas', async () => {
+  await using computer = await cloneShop();
+  const { jetlab, pull } = await projectOfOneNode(computer);
+  // This restores the stream with three replicas, and the next `up` scales it down.
+  expect((await jetlab('resize', '3')).code).toBe(0);
   pull(3, 1);
   expect((await jetlab('up', '--apply')).code).toBe(0);
 
@@ -30,14 +62,9 @@ test('when a project grows from one node to three, `up` succeeds only if the str
   // nats-server 2.15.1 stalls here. A server that does not needs no restart.
   if (code !== 0) {
     expect(err).toMatch(/design\.yaml: ORDERS should have 3 replicas, but is still only on n\d/);
+    expect((await jetlab('why', 'ORDERS')).out).toMatch(/It is still only on n\d/);
     expect((await jetlab('restart', /`jetlab restart (n\d)`/.exec(err)?.[1] ?? '')).code).toBe(0);
   }
-  await using client = await connect({ servers: out.match(/nats:\/\/[\d.:]+/g) ?? [] });
-  const manager = await jetstreamManager(client, { checkAPI: false });
-  await until('ORDERS has three current replicas', async () => {
-    const { cluster } = await manager.streams.info('ORDERS');
-    return cluster?.replicas?.filter(({ current }) => current).length === 2;
-  });
-  expect((await jetstream(client).publish('orders', 'second')).seq).toBe(2);
+  await expectThreeReplicas(out);
   expect((await jetlab('up')).out).toContain('The lab is as the project says.');
-}, 240_000);
+});

@@ -2,6 +2,7 @@ import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { DEFAULT_SIZE, formatShape, isChanged } from '#domain/lab/lab-shape.ts';
 import { DEFAULT_VERSIONS } from '#domain/lab/server-version.ts';
+import { idOf } from '#features/config/model/asset-change.ts';
 import { describeResized } from '#features/lab-state/model/resized.ts';
 import { readText } from '../read-file.ts';
 import type { SetUpContext } from './context.ts';
@@ -21,7 +22,23 @@ export async function setUpShape(context: SetUpContext): Promise<void> {
     { kind: 'setting', name: field, does: 'update', ...project.sourceOf('lab', field) },
     { fields, ...(await memoryLoss(context, 'move')) },
   );
-  await run.offer(change, async () => run.remark(...describeResized(await host.call('lab.resize', { size }))));
+  const resize = () => host.call('lab.resize', { size, keepReplicas: streamsWithReplicas(context) });
+  await run.offer(change, async () => run.remark(...describeResized(await resize())));
+}
+
+/**
+ * The streams whose number of replicas the project's files set. A resize must not raise it: the set-up would lower it
+ * again, and nats-server 2.15.1 stalls at the next scale-up of a stream that was restored and then scaled down.
+ */
+function streamsWithReplicas({ project, record }: SetUpContext): string[] {
+  const prefix = idOf({ kind: 'stream', name: '' });
+  return [
+    ...Object.entries(record.design).flatMap(([id, fields]) =>
+      id.startsWith(prefix) && fields.includes('num_replicas') ? id.slice(prefix.length) : [],
+    ),
+    ...project.buckets.flatMap(({ bucket, replicas }) => (replicas === undefined ? [] : `KV_${bucket}`)),
+    ...project.objectStores.flatMap(({ bucket, replicas }) => (replicas === undefined ? [] : `OBJ_${bucket}`)),
+  ];
 }
 
 /**

@@ -22,21 +22,32 @@ export async function checkReplicas(context: SetUpContext): Promise<void> {
   for (const id of Object.keys(record.design)) if (id.startsWith(prefix)) sources.set(id.slice(prefix.length), design);
   await Promise.all(
     Array.from(sources, async ([stream, source]) => {
-      const alone = await pollUntil(
-        () => readAlone(context, stream),
-        (found) => found === null,
-        LEADERS_WAIT,
-      );
-      if (alone !== null) run.fail(source, projectError('set-up-not-replicated', { stream, ...alone }));
+      // Right after a change, a stream can have no leader for a moment. That does not show that it got its replicas.
+      const isDecided = (found: Replication): boolean =>
+        found.at === 'replicated' || (found.at === 'unknown' && !isScaled(context, stream));
+      const found = await pollUntil(() => readReplication(context, stream), isDecided, LEADERS_WAIT);
+      if (found.at === 'alone') run.fail(source, projectError('set-up-not-replicated', { stream, ...found }));
     }),
   );
 }
 
-/** The node of a stream that has none of its further replicas yet. A replica that is catching up counts as present. */
-async function readAlone({ host }: SetUpContext, name: string): Promise<{ node: string; replicas: number } | null> {
+/** `alone`: the stream has none of its further replicas yet. A replica that is catching up counts as present. */
+type Replication = { at: 'replicated' | 'unknown' } | { at: 'alone'; node: string; replicas: number };
+
+async function readReplication({ host }: SetUpContext, name: string): Promise<Replication> {
   // Ignore the error: the other steps report a stream that is missing or has no leader.
   const stream = await host.call('stream.get', { name }).catch(() => null);
-  if (!stream?.move || stream.cluster.leader === null) return null;
-  const { replicas, members } = stream.move;
-  return replicas > 1 && members.length === 0 ? { node: stream.cluster.leader, replicas } : null;
+  if (stream === null || stream.cluster.leader === null) return { at: 'unknown' };
+  const { config, cluster } = stream;
+  const replicas = config.num_replicas ?? 1;
+  const isAlone = replicas > 1 && cluster.replicas.length === 0;
+  return isAlone ? { at: 'alone', node: stream.cluster.leader, replicas } : { at: 'replicated' };
+}
+
+/** Whether this set-up has changed the replicas of the stream, or of the bucket that it stores. */
+function isScaled({ run }: SetUpContext, stream: string): boolean {
+  return run.result.applied.some(
+    ({ name, fields }) =>
+      [name, `KV_${name}`, `OBJ_${name}`].includes(stream) && fields.some(({ field }) => field.endsWith('replicas')),
+  );
 }
