@@ -57,7 +57,7 @@ export interface LinkStats {
 export const FREE: FlowShape = { held: false, latency: null, bandwidth: null, slice: null };
 const HELD: FlowShape = { ...FREE, held: true };
 
-/** What happens to one direction in a mode. */
+/** Returns how a link in this mode treats the data of one direction: passed, held or shaped. */
 export function shapeOf(mode: LinkMode, direction: Direction): FlowShape {
   if (mode.at === 'shape') return mode[direction];
   return mode.at === 'hold' && mode.direction !== (direction === 'up' ? 'down' : 'up') ? HELD : FREE;

@@ -1,6 +1,6 @@
 import { Markup } from './markup.ts';
 
-/** Jetlab's colours (design/tokens.css), light or dark as the reader prefers, and the rules of the page. */
+/** The CSS of saved reports: the colours of `src-renderer/styles/tokens.css`, light or dark as the reader prefers. */
 export const STYLES = new Markup(`
 :root{color-scheme:light dark;--bg:#f5f6f5;--surface:#fff;--line:#e1e5e4;--line-2:#cbd1d0;--text-1:#13191a;--text-2:#424d50;
 --text-3:#5d686b;--accent:#00667a;--ok:#1a7040;--late:#8c5a00;--down:#98140f;--down-tint:#fbe5e2;--fault:#7f1355;

@@ -11,7 +11,7 @@ import { clock } from '#renderer/ui/times.ts';
 import { liveHealth, NO_CONNECTION, pastHealth, type Health } from './health.ts';
 import styles from './HealthPill.module.css';
 
-/** Shows how many nodes are up, the meta leader and its term, either now or at the past moment that is shown. */
+/** Shows how many nodes are up, the meta leader and its term: live, or at the past time selected on the timeline. */
 export function HealthPill() {
   const { health, pastTime } = useHealth();
   return (

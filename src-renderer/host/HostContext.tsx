@@ -12,7 +12,7 @@ const Context = createContext<Hosts | null>(null);
 
 interface HostProviderProps {
   host: HostClient;
-  /** The client for the past moment that is shown, which replaces the live host. */
+  /** The client that answers from a recording while a past time is selected. It replaces the live host. */
   past?: HostClient | null;
   children: ReactNode;
 }

@@ -6,11 +6,11 @@ import { recordingError } from '#features/recording/model/errors.ts';
 import type { Batch } from '#platform/protocol/contract.ts';
 import type { HostClient } from './client.ts';
 
-/** The source of the values at the shown moment. */
+/** Provides the recorded values at the playback position. */
 export interface PastSource {
   /** The value of a recorded topic; `undefined` where nothing was recorded. */
   read(topic: string): unknown;
-  /** Returns the nodes' log lines up to the shown moment, oldest first. */
+  /** Returns the nodes' log lines up to the playback position, oldest first. */
   log(nodes: readonly string[]): Promise<Batch<LogLine>>;
   /** Calls `listener` whenever the moment changes or its values arrive. Returns a function that unsubscribes. */
   subscribe(listener: () => void): () => void;

@@ -31,7 +31,7 @@ const LOG_LINES = 2_000;
 const AHEAD_MS = 4_000;
 
 /**
- * Provides all screens with the recorded values at the shown moment. It reads them from the part of the recording that
+ * Provides all screens with the recorded values at the playback time. It reads them from the part of the recording that
  * contains the moment, and requests that part if it is not in memory. During playback it loads the next part in advance.
  */
 class ReplaySource implements PastSource {
@@ -56,7 +56,7 @@ class ReplaySource implements PastSource {
    */
   isShown = (): boolean => useMoment.getState().moment.at === 'past' && this.#shown !== null;
 
-  /** Whether anything was recorded at the moment that is shown. */
+  /** Whether anything was recorded at the playback position. */
   isRecorded = (): boolean => this.#shown !== null && this.#shown !== 'none';
 
   subscribe = (listener: () => void): (() => void) => {

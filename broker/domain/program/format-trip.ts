@@ -12,7 +12,7 @@ export const REFUSAL_LABELS: Record<Refusal, string> = {
   'max-payload': 'a max_payload violation',
 };
 
-/** A few words for lists and the timeline: "orders-api: 2 acks lost". */
+/** Returns a short title of a trip, for lists and the timeline: "orders-api: 2 acks lost". */
 export function tripTitle(trip: Trip): string {
   const some = (singular: string, many?: string) =>
     trip.count === 1 ? singular : formatCountOf(trip.count, singular, many);

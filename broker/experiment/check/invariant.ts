@@ -34,7 +34,7 @@ export class Offenders {
     if (this.#named.length < MAX_NAMED) this.#named.push(name());
   }
 
-  /** `violated` with the collected violations, or the result of `otherwise` if there are none. */
+  /** Returns the invariant's result: `violated` if any violation was collected, or else what `otherwise` returns. */
   result(violated: (count: number) => string, otherwise: () => Result): Result {
     if (this.#count === 0) return otherwise();
     return { state: 'violated', text: violated(this.#count), named: this.#named, count: this.#count };

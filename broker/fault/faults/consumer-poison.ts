@@ -75,7 +75,9 @@ async function subjectFor(recipe: RecipeOf<'consumer.poison'>, context: FaultCon
   return subject;
 }
 
-/** The first subject that the stream stores and the consumer gets, with its wildcards filled in. */
+/**
+ * Returns a literal subject that the stream captures and that matches the consumer's filter; `null` if there is none.
+ */
 function usualSubject(stored: readonly string[], wanted: readonly string[]): string | null {
   for (const item of stored) {
     for (const other of wanted) {

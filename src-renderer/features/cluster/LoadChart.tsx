@@ -8,7 +8,7 @@ const HEIGHT = 54;
 
 interface LoadChartProps {
   view: LoadView;
-  /** The label at the right end of the axis: "now", or the past moment shown. */
+  /** The label at the right end of the axis: "now", or the past time selected on the timeline. */
   end: string;
 }
 

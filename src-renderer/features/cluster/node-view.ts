@@ -18,8 +18,9 @@ export interface NodeView {
 }
 
 /**
- * A node's state in words. `now` is the moment shown, in milliseconds since the epoch.
+ * Describes a node's state for its card.
  *
+ * @param now the time on the timeline, in milliseconds since the epoch
  * @param goesOnAt when a paused node resumes automatically
  */
 export function viewNode(

@@ -3,7 +3,7 @@ import type { NodeSnapshot, NodeState } from '#domain/lab/node.ts';
 import type { RaftGroup } from '#domain/lab/raft.ts';
 import type { PastCluster, PastNode } from '#renderer/features/timeline/index.ts';
 
-/** A node as it is shown. `isKnown` is `false` if the node has no event before the moment shown. */
+/** A node as it is shown. `isKnown` is `false` if the node has no event before the time selected on the timeline. */
 export interface ShownNode extends NodeSnapshot {
   isKnown: boolean;
 }

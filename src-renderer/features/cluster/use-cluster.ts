@@ -19,13 +19,13 @@ export interface Cluster extends ShownCluster {
   lab: LabSnapshot;
   /** The group whose roles the topology view shows. */
   group: RaftGroup | null;
-  /** Faults that are set at the moment shown, oldest first. */
+  /** The faults that are active at the time selected on the timeline, oldest first. */
   faults: Injection[];
-  /** The moment shown, in milliseconds since the epoch. */
+  /** The time selected on the timeline, or the present, in milliseconds since the epoch. */
   now: number;
   isLive: boolean;
   /**
-   * Whether measurements, routes and faults are known for the moment shown. That is true for the present and for
+   * Whether measurements, routes and faults are known for the selected time. That is true for the present and for
    * recorded moments.
    */
   hasFigures: boolean;

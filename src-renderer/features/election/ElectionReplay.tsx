@@ -18,7 +18,7 @@ import styles from './ElectionReplay.module.css';
 import { SLOWDOWNS, type Slowdown } from './pace.ts';
 import { useSteps } from './use-steps.ts';
 
-/** Replays the group's last election before the moment shown, slowly and step by step. */
+/** Replays the group's last election before the time selected on the timeline, slowly and step by step. */
 export function ElectionReplay({ group, isLive }: { group: RaftGroup | null; isLive: boolean }) {
   const elections = useTopic('election.last', null);
   const election = elections?.find((election) => election.group === group?.id);

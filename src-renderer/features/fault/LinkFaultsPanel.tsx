@@ -22,7 +22,7 @@ interface LinkFaultsPanelProps {
   ends: readonly NodeName[];
   /** A control, shown above the fault controls, that selects which connections the faults apply to. */
   choice?: ReactNode;
-  /** Faults that are set at the shown moment. */
+  /** The faults that are active at the time selected on the timeline. */
   faults: readonly Injection[];
   /** The faults that affect this link. */
   own: readonly Injection[];

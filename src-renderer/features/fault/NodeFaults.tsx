@@ -13,7 +13,7 @@ import { StorageFaults } from './StorageFaults.tsx';
 
 interface NodeFaultsProps {
   node: NodeName;
-  /** Faults that are set at the shown moment. */
+  /** The faults that are active at the time selected on the timeline. */
   faults: readonly Injection[];
   isLive: boolean;
   isDown: boolean;

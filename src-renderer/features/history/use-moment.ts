@@ -50,7 +50,7 @@ export function useMomentPointer(span: Span, width: number, onMoment: OnMoment) 
 }
 
 /**
- * Returns the key handler for the charts. The arrow keys move the shown moment, and + and - zoom in and out around it.
+ * Returns the key handler for the charts. The arrow keys move the selected time, and + and - zoom in and out around it.
  */
 export function useMomentKeys(options: { span: Span; now: number; moment: number | null; onMoment: OnMoment }) {
   const choose = useRange((state) => state.choose);

@@ -73,7 +73,7 @@ export function Transport() {
 const STEP_MS = 100;
 const CALM_STEP_MS = 1_000;
 
-/** Moves the shown moment while playing. At the end of an opened recording it stops; at the present it returns to live. */
+/** Advances the playback position. At the end of an opened recording it stops; at the present it returns to live. */
 function usePlayer(): void {
   const isPlaying = useReplay((state) => state.isPlaying);
   const isPast = useMoment((state) => state.moment.at === 'past');

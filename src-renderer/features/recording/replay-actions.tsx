@@ -31,7 +31,7 @@ export const playOrPause = defineAction({
   },
 });
 
-/** Goes to the event before or after the shown moment. */
+/** Moves the playback position to the previous or next event. */
 function stepAction(by: -1 | 1) {
   return defineAction({
     id: by < 0 ? 'replay.previousEvent' : 'replay.nextEvent',

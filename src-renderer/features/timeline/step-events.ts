@@ -10,8 +10,8 @@ import { timeEnd, useTimeView } from './time-view.ts';
 const SHORT_GAP_MS = 1_000;
 
 /**
- * The event to show: the chosen one, else the newest up to the shown moment. Advisories and short publish gaps appear
- * only when chosen.
+ * Returns the event to show: the selected one, or else the newest up to `until`. Advisories and short publish gaps
+ * appear only when selected.
  */
 export function shownEvent(
   events: readonly TimelineEvent[],

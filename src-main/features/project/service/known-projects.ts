@@ -11,7 +11,7 @@ export function rootOf(workspace: string): string {
   return isOfProject ? dirname(dirname(workspace)) : workspace;
 }
 
-/** The lab without a project first, then the projects by name. */
+/** Lists the workspaces that the user can switch to: first the one without a project, then the projects by name. */
 export function knownProjects(current: string): KnownProject[] {
   const root = rootOf(current);
   const all = join(root, 'projects');

@@ -13,7 +13,7 @@ export function parts(event: TimelineEvent): boolean {
   return isPartition(event) && !isOfClients(event);
 }
 
-/** Whether the fault is between applications and a node. */
+/** Whether the event is a network partition between clients and a node, and not between nodes. */
 export function partsClients(event: TimelineEvent): boolean {
   return isPartition(event) && isOfClients(event);
 }

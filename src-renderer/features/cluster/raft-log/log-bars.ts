@@ -154,7 +154,7 @@ export function peerSentence(log: RaftLog, peer: RaftPeer): string {
   ].join(' ');
 }
 
-/** What the leader reports about the peer. */
+/** Describes a peer's progress as the Raft leader reports it; empty without such a report. */
 export function describeLeaderReport(log: RaftLog, { byLeader }: RaftPeer): string {
   if (!byLeader || log.leader === null) return '';
   if (byLeader.seenMs === null) return `${log.leader} has not heard from it in this term.`;

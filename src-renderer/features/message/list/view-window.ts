@@ -24,7 +24,7 @@ export interface PlacedItem {
 /** Lines are also rendered this many pixels above and below the view, so that they are ready when the user scrolls. */
 const OVERDRAW_PX = 250;
 
-/** The lines in view, top to bottom, with some above and below. */
+/** Positions the visible rows of the list from top to bottom, plus a few above and below the view. */
 export function placeItems(source: Source, order: Order, anchor: Anchor, height: number): PlacedItem[] {
   const below: PlacedItem[] = [];
   let top = 0 - anchor.hidden;

@@ -3,7 +3,7 @@
  * and when stepping before the first.
  *
  * @param times the times of events and marks, in any order
- * @param at the moment shown; `null` is live
+ * @param at the playback position; `null` is live
  */
 export function stepMoment(times: readonly number[], at: number | null, by: 1 | -1): number | null {
   const sorted = [...new Set(times)].toSorted((a, b) => a - b);

@@ -206,7 +206,7 @@ const MAX_NAMED = 3;
 
 type SubjectUsages = Map<string, { accounts: string[]; isShared: boolean }>;
 
-/** The accounts that name each subject, and whether one of them exports or imports it. */
+/** Maps each subject to the accounts that use it, and records whether one of them exports or imports it. */
 function usagesOf(parts: readonly Part[]): SubjectUsages {
   const usages: SubjectUsages = new Map();
   for (const { account, users, mappings, usual, shared } of parts) {

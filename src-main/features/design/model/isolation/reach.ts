@@ -13,7 +13,9 @@ export interface Path {
   by: string | null;
 }
 
-/** How a role can receive some of the messages that match the pattern. `null` if it cannot. */
+/**
+ * Returns a subscription with which a role can receive some messages that match the pattern; `null` if there is none.
+ */
 export function receives(role: PlannedRole, pattern: string): Path | null {
   const permissions = permissionsOf(role);
   const { allow = [], deny = [] } = role.subscribe ?? {};

@@ -123,7 +123,7 @@ interface StreamPattern {
   order: number;
 }
 
-/** How much of the planned subject all patterns together match. */
+/** Returns whether the patterns together match all, some or none of the messages of a planned subject. */
 export function extentOf(
   subject: string,
   patterns: readonly string[],

@@ -194,7 +194,7 @@ function curve(points: readonly Point[], width: number): Pick<Link, 'path' | 'ar
   const end = { x: tip.x - Math.cos(angle) * back, y: tip.y - Math.sin(angle) * back };
   const text = ({ x, y }: Point): string => `${round(x)} ${round(y)}`;
   const through = [...points.slice(0, -1), end];
-  /** A control point beside a point, parallel to the line between its neighbours (Catmull-Rom). */
+  /** Returns the Bézier control point before or after a point of the curve, as for a Catmull-Rom spline. */
   const control = (at: number, side: 1 | -1): string => {
     const own = through[at] as Point;
     const [a, b] = [through[at - 1] ?? own, through[at + 1] ?? own];

@@ -38,7 +38,7 @@ export function stack<T extends Stacked>(
   }
 }
 
-/** The height of boxes one below the other. */
+/** The total height of a column of boxes, with `gap` between them. */
 export function heightOf(boxes: readonly Stacked[], gap: number): number {
   return boxes.reduce((sum, box) => sum + box.height + gap, -gap);
 }

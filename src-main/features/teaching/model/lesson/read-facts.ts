@@ -19,7 +19,10 @@ export function readFact(reading: Reading, facts: Facts): Value {
   return reader(reading, facts);
 }
 
-/** The node that a reference means now; `null` if there is none. */
+/**
+ * Resolves a lesson's reference to a node, such as a name or the meta leader, to a node's name; `null` if there is
+ * none.
+ */
 export function nodeMeant(ref: string, facts: Pick<Facts, 'lab' | 'groups' | 'values'>): string | null {
   const meant = meantNode(ref);
   if (meant.by === 'name') return meant.node;
