@@ -41,6 +41,12 @@ describe('the node card', () => {
     expect(view.aside).toEqual({ caption: 'Killed by you', value: '9 s ago' });
   });
 
+  test.each(['app', 'cli', 'assistant', 'supervisor'] as const)('has room to say that %s stopped a node', (by) => {
+    const states = [stopped({ how: 'stopped', by }), { at: 'paused', since, pid: 1, by } as const];
+
+    for (const state of states) expect(viewNode(state, null, now).aside.caption).toMatch(/^(?=.* by ).{1,20}$/);
+  });
+
   test('names nobody if it is unknown who killed a node', () => {
     expect(viewNode(stopped({ how: 'killed', by: null }), null, now).aside.caption).toBe('Killed');
   });

@@ -58,7 +58,7 @@ export function viewNode(
         word: 'Paused',
         icon: 'pause',
         tone: state.by === null ? 'late' : 'fault',
-        aside: { caption: `Paused${byWhom(state.by)}`, value: ago(state.since, now) },
+        aside: { caption: formatCaption('Paused', state.by), value: ago(state.since, now) },
         detail: goesOnAt === null ? null : `Resumes automatically in ${lasting(Math.max(0, goesOnAt - now) + 999)}.`,
       };
     case 'lame-duck':
@@ -81,7 +81,7 @@ export function viewNode(
         aside:
           state.how === 'never-started'
             ? { caption: '', value: '' }
-            : { caption: formatEnd(state.how) + byWhom(state.by), value: ago(state.since, now) },
+            : { caption: formatCaption(formatEnd(state.how), state.by), value: ago(state.since, now) },
         detail: null,
       };
     case 'crashed':
@@ -203,6 +203,12 @@ function describeStopped(name: string, state: NodeState & { at: 'stopped' }): No
     title,
     text: `Storage is kept. ${name} catches up with its groups when it starts.`,
   };
+}
+
+/** What happened to a node and who did it, short enough for a card: it has room for about 20 letters. */
+function formatCaption(what: string, actor: Actor | null): string {
+  if (actor === 'cli') return `${what} by CLI`;
+  return actor === 'assistant' ? `${what} by assistant` : what + byWhom(actor);
 }
 
 function formatEnd(how: 'stopped' | 'killed' | 'lame-duck'): string {
