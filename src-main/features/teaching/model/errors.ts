@@ -29,6 +29,10 @@ const catalogue = {
     message: `The lesson needs a lab with ${d.what}.`,
     help: `Change the lab under Settings > Local cluster, or with \`jetlab resize ${d.lab}\`. Its streams move with it.`,
   }),
+  'lesson-needs-size': (d: { nodes: number }) => ({
+    message: `The lesson adds a node to a smaller lab, but this one has ${d.nodes} nodes already.`,
+    help: 'Choose three nodes under Settings > Local cluster, or with `jetlab resize 3`. Your streams move with the lab.',
+  }),
   'lesson-name-taken': (d: { what: string }) => ({
     message: `Jetlab needs ${d.what}.`,
     help: 'Delete it, or give it another name. Lessons and lectures change only what they have created themselves.',

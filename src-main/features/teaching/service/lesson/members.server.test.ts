@@ -86,3 +86,14 @@ test('a lesson changes members by the names of a new lab, spares the streams of 
   await expect(lab.call('lesson.doForMe', { step: 'thin' })).rejects.toThrow('MINE is left with 2 of 3 replicas');
   expect(names()).toEqual(['n2', 'n3', 'n5']);
 });
+
+test('a lesson that adds a fourth node does not start in a lab of four', async () => {
+  await using lab = await TestCore.ready({ elections: 'quick' });
+  await lab.call('member.change', { change: { kind: 'add' } });
+
+  for (const id of ['gone-for-good', 'maintenance']) {
+    await expect(lab.call('lesson.start', { id, from: 'beginning' })).rejects.toMatchObject({
+      code: 'lesson-needs-size',
+    });
+  }
+});

@@ -3,6 +3,7 @@ import { subjectsCollide } from '#domain/subject/subject.ts';
 import type { Host, TopicName, ValueOf } from '#features/contracts.ts';
 import { teachingError } from '../../model/errors.ts';
 import type { LectureFile } from '../../model/lecture/lecture-file.ts';
+import { actionsOf } from '../../model/lesson/check-lesson.ts';
 import type { LessonFile } from '../../model/lesson/lesson-file.ts';
 import { otherNow } from './other-features.ts';
 import { hasDesign } from './perform/on-design.ts';
@@ -10,7 +11,7 @@ import { hasDesign } from './perform/on-design.ts';
 /**
  * Refuses to start a lesson or a lecture if the cluster is not healthy, if its names are in use, or if another stream
  * would store its messages.
- * @throws JetlabError `lesson-needs-whole`, `lesson-name-taken`, `lesson-open`, `lecture-open`
+ * @throws JetlabError `lesson-needs-whole`, `lesson-needs-size`, `lesson-name-taken`, `lesson-open`, `lecture-open`
  */
 export async function requireFree(file: LessonFile | LectureFile, host: Host): Promise<void> {
   const [lesson, lecture] = [valueNow(host, 'lesson.run'), valueNow(host, 'lecture.run')];
@@ -32,6 +33,11 @@ export async function requireFree(file: LessonFile | LectureFile, host: Host): P
         what: file.lab === 'edge' ? 'an edge' : 'two regions',
       });
   }
+  // In a lab that has `upTo` nodes already, `node.add` does nothing, and its step would wait for ever.
+  const fullAt = (file.jetlab === 'lesson' ? actionsOf(file) : []).flatMap((action) =>
+    action.do === 'node.add' ? (action.upTo ?? []) : [],
+  );
+  if (lab.nodes.length >= Math.min(...fullAt)) throw teachingError('lesson-needs-size', { nodes: lab.nodes.length });
   if (down) refuse(`${down.name} is ${down.state.at}`);
   if (faults[0]) refuse(`a fault is active: ${faults[0].title}`);
   if (lab.meta.leader === null) refuse('the cluster has no meta leader');
