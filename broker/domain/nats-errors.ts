@@ -78,7 +78,7 @@ const catalogue = {
     help: d.advice ?? 'Raise the limit, or delete what you do not need. Then try again.',
   }),
   'successor-not-alive': (d: { node: string; group: string }) => ({
-    message: `${d.node} is not running, so it cannot lead ${d.group}.`,
+    message: `${d.node} has no running replica of ${d.group}, so it cannot lead it.`,
     help: 'Choose a running node that has a replica of the group.',
   }),
   'stepdown-refused': (d: { group: string; description: string; serverCode: number }) => ({

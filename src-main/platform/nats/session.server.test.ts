@@ -108,7 +108,10 @@ describe('stepdown', () => {
   test('refuses a successor that is not a member of the group', async () => {
     const group = await groupWithLeader('stream/ORDERS');
 
-    await expect(stepDown(parts(), group, 'n9')).rejects.toMatchObject({ code: 'successor-not-alive' });
+    await expect(stepDown(parts(), group, 'n9')).rejects.toMatchObject({
+      code: 'successor-not-alive',
+      message: expect.stringContaining('n9 has no running replica') as string,
+    });
   });
 });
 
