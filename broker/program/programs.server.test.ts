@@ -217,6 +217,26 @@ test('finds a new message with the id of an old one, and a retry with a new time
   expect(verdict.mistakes.map(({ kind }) => kind).toSorted()).toEqual(['id-reused', 'retry-without-id']);
 });
 
+test.each(['loseNextAck', 'loseNextPublish'] as const)(
+  '%s: cannot tell of a retry with a new event id',
+  async (fault) => {
+    await using p = await open();
+    const watch = await cluster.watch(p.name);
+    const order = crypto.randomUUID();
+    const emit = (id = crypto.randomUUID()) => send(p.js, p.subject, JSON.stringify({ id, data: { order } }), id);
+
+    const trip = await p.client[fault]();
+    void emit();
+    await trip.hit();
+    await emit();
+
+    expect(await watch.verdict({ patienceMs: 0 })).toMatchObject({
+      mistakes: [],
+      unknown: [expect.stringContaining('another payload repeats an id')],
+    });
+  },
+);
+
 test('finds a message with the id and payload of one on another subject', async () => {
   await using p = await open();
   const watch = await cluster.watch(p.name);

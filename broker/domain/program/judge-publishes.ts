@@ -1,6 +1,7 @@
 import { formatCountOf } from '#domain/text/count.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
 import type { Books, Result } from './books.ts';
+import { changedRetryFinder, MAY_BE_RETRIED } from './changed-retries.ts';
 import { judgeSetAside } from './dead-letters.ts';
 import { isInPeriod, killAfter, type Evidence, type StoredEntry, type StreamReading } from './evidence.ts';
 import { addLost, isReplaced } from './judge-work.ts';
@@ -39,14 +40,20 @@ export function judgePublishes(
   const messages = all.filter(({ first }) => isInPeriod(first.at, evidence));
   const gone = judgeGone(all, stored, evidence, tally);
   const called = calledPublishersOf(evidence);
+  const hasChangedRetry = changedRetryFinder(evidence.ledger.sent);
   for (const message of messages) {
     if (gone.has(message)) continue;
     if (message.sequences.length > 1 && !evidence.counted.has(message)) judgeCopies(message, tally);
     judgeBackoff(message, tally);
-    if (message.attempts.some(isSettled)) continue;
-    const known = { ...evidence, taken, called, isWhole: whole.has(message.stream) };
-    for (const result of evidence.books.results.get(message.attempts.at(-1) ?? message.first) ?? [undefined])
-      judgeUnsettled(message, result, known, tally);
+    const results = evidence.books.results.get(message.attempts.at(-1) ?? message.first);
+    // The results of a worker are tied to their inputs, so its retries are known whatever their payload.
+    const mayBeRetried = results === undefined && hasChangedRetry(message);
+    if (message.attempts.some(isSettled)) {
+      if (mayBeRetried) tally.cannotTell(MAY_BE_RETRIED);
+      continue;
+    }
+    const known = { ...evidence, taken, called, isWhole: whole.has(message.stream), mayBeRetried };
+    for (const result of results ?? [undefined]) judgeUnsettled(message, result, known, tally);
   }
   judgeOrder(messages, tally);
 }
@@ -158,7 +165,7 @@ function judgeBackoff({ first, attempts }: Message, tally: Tally): void {
 function judgeUnsettled(
   message: Message,
   result: Result | undefined,
-  e: Evidence & { taken: Delivery[]; called: ReadonlySet<string>; isWhole: boolean },
+  e: Evidence & { taken: Delivery[]; called: ReadonlySet<string>; isWhole: boolean; mayBeRetried: boolean },
   tally: Tally,
 ): void {
   const last = message.attempts.at(-1) ?? message.first;
@@ -190,6 +197,7 @@ function judgeUnsettled(
   const isUnclear = message.isOneOfEquals && last.reply !== null && work === undefined && !isKeyWrite(last);
   if (isUnclear && !(isStored && result))
     return tally.cannotTell('whether it was sent again: the program sends equal messages without a Nats-Msg-Id');
+  if (e.mayBeRetried) return tally.cannotTell(MAY_BE_RETRIED);
   if (isStored) return;
 
   const neverArrived = message.attempts.every(

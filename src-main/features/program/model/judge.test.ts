@@ -170,6 +170,35 @@ test('does not call a message lost whose order id comes again after the crash, i
   expect(verdict).toMatchObject({ lost: 0, unknown: [expect.stringContaining('after the crash')] });
 });
 
+const REFUSED = { answer: 'refused', reason: 'no responders', answeredAt: 1_002 } as const;
+
+test.each([
+  { trouble: 'is lost', first: sent(1_000, 1, null), stored: [2] },
+  { trouble: 'is refused', first: sent(1_000, 1, null, REFUSED), stored: [2] },
+  { trouble: 'loses its ack', first: sent(1_000, 1, null), stored: [1, 2] },
+  { trouble: 'has a late ack', first: sent(1_000, 1, 1, { answeredAt: 7_000 }), stored: [1, 2] },
+])('cannot tell of a publish that $trouble, if its order id comes again in another envelope', ({ first, stored }) => {
+  const publishes = [{ ...first, marks: [4711] }, sent(3_000, 2, stored.length, { marks: [4711] })];
+  const entries = stored.map((print, i) => entry(i + 1, print));
+
+  expect(judge(evidence(publishes, entries))).toMatchObject({
+    lost: 0,
+    unknown: [expect.stringContaining('another payload repeats an id')],
+  });
+});
+
+test('counts the first row of a job as lost, although all later rows repeat the id of its run', () => {
+  const publishes = [null, 1, 2].map((sequence, i) => sent(1_000 * (i + 1), i, sequence, { marks: [4711] }));
+
+  expect(judge(evidence(publishes, [entry(1, 1), entry(2, 2)]))).toMatchObject({ lost: 1, unknown: [] });
+});
+
+test('takes a second event of an order for a new message, if it follows the late ack of the first', () => {
+  const publishes = [sent(1_000, 1, 1, { marks: [4711], answeredAt: 7_000 }), sent(7_010, 2, 2, { marks: [4711] })];
+
+  expect(judge(evidence(publishes, [entry(1, 1), entry(2, 2)])).unknown).toEqual([]);
+});
+
 test('does not call a result lost that had a used id, and was stored when its input came again', () => {
   const publishes = [
     sent(1_010, 1, 1, { id: 'a', gist: 1, marks: [1] }),
