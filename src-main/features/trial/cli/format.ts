@@ -27,7 +27,9 @@ export function reportLines(report: TrialReport, style: Style, plan: TrialPlan):
   const mistakes = mistakesOf(report).flatMap(({ situation, mistake, alsoIn }) => {
     const headline = visibleText(`${situation.title}: ${headlineOf(mistake)}.`);
     const also = alsoIn.length === 0 ? '' : ` Also in ${alsoIn.join(', ')}.`;
-    if (mistake.isAllowed) return ['', `${headline} This is allowed.${also}`];
+    // The subject tells apart two mistakes with one headline, such as an overtaken input and its overtaken result.
+    const where = mistake.message === null ? '' : visibleText(` The first is on ${mistake.message.subject}.`);
+    if (mistake.isAllowed) return ['', `${headline}${where} This is allowed.${also}`];
     const parts = partsOf(mistake).map(([name, text]) => [style.faint(name), visibleText(text)] as const);
     const code = mistake.code?.split('\n').map((line) => ['', `  ${line}`] as const) ?? [];
     const again = [style.faint('Again'), againCommand(situation.id, plan)] as const;

@@ -83,6 +83,9 @@ test('shows a program that runs, trips it by its name, and takes what a project 
     code: 0,
     situations: [{}, { outcome: 'pass', verdict: { storedTwice: 1 } }, { id: 'crash', outcome: 'skipped' }],
   });
+  expect((await lab.run('try', '--only', 'ack-lost', '--client', 'retry-without-id')).out).toContain(
+    'stored 1 message twice. The first is on lab.orders.new. This is allowed.',
+  );
 });
 
 test('leaves no fault and no process after Ctrl C', async () => {
