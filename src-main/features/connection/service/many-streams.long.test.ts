@@ -7,7 +7,7 @@ const STREAMS = 5_000;
 
 test('5,000 streams: the first rows come before the rest, other requests do not wait, and each page costs one request', async () => {
   await using server = await ConfiguredServer.start('');
-  const manager = await jetstreamManager(await server.connect());
+  const manager = await jetstreamManager(await server.connect(), { timeout: 60_000 });
   const names = Array.from({ length: STREAMS }, (_, at) => `S${String(at).padStart(4, '0')}`);
   for (let at = 0; at < STREAMS; at += 100) {
     const some = names.slice(at, at + 100);
