@@ -27,6 +27,8 @@ const TICK_MS = 250;
 const KEYS_MS = 500;
 /** How long to wait for a value that is still unknown. */
 const MEASURE_MS = 4_000;
+/** How long after Jetlab's actions a measurement waits for the step's condition to hold again. */
+const SETTLE_MS = 3_000;
 
 export interface OpenLessonParts {
   sources: FactSources;
@@ -60,6 +62,8 @@ export class OpenLesson {
   readonly #before: LearnerRecord | null;
   #working: Promise<void> = Promise.resolve();
   #puttingBack: Promise<void> | null = null;
+  /** When a tick last saw Jetlab doing the step for the learner, by `performance.now()`. */
+  #actedAt = -Infinity;
 
   constructor(parts: OpenLessonParts) {
     this.#parts = parts;
@@ -85,7 +89,10 @@ export class OpenLesson {
     const { step } = viewOf(this.#state, this.#factsNow());
     if (!step.next.can) throw teachingError('lesson-step', { step: step.title, reason: lower(step.next.reason ?? '') });
     const { index } = this.#state;
-    const isMeasured = (): boolean => !isUnmeasured(this.#state, this.#factsNow());
+    const isMeasured = (): boolean => {
+      const facts = this.#factsNow();
+      return !this.#isSettling(facts) && !isUnmeasured(this.#state, facts);
+    };
     if (!isMeasured()) await waitUntil(isMeasured, { timeoutMs: MEASURE_MS, everyMs: TICK_MS / 2 });
     if (this.#state.index !== index || this.#state.at !== 'step') return;
     const last = index + 1 >= this.#state.file.steps.length;
@@ -244,6 +251,8 @@ export class OpenLesson {
     if (step === null) return;
     measure(this.#state, facts, 'begin');
     if (!('until' in step) || step.until === undefined) return;
+    const isActing = this.#state.forMe?.state === 'running';
+    if (isActing) this.#actedAt = performance.now();
     if (!this.#state.doneBy.has(step.id)) {
       if (!judge(step.until, facts).isMet) return;
       this.#state.doneBy.set(step.id, this.#state.forMe === null ? 'you' : 'jetlab');
@@ -251,7 +260,17 @@ export class OpenLesson {
     }
     // Do not measure while Jetlab's own actions are still running. A condition such as "at least one message" is
     // already true after the first of twenty publishes.
-    if (this.#state.forMe?.state !== 'running') measure(this.#state, facts, 'end');
+    if (!isActing && !this.#isSettling(facts)) measure(this.#state, facts, 'end');
+  }
+
+  /**
+   * Whether the step's condition held during Jetlab's actions, but does not hold just now. Under load a follower is
+   * behind for a moment, and a measurement at that moment would contradict the finished step.
+   */
+  #isSettling(facts: Facts): boolean {
+    const step = stepOf(this.#state);
+    if (step?.kind !== 'do' || step.measure.length === 0) return false;
+    return performance.now() - this.#actedAt < SETTLE_MS && !judge(step.until, facts).isMet;
   }
 
   async #askKeys(): Promise<void> {
