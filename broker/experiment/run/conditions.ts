@@ -42,6 +42,15 @@ export interface Judged {
 const SILENT_MS = 2_000;
 export const STEADY_MS = 2_000;
 
+/**
+ * How long an assertion may wait for its condition. `publishing` needs the ack of a message that is sent after the step
+ * began, so it gets the time after which a publisher counts as silent. Any other condition must hold at once.
+ */
+export function assertionWaitMs(condition: Condition): number {
+  const state = typeof condition === 'object' && 'publisher' in condition ? condition.is : condition;
+  return state === 'publishing' ? SILENT_MS : 0;
+}
+
 /** Whether a condition is true, and the evidence. */
 export function judge(condition: Condition, facts: Facts): Judged {
   if (typeof condition === 'string') return judgeSimple(condition, facts);

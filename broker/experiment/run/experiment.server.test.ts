@@ -196,6 +196,14 @@ describe('the stream leader is killed under load, R3', () => {
   });
 });
 
+test('an assertion of acks waits for the next message of a slow publisher', async () => {
+  const hasAcks: ExperimentStep = { do: 'assert', that: { publisher: 'p1', is: 'publishing' } };
+
+  const { tracker } = await run(fileOf(1, [steady, hasAcks, hasAcks], { publishers: [{ ...publisher, rate: 2 }] }));
+
+  expect(tracker.run.steps.filter(({ kind }) => kind === 'assert').map(({ state }) => state)).toEqual(['done', 'done']);
+});
+
 test('an R1 stream has no leader until its killed node returns, and the verdict is fail', async () => {
   const { history, tracker } = await run(
     fileOf(1, [steady, killLeader, { do: 'wait', for: 'publishing', within: 3_000 }], {

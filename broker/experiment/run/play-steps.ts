@@ -1,6 +1,6 @@
 import type { ScheduledStep } from '../schedule/schedule.ts';
 import { withLoadClient } from './aims.ts';
-import { judge, type Judged } from './conditions.ts';
+import { assertionWaitMs, judge, type Judged } from './conditions.ts';
 import { formatClientFault, formatCondition, formatLoginChange, stepTitle } from './format-step.ts';
 import { changeMembers } from './member-steps.ts';
 import type { RunState } from './run-state.ts';
@@ -38,7 +38,7 @@ async function play(run: RunState, step: ScheduledStep): Promise<Judged> {
     }
     case 'assert': {
       await run.freshStatus(at);
-      const judged = judge(step.that, run.facts(at));
+      const judged = await run.until(() => judge(step.that, run.facts(at)), assertionWaitMs(step.that));
       run.assertions.push({ at, text: formatCondition(step.that), ...judged });
       return judged;
     }
