@@ -27,7 +27,7 @@ test('after `heal` and `reset`, each node creates a stream of three replicas at 
 
     expect(await Promise.all(cluster.urls.map((url, i) => addStream(url, `S${round}${i}`)))).toEqual([3, 3, 3]);
   }
-}, 120_000);
+});
 
 test.each(['config', 'server', 'keepLogs', 'project'])('%s must be a string', async (name) => {
   await expect(startCluster({ [name]: { max_payload: 1 } })).rejects.toMatchObject({

@@ -34,4 +34,4 @@ test('a test replaces a dead node, keeps its addresses, and gets three nodes bac
   expect(cluster.nodes.map(({ name }) => name)).toEqual(['n3', 'n4', 'n5']);
   expect(cluster.urls).toEqual(urls);
   await cluster.isolate('n5');
-}, 120_000);
+});

@@ -38,7 +38,7 @@ test('stored subjects lose nothing with a stopped reader and a killed node, and 
   expect(answer.events.map(({ action }) => action).toSorted()).toEqual(['kill', 'start', 'start-node', 'stop']);
   expect(answer.balance.filter((row) => row.isCritical).map(({ lost }) => lost)).toEqual([0, 0]);
   await untilClean();
-}, 180_000);
+});
 
 test('it gives no verdict if nothing was sent, and refuses wrong names and designs with errors', async () => {
   const silent = 'version: 1\nname: silent\nsubjects:\n  - { subject: a.b, subscribers: [reader] }\n';
@@ -80,4 +80,4 @@ test('Ctrl C, a killed command and a killed Jetlab leave nothing behind', async 
   expect(leftovers(lab.workspace)).not.toEqual([]);
   expect(await lab.run('up', '--detach')).toMatchObject({ code: 0 });
   await untilClean();
-}, 240_000);
+});

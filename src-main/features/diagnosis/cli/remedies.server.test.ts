@@ -260,4 +260,4 @@ test('the lists keep what was only on a dead node', async () => {
     await shows(/no leader|No leader/, 'why', 'publish', `$KV.${bucket}.key`);
     await shows(/ORDERS keeps each message/, 'why', 'message', 'ORDERS', '1');
   }
-}, 180_000);
+});

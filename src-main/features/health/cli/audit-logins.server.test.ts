@@ -105,7 +105,7 @@ test('the error of a source is a finding, in the words of the server', async () 
   expect(code).toBe(1);
   await app.manager.streams.delete('COPY');
   await origin.manager.streams.delete('SCANS');
-}, 90_000);
+});
 
 test('a full server: the application’s login promises nothing, and the system account names the stream', async () => {
   const { js, manager } = await login('app');

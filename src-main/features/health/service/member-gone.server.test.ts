@@ -89,7 +89,7 @@ test('a server of another cluster that is gone is named, and the request of the 
     findings: [],
     result: 'ok',
   });
-}, 120_000);
+});
 
 test.for(['replace', 'remove'])(
   'the way out "%s" for a node of the lab runs, and loses only what it names',

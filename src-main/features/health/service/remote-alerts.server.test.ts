@@ -58,4 +58,4 @@ test('a watched cluster gives no alert while one of three servers is silent, and
     title: expect.stringMatching(/^shop: /) as string,
   });
   expect(`${alert.title} ${alert.text}`).toContain(placed.name);
-}, 330_000);
+});

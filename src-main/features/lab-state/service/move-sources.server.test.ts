@@ -39,4 +39,4 @@ test('sources and mirrors continue where they were when the lab is resized', asy
   await expectEachOnce('a3', 'z2');
   await host.call('lab.resize', { size: 3 });
   await expectEachOnce('a4', 'z3');
-}, 180_000);
+});

@@ -45,7 +45,7 @@ test('a resize keeps every acked message of a running publisher, which continues
   await publishing;
   const stored = await textsOf(host, 'A');
   expect(acked.filter(({ text, seq }) => stored[seq - 1] !== text)).toEqual([]);
-}, 120_000);
+});
 
 test('a resize is refused while an upload is paused', async () => {
   await using lab = await TestCore.ready({ elections: 'quick' });

@@ -89,7 +89,7 @@ test('limits are set only if the lab fits them, explain each refusal, and surviv
   expect(await set(lab, { sync_interval: 'always' })).toEqual({ how: 'reloaded', remarks: [] });
   expect((await lab.call('site.account', null)).limits).toEqual({});
   await lab.call('stream.create', stream('B'));
-}, 120_000);
+});
 
 test('the checks refuse exactly the streams that a cluster refuses', async () => {
   await using lab = await TestCore.ready();
@@ -129,7 +129,7 @@ test('the checks refuse exactly the streams that a cluster refuses', async () =>
     }
     for (const { name } of created) await manager.streams.delete(name);
   }
-}, 120_000);
+});
 
 test('a single server keeps its streams under limits that are too large, or that were set on ephemeral storage', async () => {
   await using lab = await shapedLab(1);

@@ -24,7 +24,7 @@ test('`--follow` prints each message once when the leader is killed during the b
   expect((await following.ended()).code).toBe(130);
   expect(following.items<{ seq: number }>().map(({ seq }) => seq)).toEqual(all);
   await lab.json('start', leader);
-}, 120_000);
+});
 
 test('following commands go on after the lab has restarted with empty storage and restored its streams', async () => {
   await lab.json('stream', 'add', 'KEPT', '--subjects', 'kept');
@@ -49,7 +49,7 @@ test('following commands go on after the lab has restarted with empty storage an
     expect((await command.ended()).code).toBe(130);
   }
   expect(messages.out.match(/before|after/g)).toEqual(['before', 'after']);
-}, 120_000);
+});
 
 // This test relies on the previous one, which has resized the lab to one node.
 test('`--follow` starts again with a stream in memory that a restart has emptied', async () => {
@@ -68,4 +68,4 @@ test('`--follow` starts again with a stream in memory that a restart has emptied
   await following.waitForOutput('after');
   following.interrupt();
   expect((await following.ended()).err).toContain('BRIEF has begun again at sequence 1.');
-}, 120_000);
+});

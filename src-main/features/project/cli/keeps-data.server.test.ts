@@ -64,7 +64,7 @@ test('`up` starts nothing from a broken file, and deletes no data without a ques
   const restore = /`jetlab (undo .*?)`/.exec(confirmed.out)?.[1] ?? '';
   expect(await jetlab(...restore.split(' '))).toMatchObject({ code: 0 });
   expect(await stored()).toBe(5);
-}, 120_000);
+});
 
 test('`up --apply` does not ask about a stream in memory that it has just deleted', async () => {
   await using computer = await cloneShop();
@@ -89,4 +89,4 @@ test('`up --apply` does not ask about a stream in memory that it has just delete
   write('websocket: true', []);
   expect(await jetlab('up', '--apply', '--confirm', 'SECOND')).toMatchObject({ code: 0 });
   expect((await jetlab('listeners')).out).toContain('WebSocket: open');
-}, 120_000);
+});

@@ -58,4 +58,4 @@ test('`jetlab up` follows the limits and the callout of a project, in the order 
   pull('', `${A}, max_bytes: 1048576`, B, C);
   expect((await jetlab('up', '--apply')).code).toBe(0);
   expect((await jetlab('limits')).out).toContain('The lab has no limits');
-}, 120_000);
+});

@@ -70,4 +70,4 @@ test('one `up --apply` makes changes that depend on each other', async () => {
   expect(await jetlab('up', '--apply', '--confirm', 'NEWS/r2')).toMatchObject(succeeded);
   expect((await manager.consumers.info('B', 'c')).config.max_ack_pending).toBe(100);
   expect((await jetlab('up', '--detach')).out).toContain('The lab is as the project says.');
-}, 120_000);
+});

@@ -56,7 +56,7 @@ test('an assistant learns why a set-up failed, and later set-ups finish it step 
   expect(await call('list', { what: 'keys', of: 'b' })).toMatchObject({ rows: [expect.anything()] });
   const { messages } = (await call('read_messages', { stream: 'A' })) as { messages: { data: string }[] };
   expect(messages.map(({ data }) => data).toSorted()).toEqual(['one', 'two']);
-}, 240_000);
+});
 
 test('the next set-up sends the first messages that a killed one has not reached', async () => {
   await using own = await newProject({
@@ -73,7 +73,7 @@ test('the next set-up sends the first messages that a killed one has not reached
   own.write('first/2.yaml', readFileSync(join(own.folder, 'first/3.yaml'), 'utf8'));
 
   expect((await own.jetlab('up', '--detach')).out).toContain('Made 2 first messages.');
-}, 120_000);
+});
 
 test('a change that the server refuses is named, fails --apply, and the printed commands make it', async () => {
   const design = (stream: string, consumer: string): string =>

@@ -46,4 +46,4 @@ test('after `design undo`, `up` knows what came back, and neither reports a loss
     const undone = await succeeds('design', 'undo');
     expect([applied.includes('--replace'), /--replace|lost/.test(undone)], applied + undone).toEqual([isLoss, isLoss]);
   }
-}, 120_000);
+});

@@ -31,4 +31,4 @@ test('what a stop leaves while nodes are down is removed when they are back, als
   await lab.call('node.kill', { node: 'n1' });
   await lab.call('node.start', { node: 'n1' });
   await untilClean(lab);
-}, 240_000);
+});

@@ -91,7 +91,7 @@ test('a cluster starts as its project says, names what it leaves out, and a rese
 
   expect(await contents()).toEqual(wanted);
   expect(await (await jetstreamManager(till)).streams.names().next()).toEqual([]);
-}, 120_000);
+});
 
 test.each([
   [{}, /There is no .*jetlab\.yaml/],
@@ -137,4 +137,4 @@ console.log('leader', await cluster.leaderOf('ORDERS', 'billing'));`,
     output: expect.stringMatching(/leader n\d/),
   });
   await expect.poll(() => readdirSync(user.temp), { timeout: 20_000 }).toEqual([]);
-}, 120_000);
+});

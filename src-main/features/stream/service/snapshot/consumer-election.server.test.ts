@@ -24,4 +24,4 @@ test('a backup waits for a consumer that has no leader', async () => {
     { withinMs: 40_000 },
   );
   expect(ended.state).toMatchObject({ at: 'done' });
-}, 90_000);
+});
