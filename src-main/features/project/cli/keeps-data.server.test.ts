@@ -90,3 +90,34 @@ test('`up --apply` does not ask about a stream in memory that it has just delete
   expect(await jetlab('up', '--apply', '--confirm', 'SECOND')).toMatchObject({ code: 0 });
   expect((await jetlab('listeners')).out).toContain('WebSocket: open');
 });
+
+test('a misspelt section of jetlab.yaml deletes nothing without a question, not even what is empty', async () => {
+  await using computer = await cloneShop();
+  const folder = join(computer.home, 'own');
+  mkdirSync(folder);
+  const jetlab = computer.jetlabIn(folder);
+  const sections = { design: 'design.yaml', buckets: '[{ bucket: cache }]', objectStores: '[{ bucket: files }]' };
+  const write = (misspelt?: string): void => {
+    const lines = Object.entries(sections).map(
+      ([key, value]) => `${key === misspelt ? key.slice(0, -1) : key}: ${value}`,
+    );
+    writeFileSync(join(folder, 'jetlab.yaml'), ['jetlab: project', 'lab: { nodes: 1 }', ...lines].join('\n'));
+  };
+  writeFileSync(join(folder, 'design.yaml'), design('', ''));
+  write();
+  const { out } = await jetlab('up', '--detach');
+  await using client = await connect({ servers: /nats:\/\/[\d.:]+/.exec(out)?.[0] ?? '' });
+  const manager = await jetstreamManager(client);
+  const streams = async () => (await manager.streams.names().next()).toSorted();
+
+  for (const [section, name] of Object.entries({ design: 'A', buckets: 'cache', objectStores: 'files' })) {
+    write(section);
+    const asked = await jetlab('up', '--apply');
+    expect(asked).toMatchObject({ code: 1, err: expect.stringContaining(`--confirm ${name}`) });
+    expect(asked.out).toContain(`may still have it, under ${section.slice(0, -1)}.`);
+    expect(await streams()).toEqual(['A', 'KV_cache', 'OBJ_files']);
+  }
+
+  expect(await jetlab('up', '--apply', '--confirm', 'files')).toMatchObject({ code: 0 });
+  expect(await streams()).toEqual(['A', 'KV_cache']);
+});

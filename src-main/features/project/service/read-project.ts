@@ -23,6 +23,8 @@ export interface Project extends Omit<ProjectFile, 'name'> {
   folder: string;
   /** Probable mistakes: unknown fields, and secrets. */
   remarks: YamlProblem[];
+  /** The top-level fields that Jetlab does not know, such as `bucket`. */
+  unknownSections: string[];
   /** Returns the file name and the line of the field at this path in jetlab.yaml. */
   sourceOf(...path: PropertyKey[]): { file: string; line: number };
 }
@@ -53,9 +55,12 @@ export function readProject(file: string): Project {
   if (read.file === null) throw fileError('project-file-invalid', { file, problems: read.problems });
   const folder = dirname(file);
   const { requests, mocks, design } = read.file;
+  const remarks = read.remarks ?? [];
   return {
     ...read.file,
-    remarks: read.remarks ?? [],
+    remarks,
+    // A remark about a top-level field always says that the field is unknown.
+    unknownSections: remarks.map(({ field }) => field).filter((field) => field !== '' && !field.includes('.')),
     sourceOf: (...path) => ({ file: basename(file), line: lineOfField(text, path) }),
     file,
     folder,

@@ -18,6 +18,7 @@ export class SetUpRun {
   readonly mode: SetUpMode;
   readonly #confirmed: readonly string[];
   readonly #result: Omit<SetUp, 'differs'> = { made: [], applied: [], changes: [], remarks: [], failures: [] };
+  #deletionQuestion: string | null = null;
 
   constructor(mode: SetUpMode, confirmed: readonly string[] = []) {
     this.mode = mode;
@@ -29,13 +30,19 @@ export class SetUpRun {
     return { ...this.#result, differs: [...changes.map(describeChange), ...remarks] };
   }
 
+  /** Makes every deletion need a confirmation. A deletion that has no question of its own gets this one. */
+  askBeforeDeleting(question: string): void {
+    this.#deletionQuestion = question;
+  }
+
   /** Whether the change needs no confirmation, or has it. */
-  isConfirmed({ question, name }: ProjectChange): boolean {
-    return question === null || this.#confirmed.includes(name);
+  isConfirmed(change: ProjectChange): boolean {
+    return this.#questionOf(change) === null || this.#confirmed.includes(change.name);
   }
 
   /** Whether the change is to be made now. If not, it is listed in the set-up's result as outstanding. */
-  admits(change: ProjectChange): boolean {
+  admits(offered: ProjectChange): boolean {
+    const change = { ...offered, question: this.#questionOf(offered) };
     const { does, refused, question, name } = change;
     const isWanted = this.mode === 'all' || (this.mode === 'missing' && does === 'create');
     if (isWanted && refused.length === 0 && this.isConfirmed(change)) return true;
@@ -117,6 +124,10 @@ export class SetUpRun {
 
   remark(...sentences: string[]): void {
     this.#result.remarks.push(...sentences);
+  }
+
+  #questionOf({ question, does }: ProjectChange): string | null {
+    return question ?? (does === 'delete' ? this.#deletionQuestion : null);
   }
 }
 

@@ -17,7 +17,10 @@ import { checkReplicas } from './replicas.ts';
  * then their contents.
  */
 export async function setUp(context: SetUpContext): Promise<void> {
-  const { run } = context;
+  const { run, project } = context;
+  // A misspelt section, such as `bucket:`, looks as if all its items had been removed from the file.
+  if (project.unknownSections.length > 0)
+    run.askBeforeDeleting(`jetlab.yaml may still have it, under ${project.unknownSections.join(' or ')}.`);
   let finishLimits = async (): Promise<void> => {};
   const settings = [
     async () => void (finishLimits = await setUpLimits(context)),
