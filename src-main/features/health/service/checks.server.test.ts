@@ -44,7 +44,7 @@ beforeAll(async () => {
     () => lab.topic('raft.groups', null).value.find(({ id }) => id === 'meta')?.quorum.held === false || null,
   );
   broken = await look();
-}, 180_000);
+});
 
 afterAll(() => lab[Symbol.asyncDispose]());
 

@@ -34,5 +34,4 @@ test.runIf(oldNode !== undefined)(
     const elsewhere = await onOldNode('request', 'run', '--env', 'staging');
     expect(elsewhere.err).toMatch(/connection.*staging/);
   },
-  240_000,
 );

@@ -103,7 +103,6 @@ test.each(['users', 'operator'] as const)(
       (await until('A', () => lab.call('stream.get', { name: 'A' }).catch(() => null))).state.messages,
     ).toBeGreaterThan(1);
   },
-  120_000,
 );
 
 test('a service has its own keys; a wrong key and a silent service are told apart', async () => {

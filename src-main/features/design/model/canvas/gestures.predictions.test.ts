@@ -111,7 +111,7 @@ test('after each rename that the canvas allows, the server gives everybody the s
       'subject pay.failed',
     ]),
   );
-}, 120_000);
+});
 
 test('the least roles let a service put into buckets, and another watch them', async () => {
   const empty = canvasOf({}).design;
