@@ -19,6 +19,6 @@ export function openVariables({ streams, consumers, roles }: Design, source: Imp
     ...roles.flatMap(({ name }) => name.match(/^\$\w+$/) ?? []),
   ];
   return [...new Set(variables)].map((variable) =>
-    assumed(`The file does not say what ${variable} is. The design has it as written.`, source.lineWith(variable)),
+    assumed(`Jetlab cannot work out what ${variable} is. The design has it as written.`, source.lineWith(variable)),
   );
 }

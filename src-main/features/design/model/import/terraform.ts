@@ -45,7 +45,7 @@ export const importTerraform: ImportFormat = (source) => {
     }
     const { for_each: each, count } = block.attributes();
     if (each instanceof Open || count instanceof Open)
-      found.remarks.push(assumed(`The file does not say how many of ${label} there are. The design has one.`, line));
+      found.remarks.push(assumed(`Jetlab cannot work out how many of ${label} there are. The design has one.`, line));
     const copies = copiesOf(block);
     if (copies.length === 0) found.leftOut(`${type} ${label}`, line, 'Its count or for_each gives no copy.');
     for (const own of copies) {
@@ -107,7 +107,7 @@ export const importTerraform: ImportFormat = (source) => {
         else found.leftOut(`${type} ${label}`, line, 'It has no name.');
         for (const open of openIn(name ?? null))
           found.remarks.push(
-            assumed(`The file does not say what ${open} is. The subject has a placeholder for it.`, line),
+            assumed(`Jetlab cannot work out what ${open} is. The subject has a placeholder for it.`, line),
           );
         if (values['config'] instanceof Open) others.add(`config of ${type} ${label}`);
         for (const key of [...otherSettings(config), ...block.blocks.map((inner) => inner.type)])
@@ -119,12 +119,12 @@ export const importTerraform: ImportFormat = (source) => {
         );
         const open = NAMES_OF_BINDINGS.filter((name) => openIn(values[name] ?? null).length > 0);
         if (open.includes('routing_key')) {
-          found.leftOut(`${type} ${label}`, line, 'The file does not say what its routing_key is.');
+          found.leftOut(`${type} ${label}`, line, 'Jetlab cannot work out what its routing_key is.');
           continue;
         }
         bindings.push({ exchange, key, destination, isToExchange: values['destination_type'] === 'exchange', line });
         for (const name of open)
-          found.remarks.push(leftOut(`The file does not say what the ${name} of ${label} is.`, line));
+          found.remarks.push(leftOut(`Jetlab cannot work out what the ${name} of ${label} is.`, line));
         for (const name of Object.keys(values)) if (!OF_BINDINGS.has(name)) others.add(`${name} of ${type}`);
       }
     }
