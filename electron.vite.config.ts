@@ -21,8 +21,8 @@ const clusterTypes = {
 };
 
 /**
- * The build has its own copy of better-sqlite3, with the prebuilt addons and without `binding.gyp`. As a dependency, npm would
- * compile it in the projects that install Jetlab. package.json maps `#built-sqlite` to the copy.
+ * Copies better-sqlite3 into the build, with the prebuilt addons and without `binding.gyp`. If it were a dependency,
+ * npm would compile it in the projects that install Jetlab. package.json maps `#built-sqlite` to the copy.
  */
 const builtSqlite: Plugin = {
   name: 'jetlab:built-sqlite',

@@ -29,7 +29,8 @@ async function launch() {
  * source files have not changed since the build.
  */
 function isClient() {
-  // If a launcher on an old Node started this process, take the slow path: it makes this process exit with its parent.
+  // Take the slow path if a launcher on an old Node started this process. Only the slow path makes this process exit
+  // when that launcher dies.
   if (process.env.JETLAB_LAUNCHER_PID) return false;
   if (process.env.JETLAB_CONTEXT || args.some((arg) => /^--context\b/.test(arg))) return false;
   const { existsSync, readFileSync, statSync } = builtin('fs');
@@ -39,7 +40,8 @@ function isClient() {
   if (!existsSync(record)) return false;
   const [all, ...commands] = readFileSync(record, 'utf8').split('\n');
   const own = command === '' ? all : commands.find((line) => line.startsWith(`${command}\t`));
-  // Node 20 cannot keep the digits of numbers in JSON, and the build cannot add that.
+  // Take the slow path if the command uses exact-json.ts, which preserves large numbers with `JSON.rawJSON`. Node 20
+  // lacks that function, and the build cannot polyfill it.
   if (own && !JSON.rawJSON && own.includes('/exact-json.ts"')) return false;
   // Without a lock file this is an installed copy, which has no sources to compare.
   if (!own || !existsSync(`${root}/package-lock.json`)) return Boolean(own);

@@ -29,7 +29,7 @@ export class Lab {
     };
   }
 
-  /** The address to open, token in its fragment. */
+  /** The URL to open in the browser. Its fragment contains the host's token. */
   get url(): string {
     if (this.#url === null) throw new Error('The host has not been started');
     return this.#url;

@@ -5,7 +5,7 @@
  * anything.
  */
 
-/** Rules without I/O, which run in the host, the command line and the window. */
+/** Code without I/O, which runs in the host, the command line and the window. */
 const PURE = ['npm:zod', 'broker/domain/**', 'src-main/features/*/model/**'];
 const CONTRACTS = [
   'src-main/features/*/contract{.ts,/**}',
@@ -68,5 +68,5 @@ export const SERVICE_ORDER: readonly (readonly string[])[] = [
   ['design', 'experiment', 'teaching', 'project', 'trial', 'assistant'],
 ];
 
-/** Features that can be taken out. Only the lists directly in `features/` import them. */
+/** Features that can be removed. Only the files directly in `features/`, which list all features, import them. */
 export const OPTIONAL_FEATURES = ['assistant', 'design', 'experiment', 'project', 'teaching', 'trial'];

@@ -46,6 +46,9 @@ export interface ConfigChange {
   /** The mappings and users of the account in which Play runs a design. `null` removes the account. */
   play?: AccountExtras | null;
   additions?: string;
-  /** The links change at once. A server opens or closes its WebSocket and MQTT ports only when it starts. */
+  /**
+   * The client links follow a change of the listeners at once, but a server opens or closes its WebSocket and MQTT
+   * ports only when it starts.
+   */
   listeners?: LabListeners;
 }

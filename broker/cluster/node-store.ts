@@ -19,8 +19,8 @@ export interface BlockFile {
 }
 
 /**
- * The stored data of one node, for faults of its disk. The cluster gives access only while no process writes. It can
- * change only this folder and the copy next to it.
+ * The stored data of one node, for faults of its disk. The cluster gives access only while no process writes. This
+ * class can change only the store folder and the copy next to it.
  *
  *     store/         jetstream/LAB/streams/ORDERS/msgs/1.blk …
  *     store.copy/    the copy for a roll-back

@@ -33,7 +33,10 @@ export interface QuickElectionsOptions {
   accounts(): readonly string[];
   /** The login for the system account. */
   login: Login;
-  /** Called repeatedly. Once it returns `false`, elections wait for the servers' own timeout. */
+  /**
+   * Whether elections may still be sped up. Called repeatedly. Once it returns `false`, the servers wait for their
+   * normal election timeout.
+   */
   isAllowed(): boolean;
 }
 

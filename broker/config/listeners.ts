@@ -10,7 +10,7 @@ const BLOCK_NAMES = { nats: [], websocket: ['websocket', 'ws'], mqtt: ['mqtt'] }
 
 /** The WebSocket and MQTT listeners of one server. */
 export interface ServerListeners extends Pick<Listeners, 'websocket' | 'mqtt'> {
-  /** How many servers its cluster has. */
+  /** The number of servers in this server's cluster. */
   clusterSize: number;
 }
 

@@ -70,7 +70,7 @@ test.each(['cluster', 'single server'])(
       expect(varz).toMatchObject({
         server_name: 'n1',
         tags: ['node:n1'],
-        // The address that the server gives to clients. It listens on another one.
+        // /varz reports the address that the server advertises to clients, not the address on which it listens.
         host: '127.0.0.1',
         port: ports.client,
         system_account: 'SYS',

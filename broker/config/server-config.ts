@@ -38,7 +38,7 @@ export interface ClusterConfig {
   dials: number[];
 }
 
-/** What differs for a node of a lab to which nodes were added, or from which nodes were removed. */
+/** The extra settings that each node needs once nodes were added to the lab or removed from it. */
 interface MemberConfig {
   /**
    * The number that replaces `{node}` in the user's configuration lines. It is the node's slot plus 1, so it has one

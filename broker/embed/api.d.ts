@@ -5,7 +5,7 @@
  * their meaning in later versions. This file imports nothing, because it is installed as it is.
  */
 
-/** Options of `startCluster`. It ignores other options, and names them on standard error. */
+/** Options of `startCluster`. Unknown options are ignored, with a warning on standard error. */
 export interface ClusterOptions {
   /** The number of servers: 3 by default. One server has no elections; five survive the loss of two. */
   nodes?: 1 | 3 | 5 | undefined;
@@ -15,14 +15,15 @@ export interface ClusterOptions {
    */
   server?: string | undefined;
   /**
-   * The port of n1 for clients. The other nodes use the next ones, and each node also needs ports 1000, 2000, 3000 and
-   * 4000 higher. By default Jetlab chooses ports that no other cluster uses: leave it so if tests run in parallel.
+   * The client port of n1. The other nodes use the following ports, and each node also needs the ports 1000, 2000, 3000
+   * and 4000 above its own. By default Jetlab chooses ports that no other cluster uses. Keep that default if tests run
+   * in parallel.
    */
   port?: number | undefined;
   /**
-   * How long a group of replicas is without a leader after its leader was killed, paused or cut off. `'server'`, the
-   * default, uses the servers' election timeout: 4 to 9 s, as in production. `'quick'` makes the other replicas elect
-   * at once, by the same rules: for tests that need a new leader and do not measure the time without one.
+   * How long a Raft group stays without a leader after its leader was killed, paused or cut off. `'server'`, the
+   * default, waits for the servers' election timeout: 4 to 9 s, as in production. `'quick'` starts a normal election at
+   * once. Use it for tests that need a new leader and do not measure how long the election takes.
    */
   elections?: 'server' | 'quick' | undefined;
   /**
@@ -325,8 +326,8 @@ export interface Cluster extends AsyncDisposable {
   heal(): Promise<void>;
   /**
    * Heals the cluster, and deletes all its streams with their consumers, buckets and object stores. Connections stay
-   * open. It is much faster than a new cluster. With the option `project`, it then sets the project up again. The
-   * cluster gets its first number of nodes back, but not the names of removed ones.
+   * open. This is much faster than starting a new cluster. With the option `project`, the project is then set up again.
+   * The cluster returns to its original number of nodes, but the names of removed nodes are not used again.
    *
    *     afterEach(() => cluster.reset());
    */

@@ -3,7 +3,10 @@ import { SYSTEM_USER } from '../config/index.ts';
 
 const ANSWER_MS = 5_000;
 
-/** Makes the server on this direct port read its configuration again. Rejects with the reason if it refuses that. */
+/**
+ * Makes a server reload its configuration. `port` is the server's own client port, not that of its link. Rejects with
+ * the server's reason if the reload fails.
+ */
 export async function reloadServer(port: number, systemPassword: string): Promise<void> {
   const login = { user: SYSTEM_USER, pass: systemPassword };
   const connection = await connect({ servers: `127.0.0.1:${port}`, ...login, reconnect: false, timeout: ANSWER_MS });

@@ -65,8 +65,8 @@ export async function watchOf(program: string, { programs, directPort, call }: P
   const from = Date.now();
   const figures = async () => {
     const found = (await programs.list()).find(({ name }) => name === program);
-    // Throws if the client's traffic cannot be read. Otherwise its figures would be 0 and its verdict clean, whatever
-    // it did.
+    // Throws if the client's traffic cannot be read. Otherwise its figures would be 0 and its verdict would show no
+    // mistakes, whatever the client did.
     if (found?.notWatched)
       throw new ClusterError('program-not-watched', `${program} cannot be watched. ${found.notWatched}`);
     if (found) return found;

@@ -33,7 +33,7 @@ const Report = z.object({
   /** The lowest and the highest sequence among the messages that the client did not ack at once. */
   lowest: sequence,
   highest: sequence,
-  /** When the first message without an ack arrived, in milliseconds since the epoch. */
+  /** When the client first received a message that it did not ack at once, in milliseconds since the epoch. */
   since: z.number().nullable(),
   /** The sequence of the poison message, and how often it was delivered. */
   poison: z.object({ sequence: count, deliveries: count }).nullable(),

@@ -39,8 +39,8 @@ export interface ClusterContextOptions {
   cluster: Cluster;
   host: BrokerHost;
   /**
-   * The login of the probes, which send test messages to prove a fault. It is for a different account than the
-   * applications use, so that they never see these messages.
+   * The login of the probes, which send test messages to prove a fault. The probes use another account than the
+   * applications, so that applications never see the test messages.
    */
   login: Login;
   /** The login of a faulty client, which is the same as that of an application. */

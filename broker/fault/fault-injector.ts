@@ -198,7 +198,7 @@ export class FaultInjector {
     for (const active of Array.from(this.#active.values())) this.#endIfOver(active);
   }
 
-  /** Call this when a node has joined or left. A fault that hits only removed nodes and their links ends. */
+  /** Call this when a node has joined or left. Ends each fault whose nodes or links have all been removed. */
   membersChanged(): void {
     const { nodes } = this.#context;
     const isThere = (node: NodeName): boolean => nodes.includes(node);

@@ -23,9 +23,9 @@ const DESCRIPTOR = /^\/(?:dev\/(?:std|fd\/)|proc\/)/;
 
 /**
  * Writes a user's file through a temporary file beside it. After an error, such as a full disk, there is no partial
- * file, and an earlier file is unchanged. Follows links, and keeps the mode of an earlier file.
+ * file, and an existing file is unchanged. Follows symbolic links, and keeps the mode of an existing file.
  *
- * @param content several texts if one string cannot hold them
+ * @param content can be a list of texts, for content that is too long for one string
  * @throws the errors of the file system as they are
  */
 export function writeWhole(path: string, content: string | Uint8Array | readonly string[]): void {

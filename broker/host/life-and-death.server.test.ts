@@ -24,7 +24,10 @@ afterEach(async () => {
   await rm(dir, { recursive: true, force: true, maxRetries: 5, retryDelay: 100 });
 });
 
-/** A separate process with its own lab, like an app. */
+/**
+ * Starts a separate process that runs its own lab, as the app does. Resolves with the pids that it prints once the lab
+ * is ready.
+ */
 async function startParent(): Promise<z.infer<typeof Reported>> {
   parent = spawn(process.execPath, [LAB_PARENT, dir], { stdio: ['ignore', 'pipe', 'inherit'] });
   if (!parent.stdout) throw new Error('stdout is a pipe');

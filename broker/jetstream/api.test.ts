@@ -5,8 +5,8 @@ import { JetStreamApi } from './api.ts';
 
 const ROOT = join(import.meta.dirname, '../..');
 /**
- * The files that may contain JetStream API subjects. Models may, because they need the subjects only for permissions,
- * generated code and matching, and send no requests.
+ * The files that may contain JetStream API subjects. Files in `model` folders are allowed because they send no
+ * requests: they need the subjects only for permissions, generated code and matching.
  */
 const MAY_SPELL = /^broker\/(jetstream\/|domain\/api-subjects\.ts$)|\/(model|testing)\/|\.test\.ts$/;
 const COMMENT = /^\s*(\/\/|\/\*|\*)/;

@@ -12,7 +12,7 @@ export interface ConnectionEvents {
   bytes(direction: Direction, count: number): void;
   /** Called when the link has reset the client's connection because the server behind the link did not respond. */
   refused(): void;
-  /** Called when one side has closed its stream while the link holds the other direction. */
+  /** Called when one side has closed its half of the connection while the link holds the other direction. */
   halfOver(): void;
   /** Both sockets are closed. Called once. */
   closed(): void;
@@ -52,7 +52,10 @@ export class Connection {
     timeouts: DialTimeouts;
     mode: LinkMode;
     buckets: LinkBuckets;
-    /** For each direction, a stage that sits directly next to the dialer and stays until the connection closes. */
+    /**
+     * The filters: for each direction, a stage that sits directly next to the side that opened the connection, and
+     * stays until the connection closes.
+     */
     filters: Partial<Record<Direction, MakeStage>>;
     events: ConnectionEvents;
   }) {

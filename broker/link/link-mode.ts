@@ -30,8 +30,8 @@ export interface FlowShape {
  *   so the sender has to wait. With `both`, the link accepts new connections and never answers.
  * - `shape`: each direction has its own behaviour, and the end of a stream (or a reset) passes `slowCloseMs` later.
  *
- * When a hold ends, or the link goes back to `pass`, the link resets its connections. A server that connects again
- * recovers in about half a second. With its old connection, and the data that waited in it, it would need much longer.
+ * When a hold ends, or the mode changes from `shape` to `pass`, the link resets its connections. A server that
+ * reconnects recovers in about half a second. Working through the backlog of its old connection would take much longer.
  * A change from one `shape` to another resets nothing: waiting data passes at once, in order.
  */
 export type LinkMode =

@@ -1,6 +1,6 @@
 /**
- * How many bytes may pass at once after a pause, given as milliseconds at the bucket's rate. Timers are too coarse for
- * a smaller value.
+ * The burst size: after a pause, as many bytes may pass at once as the bucket's rate allows in this many milliseconds.
+ * Timers are too coarse for a smaller value.
  */
 const BURST_MS = 20;
 const PIECE_MS = 5;

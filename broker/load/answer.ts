@@ -37,7 +37,8 @@ export function readAnswer(status: number, body: Uint8Array): Answer {
     const text = `${description ?? 'refused'} (${code ?? reply.error.code ?? 'no code'})`;
     if (code !== undefined && FINAL.has(code)) return { kind: 'not-stored', retry: false, code, text };
     if (code !== undefined && TRANSIENT_CODES.has(code)) return { kind: 'not-stored', retry: true, code, text };
-    // With status 400 the stream rejects the message itself, as a counter stream does with a plain message.
+    // Status 400 means that the message itself is invalid for this stream, such as a plain message for a counter
+    // stream.
     if (code !== undefined && reply.error.code === 400) return { kind: 'not-stored', retry: false, code, text };
     return { kind: 'unknown', text, ...(code !== undefined && { code }) };
   }

@@ -48,8 +48,8 @@ export function figuresOf(
 }
 
 /**
- * One point of the chart, which covers the last quarter of a second. At low rates it covers the last second, because
- * the rate would otherwise jump between 0 and 4.
+ * Returns one point of the chart. A point covers the last quarter of a second. At low rates it covers the last second,
+ * because one ack more or less would otherwise change the rate by 4 per second.
  */
 export function sampleOf(at: number, rate: number, slot: LatencySummary, second: LatencySummary): LoadSample {
   const from = rate >= SLOT_RATE ? slot : second;

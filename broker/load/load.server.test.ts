@@ -112,8 +112,8 @@ test('a killed stream leader causes a gap until the election, and no message is 
   await until('acks on the chosen node', () => load.figures().acked > 200 && load.figures().node === other);
 
   await cluster.kill(leader);
-  // Picks the gap that the election caused by its length, because a busy machine causes short gaps too. The election
-  // begins more than 3 s after the kill.
+  // Recognises the election's gap by its length, because a busy machine causes short gaps too. The election begins more
+  // than 3 s after the kill.
   const ofElection = ({ gap }: { gap: AckGap }) => gap.lengthMs > 3_000;
   const { gap } = await until('the gap to close', () =>
     load.gaps.find((reported) => reported.change === 'closed' && ofElection(reported)),

@@ -21,9 +21,9 @@ const POLL_MS = 100;
 
 export interface RunOptions {
   by: Actor;
-  /** Ends the change where it is, for example because the lab stops. */
+  /** Stops the change at its current step, for example because the lab is stopping. */
   signal?: AbortSignal | undefined;
-  /** Called with the new state of the change whenever it has one. */
+  /** Called with the state of the member change after each update. */
   onProgress?: ((operation: MemberOperation) => void) | undefined;
 }
 

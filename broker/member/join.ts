@@ -31,7 +31,10 @@ export async function join(run: ChangeRun, node: NodeName): Promise<string> {
   );
 }
 
-/** Opens the links of a node and stores it as a member, before its server has ever run. */
+/**
+ * Opens the links of a new node and saves the node in the lab's list of members. This happens before its server starts
+ * for the first time.
+ */
 async function addMember({ lab, plan: { change }, options }: ChangeRun, node: NodeName): Promise<void> {
   const { cluster } = lab;
   const before = membersOf(lab.shape());

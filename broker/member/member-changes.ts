@@ -17,7 +17,8 @@ import { readPlanInput, readSurvey } from './read-survey.ts';
 
 const STEP_DOWN_MS = 5_000;
 /**
- * The maximum number of extra evacuations of a node, which move the streams that clients have created on it meanwhile.
+ * How many times at most a node is evacuated again, to move the streams that clients created on it during the previous
+ * evacuation.
  */
 const MAX_ROUNDS = 3;
 
@@ -54,7 +55,7 @@ export class MemberChanges {
    * Makes a change, and resolves with what the servers report afterwards.
    *
    * @throws JetlabError `member-change-running`, or the refusal of the plan; then nothing has changed. Any other error
-   * leaves the change half done, and `onProgress` has got its result.
+   * leaves the change half done, and the partial result has then been passed to `onProgress`.
    */
   async make(change: MemberChange, options: ChangeOptions): Promise<MemberOperation> {
     if (this.#running) throw memberError('member-change-running', { running: `“${formatChange(this.#running)}”` });
@@ -85,8 +86,8 @@ export class MemberChanges {
   }
 
   /**
-   * Finishes a removal that an earlier run had begun. Call it while the lab starts without that node. Resolves with the
-   * node, or with `null` if there is none.
+   * Finishes the removal of a node that an earlier run of Jetlab began. Call this while the lab is starting without
+   * that node. Resolves with the node's name, or with `null` if no removal is pending.
    */
   async finishRemoval(options: RunOptions): Promise<NodeName | null> {
     const members = membersOf(this.#lab.shape());

@@ -54,8 +54,9 @@ export async function readPlanInput(lab: MemberLab, change: MemberChange): Promi
 }
 
 /**
- * Returns the Raft groups that only the unresponsive `node` has: those on its disk or last seen on it that no other
- * node reports. They have no message count, because messages may have been acked since Jetlab last counted.
+ * Returns the Raft groups that exist only on the unresponsive `node`. These are the groups that are on its disk or were
+ * last seen on it, and that no other node reports. They have no message count, because messages may have been acked
+ * since Jetlab last counted.
  */
 async function groupsOnlyOn(node: NodeName, lab: MemberLab, survey: Survey): Promise<SurveyedGroup[]> {
   const { cluster } = lab;

@@ -135,8 +135,8 @@ export class NodeMonitor {
   }
 
   /**
-   * "ok" means that this server is current with its own assets. It says nothing about the cluster: the other servers
-   * stay "ok" when one is down.
+   * Reads `/healthz`. "ok" means that this server's own streams and consumers are up to date. It says nothing about the
+   * cluster: the other servers stay "ok" when one is down.
    */
   async healthz(): Promise<Health> {
     const answer = await this.#http.get('/healthz', this.#timeoutMs);

@@ -40,7 +40,7 @@ export class Gaps {
     if (gap?.endedAt === null) gap.endedAt = Math.max(at, this.#lastTrouble);
   }
 
-  /** Ends an open gap at its last failure, if the program has been idle for long since then. */
+  /** Ends an open gap at its last failure, if that failure is more than `IDLE_MS` ago. */
   idle(now: number): void {
     if (now - this.#lastTrouble > IDLE_MS) this.progress(this.#lastTrouble);
   }

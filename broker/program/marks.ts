@@ -8,7 +8,7 @@ const LONG_WORD = 6;
 /** A word without a digit counts as an id from this length on. */
 const RANDOM_WORD = 16;
 
-/** A time as RFC 3339, or since 1970 in seconds, milliseconds, microseconds or nanoseconds. */
+/** Matches a time stamp: RFC 3339, or a Unix time in seconds, milliseconds, microseconds or nanoseconds. */
 const TIME_STAMP =
   /\d{4}-\d\d-\d\d[T ]\d\d:\d\d:\d\d(?:[.,]\d+)?(?:Z|[+-]\d\d:?\d\d)?|(?<![\w-])[12]\d{9}(?:\d{3}){0,3}(?:\.\d+)?(?![\w-])/g;
 const WORD = /[a-z\d]+(?:[-_][a-z\d]+)*/gi;

@@ -174,7 +174,10 @@ export class ObservedPrograms {
   }
 }
 
-/** A program is not watched if its newest connection, or any that is open, cannot be read. */
+/**
+ * Returns why a program's traffic cannot be observed, or `null` if it can. It cannot be observed if its newest
+ * connection or any of its open connections is unreadable, for example because of TLS.
+ */
 function whyNotWatched({ connectInfo, clients }: Known): string | null {
   const opaque = [connectInfo, ...clients].find((connection) => connection.opaque !== null)?.opaque;
   return opaque ? NOT_WATCHED[opaque] : null;

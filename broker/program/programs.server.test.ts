@@ -364,8 +364,8 @@ test('the verdict agrees with the stream, for publishers and faults made at rand
       const body = `order ${n}`.padEnd(padding);
       const attempt = () =>
         send(p.js, p.subject, body, { none: undefined, same: `id-${n}`, new: `id-${n}-${attempts}` }[id]);
-      // A retry with the same id is acked as a duplicate, and the fault that loses an ack ignores those. So only the
-      // first attempt gets a fault in that case.
+      // If retries use the same id, only the first attempt gets a fault. Such a retry is acked as a duplicate, and the
+      // fault that loses an ack ignores the acks of duplicates.
       for (const fault of faults.slice(0, retries && id !== 'same' ? 2 : 1)) {
         const { reconnects } = await watch.figures();
         const trip = await p.client[fault]();

@@ -12,8 +12,8 @@ export class ConfiguredServer implements AsyncDisposable {
   readonly clientPort: number;
   readonly monitorPort: number;
   /**
-   * Pauses the process (`SIGSTOP`), resumes it (`SIGCONT`), or stops it gracefully (`SIGTERM`), which it announces to
-   * the other servers.
+   * Pauses the process (`SIGSTOP`), resumes it (`SIGCONT`), or stops it gracefully (`SIGTERM`). The server announces a
+   * graceful stop to the other servers.
    */
   readonly signal: (signal: 'SIGSTOP' | 'SIGCONT' | 'SIGTERM') => void;
   /** The server's log so far. */

@@ -1,8 +1,8 @@
 import { afterAll, beforeAll } from 'vitest';
 
 /**
- * A fixture that all tests of a file or `describe` block share: it is created before the first test, and disposed of
- * after the last one. Use it only inside tests and hooks.
+ * Returns a fixture that all tests of a file or `describe` block share. It is created before the first test, and
+ * disposed of after the last one. Access the returned object only inside tests and hooks.
  */
 export function forAllTests<T extends object>(make: () => T | Promise<T>): T {
   let made: (T & Partial<AsyncDisposable>) | undefined;

@@ -9,8 +9,9 @@ const PAUSE_MS = 500;
  * Handles the messages of a consumer until `signal` is aborted. A message that fails three times moves to the stream of
  * dead letters, so that it does not hold up the others and nobody loses it.
  *
- * The consumer keeps `max_deliver` at its default, no limit. With a limit, the server stops delivering a message that
- * crashes the worker each time, and it stays behind unseen. Here the next worker sees how often it was delivered.
+ * The consumer keeps `max_deliver` at its default, no limit. With a limit, a message that crashes the worker each time
+ * would stay in the stream unnoticed once the server stops delivering it. Without a limit, the next worker gets the
+ * message and sees how often it was delivered.
  */
 export async function workOrBury(
   connection: NatsConnection,

@@ -1,8 +1,8 @@
 import { jetstream } from '@nats-io/jetstream';
 
 /**
- * Handles the messages of a consumer until `signal` is aborted. `handle` can get a message twice: when an ack is lost, or
- * when this process ends before it. So handling it again must change nothing.
+ * Handles the messages of a consumer until `signal` is aborted. `handle` must be idempotent, because it can get a
+ * message twice: when an ack is lost, or when this process ends before it has acked.
  *
  * @param {import('@nats-io/transport-node').NatsConnection} connection
  * @param {{ stream: string, consumer: string, signal: AbortSignal }} options

@@ -1,5 +1,5 @@
 /**
- * What the stand-in can withhold, as Electron does on some systems.
+ * The events and responses that the stand-in for Electron can suppress, to simulate how Electron fails on some systems.
  *
  * - `ready`: `app.whenReady()` does not resolve.
  * - `ready-to-show`: never comes for a hidden window on Wayland, or on Windows with a title bar overlay.

@@ -2,7 +2,10 @@ import { expect, type Locator, type Page } from '@playwright/test';
 
 const CAPTIONS = { subjects: 'Subjects', stores: /^Streams/, readers: 'Readers' };
 
-/** The System view of the designer. It counts the gestures of the user: clicks, drags, keys and typed names. */
+/**
+ * The page object for the designer's System view. It counts the gestures that a test makes: clicks, drags, keys and
+ * typed names.
+ */
 export class CanvasPage {
   readonly #page: Page;
   gestures = 0;

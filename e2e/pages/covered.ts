@@ -1,6 +1,6 @@
 import type { Page } from '@playwright/test';
 
-/** Window sizes: a small projector in each aspect ratio, and a laptop. */
+/** Window sizes: a small 4:3 projector, a small 16:9 projector, and a laptop. */
 export const SIZES = [
   { width: 1_024, height: 768 },
   { width: 1_280, height: 720 },

@@ -39,7 +39,7 @@ export class LessonPage {
     return this.#page.getByRole('region', { name: 'Seen so far' });
   }
 
-  /** The measured values with the predictions. */
+  /** The row with this label in the list of measurements and predictions. */
   result(label: string): Locator {
     return this.#page.locator('dl[aria-label="Measurements and predictions"] > div').filter({ hasText: label });
   }

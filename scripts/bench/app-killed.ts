@@ -12,9 +12,9 @@ import { WebLab } from './web-lab.ts';
 const PUBLISH_FOR_MS = 1_500;
 
 /**
- * The app is killed with -9 while an application publishes, `rounds` times on one workspace. After two seconds no process of
- * the lab may be left; at the end every acked message of every round must be in the stream. Kill -9 keeps the page cache:
- * this says nothing about a power failure.
+ * Kills the app with SIGKILL while an application publishes, `rounds` times on one workspace. Two seconds after each
+ * kill, no process of the lab may be left. At the end, every acked message of every round must be in the stream.
+ * SIGKILL leaves the operating system's page cache intact, so this says nothing about a power failure.
  */
 export async function appKilled({ rounds }: { rounds: number }): Promise<object> {
   const workspace = await mkdtemp(join(tmpdir(), 'jetlab-killed-'));

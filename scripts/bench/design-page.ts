@@ -15,8 +15,8 @@ const TIMEOUT_MS = 60_000;
 const MAP_SIZES = [10, 60, 500];
 
 /**
- * The Designer screen in a real browser: how long a large plan takes to open, its frames a second while it is scrolled and
- * linted, and the time from an edit to its lint on screen.
+ * Measures the Designer screen in a real browser: how long a large design takes to open, the frame rate while it is
+ * scrolled and linted, and the time from an edit until its lint result is shown.
  */
 export async function designPage({ edits, scrollSeconds }: { edits: number; scrollSeconds: number }): Promise<object> {
   using folder = tempFolder('jetlab-design-');

@@ -35,7 +35,7 @@ export function history(options: { hours: number }): Promise<object> {
   });
 }
 
-/** The size of the database when the history is full, spread over this many assets. */
+/** Fills the history with samples of `count` assets, and returns the size of the database. */
 function fullSize(count: number): number {
   using folder = tempFolder('jetlab-history-');
   const path = join(folder.path, 'jetlab.db');

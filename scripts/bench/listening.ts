@@ -25,8 +25,8 @@ interface Round {
 }
 
 /**
- * What it costs the cluster when Jetlab listens to the Raft messages of a stream with three replicas, as a window does, at
- * 10,000 messages a second. Rounds with and without it alternate under the same load.
+ * Measures what it costs the cluster when Jetlab listens to the Raft messages of a stream with three replicas, as a
+ * window does. Rounds with and without listening alternate, all at 10,000 messages a second.
  */
 export async function listening({ rounds, seconds }: { rounds: number; seconds: number }): Promise<object> {
   await using lab = await startTestCluster();

@@ -22,7 +22,7 @@ export async function lists(options: { streams: number; consumers: number; round
     await using lab = await TestCore.ready({ workspace });
     const connection = await connect({ servers: `127.0.0.1:${lab.firstPort}` });
     await makeStreams(connection, options);
-    // Simulates an app that has been open for a while and has asked the nodes before.
+    // A warm-up run, to simulate an app that has been open for a while and has already polled the nodes.
     await listed(lab, options);
     const shown: number[] = [];
     const consumers: number[] = [];

@@ -62,7 +62,7 @@ export async function programs({ rounds, seconds }: { rounds: number; seconds: n
   return { ...figures, wanted: 'paced ratio ≥ 0.9' };
 }
 
-/** Acked messages a second. */
+/** Publishes for `seconds`, and returns the acked messages per second. */
 async function publish(js: JetStreamClient, rate: number, seconds: number): Promise<number> {
   const begun = performance.now();
   const elapsed = () => (performance.now() - begun) / 1_000;

@@ -24,7 +24,10 @@ export async function startup({ rounds }: { rounds: number }): Promise<object> {
   };
 }
 
-/** Three servers started by a bare script: spawn → first ack of three replicas. */
+/**
+ * Starts three servers without Jetlab, and returns the milliseconds from their spawn to the first ack of a stream with
+ * three replicas.
+ */
 export async function bareRound(program: string): Promise<number> {
   const block = await findTestBlock(['n1', 'n2', 'n3']);
   await using cluster = await startBareCluster(program, block.base);

@@ -74,7 +74,9 @@ async function proxiedRound(): Promise<Round> {
   return await publish(lab.urls);
 }
 
-/** Publishes from a connection to the stream's leader, so that both sides measure the same path. */
+/**
+ * Publishes on a connection to the stream's leader, so that the rounds with and without links measure the same path.
+ */
 async function publish(urls: string[]): Promise<Round> {
   await using closing = new AsyncDisposableStack();
   const first = await connect({ servers: urls });

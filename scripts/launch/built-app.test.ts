@@ -5,7 +5,9 @@ import { expect, test } from 'vitest';
 import { isBuilt } from './build-record.ts';
 import { BuildFailed, ensureBuilt } from './built-app.ts';
 
-/** Replaces electron-vite, and records the build as it does: see electron.vite.config.ts. */
+/**
+ * A script that stands in for electron-vite. It writes the build records in the same way as electron.vite.config.ts.
+ */
 const builder = `
   const { recordBuild } = await import(${JSON.stringify(join(import.meta.dirname, 'build-record.ts'))});
   const fs = await import('node:fs');

@@ -130,7 +130,7 @@ function readOrNull(file: string): string | null {
   }
 }
 
-/** The same names as in electron/install.js. */
+/** Returns the relative path of Electron's executable on this platform, the same as in electron/install.js. */
 function defaultProgram(): string {
   if (process.platform === 'darwin') return join('Electron.app', 'Contents', 'MacOS', 'Electron');
   return process.platform === 'win32' ? 'electron.exe' : 'electron';

@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 
-/** `npm run package -- [--linux|--mac|--win] [--x64] [--arm64]`: everything after `--` is electron-builder's. */
+/** `npm run package -- [--linux|--mac|--win] [--x64] [--arm64]` passes everything after `--` to electron-builder. */
 const root = join(import.meta.dirname, '../..');
 // Drop empty variables. GitHub passes an unset secret as an empty string, which electron-builder would read as a
 // certificate.

@@ -14,9 +14,9 @@ import { SHELLS } from './shells.ts';
 /*
  *   node scripts/package/try-packed.ts WINDOW JETLAB
  *
- * Starts a packed app in a workspace of its own. Its window must show a page with content. Its command line waits for
- * three nodes, takes a subject with `>` in each shell of the system, kills the leader of a stream, publishes to the next one,
- * and ends the app. The exit code is 0 only if all of this works.
+ * Starts a packed app in a workspace of its own. Its window must show a page with content. Then this script uses the
+ * app's command line to wait for three nodes, pass a subject with `>` through each shell of the system, kill the leader
+ * of a stream, publish to the new leader, and end the app. The exit code is 0 only if all of this works.
  */
 const TIMEOUT = { withinMs: 180_000, everyMs: 500 };
 const [window = '', jetlab = ''] = process.argv.slice(2).map((path) => (/[\\/]/.test(path) ? resolve(path) : path));

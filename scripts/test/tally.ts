@@ -6,8 +6,9 @@ import { isSuiteName } from './suites.ts';
 /*
  *   tally.ts OTHER_FAILURES SUITE…
  *
- * Lists the failures, then prints `N passed, N failed` for the reports of these suites. Other failures are in no report: a
- * failed check, or a runner that failed although its tests passed. A missing report is one failure.
+ * Lists the failures, then prints `N passed, N failed` for the reports of these suites. OTHER_FAILURES is the number of
+ * failures that are in no report: a failed check, or a runner that failed although its tests passed. A missing report
+ * counts as one failure.
  */
 
 const root = join(import.meta.dirname, '../..');

@@ -4,7 +4,7 @@ import { parseDuration, toMillis } from '#domain/text/duration.ts';
 import { parseTime } from '#domain/text/moment.ts';
 import { isRfc3339 } from '#domain/text/text-size.ts';
 
-/** Describes the arguments of a command in its help, in their order. */
+/** Sets the help texts of a command's arguments. `words` has one text for each argument, in the same order. */
 export function explainArguments(command: Command, ...words: string[]): Command {
   for (const [i, argument] of command.registeredArguments.entries()) argument.description = words[i] ?? '';
   return command;

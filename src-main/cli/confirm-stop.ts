@@ -22,8 +22,9 @@ export const CONFIRM_STOP = [
 ] as const;
 
 /**
- * Calls `confirmLoss` if stopping the servers would delete messages of memory streams. If `stops` is `move`, also warns
- * about each stream that will copy its sources again.
+ * Calls `confirmLoss` if stopping the servers would delete messages of memory streams. If the streams are moved
+ * (`stops` is `move`), also warns about each stream that loses its position in its sources, and so will copy their
+ * messages again.
  */
 export async function confirmStop(lab: Lab, cli: Cli, stop: Stop, confirm: string | undefined): Promise<void> {
   if (cli.context !== null) return;

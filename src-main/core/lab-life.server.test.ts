@@ -129,8 +129,8 @@ test('a later start has the groups elect at once and says so, but not while elec
     return (await until('the lab is ready', ready)).text;
   };
 
-  // Restarts until Jetlab asks for the election, because on a very busy machine the servers' own election timeout can
-  // pass first.
+  // Restarts the lab until Jetlab reports that it triggered an early election. On a very busy machine the servers can
+  // reach their own election timeout first.
   await expect
     .poll(restarted, { timeout: 120_000 })
     .toMatch(/Jetlab asked (the Raft group|\d+ Raft groups) to elect a leader at once/);

@@ -14,7 +14,8 @@ const REPLACING: ReadonlySet<string> = new Set(['lab.resize', 'labState.restore'
 
 /**
  * Tells the user which operations an earlier process did not finish, and corrects their events on the timeline. An
- * entry stays in the journal until the lab is ready or the user dismisses its notice, so a second kill loses none.
+ * operation stays in the journal until the lab is ready or the user dismisses its notice, so it is reported again if
+ * this process is killed too.
  *
  * @param swap what this start did with an interrupted replacement of the stores
  */

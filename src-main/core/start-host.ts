@@ -18,8 +18,8 @@ export interface RunningHost {
 }
 
 /**
- * A complete host: the core, and the loopback server for the command line and other windows. Throws the errors of
- * `createCore` and `openPageServer`; then everything is closed.
+ * Starts a complete host: the core, and the loopback server for the command line and other windows. If `createCore` or
+ * `openPageServer` throws, this closes everything that it has opened and rethrows the error.
  */
 export async function startHost(options: HostOptions): Promise<RunningHost> {
   const core = await createCore({ ...options, serveMetrics });

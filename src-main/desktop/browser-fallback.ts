@@ -32,8 +32,8 @@ export class BrowserFallback {
   }
 
   /**
-   * Call this for each state change of a window's page. On a failure it opens the browser, unless a tab was already
-   * opened for this window, or because Electron did not get ready in time.
+   * Call this for each state change of a window's page. On a failure it opens a browser tab, unless there already is
+   * one. An earlier tab can have been opened for this window, or at startup when Electron did not get ready in time.
    */
   onPageState(window: BrowserWindow, state: PageState): void {
     this.#explanations.get(window)?.abort();

@@ -93,7 +93,10 @@ export class LastWindow {
     return choice;
   }
 
-  /** Names of the applications that use the cluster, `null` if the servers do not answer. Jetlab's own do not count. */
+  /**
+   * Returns the names of the applications that use the cluster, without Jetlab's own connections. Returns `null` if the
+   * servers do not answer.
+   */
   async #clients(): Promise<(string | null)[] | null> {
     const connections = await this.#now('lab.snapshot', null)
       .then(({ nodes }) => this.#now('node.connections', { nodes: nodes.map(({ name }) => name) }))

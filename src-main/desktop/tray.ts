@@ -6,7 +6,7 @@ import type { LabSummary } from '#domain/lab/lab.ts';
 import type { Host, ValueOf } from '#features/contracts.ts';
 import { formatFinding, isTrouble, formatState } from './format-work.ts';
 
-/** The scale factor of the 32 px tray icon. On macOS an icon in the menu bar has 16 points, so it is 2 there. */
+/** The scale factor of the 32 px tray icon. It is 2 on macOS, where an icon in the menu bar is 16 points high. */
 const SCALE = process.platform === 'darwin' ? 2 : 1;
 
 /**

@@ -46,7 +46,10 @@ export function hostOfWindow(host: Host, window: BrowserWindow, shared: AppOfWin
   };
 }
 
-/** The step of the zoom level, the same as in Electron's standard menu. A whole level is 20 %. */
+/**
+ * How much one zoom action changes the zoom level, the same as in Electron's standard menu. A change of 1 zooms by 20
+ * %.
+ */
 const ZOOM_STEP = 0.5;
 
 /** Runs a window action, such as reload or zoom, like the menu entry of the same name. */

@@ -9,7 +9,8 @@ interface Restarts {
   acked: number;
   lost: string[];
   /**
-   * The Raft groups whose leader was replaced although the leader's node was running: "S-R3F-… of term 4 in term 5".
+   * The Raft groups whose leader was replaced although the leader's node was running. Each entry names the group, the
+   * old leader's term and the new term.
    */
   disturbed: string[];
 }

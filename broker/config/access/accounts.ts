@@ -51,8 +51,8 @@ function accountsMap(systemPassword: string, extras: AccountExtras, access: LabA
 }
 
 /**
- * Returns the lab's accounts as configuration for servers outside the lab. It has no operator, and no login for Jetlab
- * itself.
+ * Returns the lab's accounts as configuration for servers outside the lab. That configuration has no operator, and no
+ * login for Jetlab itself.
  *
  * @param passwordOf returns the value to write as the password of a user
  */

@@ -18,12 +18,12 @@ export function ownIssuer(access: LabAccess): KeyPair {
   return keyOf(access.root, 'account', 'callout/issuer');
 }
 
-/** The public key whose signature the servers accept from the service. */
+/** The public key with which the servers verify the responses of the auth callout service. */
 export function calloutIssuer(access: LabAccess): string {
   return access.callout?.issuer ?? ownIssuer(access).getPublicKey();
 }
 
-/** The password of the service outside operator mode. It stays the same across restarts. */
+/** The password of the auth callout service outside operator mode. It stays the same across restarts. */
 export function calloutPassword(access: LabAccess): string {
   return createHmac('sha256', access.root).update('callout/password').digest('hex').slice(0, 32);
 }

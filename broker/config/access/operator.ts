@@ -101,7 +101,10 @@ export function sentinelCredentials(access: LabAccess) {
   return { jwt: makeJwt(key, accountKey(access, CALLOUT_ACCOUNT), { name: 'sentinel', nats }), seed: seedOf(key) };
 }
 
-/** The account of the callout service. The service can put a client into every account that has its signing key. */
+/**
+ * Returns the JWT claims of the callout service's account. The service can assign a client to any account that lists
+ * the service's key among its signing keys.
+ */
 function calloutClaims(access: LabAccess): object {
   const service = keyOf(access.root, 'user', CALLOUT_USER).getPublicKey();
   return {

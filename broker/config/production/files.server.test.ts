@@ -13,8 +13,8 @@ import { productionFiles, type Deployment } from './files.ts';
 import { passwordVariables, type Shape } from './shape.ts';
 
 /**
- * The lab whose exported files these tests check, each with the program that will read it. A test is skipped if its
- * program is not installed.
+ * The lab that these tests export. Each exported file is checked with the program that will read it, and a test is
+ * skipped if that program is not installed.
  */
 const shape: Shape = {
   sites: sitesOf(3),

@@ -41,7 +41,7 @@ export const LabAccess = z.object({
   tenants: z.array(AccountExtras.extend({ name: z.string() })),
   shares: z.array(Share),
   certificates: Certificates.nullable(),
-  /** Set if the servers ask the user's service about the logins that they do not know. */
+  /** Set if the lab has an auth callout: the servers then pass unknown logins to the user's callout service. */
   callout: Callout.optional(),
   /**
    * The limits are stored with the access settings, so that restoring a saved state also restores the limits under

@@ -132,9 +132,9 @@ export type LoginChange = z.infer<typeof LoginChange>;
  * - `steady`: for 2 s every publisher has had acks without interruption, and every replica is up to date.
  * - `publishing`: every publisher has had an ack for a message since the step began. `silent`: none has had one for 2
  *   s.
- * - `leader`, `new-leader` (not the one from when the load became steady), `no-leader`: the leader of the stream, as
- *   its nodes report it.
- * - `whole`: every replica has what the leader had a moment ago, as each node reports its own data.
+ * - `leader`, `no-leader`: the stream's nodes report a leader, or none. `new-leader`: they report another leader than
+ *   when the load became steady.
+ * - `whole`: every replica has what the leader had a moment ago, according to the replica's own node.
  */
 export const Condition = z.union(
   [

@@ -68,7 +68,8 @@ export const LabFault = z.discriminatedUnion('kind', [
   /** Connections stay open but no data passes, and new ones get no answer. */
   z.object({ kind: z.literal('link.black-hole'), link }),
   /**
-   * Holds back the data that flows in one direction. A connection that carries data only one way closes after a while.
+   * Holds back the data that flows in one direction. The other direction still works, until the connection closes after
+   * a while.
    */
   z.object({ kind: z.literal('link.hold'), link, direction: z.enum(['forward', 'backward']) }),
   z.object({

@@ -77,11 +77,11 @@ export function predecessorOf({ members }: LabMembers, node: NodeName): LabMembe
 }
 
 /**
- * Adds the next node to the members. Unless it replaces a member, it takes over a client port that another node has
- * inherited, if there is one.
+ * Adds the next node to the members. Unless the new node replaces a member, it takes over a client port that another
+ * node has inherited, if there is one.
  *
- * @param replacing the member that the new node will replace. Its client ports pass to the new node when it is removed.
- * It must have neither a successor nor a predecessor
+ * @param replacing the member that the new node will replace. When this member is removed, its client ports pass to the
+ * new node. The member must have neither a successor nor a predecessor
  */
 export function withNewMember(lab: LabMembers, replacing?: NodeName): LabMembers {
   const old = lab.members.find(({ name }) => name === replacing);

@@ -145,8 +145,8 @@ export function fittedStream(
   const tags = (placement?.tags ?? []).filter((tag) => !tag.startsWith('node:') || known.includes(tag.slice(5)));
   return {
     ...((isNamed || tags.length > 0) && { placement: { cluster: isNamed ? region?.name : '', tags } }),
-    // A lab with a single node holds only one replica, which says nothing about what the stream needs. So such a stream
-    // gets up to three replicas in a larger lab.
+    // In a lab with a single node every stream has one replica, so that count says nothing about what the stream needs.
+    // Such a stream gets up to three replicas in a larger lab.
     num_replicas: Math.min(maxReplicas(from) === 1 ? 3 : num_replicas, nodes.length),
   };
 }

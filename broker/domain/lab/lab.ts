@@ -45,9 +45,9 @@ export const LinkSnapshot = z.object({
 export type LinkSnapshot = z.infer<typeof LinkSnapshot>;
 
 /**
- * The state of all connections between a site and the first region: gateways or a leaf connection. They also pass
- * through Jetlab's proxies. `mode` is also `shape` while a fault affects only some of the connections, and `route` is
- * `half` while a server has no connection.
+ * The state of all connections between a site and the first region: gateways or a leaf connection. Like routes, they
+ * pass through Jetlab's proxies. Two values have an extra meaning here: `mode` is `shape` while a fault affects only
+ * some of the connections, and `route` is `half` while a server has no connection.
  */
 export const JoinSnapshot = LinkSnapshot.omit({ proxyPort: true, targetPort: true }).extend({
   kind: z.enum(['gateway', 'leaf']),

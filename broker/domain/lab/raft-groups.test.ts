@@ -6,9 +6,9 @@ import { parseGroupId, type NodeView } from './raft-view.ts';
 import type { RaftGroup } from './raft.ts';
 
 /**
- * The moments at which the answers of three servers (nats-server 2.15.1) were recorded. They hold ORDERS (R3) with a
- * consumer, and SOLO (R1). n1 led ORDERS and was killed, n3 was elected, 100,000 messages were stored, and n1 was
- * started again. The recordings have only the fields of `NodeView`.
+ * The moments at which the answers of three servers (nats-server 2.15.1) were recorded. The servers hold the stream
+ * ORDERS (R3) with a consumer, and the stream SOLO (R1). n1 led ORDERS and was killed, n3 was elected, 100,000 messages
+ * were stored, and n1 was started again. The recordings have only the fields of `NodeView`.
  */
 type Look = 'healthy' | 'leaderKilled' | 'elected' | 'catchingUp' | 'recovered';
 const looks = JSON.parse(readFileSync(new URL('./testdata/raft-looks.json', import.meta.url), 'utf8')) as Record<

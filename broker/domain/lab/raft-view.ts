@@ -6,8 +6,8 @@ import type { RaftGroup } from './raft.ts';
 export interface NodeView {
   node: NodeName;
   /**
-   * `ready`: current with all its assets. `joining`: answers, but still recovering. `down`: no process, paused, or no
-   * answer.
+   * `ready`: all of the node's streams and consumers are up to date. `joining`: the node answers, but is still
+   * recovering. `down`: it has no process, is paused, or does not answer.
    */
   state: 'ready' | 'joining' | 'down';
   jsz: JszView | null;

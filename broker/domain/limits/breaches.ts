@@ -48,7 +48,8 @@ export function checkStreamLimits(
 }
 
 /**
- * Checks a consumer against the limits of its account. A consumer without `max_ack_pending` gets the limit.
+ * Checks a consumer against the limits of its account. A consumer without `max_ack_pending` passes that check, because
+ * the server sets the field to the account's limit.
  *
  * @param others the number of other consumers of its stream
  */

@@ -1,9 +1,9 @@
 import type { LabSnapshot } from '#domain/lab/lab.ts';
 
 /**
- * Fits the node names in a lesson or an experiment to a lab whose members have changed. Such a file is written for n1,
- * n2 and so on. A name that the lab lacks becomes one of the nodes that joined later. A name beyond the size of the
- * lab becomes the node that will join next, if the file adds nodes.
+ * Adapts the node names in a lesson or an experiment to a lab whose members have changed. Such a file is written for
+ * n1, n2 and so on. The name of a removed node is mapped to a node that joined later. If the file adds nodes, a name
+ * beyond the size of the lab, such as n4 in a lab of three, is mapped to the name that the added node will get.
  */
 export function mapNodeNames<T>(file: T, lab: Pick<LabSnapshot, 'nodes' | 'changed'>): T {
   if (lab.changed === undefined) return file;

@@ -129,7 +129,7 @@ export const ReplicaMove = GroupName.extend({
 });
 export type ReplicaMove = z.infer<typeof ReplicaMove>;
 
-/** The members that are down, paused or cut off. Old recordings lack it. */
+/** The members that are down, paused or cut off. This field is missing in old recordings. */
 const absent = z.array(NodeName).exactOptional();
 
 /** A group after the change, as its leader reports it. */

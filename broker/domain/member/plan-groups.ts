@@ -3,7 +3,7 @@ import { quorumOf } from '#domain/lab/topology.ts';
 import type { GroupOutcome, PlannedGroup } from './member-change.ts';
 import { groupName, type Survey, type SurveyedGroup } from './survey.ts';
 
-/** A node that can take replicas. `names` are the node names for which it has placement tags. */
+/** A node that can take replicas. The node has the server tag `node:<name>` for each of `names`. */
 export interface Recipient {
   node: NodeName;
   names: readonly NodeName[];
@@ -142,7 +142,10 @@ function candidatesFor(group: SurveyedGroup, survey: Survey, departure: Departur
   return [...new Set([...staying, ...added])].filter(isFree);
 }
 
-/** The members that the servers have chosen in a move off `node` that is in progress; `null` if there is none. */
+/**
+ * If the servers are already moving the group off `node`, returns the new members that they have chosen. Otherwise
+ * returns `null`.
+ */
 function chosenWithout(node: NodeName, { desired }: SurveyedGroup): NodeName[] | null {
   return desired === null || desired.members.includes(node) ? null : desired.members;
 }

@@ -17,7 +17,7 @@ export interface NodeReport {
 export interface SurveyedGroup extends GroupName {
   /** The configured number of replicas. */
   replicas: number;
-  /** Whether it is meant to outlive its clients. Only ephemeral consumers are not. */
+  /** Whether the group is meant to outlive its clients. `false` only for an ephemeral consumer. */
   isDurable: boolean;
   /** The tags that its placement demands. */
   tags: readonly string[];

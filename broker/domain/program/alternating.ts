@@ -15,7 +15,8 @@ const MIN_SHARE = 1 / 8;
 
 /**
  * Finds the kinds of subject that a program publishes on alternately, such as an email and a text message for each
- * order. Different code handles each, but a fault on "the next publish" would always hit the first of them.
+ * order. The program uses different code for each subject, but a fault on "the next publish" would always hit the first
+ * subject.
  */
 export function alternatingOf(messages: readonly Message[]): PublishPattern[] {
   const single = messages.filter(({ first }) => first.batch === null && !isKeyWrite(first));

@@ -16,8 +16,8 @@ export function resolveBatches(sent: readonly Sent[]): Sent[] {
     if (attempt.answer === 'refused') return attempt;
     const commit = commits.get(batch.id);
     const open = { ...attempt, reply: attempt.reply ?? batch.id, answer: null, answeredAt: null, sequence: null };
-    // The outcome stays open without a commit, and for a publish that a fault dropped: a fast batch that allows gaps is
-    // committed without it.
+    // The outcome stays unknown if the batch has no commit. It also stays unknown if a fault dropped this publish,
+    // because a fast batch that allows gaps is committed without the dropped publish.
     if (commit === undefined || attempt.trip === 'program.lose-publish') return open;
     // A fast batch can be stored up to the point of an error, so a failed commit leaves this publish's outcome open.
     if (!batch.isAtomic && !isSettled(commit)) return open;

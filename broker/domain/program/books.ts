@@ -45,8 +45,9 @@ export interface Output {
   /** Whether every input is expected to have a result in this stream. */
   isDue: boolean;
   /**
-   * The kinds of subject on which every input that no fault has hit has the same number of results, with that number.
-   * Keys and objects are left out, because one result can take several writes.
+   * Maps a kind of subject to the usual number of results per input. A subject is included only if that number is the
+   * same for all inputs that no fault has hit. Keys and objects are left out, because one result can take several
+   * writes.
    */
   perSubject: ReadonlyMap<string, number>;
 }

@@ -1,14 +1,15 @@
 import { isKeyWrite, isSettled, shapeOf, TIMELY_MS, wasFine, type Sent } from './ledger.ts';
 import type { Message } from './messages.ts';
 
-/** What Jetlab cannot tell of a message for which `changedRetryFinder` finds a publish. */
+/** The text for `Tally.cannotTell` when `changedRetryFinder` finds a possible retry of a message. */
 export const MAY_BE_RETRIED =
   'whether it was sent again: it had no ack, and another payload repeats an id of it. Give a retry the Nats-Msg-Id of its first attempt';
 
 /**
  * Returns a function that says whether a message may have been sent again with another payload, as when each attempt
- * gets a new event id. That is so if the program had no ack, and a later message on the same kind of subject repeats an
- * id of it. The later one can also be a new message about the same thing, so this proves no retry.
+ * gets a new event id. That is so if the program got no ack for the message, and a later message on the same kind of
+ * subject contains one of the same ids. This is no proof of a retry, because the later message can also be a new one
+ * about the same thing.
  */
 export function changedRetryFinder(sent: readonly Sent[]): (message: Message) => boolean {
   let byMark: Map<number, Sent[]> | undefined;
@@ -25,8 +26,9 @@ export function changedRetryFinder(sent: readonly Sent[]): (message: Message) =>
 }
 
 /**
- * The other publishes of the same program and kind of subject that have a word. Returns none if two of them succeeded,
- * or an earlier one: such a word names a run or a customer, and not one message.
+ * `uses` are the publishes that contain one word of `first`. Returns those from the same program and on the same kind
+ * of subject, except `first` itself. Returns none if two of them succeeded, or if one succeeded before `first`: the
+ * word then identifies a run or a customer, not a single message.
  */
 function otherUsesOf(first: Sent, uses: readonly Sent[]): Sent[] {
   const others: Sent[] = [];

@@ -2,9 +2,10 @@ import type { Book, Entry } from './books.ts';
 import type { Tally } from './tally.ts';
 
 /**
- * Judges an input whose result in `stream` is not stored, if the worker has set it aside: it has stored a message for it
- * in a stream that it does not use when the work succeeds. A copy of the input is a dead letter, and nothing is lost.
- * Any other message may be a dead letter or only a report of the failure. Returns whether the input was set aside.
+ * Judges an input whose result is missing from `stream`, and returns whether the worker has set the input aside. "Set
+ * aside" means that the worker stored a message for the input in a stream that it does not use when the work succeeds.
+ * If that message is a copy of the input, it is a dead letter and nothing is lost. Any other message may be a dead
+ * letter or only a report of the failure.
  */
 export function judgeSetAside({ matches, last }: Entry, stream: string, { entries }: Book, tally: Tally): boolean {
   const others = matches.filter(

@@ -82,7 +82,8 @@ function reusesIn({ attempts, copies }: Message, context: Context): Reuse[] {
     const input = inputOf(attempt, context);
     const tries = byVariant.get(variantOf(attempt)) ?? [];
     const print = `${attempt.subject} ${attempt.print}`;
-    // Compare the first attempt with the stored one: if it failed, another message can take its id before its retry.
+    // The first attempt has no predecessor, so it is compared with the stored attempt. If the first attempt failed,
+    // another message can have taken its id before the retry.
     const other = attempts[i - 1] ?? stored;
     if (other !== undefined && tries[0] === attempt && !earlierPrints.has(print)) {
       // A different payload alone does not make a message new: a retry, or the result of a redelivery, can contain a
@@ -110,7 +111,8 @@ function variantOf(attempt: Sent): string {
 
 /**
  * Whether `attempt` is an additional result of its input, and not a retry of `other`. That is so if `other` succeeded
- * and the input was not redelivered. If several consumers deliver the input, equal subjects count as a repeat.
+ * and the input was not redelivered. If several consumers deliver the input, the two publishes must also have different
+ * subjects.
  */
 function isFurtherResult(attempt: Sent, other: Sent, context: Context): boolean {
   const deliveries = (context.arrived.get(inputOf(attempt, context)) ?? []).filter(
@@ -126,7 +128,10 @@ function inputOf(attempt: Sent, { results }: Context): number | null {
   return match?.by === 'content' ? match.input[0].gist : null;
 }
 
-/** Whether `stored` is another message than `first`, the first attempt with this id, and not a retry of it. */
+/**
+ * Whether `stored` is a different message that took the id of `first`, and not a retry of `first`. `first` is the first
+ * attempt with this id.
+ */
 function isOvertaken(first: Sent, stored: Sent, context: Context): boolean {
   if (contentOf(first) === contentOf(stored)) return false;
   const [own, other] = [inputOf(first, context), inputOf(stored, context)];

@@ -46,7 +46,8 @@ export function judgePublishes(
     if (message.sequences.length > 1 && !evidence.counted.has(message)) judgeCopies(message, tally);
     judgeBackoff(message, tally);
     const results = evidence.books.results.get(message.attempts.at(-1) ?? message.first);
-    // The results of a worker are tied to their inputs, so its retries are known whatever their payload.
+    // Only publishes that are no results need this check. A worker's results are matched to their inputs, so their
+    // retries are recognised even if the payload has changed.
     const mayBeRetried = results === undefined && hasChangedRetry(message);
     if (message.attempts.some(isSettled)) {
       if (mayBeRetried) tally.cannotTell(MAY_BE_RETRIED);
@@ -266,8 +267,8 @@ function mayBeSentAgain({ first, attempts }: Message, killedAt: number, { ledger
 }
 
 /**
- * Whether the program has written the same key or object since, and got an answer. The later write decides the value. A
- * chunk is known by its content, because the next put sends it on another subject.
+ * Whether the program has since written the same key or object again and got an answer, so that the later write decides
+ * the value. Chunks of an object are compared by content, because each put sends them on a new subject.
  */
 function isOverwritten(write: Sent, { ledger }: Evidence): boolean {
   const isChunk = isObjectChunk(write);

@@ -75,14 +75,18 @@ function mayBeIn(results: readonly Sent[], { arrived, matches }: Entry): boolean
   );
 }
 
-/** Whether only chunks of an object are stored. They are no result, because nobody can get the object. */
+/**
+ * Whether all of these results are stored chunks of an object whose put did not finish. Such chunks do not count as a
+ * result, because nobody can get the object.
+ */
 function isUnfinishedPut(matches: readonly ResultMatch[]): boolean {
   return matches.every(({ attempt, message }) => isObjectChunk(attempt) && message.sequences.length > 0);
 }
 
 /**
- * Finds a subject on which an input has fewer results than every other input. Ignores an input with a result that is
- * not stored, which `judgePublishes` judges, and one with a result on another subject in place of the usual one.
+ * Finds a subject on which an input has fewer results than every other input. Returns `undefined` if one of the input's
+ * results is not stored, because `judgePublishes` judges that. Also returns `undefined` if the input has a result on
+ * another subject in place of the usual subject.
  */
 function skippedSubject(matches: readonly ResultMatch[], { min, perSubject }: Output): string | undefined {
   const messages = new Set(matches.map(({ message }) => message));
@@ -93,8 +97,8 @@ function skippedSubject(matches: readonly ResultMatch[], { min, perSubject }: Ou
 }
 
 /**
- * Whether the worker has terminated an input only because a fault made it come again. A worker that also terminates first deliveries
- * may have refused its content.
+ * Whether the worker terminated an input only because a fault caused its redelivery. `false` if the worker also
+ * terminates first deliveries, because it may then have rejected the input for its content.
  */
 function isDropped({ last, input }: Entry, { entries }: Book): boolean {
   if (last.reply !== 'term' || input.every(({ trip }) => trip === null)) return false;
@@ -172,7 +176,7 @@ function surplusOf(
 
 function addRepeat(copies: [ResultMatch, ...ResultMatch[]], evidence: Evidence, tally: Tally): void {
   const [{ delivery, attempt, message }] = copies;
-  // A repeat counts for the fault that caused it: a crash that led to a new consumer, or else a lost ack.
+  // A repeat belongs to the period of the fault that caused it: a crash that led to a new consumer, or else a lost ack.
   const replay = copies[1]?.delivery.isFromNewConsumer ? copies[1].delivery : null;
   const causedAt = replay?.at ?? Math.max(attempt.at, wasFine(attempt) ? (delivery.repliedAt ?? 0) : 0);
   if (!isInPeriod(causedAt, evidence)) return;

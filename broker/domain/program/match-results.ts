@@ -79,7 +79,8 @@ function inputFinder(inputs: readonly Deliveries[]): (publish: Publish) => Resul
     for (const mark of input[0].marks ?? []) {
       const known = owners.get(mark) ?? [];
       if (mark < 0 || known === 'common') continue;
-      // A message that its publisher stored twice is two inputs with the same words.
+      // Several inputs may share a word if their content is the same, because a publisher can have stored one message
+      // twice.
       const isOwn = known.length < 10 && known.every(([{ gist }]) => gist === input[0].gist);
       owners.set(mark, isOwn ? [...known, input] : 'common');
     }

@@ -160,7 +160,7 @@ function repeatsIn(sent: readonly Sent[], again: readonly Delivery[], contentOf:
   });
 }
 
-/** Finds the redelivery between two identical publishes that may have caused the second one. */
+/** Finds a redelivery that arrived between two identical publishes, and so may have caused the second publish. */
 export function between(again: readonly Delivery[], earlier: Sent, later: Sent): Delivery | null {
   const found = again.filter(({ at }) => at > earlier.at && at < later.at);
   // Prefers the oldest delivery that was still unacked, because a worker is processing that one. A worker that acks

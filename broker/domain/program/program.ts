@@ -59,7 +59,10 @@ export const Program = z.object({
   consumers: z.array(z.object({ stream: z.string(), name: z.string() })),
   /** The subjects of the latest 20 core subscriptions that Jetlab has seen the program make, without inboxes. */
   subscriptions: z.array(z.string()),
-  /** Core messages and requests that reached it, its replies to those requests, and its naks and terms of deliveries. */
+  /**
+   * `received`: core messages and requests that reached the program. `replied`: its replies to those requests.
+   * `rejected`: its naks and terms of deliveries.
+   */
   other: z.object({ received: z.number(), replied: z.number(), rejected: z.number() }),
   /** The latest periods without acks or without a connection, oldest first. */
   gaps: z.array(ProgramGap),

@@ -32,8 +32,9 @@ interface Span {
 }
 
 /**
- * Maps each consumer that a worker acked to the consumer that replaced it after a kill. A replacement has the same
- * program, stream and kind of subject, and begins before the next kill. Consumers with several candidates are left out.
+ * Maps each consumer whose deliveries a worker answered to the consumer that replaced it after a kill. A replacement
+ * has the same program, stream and kind of subject, and begins before the next kill. A consumer with several possible
+ * replacements is left out.
  */
 function successorsOf(evidence: Evidence): Map<string, string> {
   const spans = [...Map.groupBy(evidence.ledger.taken, consumerOf).values()].flatMap((own): Span[] => {

@@ -87,7 +87,7 @@ export const Work = z.object({
 });
 export type Work = z.infer<typeof Work>;
 
-/** A key that a program takes with a conditional write and keeps writing, such as a lease. */
+/** A KV key that a program acquires with a conditional write and then keeps writing, such as a lease. */
 export const Lease = z.object({ program: z.string(), subject: z.string(), writes: z.number() });
 export type Lease = z.infer<typeof Lease>;
 
@@ -101,7 +101,9 @@ export const PublishPattern = z.object({
 });
 export type PublishPattern = z.infer<typeof PublishPattern>;
 
-/** A piece of work that is done: a message that a program has acked, or one that a stream has acked to it. */
+/**
+ * A finished piece of work: a delivery that a program has acked, or a publish of the program that a stream has acked.
+ */
 export const DoneInput = z.object({
   program: z.string(),
   stream: z.string(),

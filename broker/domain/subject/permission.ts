@@ -47,8 +47,8 @@ export function mayPublish(permissions: Permissions, subject: string, isReply = 
 
 /**
  * Whether the user may subscribe (the server's canSubscribe). If allow entries name queues for the subject, only those
- * queues are allowed. The server treats the subject of a subscription like a literal: `orders.*` also allows a
- * subscription to `orders.>`.
+ * queues are allowed. The server treats the subject of a subscription like a literal, so the allow entry `orders.*`
+ * also permits a subscription to `orders.>`.
  */
 export function maySubscribe(permissions: Permissions, subject: string, queue: string | null = null): Decision {
   const { allow, deny } = given(permissions.subscribe);

@@ -8,8 +8,8 @@ export interface FileLimit {
   /** What to do with a larger file; whole sentences. */
   advice: string;
   /**
-   * Set if the limit is meant in characters. A file of up to `maxBytes` times this factor is then still read, because a
-   * character can need several bytes.
+   * Set if `maxBytes` is really a limit on the number of characters. A character can need several bytes, so a file of
+   * up to `maxBytes` times this factor is still read.
    */
   bytesPerCharacter?: number;
 }

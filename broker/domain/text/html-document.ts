@@ -1,7 +1,8 @@
 import { svgText } from './svg-text.ts';
 
 /**
- * The frame of every HTML page that Jetlab saves. Its policy forbids scripts, other files and network requests.
+ * Wraps content in a complete HTML document. Every page that Jetlab saves uses this. Its Content Security Policy
+ * forbids scripts, other files and network requests.
  *
  * @param page.title plain text
  * @param page.content HTML, in which the caller has escaped all text

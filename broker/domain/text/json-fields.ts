@@ -26,7 +26,10 @@ export function writeDocument(document: unknown, like: string): string {
   return JSON.stringify(document, null, indent ?? (like.trim().includes('\n') ? 2 : 0));
 }
 
-/** The fields that differ, at any depth. Lists of different lengths differ as a whole. */
+/**
+ * Returns the fields that differ, at any depth. Two lists of different lengths count as one difference, and their items
+ * are not compared.
+ */
 export function fieldDifferences(here: unknown, there: unknown, path = ''): FieldDifference[] {
   if (isSame(here, there)) return [];
   if (!isComparable(here, there)) return [{ path, here, there }];

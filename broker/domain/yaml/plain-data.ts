@@ -16,8 +16,8 @@ const MERGE = '<<';
  * Parses a YAML text into the same map or list as the full YAML parser would, but faster. Only unusual scalars are
  * passed to the full parser, one at a time.
  *
- * @param make creates each scalar, and can keep the source text of values and keys, such as `01` and `1.0`. Without it,
- * the positions of values are recorded
+ * @param make creates each scalar, and can keep the source text of values and keys, such as `01` and `1.0`. The
+ * returned `positions` are recorded only if `make` is left out
  * @throws NotPlain
  */
 export function readPlainData(

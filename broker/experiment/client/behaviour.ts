@@ -79,7 +79,7 @@ class Affected {
   }
 }
 
-/** Naks the first message each time, and acks all others. */
+/** Naks every delivery of the first message that it receives, and acks all other messages. */
 function poison(affected: Affected): Behaviour {
   let poisoned: number | null = null;
   return {

@@ -8,8 +8,8 @@ import type { Replica } from '../history/history.ts';
 import type { Operations } from '../history/operations.ts';
 
 /**
- * Messages between the runner and the process of its clients, over Node's IPC channel with structured clones: it copies
- * columns unchanged.
+ * Messages between the runner and the process of its clients. They go over Node's IPC channel as structured clones, so
+ * that the typed arrays of the history's columns arrive unchanged.
  *
  *     runner                               clients
  *     start                      ->                            first, once

@@ -128,7 +128,10 @@ async function request(subject: string, body: object, connection: NatsConnection
   return { ...value };
 }
 
-/** Requests sequences one by one, many in parallel, and records them in order. */
+/**
+ * Reads stored messages with one request per sequence. Many requests run in parallel, but the messages are recorded in
+ * sequence order.
+ */
 class Sequences {
   readonly #options: ReadBackOptions;
   readonly #log: StoredLog;

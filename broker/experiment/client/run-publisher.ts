@@ -13,8 +13,9 @@ import type { RunClock } from './run-clock.ts';
 const LETTERS = 'abcdefghijklmnopqrstuvwxyz0123456789';
 
 /**
- * Creates the payloads of one publisher. Each is different: the publisher's name and the message number as text, padded
- * to `size` bytes from the seed. The same seed and number give the same bytes.
+ * Returns a function that creates the payloads of one publisher. Each payload is different: it has the publisher's name
+ * and the message number as text, and is padded to `size` bytes with random letters and digits. The same seed and
+ * number give the same bytes.
  */
 function bodiesOf(publisher: string, seed: number, size: number): (number: number) => Uint8Array {
   const random = seededRandom(seed);

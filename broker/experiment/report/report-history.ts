@@ -13,7 +13,7 @@ export interface ReportHistory {
   begun(at: number): number;
   /** How many operations had ended with this outcome by `at`. */
   ended(outcome: 'acked' | 'refused' | 'indeterminate', at: number): number;
-  /** The longest time without an ack while messages waited, up to this moment. */
+  /** The longest time without an ack while messages waited, up to `at`. */
   longestGap(at: number): number;
   gaps: readonly { publisher: string; from: number; lengthMs: number }[];
   faults: readonly (Pick<FaultRecord, 'title' | 'resolved' | 'startedAt' | 'endedAt' | 'proof'> & {

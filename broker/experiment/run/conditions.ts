@@ -44,7 +44,7 @@ export const STEADY_MS = 2_000;
 
 /**
  * How long an assertion may wait for its condition. `publishing` needs the ack of a message that is sent after the step
- * began, so it gets the time after which a publisher counts as silent. Any other condition must hold at once.
+ * began, so it may wait up to `SILENT_MS`. Any other condition must hold at once.
  */
 export function assertionWaitMs(condition: Condition): number {
   const state = typeof condition === 'object' && 'publisher' in condition ? condition.is : condition;

@@ -109,7 +109,10 @@ export class RunState {
     }
   }
 
-  /** Waits while the condition is true, up to the limit. Also waits if the run has been stopped. */
+  /**
+   * Waits while the condition is true, for at most `withinMs`. Unlike `until`, it keeps waiting after the run was
+   * stopped.
+   */
   async while(isSo: () => boolean, withinMs: number): Promise<void> {
     const deadline = this.clock() + withinMs;
     while (isSo() && this.clock() < deadline) await this.sleep(POLL_MS);

@@ -24,7 +24,8 @@ export function takesLeaderAway(
       const routes = resolved
         .map((link) => link.split('-'))
         .filter((ends) => ends[0] !== 'client' && ends.includes(leader));
-      // A stream with one replica needs no quorum, but clients of the other nodes cannot reach an isolated one.
+      // A stream with one replica needs no quorum. It still counts as losing its leader if its node is isolated,
+      // because clients of the other nodes can then no longer reach it.
       if (holders.length <= 1) return routes.length > 1;
       const reached = holders.filter((holder) => holder === leader || !routes.some((ends) => ends.includes(holder)));
       return reached.length <= holders.length / 2;

@@ -6,8 +6,8 @@ import type { Proof } from '../fault.ts';
 import { pollUntilProved, proved, unproved } from './poll-until.ts';
 
 /**
- * Polls the consumer info from its leader until `check` proves the fault. Each poll counts as unproved while the client
- * has received no message, or after it has failed.
+ * Polls the consumer's info until `check` proves the fault. A poll counts as unproved if the faulty client has not
+ * received a message yet, or if that client has failed.
  */
 export function proveOnConsumer(options: {
   context: FaultContext;

@@ -7,7 +7,7 @@ import { defineFault, type Proof } from '../fault.ts';
 import { onConsumer, startClient } from './on-consumer.ts';
 
 const TIMEOUT_MS = 15_000;
-/** How long after ack_wait other clients may take to get and ack the messages. */
+/** The time, on top of ack_wait, that other clients have to receive and ack the crashed client's messages. */
 const RETURN_MS = 20_000;
 const FAULT = 'A crash of a client';
 

@@ -9,7 +9,9 @@ import { onConsumer, startClient } from './on-consumer.ts';
 const RETURN_MS = 15_000;
 const FAULT = 'A client slower than ack_wait';
 
-/** A client acks each message later than ack_wait, when the server has already redelivered it. */
+/**
+ * Adds a client that acks each message only after ack_wait has passed, so that the server redelivers the message first.
+ */
 export const consumerSlow = defineFault({
   kind: 'consumer.slow',
   undo: 'heals',

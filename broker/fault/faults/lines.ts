@@ -141,8 +141,9 @@ function endOf(link: SiteLinkAim, probeDirection: ProbeDirection): NodeName {
 }
 
 /**
- * The link that a message from one node to another site passes. Over gateways, a server sends through the connection
- * that it has opened itself. A leaf connection, which the edge opens, carries both directions.
+ * Returns the link and the direction that a message from `node` takes to the site of `other`. Over gateways, a server
+ * sends through the connection that it has opened itself. A leaf connection, which the edge opens, carries both
+ * directions.
  */
 async function hopFrom(context: FaultContext, node: NodeName, other: NodeName): Promise<Hop | null> {
   const siteOf = (name: NodeName) => context.sites.find(({ nodes }) => nodes.includes(name));

@@ -52,8 +52,8 @@ type Client = Extract<AimedLink, { kind: 'client' }>;
 
 interface Known {
   /**
-   * The round trip before this fault, in milliseconds. 0 if another latency fault is active, so that the undelayed time
-   * cannot be measured. `null` if no data passed.
+   * The round trip before this fault, in milliseconds. 0 if another latency fault is active, because the undelayed time
+   * cannot be measured then. `null` if no data passed.
    */
   beforeMs: number | null;
   jitterMs: number;

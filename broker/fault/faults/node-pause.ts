@@ -37,8 +37,8 @@ export const nodePause = defineFault({
 });
 
 /**
- * Checks that the node is paused and not dead. For a paused server the operating system accepts connections, but no
- * response comes. For a dead one it refuses them.
+ * Checks that the node is paused and not dead. The operating system accepts connections for a paused server, although
+ * no response comes. It refuses connections for a dead server.
  */
 async function check(context: FaultContext, node: NodeName): Promise<Proof> {
   try {

@@ -35,8 +35,8 @@ export type Handshake = (bytes: Buffer) =>
   | { length: number; pass: Buffer; next: Handshake };
 
 /**
- * Checks the login of a client from the network. The link compares the password itself: an open lab lets everybody in,
- * and the default password of a user is its name.
+ * Checks the login of a client from the network. The link compares the password itself, because the servers would be
+ * too lenient: an open lab lets everybody in, and the default password of a user is its name.
  *
  * @returns why the client is refused; `null` if it is admitted
  */

@@ -25,8 +25,8 @@ export function mirrorsOfTargets(text: string): string[] {
 
 /**
  * Parses the mirrors from `apt-get update --print-uris`, which has lines like
- * `'http://mirror/debian/dists/bookworm/InRelease' … 0`. Other repositories also use Debian's suite names. Mirrors that
- * also have `<codename>-updates` come first, because they are Debian itself.
+ * `'http://mirror/debian/dists/bookworm/InRelease' … 0`. Third-party repositories use Debian's suite names too. So
+ * mirrors that also have `<codename>-updates`, which identifies Debian's own archive, come first.
  */
 export function mirrorsOfUris(text: string, codename: string): string[] {
   const bases = (suite: string) =>

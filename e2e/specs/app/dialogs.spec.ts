@@ -4,7 +4,10 @@ import type { Locator, Page } from '@playwright/test';
 import { expect, test } from '../../fixtures.ts';
 import type { App } from '../../pages/app.ts';
 
-/** Where a dialog is, and how the keyboard gets there: words for the palette, or a menu and one of its entries. */
+/**
+ * How to open a dialog with the keyboard. `at` is the path of its screen. `by` is the text to type into the command
+ * palette, or a menu and one of its entries.
+ */
 interface DialogLocation {
   at: string;
   by: string | readonly [menu: string, entry: string];

@@ -44,7 +44,8 @@ test('the title of a screen does not take the focus from a control of that scree
     });
   });
 
-  // Repeats to cover the cached screen too, which renders before the palette has closed.
+  // Repeats the steps, because after the first time the screen's code is cached, and the screen then renders before the
+  // palette has closed.
   for (let time = 0; time < 3; time += 1) {
     await app.open('Cluster');
     await app.command('new stream');

@@ -29,7 +29,10 @@ async function leaderOn(canvas: CanvasPage): Promise<string> {
   return (await plate.textContent())?.split(',')[0] ?? '';
 }
 
-/** billing reads through a consumer and has lost nothing. shipping reads over core NATS and was stopped. */
+/**
+ * Asserts that the service billing, which reads through a consumer, has lost no message. The service shipping must have
+ * lost some, because it reads over core NATS and was stopped.
+ */
 async function expectFinalBalance(canvas: CanvasPage): Promise<void> {
   await expect(canvas.balance).toContainText('Final balance');
   const [billing, shipping] = [await canvas.figuresOf('billing'), await canvas.figuresOf('shipping')];

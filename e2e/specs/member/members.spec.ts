@@ -92,8 +92,8 @@ test('a removal does not lose a stream that was created after its preview', asyn
   await chooseFor(page, 'n3', 'Remove n3…');
   await expect(remove).toBeEnabled();
 
-  // Create a stream behind the open preview twice: before the dialog asks to type the node's name, and after it is
-  // typed.
+  // While the preview is open, create a stream that exists only on n3. Do it twice: before the dialog asks for the
+  // node's name, and after the name is typed.
   for (const name of ['FIRST', 'SECOND']) {
     await host.call('stream.create', { name, num_replicas: 1, placement: { cluster: '', tags: ['node:n3'] } });
     await remove.click();

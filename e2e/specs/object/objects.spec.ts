@@ -143,7 +143,7 @@ async function newBucket(app: App, name: string): Promise<void> {
   await app.open('Objects');
   await app.page.getByRole('button', { name: 'New object bucket' }).first().click();
   await app.page.getByRole('textbox', { name: 'Name' }).fill(name);
-  // Esc keeps what was typed.
+  // Closing the form with Esc keeps the typed name.
   await app.page.keyboard.press('Escape');
   await app.page.getByRole('button', { name: 'New object bucket' }).first().click();
   await expect(app.page.getByRole('textbox', { name: 'Name' })).toHaveValue(name);

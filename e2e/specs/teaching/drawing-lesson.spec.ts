@@ -39,7 +39,8 @@ test('a learner draws, plays and breaks a system by hand, as the lesson says', a
   await nextStep('Stop the reader');
   await canvas.box('Service shipping').click();
   await button('Stop shipping').click();
-  // A trial click fails if the inspector covers what the step tells the learner to watch.
+  // Checks that the inspector does not cover what the learner is told to watch. Playwright's `trial` click fails on a
+  // covered element.
   await canvas.balance.getByRole('columnheader', { name: 'lost', exact: true }).click({ trial: true });
   await canvas.box('Service shipping').click({ trial: true });
   await nextStep('Read through a consumer');

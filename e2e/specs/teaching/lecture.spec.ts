@@ -43,7 +43,7 @@ test('a lecture runs by a clicker alone, and the class guesses on a page of its 
   const [audience] = await Promise.all([page.context().waitForEvent('page'), app.command('open the audience')]);
   await expect(audience.getByRole('heading', { name: 'The leader dies', includeHidden: true })).toBeVisible();
 
-  // The class joins on this computer. The address of the page is on the large screen.
+  // Shares the page for the class on this computer only. The audience window shows the page's address.
   await page.getByRole('button', { name: 'Let the class take part…' }).click();
   await page.getByRole('button', { name: /Network/ }).click();
   await page.getByRole('option', { name: '127.0.0.1, only this computer' }).click();

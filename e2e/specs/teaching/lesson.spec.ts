@@ -61,7 +61,7 @@ test('a user leaves and finishes a lesson with a wrong prediction, and the lab i
   await lesson.begin.click();
   await expect(lesson.panel(TITLE)).toBeVisible();
 
-  // A wrong prediction. It is still there after a reload on another screen.
+  // The learner enters a wrong prediction. It must still be there after going to another screen and reloading.
   await expect(lesson.step('A guess before it happens')).toBeVisible({ timeout: 30_000 });
   await expect(lesson.next).toBeDisabled();
   const guess = page.getByRole('textbox', { name: /How many messages will the stream count/ });

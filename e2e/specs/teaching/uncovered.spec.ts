@@ -9,8 +9,9 @@ import { SIZES, whatCovers, whatIsUnreadable } from '../../pages/covered.ts';
 import { HostSocket } from '../../pages/host-socket.ts';
 
 /**
- * Nothing that a lesson or lecture points at is covered, at three sizes. Without `JETLAB_E2E_LONG=1`, only the steps before the
- * first election of one lesson and one lecture are checked.
+ * These tests check, at three window sizes, that nothing covers the elements that a lesson or lecture points at.
+ * Without `JETLAB_E2E_LONG=1`, they check only one lesson and one lecture, and only the steps before the first
+ * election.
  */
 const IS_LONG = process.env['JETLAB_E2E_LONG'] === '1';
 const RESOURCES = join(import.meta.dirname, '../../../resources');

@@ -4,8 +4,9 @@ import type { Command } from 'commander';
 const MAX_OF_GROUP = 4;
 
 /**
- * The examples of the help, without the word `jetlab`. A command shows those that begin with its name, so put the most
- * common use first. A test parses each one, and fails for a command that has none.
+ * The example command lines for the help, without the word `jetlab`. A command's help shows the examples that begin
+ * with its name, so put the most common use first. A test parses each example, and fails for a command that has no
+ * example.
  */
 export const EXAMPLES: readonly string[] = `
 up --detach
@@ -213,7 +214,7 @@ export function examplesOf(command: Command): string[] {
   return EXAMPLES.filter((line) => firsts.has(line)).slice(0, MAX_OF_GROUP);
 }
 
-/** Ends the help of a command with its examples. */
+/** Appends a command's examples to its help text. */
 export function addExamples(command: Command): void {
   command.addHelpText('after', () => {
     const lines = examplesOf(command).map((line) => `  jetlab ${line}`);

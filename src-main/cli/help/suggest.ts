@@ -38,7 +38,8 @@ const MAX_SUGGESTIONS = 3;
 
 /**
  * Suggests commands for an unknown `word` after `parent`. The word can be a misspelling, a synonym, the beginning of a
- * name, or a command that exists at another level. The first kind of match that finds something decides.
+ * name, or a command that exists at another level. The kinds of match are tried one after the other, and the first one
+ * with results is used.
  */
 export function suggestCommands(parent: Command, word: string): string[] {
   const isRoot = parent.parent === null;

@@ -66,7 +66,9 @@ export class CliLab implements AsyncDisposable {
     return { command: process.execPath, args: [ENTRY, ...args], env: this.#env as Record<string, string> };
   }
 
-  /** Starts a command in a terminal of Linux. What is written to `child.stdin` is typed there. */
+  /**
+   * Starts a command in a pseudo-terminal. Text that is written to `child.stdin` arrives as typed input. Linux only.
+   */
   startInTerminal(...args: string[]): RunningCommand {
     const line = [process.execPath, ENTRY, ...args].map((word) => `'${word}'`).join(' ');
     return new RunningCommand(spawn('script', ['-qec', line, '/dev/null'], { env: this.#env }));

@@ -59,8 +59,8 @@ export interface EarlyVote {
  * - A majority of its members is connected and has log entries. A member with an empty log would grant the vote and
  *   then wait, instead of starting an election.
  * - Every connected node has loaded the group. A node that has not reported the group yet could be its leader.
- * - No candidate can still win the current election. After such a split vote, the candidates would otherwise wait for
- *   the long election timeout again.
+ * - No candidate can still win the current election, as after a split vote. Without a vote request, the candidates
+ *   would wait for the long election timeout again.
  */
 export function earlyVotes(nodes: readonly NodeGroups[]): { leaderless: string[]; votes: EarlyVote[] } {
   const idOf = new Map(nodes.map(({ node, groups }) => [node, Object.values(groups)[0]?.id]));

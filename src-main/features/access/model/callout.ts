@@ -17,7 +17,7 @@ export const CalloutHelp = z.object({
   accounts: z.array(z.object({ name: z.string(), id: z.string() })),
   /** In operator mode: the key of the service's account, and the credentials file that clients add to their login. */
   operator: z.object({ account: z.string(), sentinelFile: z.string() }).nullable(),
-  /** Whether a service is subscribed to the requests now; `null` if no server answers. */
+  /** Whether a callout service is subscribed to the servers' auth requests now; `null` if no server answers. */
   isServed: z.boolean().nullable(),
 });
 export type CalloutHelp = z.infer<typeof CalloutHelp>;

@@ -43,8 +43,8 @@ export async function trackWrites(
 }
 
 /**
- * Reads a stream that the assistant created from its leader, because the list of streams can be out of date. Returns
- * `null` if the stream is no longer the assistant's or does not answer. Its new messages then count as the user's,
+ * Asks a stream's leader for its info, because the list of streams can be out of date. Returns `null` if the stream is
+ * no longer the one that the assistant created, or does not answer. The stream's new messages then count as the user's,
  * which at worst causes one needless consent question.
  */
 async function readOwnStream(call: Call, name: string) {

@@ -59,7 +59,10 @@ export class Session implements AsyncDisposable {
     return call.finally(() => this.#calls.delete(call));
   }
 
-  /** The `--workspace` arguments for a child command. Without them the child finds the project, as this process did. */
+  /**
+   * The `--workspace` arguments for a child command. Empty if no workspace was given: the child then finds the
+   * project's workspace in the same way as this process did.
+   */
   get workspaceFlags(): string[] {
     const { workspace } = this.cli.site;
     return workspace === null ? [] : ['--workspace', workspace];
@@ -172,7 +175,10 @@ function formatSetUpFailures(failures: readonly ErrorData[]): string[] {
   ];
 }
 
-/** Returns the notices of the start, such as that about a port which other machines can reach. */
+/**
+ * Extracts the notices of a lab start from the output of `jetlab up --json`, such as a warning that other machines can
+ * reach a port.
+ */
 function noticesIn(printed: string): string[] {
   const line = printed.split('\n').find((item) => item.startsWith('{"ready":'));
   return line === undefined ? [] : (JSON.parse(line) as { ready: { notices: string[] } }).ready.notices;

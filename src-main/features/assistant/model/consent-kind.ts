@@ -8,13 +8,13 @@ import { commandError } from '#domain/command-errors.ts';
 export const ConsentKind = z.enum(['delete', 'flood', 'run']);
 export type ConsentKind = z.infer<typeof ConsentKind>;
 
-/** A call that publishes more than this needs the user's consent to `flood`. */
+/** A call that publishes more messages or bytes than this needs the user's consent of the kind `flood`. */
 export const FLOOD = { messages: 1_000, bytes: 10_000_000 };
 
 /**
  * Refuses to publish to a subject that may be reserved for the servers: such a message could delete a stream or a key
- * without consent. A placeholder or a wildcard in the first token is refused too, because it can become anything.
- * `$SRV` is allowed, because services only report on it.
+ * without consent. A first token that is `>` or has a placeholder is refused too, because it can become anything.
+ * `$SRV` is allowed, because its subjects only ask services for information.
  *
  * @throws JetlabError `not-allowed`
  */

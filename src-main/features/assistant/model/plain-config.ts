@@ -7,8 +7,8 @@ import { nanosFromWire, parseDuration, writeDuration } from '#domain/text/durati
 import { isSameValue } from '#features/config/model/config-diff.ts';
 
 /*
- * Configurations as an assistant writes and reads them: the server's fields, with durations such as "30s". A model that has to
- * count the zeros of nanoseconds gets them wrong.
+ * Converts configurations to and from the form that an assistant uses: the server's fields, but with durations as text,
+ * such as "30s". Language models tend to miscount the zeros of a duration in nanoseconds.
  */
 type Field = Pick<ConfigField<string, string>, 'name' | 'unit'>;
 type Values = Record<string, unknown>;

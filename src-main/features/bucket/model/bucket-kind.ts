@@ -33,7 +33,10 @@ export interface BucketOption<Draft> {
   fields: readonly [StreamFieldName, ...StreamFieldName[]];
   /** Formats the option's value for display. Only for options whose value cannot be formatted from its unit alone. */
   words?: (draft: Draft) => string;
-  /** Describes the data that a change to `next` deletes. Used instead of the sentence written for streams. */
+  /**
+   * Describes the data that is deleted when the option changes to its value in `next`. Replaces the generic warning,
+   * which is worded for streams.
+   */
   loses?: (next: Draft) => string;
   /** The effect of any change to this option that the server accepts. */
   effect?: string;

@@ -7,7 +7,9 @@ import { bucketError } from '../model/errors.ts';
 
 export interface Write {
   subject: string;
-  /** The stream that must store the message. Any other stream with this subject refuses it. */
+  /**
+   * The stream that must store the message. If another stream captures the subject, that stream refuses the message.
+   */
   stream: string;
   payload: Uint8Array;
   headers: Readonly<Record<string, string | readonly string[]>>;

@@ -252,8 +252,8 @@ export class LabPoller {
 
   /**
    * Sets the order in which Jetlab tries the nodes for its requests: the meta leader, then the other ready nodes. If
-   * the leader is outside the first region, the nodes of the first region that can reach it come before it, because a
-   * new stream is placed in the region of the node that receives the request.
+   * the leader is outside the first region, the first region's nodes that can reach the leader are tried first, because
+   * a new stream is placed in the region of the node that receives the request.
    */
   #preferNodes(): void {
     const ready = this.#status.nodes.filter((node) => this.#status.state(node).at === 'ready');

@@ -16,8 +16,8 @@ export class LabShapes {
   }
 
   /**
-   * Returns the shape that the lab has with this kind of storage. The two can differ, because nodes that join or leave
-   * an ephemeral lab do not affect the persistent data.
+   * Returns the shape that the lab has with this kind of storage. The persistent and the ephemeral shape can differ,
+   * because nodes that join or leave an ephemeral lab do not affect the persistent data.
    */
   of(persistence: Persistence): LabShape {
     return (persistence === 'persistent' ? this.setAside : undefined) ?? this.#status.shape;

@@ -9,7 +9,7 @@ import type { LabService } from './lab-service.ts';
  * available.
  *
  * @param before the values that `change` replaces
- * @throws JetlabError `invalid-config` if a node does not start with it; then all nodes have `before` again
+ * @throws JetlabError `invalid-config` if a node does not start with the change; all nodes then return to `before`
  */
 export async function restartInTurn(lab: LabService, change: ConfigChange, before: ConfigChange, by: Actor) {
   const { cluster } = lab.run;

@@ -68,8 +68,8 @@ export class StrandedStreams {
 
   async #list(meta: RaftGroup, nodes: readonly NodeName[]): Promise<StreamDetail[]> {
     const { infos, missing } = await findStreams(this.#account);
-    // For some minutes after a kill, the meta leader still waits for the removed node, and lists only the names of its
-    // streams.
+    // For some minutes after a kill, the meta leader still expects an answer from the removed node, and so lists that
+    // node's streams only by name.
     const silent = missing
       .filter((name) => this.#onRemovedNodes.has(name))
       .map((name) => ({ config: { name }, cluster: {} }));

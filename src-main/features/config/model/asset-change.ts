@@ -79,7 +79,10 @@ export const SyncSource = z.object({
    * `SyncPlan`.
    */
   undoneUntil: z.number().default(0),
-  /** The account's limit for `max_ack_pending`, which may not be set yet. It also limits the default of a consumer. */
+  /**
+   * The account's limit for `max_ack_pending`. This can be a planned limit that the servers do not have yet. It also
+   * caps the default value for a consumer.
+   */
   maxAckPending: z.number().optional(),
 });
 export type SyncSource = z.infer<typeof SyncSource>;

@@ -18,7 +18,10 @@ export const CopyPlan = z.object({
   /** Only messages at or after `since`, and before `until`. */
   since: time,
   until: time,
-  /** Values that are replaced before anything is written: JSONPaths such as `$.customer.email`, and names of headers. */
+  /**
+   * The values to mask before messages are stored in the lab. Each entry is a JSONPath such as `$.customer.email`, or
+   * the name of a header.
+   */
   masks: z.array(z.string().min(1).max(500)).max(50),
   /** Also copies the durable consumers. Each continues after the messages that its original has acked. */
   consumers: z.boolean(),

@@ -146,7 +146,10 @@ function tlsOf({ ca, cert, key, tls_first }: ContextFields): Login['tls'] {
   return Object.keys(tls).length === 0 ? undefined : tls;
 }
 
-/** Reads a certificate file as PEM. Also accepts the binary form, which Windows exports and which begins with 0x30. */
+/**
+ * Reads a certificate file, and returns it as PEM. Also accepts the binary DER format, which Windows exports and which
+ * begins with 0x30.
+ */
 function certificateAt(path: string): string {
   const { bytes, name } = bytesAt(path);
   try {

@@ -6,8 +6,8 @@ import { connectionError } from '../model/errors.ts';
 import type { RemoteTarget } from './remote-target.ts';
 
 /**
- * For lab-only parts of the contract, the words for what only the lab has, such as "a timeline". The error that
- * refuses the part on other servers quotes them. The key is a command's name or its first word.
+ * For each lab-only part of the contract, a phrase for what other servers lack, such as "a timeline". The phrase
+ * appears in the error that refuses the request. The key is a command's name or its first word.
  */
 const LAB_LABELS: Record<string, string> = {
   'app.diagnostics': 'a text for a bug report',

@@ -103,9 +103,9 @@ export class SystemView implements Insight {
   }
 
   /**
-   * Returns a substitute for a server's monitor port, which fetches the server's reports about the target's account
-   * through the system account. Returns `null` without a separate system account login: the target's own login either
-   * lacks the permission, or is in the system account, which has no streams.
+   * Returns a `NodeMonitor` that fetches a server's reports about the target's account through the system account,
+   * instead of from a monitor port. Returns `null` without a separate system account login: the target's own login
+   * either lacks the permission, or is in the system account, which has no streams.
    */
   monitorOf(node: NodeName): NodeMonitor | null {
     const system = this.#options.system();

@@ -209,8 +209,8 @@ async function confirmExpiry(
   const before = (await lab.host.call('consumer.get', { stream, name })).config.inactive_threshold ?? 0;
   if (before > 0 && threshold >= before) return;
   const effect = `The server deletes the consumer ${name} of ${stream} when no client uses it for ${formatDuration(nanosFromWire(threshold))}.`;
-  // The user's `--confirm` names another consumer. Ignore it instead of reporting a mismatch, because a script may use
-  // the same `--confirm` for the files of many consumers.
+  // At this point `--confirm` is missing or names another consumer. Ignore it instead of reporting a mismatch, because
+  // a script may pass the same `--confirm` for the files of many consumers.
   await confirmLoss(cli, { name, effect }, undefined);
 }
 

@@ -167,8 +167,8 @@ function unpaused(facts: AskFacts): NextDelivery {
   const max = unseen === null ? null : Math.max(pending, unseen) + inFlight;
   // The next sequence can be computed only without a filter. With one, only the server knows the consumer's position.
   const isExact = facts.isWhole && last !== null && inFlight === 0 && isOpen && !isLast && behind === pending;
-  // Detect a possible stall. A `last_per_subject` consumer fixes the list of its first messages when it is created. If
-  // two of them have been deleted since, the server delivers nothing until the next pull request.
+  // Detect a possible stall. A `last_per_subject` consumer gets a fixed list of its initial messages when it is
+  // created. If two of them have been deleted since, the server delivers nothing until the next pull request.
   const mayStall = isLast && isOffered !== true && (last === null || facts.stored !== last);
   if (ready > 0 && mayStall) return { gets: 'messages', least: 0, most: max, first: null, mayStall };
   if (ready > 0 || isOffered === true)

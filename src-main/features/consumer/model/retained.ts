@@ -5,9 +5,9 @@ import { formatCount, formatCountOf } from '#domain/text/count.ts';
 /*
  * Predicts which waiting messages a change of a consumer deletes. A work queue keeps a message until its consumer has
  * acked it, and an interest stream until all matching consumers have. The rules are from nats-server,
- * `server/consumer.go`: needAck, cleanupNoInterestMessages, checkStateForInterestStream. The last function runs within
- * three minutes, after an election and at the start of a server. It deletes the messages that a consumer has passed,
- * even if its filter did not match them at that time.
+ * `server/consumer.go`: needAck, cleanupNoInterestMessages, checkStateForInterestStream. The server runs
+ * checkStateForInterestStream after an election, when it starts, and otherwise within three minutes. That function
+ * deletes the messages that a consumer has passed, even if the consumer's filter did not match them at that time.
  */
 
 /** The fields of a consumer that decide which messages its stream keeps. */

@@ -33,8 +33,8 @@ export class LossLog {
   }
 
   /**
-   * Records the messages that are lost because another tool has changed a consumer's filter. A work queue keeps them
-   * for some minutes, so they can still be counted; an interest stream does not.
+   * Records the messages that are lost because another tool has changed a consumer's filter. A work queue keeps such
+   * messages for some minutes, so they can still be counted. An interest stream does not keep them.
    *
    * @param had the previous filters
    */

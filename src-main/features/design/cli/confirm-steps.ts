@@ -14,8 +14,8 @@ export function confirmOption(): Option {
 }
 
 /**
- * Throws unless the user has confirmed, by name, each step that cannot be undone and each stream in `questions`, which
- * would lose messages.
+ * Throws unless the user has confirmed, by name, each step that cannot be undone and each stream in `questions`.
+ * `questions` lists the streams that would lose messages.
  *
  * @throws JetlabError `not-allowed`
  */

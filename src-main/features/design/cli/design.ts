@@ -64,8 +64,9 @@ export function designCommand(design: Command, cli: () => Cli): void {
             style,
           ),
         );
-        // Exit with failure only if an apply would have something to do, or a mapping diverts stored subjects. Items
-        // that exist only on the servers do not count, because an apply would keep them.
+        // Exit with failure only if applying the design would change something, or if a subject mapping keeps messages
+        // from reaching their stream. Items that exist only on the servers do not count, because applying would keep
+        // them.
         if (compared.steps.length + compared.mappedAway.length > 0) process.exitCode = EXIT.fail;
       }),
     );
@@ -129,8 +130,8 @@ export function designCommand(design: Command, cli: () => Cli): void {
 }
 
 /**
- * Returns the environment whose values apply: `wanted`, or else the one that names this cluster. Tells the user about
- * an automatic choice if the design has environments.
+ * Returns the design's environment whose values apply: `wanted`, or else the environment that names the target cluster.
+ * If the design has environments and `wanted` is not given, tells the user which one was chosen.
  */
 function environmentFor(cli: Cli, design: Design, wanted: string | undefined): string | null {
   const name = wanted ?? environmentOn(design, cli.context);

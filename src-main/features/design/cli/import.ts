@@ -20,7 +20,7 @@ interface ImportOptions {
   strict?: boolean;
 }
 
-/** Maximum number of remarks about single lines. `--explain` prints all of them. */
+/** The most remarks about individual input lines that the command prints. `--explain` prints all of them. */
 const MAX_REMARKS = 20;
 
 /** Adds the command `jetlab design import`. */

@@ -20,7 +20,7 @@ const FORMATS = ['github', 'sarif'] as const;
 type Format = (typeof FORMATS)[number];
 
 interface Linted extends LintedFile {
-  /** Why the rules of the team were not checked. */
+  /** Why the house rules were not checked. */
   rulesNotRead: string | undefined;
 }
 

@@ -37,8 +37,8 @@ type AuthError = z.infer<typeof AuthError>;
 export type Refusal = Omit<RefusedLogin, 'id' | 'count'>;
 
 /**
- * Reports the logins that the servers refuse. The system account gets an event for each, without the reason. If the
- * service was asked, its account gets a second event with the reason.
+ * Reports the logins that the servers refuse. For each refusal, the system account gets an event without the reason. If
+ * the server asked the callout service, that service's account gets a second event with the reason.
  */
 export class RefusalWatch {
   readonly #run: LabRun;
@@ -140,9 +140,10 @@ export class RefusalWatch {
 }
 
 /**
- * Whether a service is subscribed to the requests of the servers; `null` if no server answers.
+ * Whether a callout service is subscribed to the servers' auth requests; `null` if no server answers.
  *
- * @param edge the node of an edge, which reaches only a service that is connected to it; `null` for the regions
+ * @param edge the edge's node to check, or `null` to check the regions. An edge can reach only a service that is
+ * connected to that edge
  */
 export async function isServed(run: LabRun, edge: string | null): Promise<boolean | null> {
   const account = accountId(run.cluster.access, CALLOUT_ACCOUNT);

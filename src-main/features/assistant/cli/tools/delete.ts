@@ -141,8 +141,8 @@ export const undo = tool({
 });
 
 /**
- * Restores a stream from a snapshot. After a purge the stream still exists, and the snapshot replaces it, including the
- * messages that it has received since.
+ * Restores a stream from a snapshot. After a purge the stream still exists. The snapshot then replaces it, so messages
+ * that arrived after the purge are lost.
  */
 async function restore(lab: Lab, id: string, stream: string | undefined, call: Call) {
   const now =

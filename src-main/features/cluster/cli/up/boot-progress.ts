@@ -36,7 +36,8 @@ export class BootProgress {
 /**
  * Prints the address of the lab when it is ready, and the notices of its start.
  *
- * @param isRepeated the lab was already running, so moved ports and interrupted operations are not news
+ * @param isRepeated the lab was already running, so the notices about moved ports and interrupted operations are not
+ * repeated
  */
 export function printReady(cli: Cli, lab: LabSnapshot, host: { pid: number }, isRepeated = false): void {
   const urls = clientUrls(lab);

@@ -35,7 +35,10 @@ export interface Dialect {
   object(type: string, members: string[]): string;
   /** Maps a field to the name of its type in the library. Lists only the types that do not have the default name. */
   types?: Readonly<Record<string, string>>;
-  /** Combines the written objects of a field, for example into one list. The field is assigned once for each result. */
+  /**
+   * Combines the object literals of a field, for example into one list. The generated code has one assignment to the
+   * field for each returned expression.
+   */
   objects?(field: string, items: string[]): string[];
   /** Converts a wire name to the language's usual spelling. */
   spell(field: string): string;

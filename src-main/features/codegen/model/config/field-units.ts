@@ -32,7 +32,7 @@ const OTHER_NAMES: Readonly<Record<string, Part>> = {
   consumer: 'stream_consumer_source',
 };
 
-/** The kind of nested object in a field. Most fields have the same name as their kind. */
+/** Returns the kind of nested object that a field holds. For most fields, the kind has the same name as the field. */
 export function partIn(field: string): Part {
   return OTHER_NAMES[field] ?? (field as Part);
 }

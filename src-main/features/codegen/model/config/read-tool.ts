@@ -47,7 +47,10 @@ export function readTerraform(kind: Kind, { stream_id: _stream, ...values }: Val
 /** The `nats` options that every command has. They set the servers and the login, not the configuration. */
 const OF_EVERY_COMMAND = new Set('server user password creds nkey tlsca tlscert tlskey context'.split(' '));
 
-/** Matches each subject of `--subjects`. Commas and spaces separate them, except in what a script or template fills in. */
+/**
+ * Matches each subject of `--subjects`. Commas and spaces separate subjects, except inside a shell or template
+ * expression such as `$(…)` or `{{…}}`.
+ */
 const SUBJECT = /(?:\{\{.*?\}\}|\$\{[^}]*\}|\$\([^)]*\)|`[^`]*`|[^\s,])+/g;
 
 /** Converts the arguments after `nats stream add` or `nats consumer add` to wire format. */
@@ -192,7 +195,7 @@ export function sizeOfNats(text: string): string {
   return text.replace(/([KMGT])i?B?$/i, (_, unit: string) => `${unit}iB`);
 }
 
-/** The `nats` command takes `f` and `m` for the kinds of storage. */
+/** Expands the `nats` CLI's abbreviations for the kinds of storage: `f` to `file`, and `m` to `memory`. */
 export function storageOfNats(text: string): string {
   return text === 'f' ? 'file' : text === 'm' ? 'memory' : text;
 }

@@ -10,8 +10,8 @@ const text = (value: string): string =>
     .replaceAll('%{', '%%{');
 
 /**
- * Maps deliver policies to the provider's attributes. The other two policies follow from setting a start sequence or
- * start time.
+ * Maps deliver policies to the provider's attributes. `by_start_sequence` and `by_start_time` need no entry, because
+ * setting a start sequence or start time selects them.
  */
 const BEGINS: Readonly<Record<string, string>> = {
   all: 'deliver_all',
@@ -69,8 +69,8 @@ const dialect: Dialect = {
 };
 
 /**
- * The provider's default values. `deliver_policy` has none, so the code always sets it. `allow_rollup_hdrs` is listed
- * as off, so the code also sets it where the server would turn it on by itself.
+ * The provider's default values. `deliver_policy` has none, so the generated code always sets it. `allow_rollup_hdrs`
+ * is listed as `false`, so that the generated code sets it explicitly even where the server would turn it on by itself.
  */
 const DEFAULTS = {
   stream: { allow_direct: true, duplicate_window: 120e9, allow_rollup_hdrs: false, allow_msg_ttl: false },

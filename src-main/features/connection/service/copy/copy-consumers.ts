@@ -8,7 +8,7 @@ import { addProblem, type Copying } from './copy-stream.ts';
 /** A consumer in the lab, and the position of its original. */
 export interface CopiedConsumer {
   config: ConsumerConfig;
-  /** The original is done with every message up to this sequence of its stream. */
+  /** The ack floor of the original consumer, as a sequence of the original stream. */
   ackFloor: number;
   /** The same position in the lab's stream, whose sequences differ. Grows while the messages are copied. */
   floorInLab: number;

@@ -28,9 +28,9 @@ interface Options {
 }
 
 /**
- * Tests a connection step by step, and finds the cause of a failure, for which the client library mostly reports only
- * "timeout". The steps name, port, protocol, encryption, certificate and login use raw sockets. The steps JetStream and
- * permissions then connect with the client library, as Jetlab does.
+ * Tests a connection step by step to find the cause of a failure, because the client library mostly reports only
+ * "timeout". The first steps use raw sockets: host name, port, protocol, encryption, certificate and login. The last
+ * two, JetStream and permissions, connect with the client library, as Jetlab does.
  *
  * The login is sent only after the certificate is verified, and never in clear text if the user asked for TLS.
  */

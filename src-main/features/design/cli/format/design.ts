@@ -101,7 +101,10 @@ export function differenceLines(
   return [...lines, ...ended, ...keptLines({ renames, mappedAway }, { file, site }, style), end];
 }
 
-/** Lists the renames in progress, which an apply preserves, and the subjects that a mapping keeps from being stored. */
+/**
+ * Lists the renames in progress, which applying the design leaves in place. Also lists the subjects that are not stored
+ * because a subject mapping redirects them.
+ */
 export function keptLines(
   { renames, mappedAway }: Pick<OutputOf<'design.compare'>, 'renames' | 'mappedAway'>,
   { file, site }: { file: string; site: CommandTarget },
