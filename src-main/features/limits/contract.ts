@@ -16,12 +16,15 @@ export const limits = {
    * set, and for each storage limit that the streams already exceed.
    */
   'limits.remarks': command({ effect: 'read', input: z.null(), output: z.array(z.string()) }),
-  /** Lists the streams and consumers that do not fit these limits, as sentences. Such limits cannot be set. */
+  /**
+   * Lists the streams and consumers that do not fit these limits, as sentences. The limits can be set only if the list
+   * is empty.
+   */
   'limits.conflicts': command({ effect: 'read', input: z.object({ values: Limits }), output: z.array(z.string()) }),
   /**
-   * Replaces all limits, and records `origin` as the origin of those that change. The servers reload their
-   * configuration, or restart one by one if `sync_interval` changes. While the lab is off, limits that would have to be
-   * checked against its streams cannot be added or lowered.
+   * Replaces all limits. For each limit that changes, `origin` records where the new value came from. The servers
+   * reload their configuration, or restart one by one if `sync_interval` changes. While the lab is off, limits that
+   * would have to be checked against its streams cannot be added or lowered.
    */
   'limits.write': command({
     effect: 'write',

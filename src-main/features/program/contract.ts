@@ -26,7 +26,10 @@ export const program = {
     input: z.object({ periods: z.tuple([Question], Question) }),
     output: z.array(ProgramVerdict.nullable()),
   }),
-  /** The messages that the programs acked in a period or, if they ack none, their publishes that a stream acked. */
+  /**
+   * Returns the messages that the programs acked in a period. If they acked none, returns instead their publishes that
+   * a stream acked.
+   */
   'program.inputs': command({
     effect: 'read',
     input: Question.pick({ programs: true, from: true, to: true, since: true }),

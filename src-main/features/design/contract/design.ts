@@ -79,7 +79,7 @@ export const design = {
        * names that the cluster needs in the rename's current phase.
        */
       renames: z.array(FollowedRename),
-      /** Subjects that a mapping would keep from being stored after an apply. */
+      /** The stream subjects that, after an apply, a mapping would redirect to subjects that no stream stores. */
       mappedAway: z.array(MappedAway),
     }),
   }),

@@ -13,8 +13,8 @@ export const environment = {
     output: EnvironmentTable,
   }),
   /**
-   * Returns the text of a design that contains only one asset of the comparison, configured as on the side `site`.
-   * Applying that design to another side removes the difference.
+   * Returns the text of a design that contains only one asset of the comparison, configured as in the environment that
+   * `site` names. Applying that design to another environment removes the difference.
    */
   'environment.part': command({
     effect: 'read',

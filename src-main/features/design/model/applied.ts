@@ -49,7 +49,10 @@ export const AppliedRecord = Applied.extend({
   declared: Declared.optional(),
   /** Snapshots of streams that lost messages, by stream. */
   snapshots: z.record(z.string(), z.string()),
-  /** By stream: the number of messages that it had before the apply deleted or updated it; 0 if it lost none. */
+  /**
+   * Maps each stream to the number of messages that it had before the apply deleted or updated it. The number is 0 if
+   * the stream lost no messages.
+   */
   messages: z.record(z.string(), z.number()),
   /** The positions of deleted consumers, by `STREAM/NAME`. */
   positions: z.record(z.string(), z.object({ ackFloor: z.number(), retention: z.string() })),

@@ -28,8 +28,8 @@ export class AppliedLog {
   }
 
   /**
-   * Returns the list, and rereads it if the folder has changed. For servers other than the lab, the command line writes
-   * to the folder too.
+   * Returns the list, and rereads it if the folder has changed. The folder can change because the command line writes
+   * to it too when the target is not the lab.
    */
   now(): readonly Applied[] {
     if (this.#changedAt !== this.#readAt) {
@@ -75,9 +75,9 @@ export class AppliedLog {
   }
 
   /**
-   * Marks an apply as undone. If it had undone another apply, that one is in effect again.
+   * Marks an apply as undone. If that apply was itself an undo, the apply that it undid is marked as in effect again.
    *
-   * @param at the time of the undo; `null` if the apply itself is in effect again
+   * @param at the time of the undo; `null` marks the apply `id` as in effect again
    */
   takenBack(id: string, at: number | null): void {
     const all = this.now();

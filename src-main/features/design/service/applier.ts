@@ -123,8 +123,8 @@ function recordOf(
 ): AppliedRecord {
   const hasEffect = (_: unknown, i: number): boolean => {
     const { state, error } = report.steps[i] ?? {};
-    // Treat an interrupted step as having had an effect, because it may have reached the servers. If it has not,
-    // undoing it changes nothing.
+    // Treat an interrupted step as having had an effect, because it may have reached the servers. If it did not reach
+    // them, undoing it changes nothing.
     return state === 'done' || state === 'undo-failed' || error?.code === 'apply-interrupted';
   };
   const all = steps.map((step, i) => ({ name: step.name, kept: kept[i] ?? null })).filter(hasEffect);

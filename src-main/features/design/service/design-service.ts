@@ -38,7 +38,7 @@ export interface DesignServiceOptions {
   clientUrls(): string[];
 }
 
-/** Manages the design files, and compares them with the cluster and applies them. */
+/** Manages the design files. Also compares designs with the cluster, and applies them. */
 export class DesignService {
   readonly served: Served<typeof design>;
   readonly #options: DesignServiceOptions;
@@ -95,7 +95,7 @@ export class DesignService {
     });
   }
 
-  /** Plans the steps that make the cluster match the design, except those that would undo a subject rename. */
+  /** Plans the steps that make the cluster match the design. Plans no step that would undo a subject rename. */
   async #plan(input: InputOf<'design.compare'>) {
     const whole = await this.#reader.read(input.design, 'apply');
     const { applier, renames, isLab } = this.#options;
@@ -159,7 +159,8 @@ export class DesignService {
     if (this.#simulation.isRunning) throw designError('simulation-running', {});
     if (!planned.subjects.some((subject) => (subject.rate ?? 0) > 0))
       throw designError('design-idle', { id: planned.name });
-    // Read `target.run` before `clientUrls()`, so that a stopped lab is reported by the error that this getter throws.
+    // Read `target.run` before calling `clientUrls()`. If the lab is stopped, `run` throws the error that the user
+    // should see.
     const { over, logins } = this.#options.target.run;
     const servers = this.#options.clientUrls();
     const connection = await connect({

@@ -74,8 +74,9 @@ async function markIrreversible(planned: ApplyStep, live: LiveAssets, snapshots:
   const textsOf = (wanted: 'deletes' | 'locks') =>
     (changes ?? []).flatMap(({ kind, text }) => (kind === wanted ? [text] : []));
   const [deletions, reasons] = [textsOf('deletes'), textsOf('locks')];
-  // Prefer the deletions predicted from the stream's content. Planning compares only configurations, so it has no
-  // counts, and misses a stream that is already over its limits and would now begin to discard old messages.
+  // Prefer the deletions that were predicted from the stream's content to those in the plan. The plan compares only
+  // configurations, so it has no message counts. It also misses a stream that is already over its limits and would now
+  // begin to discard old messages.
   const step = { ...planned };
   if (deletions.length > 0) {
     step.loses = deletions.map(clause);
@@ -108,8 +109,8 @@ export async function keepBefore(step: ApplyStep, account: AccountSession, snaps
   const stream = losingStream(step);
   if (stream === null) return null;
   const { last, messages } = await stateOf(account, stream);
-  // Take a snapshot before an update even if it is marked irreversible: the reason may only be that it locks the
-  // stream, and then its messages can still be saved.
+  // Take a snapshot before an update even if the update is marked irreversible. It may be irreversible only because it
+  // locks the stream, and then the stream's messages can still be saved.
   const canSave = step.irreversible === null || step.does === 'update';
   const id = canSave ? await snapshots.takeBefore(stream, 'changed by applying a design') : null;
   const isHarmless = step.does === 'update' && step.question === undefined;

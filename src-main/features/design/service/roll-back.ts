@@ -22,8 +22,8 @@ export async function rollBack(
   for (const [at, step] of [...done.entries()].toReversed()) {
     const line = report[at] as ApplyReport['steps'][number];
     try {
-      // A stream that has received messages is kept. So are its consumers, because deleting them would make an interest
-      // stream delete its messages.
+      // The rollback keeps a stream that has received messages. It keeps the stream's consumers too, because deleting
+      // them would make an interest stream delete its messages.
       const stream = 'stream' in step.undo ? step.undo.stream : '';
       if (inUse.has(stream)) throw inUse.get(stream);
       await undo(parts, step, kept[at] ?? null);

@@ -75,7 +75,7 @@ async function goalOf({ reader, applier, renames }: SyncParts, source: SyncSourc
     design: { ...followed.design, streams: [...followed.design.streams, ...further] },
     whole,
     live,
-    /** The cluster without what a subject rename in progress has added. */
+    /** The cluster's assets, without those that a subject rename in progress has added. */
     followed: followed.live,
     declared,
     earlier,
@@ -85,8 +85,8 @@ async function goalOf({ reader, applier, renames }: SyncParts, source: SyncSourc
 }
 
 /**
- * Finds the syncs that were undone after `since`, wholly or in part. Returns what the design had declared before them,
- * and the time of the last undo.
+ * Finds the syncs that were wholly or partly undone after `since`. Returns what the design had declared before those
+ * syncs, and the time of the last undo.
  */
 function undoneSince(log: AppliedLog | null, since: number): SyncPlan['undone'] {
   const all = log?.now() ?? [];

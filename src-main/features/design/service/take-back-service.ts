@@ -99,7 +99,7 @@ export class TakeBackService {
     return {
       live,
       steps: [...relays, ...steps.filter((step) => !relays.includes(step))],
-      // Needs no confirmation for a relay stream, because its messages are copies.
+      // A step on a relay stream needs no confirmation, because the relay's messages are copies.
       questions: steps.flatMap(({ kind, name, title, question }) =>
         kind === 'stream' && question !== undefined && !isRelay(name) ? [{ name, text: `${title}. ${question}` }] : [],
       ),

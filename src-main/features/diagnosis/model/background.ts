@@ -49,7 +49,7 @@ export const Background = z.object({
   /** Clients that subscribe to the same subjects with core NATS. */
   subscribers: z.array(Listener).nullable(),
   newest: NewestMessages.nullable(),
-  /** Errors, and entries about what is missing or offline, as the servers have written them. */
+  /** The error, missing and offline entries from the servers' responses, in the servers' own words. */
   remarks: z.array(z.string()),
 });
 export type Background = z.infer<typeof Background>;

@@ -46,7 +46,7 @@ export const Verdict = z.object({
   findings: z.array(Finding),
   /** What else may matter: settings, recent changes, other readers, and errors in the servers' answers. */
   facts: z.array(Figure),
-  /** The result of each check that has one, by the code of its finding. */
+  /** The result of each check, with the code of the finding that it looks for. Checks without a result are left out. */
   checks: z.array(z.intersection(z.object({ code: z.string() }), CheckResult)),
   /** For a consumer: what a client would get from a pull now. */
   next: NextDelivery.optional(),

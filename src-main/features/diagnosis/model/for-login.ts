@@ -22,8 +22,8 @@ export function proposesChange({ findings }: Verdict): boolean {
 }
 
 /**
- * Adapts the remedies to the permissions of a login. A command that it may not run becomes advice, which names the
- * missing permission.
+ * Adapts the remedies to the permissions of a login. If the login may not run a remedy's command, the remedy becomes
+ * advice that names the missing permission.
  *
  * @param permissions `null` if the server did not report them
  */

@@ -12,8 +12,8 @@ interface GivenUpCase {
 }
 
 /**
- * Returns the ways to get back the messages that a consumer gave up. A reset is offered only for a work queue, which
- * has deleted the acked messages: any other stream would deliver those again too.
+ * Returns the ways to get back the messages that a consumer gave up. A reset is offered only for a work queue, because
+ * it has deleted the acked messages. In any other stream, a reset would deliver the acked messages again too.
  */
 export function givenUpRemedies({ stream, consumer, retention, canReset, hasDeadLetters }: GivenUpCase): Remedy[] {
   const text = 'Correct the client, then deliver every message without an ack again. This deletes nothing';

@@ -36,7 +36,7 @@ export function judgeBy<Case>(rules: readonly Rule<Case>[], context: Case): Judg
   return { ...judged, isExplained };
 }
 
-/** Runs all rules, for an asset of which several causes can be true at once. */
+/** Runs all rules, even after a cause is found. Use it for an asset that can have several causes at once. */
 export function judgeByAll<Case>(rules: readonly Rule<Case>[], context: Case): Judged {
   const judged: Judged = { findings: [], checks: [] };
   for (const rule of rules) run(rule, context, judged);

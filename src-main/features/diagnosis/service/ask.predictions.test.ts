@@ -86,7 +86,8 @@ test('a client that asks gets what Jetlab has said', { timeout: 600_000 + SITUAT
     what: `seed ${seed}`,
     name: `R${seed}`,
     situation: randomConsumer(seed),
-    // If set, the remedy runs first, and the prediction is about the state after it.
+    // If set, the test first runs the remedy that the diagnosis proposes, and checks the prediction for the state after
+    // that.
     isMended: seed % 3 === 0,
   }));
   const found = Object.entries(FOUND).map(([what, situation], i) => ({

@@ -17,7 +17,10 @@ import { recentChanges } from './recent-changes.ts';
 import { ANSWER_MS, optional } from './servers.ts';
 import type { Sources } from './sources.ts';
 
-/** Up to this many consumers, each gets its own info request, so that one without a leader does not hide the others. */
+/**
+ * If a stream has at most this many consumers, each gets its own info request, so that a consumer without a leader does
+ * not hide the others.
+ */
 const MAX_ASKED = 32;
 const MAX_NEWEST = 30;
 const MAX_NEWEST_BYTES = 2 ** 21;

@@ -84,7 +84,9 @@ function contradictions({ balance, findings, checks }: Verdict, truth: Truth): s
   ].filter((problem) => problem !== false);
 }
 
-/** Returns variants of the case with fewer facts, as a login with fewer rights or a timeout would give them. */
+/**
+ * Returns variants of the case that lack some facts, as if the login had fewer permissions or a request had timed out.
+ */
 function withLess(facts: DiagnosisCase): DiagnosisCase[] {
   if (facts.kind !== 'consumer') return [];
   const parts = ['listeners', 'cut', 'denied', 'pulls', 'held', 'isOffered', 'firstNewSeq', 'everMatching'] as const;

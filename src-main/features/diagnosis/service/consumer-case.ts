@@ -134,7 +134,7 @@ async function takeSample({ target }: Sources, { stream, consumer }: Key, timeou
 
 /**
  * Waits `watchMs` before the second sample. If messages are pending and a client was recently active but has not pulled
- * yet, waits for its next pull until `LONGER_MS` after the first sample.
+ * yet, also waits for its next pull, at most until `LONGER_MS` after the first sample.
  */
 async function waitFor({ detail, at }: Sample, observed: Observed, watchMs: number): Promise<void> {
   await delay(watchMs);
@@ -145,8 +145,8 @@ async function waitFor({ detail, at }: Sample, observed: Observed, watchMs: numb
 }
 
 /**
- * Sends a pull request that consumes nothing, to find out whether a message is available. It does so only in the lab,
- * and only if the counters cannot show that, for example after a nak, whose delay they do not reveal.
+ * Sends a pull request that consumes nothing, to find out whether a message is available. It probes only in the lab,
+ * and only if the counters cannot answer that question. For example, they do not show the delay of a nak.
  */
 async function offerTo(
   options: Sources,
@@ -268,8 +268,8 @@ async function nextOf(options: Sources, detail: ConsumerDetail) {
 }
 
 /**
- * The oldest unacked message. Without the consumer's state file, it is the first message above the ack floor, if that
- * was delivered.
+ * Returns the oldest unacked message. Without the consumer's state file, it takes the first message above the ack
+ * floor, provided that this message was delivered.
  */
 async function oldestOf(options: Sources, detail: ConsumerDetail, held: ConsumerCase['held']) {
   const { config, figures } = detail;

@@ -98,7 +98,8 @@ export async function heldMessages(target: Target, consumer: ConsumerDetail): Pr
     const wait = waitForAck(deliveries, config.ack_wait ?? 0, config.backoff ?? []) / 1e6;
     const held = { seq, deliveries, ...(message === null && { isGone: true }) };
     // The time in the file may be the message's own timestamp, because the server keeps the time of a delivery only in
-    // memory. If so, and the last delivery was clearly later, compute the due time from that delivery or give up.
+    // memory. If so, and the consumer's last delivery was clearly later, compute the due time from that delivery.
+    // Return `null` if the due time cannot be derived that way.
     const mayBeOfMessage = !message || Math.abs(Date.parse(message.time) - at) < SECOND_MS;
     if (!mayBeOfMessage || lastDelivery < at + 2 * SECOND_MS) return { ...held, due: at + SECOND_MS + wait };
     const isKnown = lastDelivery + wait < Date.now() || (Boolean(message) && isLastDelivery(seq, deliveries, figures));

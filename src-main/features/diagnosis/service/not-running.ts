@@ -6,9 +6,9 @@ import type { AccountSession } from '#platform/nats/account-session.ts';
 
 /**
  * Returns the names of the consumers that no server runs. For a consumer that was assigned but has not started, a
- * cluster returns its configuration with zero counters and no leader; nats-server 2.15 does so even after refusing to
- * create it. A single server gives the same answer for an unused consumer, so those in the consumer list count as
- * running.
+ * cluster returns the configuration with zero counters and no leader; nats-server 2.15 does so even after refusing to
+ * create the consumer. A single server gives the same answer for a consumer that is merely unused. So a consumer that
+ * appears in the stream's consumer list counts as running.
  */
 export async function notRunning(account: AccountSession, consumers: readonly ConsumerDetail[]): Promise<string[]> {
   const blank = consumers.filter(

@@ -29,9 +29,9 @@ export function isOfferUnclear(detail: ConsumerDetail, context: ConsumerCase['of
 }
 
 /**
- * Whether a consumer without a filter is positioned before the end of its stream, yet has `num_pending` 0. The
- * remaining messages may be deleted or already skipped, or the server may fail to count them after an update that
- * removed the filter. Returns false if a lagging replica explains it.
+ * Whether a consumer without a filter has not reached the end of its stream, yet has `num_pending` 0. The remaining
+ * messages may be deleted or already skipped, or the server may fail to count them after an update that removed the
+ * filter. Returns false if a lagging replica of the stream explains the missing count.
  */
 export function mayBeUncounted({ config, figures, cluster }: ConsumerDetail, context: ConsumerCase['of']): boolean {
   const { num_pending: pending, num_ack_pending: held, delivered, paused } = figures;

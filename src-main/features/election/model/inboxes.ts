@@ -14,9 +14,9 @@ export interface RaftInboxes {
 }
 
 /**
- * Finds the inboxes of a server's Raft groups, by the name of the group. A member subscribes to each inbox directly
- * before the Raft subject that belongs to that inbox (`server/raft.go`, createInternalSubs), so consecutive
- * subscription ids identify the inboxes.
+ * Finds the inboxes of a server's Raft groups, by the name of the group. A member subscribes to each inbox immediately
+ * before it subscribes to the corresponding Raft subject (`server/raft.go`, createInternalSubs). So an inbox is
+ * identified by having the subscription id just before that of its Raft subject.
  */
 export function raftInboxesOf(subscriptions: readonly ListedSubscription[]): Map<string, RaftInboxes> {
   const found = new Map<string, RaftInboxes>();

@@ -154,8 +154,8 @@ function refusedBy(recent: readonly ObservedMessage[], answer: MessageOf<'answer
 }
 
 /**
- * Whether an append entry comes from the winner: its sender requested votes in this term. In case Jetlab missed that
- * request, the entry also counts if no message of the election has a newer term.
+ * Whether an append entry comes from the winner, which is so if its sender requested votes in this term. Jetlab may
+ * have missed that request, so it is also enough that no message of the election has a newer term.
  */
 function isFromWinner({ messages }: Election, append: MessageOf<'append'>): boolean {
   const asked = messages.some(

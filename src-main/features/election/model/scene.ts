@@ -76,8 +76,8 @@ export function electionScenes(election: Election, steps: readonly ElectionStep[
       case 'open':
         break;
     }
-    // From the first step after the last heartbeat on, mark the nodes that were down when the election began. Their log
-    // is unknown, because they may have stored more entries than Jetlab observed.
+    // At every step except the heartbeats before the election, mark the nodes that were down when the election began.
+    // Their log is unknown, because they may have stored more entries than Jetlab observed.
     if (step.kind !== 'heartbeat')
       for (const { node: gone } of election.down) change(gone, { role: 'down', log: null });
     return nodes;

@@ -107,8 +107,8 @@ function describeAppend(message: MessageOf<'append'>, election: Election, votes:
         candidate.to === from &&
         candidate.at >= message.at,
     );
-    // Call a heartbeat "The last heartbeat", but a message with entries only "A message". Under load Jetlab samples
-    // only a few of those per second, so the observed one may not be the last.
+    // Call a heartbeat "The last heartbeat", but call a message with entries "A message". Under load Jetlab samples
+    // only a few messages with entries per second, so the observed one may not be the last.
     const [what, label] = message.entries > 0 ? ['message', 'Entries'] : ['heartbeat', 'Heartbeat'];
     const which = isRefused || message.entries > 0 ? 'A' : 'The last';
     return {

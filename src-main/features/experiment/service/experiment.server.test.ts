@@ -137,7 +137,7 @@ test('an experiment that needs TLS is refused in a lab without it', async () => 
 const timeless = (experiment: string): string =>
   experiment.replaceAll(/^limits: .*$|^ +publishGap: \w+,$/gm, '').replaceAll(/within: \w+/g, 'within: 60s');
 
-// The two shortest ones; `npm test -- long catalogue` runs all of them.
+// Run only the two shortest experiments. `npm test -- long catalogue` runs all of them.
 test.each(['client-cut.yaml', 'consumer-nak.yaml'])('%s of the catalogue gives its expected verdict', async (file) => {
   const ended = await run(timeless(readFileSync(join(TEST_ENTRIES.catalogue, file), 'utf8')));
 

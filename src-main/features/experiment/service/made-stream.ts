@@ -34,8 +34,8 @@ export class MadeStream {
   }
 
   /**
-   * Records the stream that a run is about to create. First waits until the stream of an earlier run is deleted or
-   * cannot be reached.
+   * Records the stream that a run is about to create. First waits until the attempt to delete an earlier run's stream
+   * has ended.
    */
   async note(made: Made): Promise<void> {
     await this.#cleaning;

@@ -51,8 +51,8 @@ export const recovery = {
     }),
   }),
   /**
-   * Deletes the former stream, and recreates it as a mirror of the stream in use. `confirm` must be the former stream's
-   * name.
+   * Prepares a failback: deletes the stream that had the subjects before the failover, and recreates it as a mirror of
+   * the stream that has them now. `confirm` must be the name of the deleted stream.
    */
   'recovery.prepareReturn': command({
     effect: 'write',

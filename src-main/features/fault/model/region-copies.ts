@@ -48,8 +48,8 @@ export function regionCopies(streams: readonly ReportedStream[], sites: readonly
     const stream = streams.find((stream) => stream.name === name);
     const [from, to] = [stream && regionOf(stream), regionOf(copy)];
     if (!stream || !from || !to || from === to || mirror?.external) return [];
-    // Skip a stream that is no longer the copy: after a failback it has given the subjects back to the original stream,
-    // or the original stream now mirrors it.
+    // Detect a stream that is no longer the copy because of a failback: it has given the subjects back to the original
+    // stream, or the original stream now mirrors it.
     const isFormer =
       copy.config.subjects?.includes(asideSubject(copy.name)) || stream.config.mirror?.name === copy.name;
     if (!mirror && isFormer) return [];

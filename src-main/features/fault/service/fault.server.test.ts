@@ -21,7 +21,7 @@ beforeAll(async () => {
 afterEach(async () => {
   await lab.call('fault.clearAll', null);
   await lab.waitForLab('every node ready', ({ nodes }) => nodes.every(({ state }) => state.at === 'ready'));
-  // A recovered node can cause an election, so the next test begins when every group has a stable leader.
+  // A recovered node can cause an election, so wait until every group has a stable leader before the next test begins.
   const isWhole = (group: RaftGroup) =>
     group.leader !== null && group.members.every(({ role }) => role === 'leader' || role === 'follower');
   await until('every group whole', () => groups.value.every(isWhole));

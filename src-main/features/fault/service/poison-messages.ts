@@ -25,8 +25,8 @@ export class PoisonMessages {
   /** Call this whenever an injection has changed. */
   changed({ id, recipe, facts, endedAt, healed }: Injection): void {
     if (recipe.kind !== 'consumer.poison') return;
-    // Forget the message only when its deletion is proved. Ending the fault cannot delete it if the stream has no
-    // leader.
+    // Forget the message only when its deletion is proved. If the stream has no leader, the fault can end without
+    // deleting the message.
     if (healed?.state === 'proved') return this.#forget(id);
     const { sequence } = facts;
     if (endedAt !== null || typeof sequence !== 'number' || this.#known.some(({ mark }) => mark === id)) return;

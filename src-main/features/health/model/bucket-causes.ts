@@ -99,7 +99,8 @@ export const BUCKET_RULES: readonly Rule<StreamCase>[] = [
     isFor: ({ bucket }) => bucket === 'kv',
     judge({ who, stream: { config }, origins }) {
       const own = `$KV.${config.name.slice('KV_'.length)}.>`;
-      // A mirror that renames nothing is read by the name of its origin. The next rule reports it.
+      // Skip a mirror that does not rename subjects, because clients read it by the name of its origin. The next rule
+      // reports such a mirror.
       const copied = config.mirror && renamesSubjects(config.mirror) ? [config.mirror] : (config.sources ?? []);
       const foreign = copied.flatMap((source) => {
         const subjects = storedSubjects({ sources: [source], subject_transform: config.subject_transform }, origins);

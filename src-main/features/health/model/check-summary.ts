@@ -19,7 +19,8 @@ export function summarize({ title }: Check, { findings, passed, skipped }: Resul
   if (skipped.length > 0) {
     const reasons = [...Map.groupBy(skipped, ([, because]) => because)].map(([because, all]) => {
       const names = all.flatMap(([asset]) => (asset.kind === 'cluster' ? [] : nameOfAsset(asset)));
-      // Name the skipped assets, unless they are all servers and no asset passed the check.
+      // Name the skipped assets after the reason. Leave out the names if all skipped assets are servers and no asset
+      // passed the check.
       const isGeneral = names.length === 0 || (passed.length === 0 && all.every(([{ kind }]) => kind === 'node'));
       return isGeneral ? because : `${because} (${formatFew(names)})`;
     });

@@ -116,8 +116,9 @@ export function ofServers(
 }
 
 /**
- * Returns a "not checked" result with the reason if the view may lack streams or consumers. For a complete view,
- * returns a passed result if there are no assets of this kind, and otherwise nothing.
+ * Returns a check's result for the cluster as a whole. It is "not checked", with the reason, if the view may lack
+ * streams or consumers. It is "passed" if the view is complete and has no assets of this kind. Otherwise the list is
+ * empty.
  */
 export function coverage(view: View, kind: 'streams' | 'consumers'): Judged[] {
   if (view.isBlind) return [[CLUSTER, unchecked('no server reported its streams')]];

@@ -10,8 +10,9 @@ export interface Contact {
 }
 
 /**
- * The newest contact of any leader with a server; `null` if no leader reports a time. Only a leader knows `active`, and
- * a new leader begins with 0 for a member from which it has not heard.
+ * Returns the most recent contact that any leader has had with a server; `null` if no leader reports a time. Only a
+ * leader reports `active`, the time since its last contact with a member. A new leader reports 0 for a member from
+ * which it has not heard yet.
  */
 export function lastContact(node: string, { nodes, streams }: View): Contact | null {
   const reports = [

@@ -132,7 +132,8 @@ function standstill(code: string, severity: Finding['severity']): Rule<StreamCas
   };
   return {
     ...ofReaders(code, 'The diagnosis of the consumer looks for the cause.', describe, severity),
-    // Only for limits retention. For the other kinds, the rule `stream.held` reports these consumers.
+    // The rule applies only to limits retention. With work queue or interest retention, the rule `stream.held` reports
+    // these consumers.
     isFor: ({ stream }) => (stream.config.retention ?? 'limits') === 'limits',
   };
 }

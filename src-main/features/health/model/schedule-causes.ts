@@ -53,7 +53,7 @@ function lossRule(cause: ScheduleLoss['cause']): Rule<StreamCase> {
     schedules.schedules.flatMap(({ subject, loss }) => (loss?.cause === cause ? [{ subject, ...loss }] : []));
   return {
     code: `stream.schedule-${cause}`,
-    // Skip the rule if it found nothing but some subjects were not read, because the cause is then not ruled out.
+    // Skip the rule if it found nothing but some subjects were not read. The cause cannot be ruled out in that case.
     isFor: (facts) => hasSchedules(facts) && (facts.schedules.unread === 0 || lost(facts).length > 0),
     judge(facts) {
       const all = lost(facts);

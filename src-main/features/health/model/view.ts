@@ -75,8 +75,8 @@ export function viewOf(snapshot: ClusterSnapshot): View {
       consumerOf(account, stream, consumer).group = group;
   }
   for (const { name: node, jsz, isOfLeaders } of nodes) {
-    // Whether a report comes from the stream's leader. For remote servers, the merged report also lists streams whose
-    // servers are all down, without a leader or figures, so require a leader there.
+    // Whether a report comes from the stream's leader. The merged report of remote servers (`isOfLeaders`) also lists
+    // streams whose servers are all down. Those have no leader and no figures, so in that report require a leader.
     const leads = ({ cluster }: { cluster: StreamDetail['cluster'] }): boolean =>
       cluster === null || (isOfLeaders ? cluster.leader !== null : cluster.leader === node);
     const all = (jsz?.account_details ?? []).flatMap(({ name, stream_detail }) =>
@@ -128,8 +128,8 @@ export function groupsOn({ groups }: View, node: string): Group[] {
 }
 
 /**
- * The remote servers that reported nothing. Always empty for the lab, which remembers its nodes' assets, and for an
- * ordinary account, which gets a list of all its streams.
+ * Returns the remote servers that reported nothing. The list is always empty for the lab, because Jetlab remembers the
+ * assets of the lab's nodes. It is also empty for an ordinary account, which gets a list of all its streams.
  */
 function silentIn({ nodes, groups }: ClusterSnapshot): string[] {
   if (nodes.some(({ process, isOfLeaders }) => process !== null || isOfLeaders)) return [];

@@ -14,7 +14,8 @@ export class ChunkCounts {
   readonly #counted = new Map<string, { state: string; unused: UnusedChunks }>();
 
   /**
-   * Returns the counts, by stream, of the buckets that have not changed since they were counted, judging by `answers`.
+   * Returns the cached counts by stream. Leaves out the buckets that, according to `answers`, have changed since they
+   * were counted.
    */
   of(answers: readonly NodeAnswer[]): Record<string, UnusedChunks> {
     return Object.fromEntries(

@@ -149,7 +149,8 @@ async function onStream({ target, past, checksAbout, watchMs = WATCH_MS }: Exami
     const others = found
       .filter((item) => !isDuplicate(item))
       .map((item) => ({ ...item, ways: item.ways.filter(isKept) }));
-    // The health check about limits appears only after some seconds. From then on it replaces `stream.full`.
+    // The health check about limits reports a finding only after some seconds. Once it does, its finding replaces
+    // `stream.full`.
     const isLimitChecked = found.some(({ code }) => code === streamLimits.code);
     const findings = causes.findings.filter(({ code }) => !isLimitChecked || code !== streamFull.code);
     return verdict(asset, { ...causes, findings }, others);

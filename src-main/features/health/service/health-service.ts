@@ -102,7 +102,7 @@ export class HealthService {
     const now = performance.now();
     if (!this.#report.isHeard || now < this.#nextAt) return;
     if (isOutside(this.#target)) {
-      // System account reports cost requests, so they are polled only while a window subscribes.
+      // Poll the system account's reports only while a window subscribes, because they need extra requests.
       if (!this.#report.isWatched) this.#servers = null;
       else if (now - this.#askedAt > Math.max(SERVERS_EVERY_MS, status.groups.value.length * PER_GROUP_MS)) {
         void this.#askServers();
@@ -249,7 +249,8 @@ export class HealthService {
       const newer = { ...snapshot, ...polled };
       const { findings, checks } = judgeHealth(newer).report;
       const own = findingsAbout(asset, findings, newer);
-      // Keep what one stream's info cannot decide, such as the findings from the system account's reports.
+      // Keep the earlier findings that cannot be rechecked from one stream's info, such as those from the system
+      // account's reports.
       const isUndecided = ({ code, about }: HealthFinding) =>
         about.kind === 'node' || checks.some((check) => check.code === code && check.result === 'unknown');
       found = [...own, ...found.filter((old) => isUndecided(old) && !own.some((item) => keyOf(item) === keyOf(old)))];

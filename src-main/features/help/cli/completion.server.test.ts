@@ -91,7 +91,8 @@ describe.each([
 
       type(`${SET_UP[shell].line}; printf '%s\\n' is-"ready"\n`);
       await terminal.waitForOutput('is-ready');
-      // Ctrl A and Ctrl E turn the completed line into one that writes its words to a file.
+      // Press Tab to complete the line. Then use Ctrl+A and Ctrl+E to wrap it in a `printf` that writes its words to a
+      // file.
       type(`jetlab ${typed}\t\u0001printf '%s\\n' \u0005 > completed; exit\n`);
       await until('the completed line', () => existsSync(result), { lastSeen: () => terminal.out });
       await terminal.ended();

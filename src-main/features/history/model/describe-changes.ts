@@ -14,8 +14,8 @@ import { formatFigure } from './figures.ts';
 import type { RateBreak } from './rate-breaks.ts';
 
 /**
- * The tolerance for matching a timeline event to a change. The event can be a little older than the previous sample,
- * because a request takes a while.
+ * The tolerance for matching a timeline event to a change. The event that caused the change can be a little older than
+ * the previous sample, because a request takes a while.
  */
 const BEFORE_POLL_MS = 10_000;
 const MINUTE_MS = 60_000;

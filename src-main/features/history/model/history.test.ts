@@ -59,7 +59,7 @@ function keep(looks: readonly (number | null | undefined)[]): Kept[] {
   return kept;
 }
 
-/** Reads the kept values of one resolution back as periods, as they would be read from the store. */
+/** Converts the stored values of one resolution to periods, as a read from the store would. */
 function read(kept: readonly Kept[], resolution: number, range: Span) {
   const own = kept.filter((kept) => kept.resolution === resolution);
   const looked = new Map(own.map((kept) => [kept.looked.from, kept.looked]));

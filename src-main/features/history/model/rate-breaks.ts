@@ -2,7 +2,7 @@
 export interface RateBreak {
   /** The index of the first value at the new level. */
   index: number;
-  /** The typical rate before the break; `after` is the one after it. */
+  /** The typical rate before the break. `after` is the typical rate after it. */
   before: number;
   after: number;
 }
@@ -17,8 +17,8 @@ const MIN_RATIO = 2;
 const MIN_RATE = 0.1;
 
 /**
- * Finds the points where a steady rate changed to another steady rate, at least twice or half as high, with no outlier
- * on either side. Ignores unknown values. Returns nothing for a rate that always changes.
+ * Finds the points where a steady rate changed to another steady rate that is at least twice or at most half as high,
+ * with no outlier on either side. Ignores unknown values. Returns nothing for a rate that always changes.
  */
 export function rateBreaks(rates: readonly (number | null)[]): RateBreak[] {
   const known = rates.flatMap((rate, index) => (rate === null ? [] : [{ rate, index }]));

@@ -21,8 +21,9 @@ import { sampleLab, type SampleSource, type Seen } from './sample-lab.ts';
 const WRITE_EVERY = 12;
 const PRUNE_EVERY = 120;
 /**
- * If more assets than this change between two samples, Jetlab samples less often: for example, every 10 s instead of 5
- * s if twice this number change. This limits the size of the history and the time spent on it.
+ * If more assets than this change between two samples, Jetlab samples less often. For example, with twice as many
+ * changing assets it samples every 10 s instead of every 5 s. This limits the size of the history and the time spent on
+ * it.
  */
 export const MAX_CHANGING = 200;
 /**
@@ -216,8 +217,9 @@ export class HistoryService implements Disposable {
     }
     const created = Date.parse(about);
     if (kept?.goneAt === null) this.#note({ ...nothing, what: 'deleted', at: created, after: this.#lastSampleAt });
-    // Record a creation only if the asset was created since the last sample. An older one is merely new to this
-    // history. The margin allows for server responses that were older than that sample.
+    // Record a creation only if the asset was created since the last sample. An older asset is merely new to this
+    // history. The margin is needed because that sample was built from server responses that can be older than the
+    // sample.
     if (created >= this.#lastSampleAt - ANSWERS_WITHIN_MS)
       this.#note({ ...nothing, what: 'created', at: created, after: null });
   }

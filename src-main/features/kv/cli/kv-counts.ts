@@ -20,7 +20,8 @@ export async function withKeyCounts(lab: Lab, buckets: readonly KvBucketSummary[
   const deadline = performance.now() + DEADLINE_MS;
   const work = async (): Promise<void> => {
     for (let next = queue.shift(); next && performance.now() < deadline; next = queue.shift()) {
-      // Ignore errors: the bucket may be deleted, and a lab started by an earlier Jetlab version lacks this command.
+      // Ignore errors: the bucket may have been deleted, and a lab started by an earlier Jetlab version lacks this
+      // command.
       Object.assign(next, await lab.host.call('kv.countKeys', { bucket: next.config.bucket }).catch(() => null));
     }
   };

@@ -12,8 +12,8 @@ export const kvCompare = {
     output: KvComparison,
   }),
   /**
-   * Applies the chosen differences of a comparison to the compared bucket. Skips a key that was changed since the
-   * comparison.
+   * Changes the chosen keys of the compared bucket to match the other bucket or file. Skips a key that was changed
+   * since the comparison.
    */
   'kv.take': command({
     effect: 'write',

@@ -10,7 +10,7 @@ export function describeTakeLoss(bucket: string, found: KvComparison, take: KvTa
   const listed = [...states.keys()].filter((key) => states.get(key) === 'only-here');
   const chosen = take === 'all' ? listed : take.map(({ key }) => key);
   const names = chosen.filter((key) => states.get(key) === 'only-here');
-  // The comparison lists only its first differences. A chosen key that it does not list may be a deletion too.
+  // The comparison lists only its first differences. A chosen key that is not listed may be deleted too, so count it.
   const unlisted = found.counts.onlyHere - listed.length;
   const more = take === 'all' ? unlisted : Math.min(unlisted, chosen.filter((key) => !states.has(key)).length);
   const count = names.length + more;

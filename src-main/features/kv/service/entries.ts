@@ -135,8 +135,9 @@ export async function putEntry(
 
 /**
  * Writes a value if `expect` holds. For `absent`, it first expects sequence 0 (the key never existed); if the key turns
- * out to have a delete marker, it retries with the marker's revision. A conflict with this same write, whose ack was
- * lost, counts as success: with one replica, the server checks the revision before it detects the duplicate.
+ * out to have a delete marker, it retries with the marker's revision. A revision conflict counts as success if it was
+ * caused by an earlier attempt of the same write whose ack was lost. That can happen with one replica, where the server
+ * checks the revision before it detects the duplicate.
  */
 async function storeExpecting(account: AccountSession, bucketInfo: BucketInfo, write: Write, expect: KvExpect) {
   const guarded = (revision: number) =>
@@ -170,8 +171,8 @@ function ttlRefusal(error: unknown, bucketInfo: BucketInfo): JetlabError | null 
 function fullRefusal(error: unknown, { bucket, config }: BucketInfo): JetlabError | null {
   if (!isJetlabError(error, 'resources-exhausted') || error.details.description !== 'maximum bytes exceeded')
     return null;
-  // If Jetlab knows no size limit for the bucket, keep the server's own error. Its list of buckets may not have a newly
-  // set limit yet.
+  // If Jetlab knows no size limit for the bucket, keep the server's own error. Jetlab's list of buckets may not show a
+  // newly set limit yet.
   if (config.maxBytes <= 0) return null;
   const cause = `${error.details.description} (10077)`;
   return kvError('bucket-full', { bucket, limit: config.maxBytes, used: null, needed: null }, { cause });

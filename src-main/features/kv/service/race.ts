@@ -29,8 +29,8 @@ export async function raceForKey(
   const note = (step: Omit<Step, 'atMs'>) => void steps.push({ atMs: round(performance.now() - beganAt), ...step });
   const read = async (writer: 'A' | 'B', behind = 0) => {
     let found = await readFromLeader(tools.account, bucketInfo.stream, { last_by_subj: subject });
-    // Wait until the first write is visible. The leader can refuse the second write before the first has a quorum, and
-    // reads show the first only after that.
+    // Wait until the first write is visible to reads. The leader can refuse the second write before a quorum has stored
+    // the first, but reads return the first write only once a quorum has stored it.
     for (let tries = 0; (found?.seq ?? 0) <= behind && tries < MAX_POLLS; tries += 1) {
       await delay(POLL_MS);
       found = await readFromLeader(tools.account, bucketInfo.stream, { last_by_subj: subject });

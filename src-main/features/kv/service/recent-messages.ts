@@ -16,8 +16,8 @@ export async function readRecentMessages(
   const { subjects = [] } = (info['config'] ?? {}) as { subjects?: string[] };
   const filter = `${bucketInfo.prefix}${options.key ?? '>'}`;
   const messages: StoredMessage[] = [];
-  // For one key, read from the beginning, because its messages can be far apart. For all keys, the last sequences are
-  // enough.
+  // For one key, read from the start of the stream, because the key's messages can be far apart. For all keys, it is
+  // enough to read the last `count` sequences.
   let seq = options.key === undefined ? Math.max(firstSeq, lastSeq - options.count + 1) : Math.max(1, firstSeq);
   while (seq <= lastSeq) {
     const read = await nextBatch(account, bucketInfo, { seq, filter, count: options.count }, messages);

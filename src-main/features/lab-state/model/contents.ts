@@ -7,7 +7,7 @@ type Listed = Pick<LabState, 'streams' | 'size'>;
 export function contentsOf({ streams, size }: Listed): { streams: number; messages: number } {
   const onDisk = streams.filter(({ inMemory }) => !inMemory);
   return {
-    // A single server forgets a stream in memory; a cluster keeps it, without its messages.
+    // After a restart, a single server no longer has its memory streams. A cluster keeps them, without their messages.
     streams: (size === 1 ? onDisk : streams).length,
     messages: onDisk.reduce((sum, { messages }) => sum + (messages ?? 0), 0),
   };

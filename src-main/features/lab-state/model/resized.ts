@@ -7,7 +7,9 @@ import { LabState } from './lab-state.ts';
 export const Resized = z.object({
   /** The earlier lab, as a saved state. */
   kept: z.array(LabState),
-  /** The memory streams that moved without their messages, because servers before 2.15 cannot back them up. */
+  /**
+   * The memory streams that moved without their messages, because servers before 2.15 cannot back up a memory stream.
+   */
   emptied: z.array(z.string()),
   /**
    * The streams that stayed behind because the new lab does not have their edge. They exist only in the saved state.

@@ -16,8 +16,8 @@ const SOURCE_HEADER = /(\r\nNats-Stream-Source: ([^ \r]+)(?: [^ \r]+){4}) [^ \r]
 /**
  * Removes the origin's identity from the sourced messages in a stream's backup, so that the restored stream does not
  * copy its origins again. Since 2.15, each sourced message carries that identity, a hash of the origin's creation time.
- * A restore changes that time, so the server would take the origin for a new stream. Without an identity, the server
- * trusts the sequence, as it does for messages that older servers have stored.
+ * A restore changes the creation time, so the server would mistake the origin for a new stream. Without an identity,
+ * the server trusts the sequence, as it does for messages that older servers have stored.
  *
  * @param createdAt when each origin was created. A message stored before that time came from a former stream of that
  * name, so it keeps its identity.

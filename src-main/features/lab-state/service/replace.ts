@@ -113,8 +113,8 @@ export async function finishSwap(context: ReplaceContext): Promise<SwapOutcome> 
 
 async function planSwap(context: ReplaceContext, options: Replacement, before: LabSettings): Promise<Swap> {
   const { stores, savedStates } = context;
-  // The kinds of storage whose data must be moved aside: the kind that gets the new data, and ephemeral storage if the
-  // lab uses it now, because that is deleted when the lab stops.
+  // The kinds of storage whose data must be moved aside. One is the kind that gets the new data. The other is ephemeral
+  // storage, if the lab uses it now, because its data is deleted when the lab stops.
   const going = new Set<Persistence>([
     ...(before.persistence === 'ephemeral' ? (['ephemeral'] as const) : []),
     options.after.persistence,

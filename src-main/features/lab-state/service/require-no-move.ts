@@ -7,7 +7,7 @@ import { WRITING_COMMANDS } from '#features/contract-names.ts';
  * including commands that are added later.
  */
 const ALLOWED = new Set([
-  // These commands control the lab, or write only through the client links, which are blocked during a move.
+  // These commands either control the lab, or write only through the client links, which are blocked during a move.
   'access',
   'alert',
   'assistant',

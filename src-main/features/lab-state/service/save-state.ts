@@ -47,15 +47,17 @@ export async function saveState(
         }
       })
       .catch((error: unknown) => {
-        // If `done` was already called, this call has no effect, so the state counts as saved even if the lab does not
-        // start again.
+        // If `end.done` was already called, this call has no effect. So the state counts as saved even if the lab then
+        // fails to start again.
         end.refused(error);
         throw error;
       });
   });
 }
 
-/** Copies the data of the stopped lab. The state exists only after the last rename. */
+/**
+ * Copies the data of the stopped lab into a saved state. The state exists only once its folder is renamed at the end.
+ */
 async function copyOut(context: LabStateContext, kept: KeptState, signal: AbortSignal): Promise<LabState> {
   const { savedStates, stores, work } = context;
   const { persistence } = kept.state;

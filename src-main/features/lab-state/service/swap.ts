@@ -29,9 +29,9 @@ export type LabSettings = z.infer<typeof LabSettings>;
  * continue from it.
  *
  * First each node's store is moved aside, and then the new stores are moved into place. At the beginning every source
- * folder exists, and none of the folders for the old stores does. So a missing source folder means that its rename is
- * done. That no longer holds once the old data is moved on to become a saved state, so the journal is set to `settle`
- * for that step.
+ * folder exists, and no destination folder for the old stores exists. So a missing source folder means that its rename
+ * is done. That rule stops holding when the old data is moved again to become a saved state, so the journal is set to
+ * `settle` before that step.
  */
 export const Swap = z.object({
   /**

@@ -18,7 +18,10 @@ export function tightenedLimits(before: Limits, after: Limits): Limits {
   return Object.fromEntries(names.map((name) => [name, after[name]]));
 }
 
-/** The lab's limits after a change. An edit by hand keeps the origin of the limits that it does not change. */
+/**
+ * Returns the lab's limits after a change, each with its origin (where its value came from). After a manual edit, the
+ * unchanged limits keep their earlier origin.
+ */
 export function withValues(before: LabLimits, values: Limits, origin: LimitOrigin): LabLimits {
   const originOf = (name: LimitName): LimitOrigin =>
     origin.from === 'hand' && before.values[name] === values[name] ? (before.origins[name] ?? origin) : origin;

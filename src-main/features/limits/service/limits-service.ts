@@ -40,7 +40,8 @@ interface LimitsServiceOptions {
 
 /**
  * Sets the limits of the lab's account and servers. A running server accepts limits that its streams and consumers
- * break, but does not open them after its next restart. So a limit is set only if everything in the lab fits it.
+ * exceed, but it fails to load those streams and consumers at its next restart. So a limit is set only if everything in
+ * the lab fits it.
  */
 export class LimitsService {
   readonly served: Served<typeof limitsPart>;
@@ -140,8 +141,8 @@ export class LimitsService {
   }
 
   /**
-   * Removes the limits that the stored streams break, so that the servers open all streams. Such a conflict can arise
-   * if the limits were set while the lab used ephemeral storage.
+   * Removes the limits that the stored streams exceed, so that the servers can load all streams. Such a conflict can
+   * arise if the limits were set while the lab used ephemeral storage.
    */
   async #fitToStores(): Promise<void> {
     const { status, storage } = this.#options.lab;

@@ -27,7 +27,10 @@ async function runMqttSample(): Promise<string> {
   return (await promisify(execFile)(process.execPath, ['--input-type=module', '--eval', code], options)).stdout;
 }
 
-/** The first thing that a page of this origin gets: the server's INFO, or the HTTP status of the refusal. */
+/**
+ * Opens a WebSocket as a page of this origin would. Returns the first response: the server's INFO, or the error with
+ * the HTTP status of the refusal.
+ */
 function greeting(url: string, origin: string): Promise<string> {
   const socket = new WebSocket(url, { origin });
   return new Promise<string>((resolve) => {

@@ -73,7 +73,7 @@ async function changeMembers(lab: Lab, cli: Cli, change: MemberChange, options: 
     remark(progress(operation));
     if (operation.state === 'failed') remark(formatOperation(operation, out.style));
   });
-  // `--confirm` accepts any loss. An answer at the terminal accepts only what was shown.
+  // `--confirm` accepts any loss of data. A confirmation at the prompt accepts only the losses that the preview showed.
   const agreed = { ...(confirm && { confirm }), ...(options.confirm === undefined && { mayLose: lossesOf(plan) }) };
   const ended = await lab.host.call('member.change', { change, ...agreed }).finally(stop);
   remark(progress(ended));

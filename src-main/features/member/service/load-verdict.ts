@@ -57,7 +57,7 @@ export function watchLoad(load: LoadService, account: AccountSession): JudgeLoad
 interface History {
   /** The stream's first sequence when the change began; `Infinity` if it is not known. */
   firstBefore: number;
-  /** Whether the change gave up the stream's only copy, so that its sequences began again. */
+  /** Whether the change discarded the stream's only replica, so that the stream's sequences started over. */
   isEmptied: boolean;
 }
 

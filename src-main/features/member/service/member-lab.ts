@@ -29,8 +29,8 @@ export function memberLab(lab: LabService, lastSeen: () => readonly SeenStream[]
 }
 
 /**
- * Call this before the lab starts. Drops a node whose removal was in progress when Jetlab exited, because the servers
- * may have removed it.
+ * Removes from the lab a node whose removal was in progress when Jetlab exited, because the servers may already have
+ * removed it. Call this before the lab starts.
  */
 export async function dropLeaving(lab: LabService): Promise<void> {
   const { shape, allNodes } = lab.status;

@@ -84,7 +84,8 @@ export class MemberService {
       seen.end ??= record(operation, by);
       const isNewStep = operation.steps !== seen.last?.steps;
       seen.last = operation;
-      // The end is published below, together with the verdict.
+      // Publish only a running operation here. The ended operation is published below, together with the verdict on the
+      // load.
       if (operation.state === 'running') this.#operation.set(operation, isNewStep ? 'now' : 'measure');
     };
     const publishEnd = async (operation: MemberOperation): Promise<MemberOperation> => {

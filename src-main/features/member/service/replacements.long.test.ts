@@ -6,8 +6,9 @@ import { TestCore } from '#core/testing/test-core.ts';
 import { membersAfter, onLab } from './testing/member-lab.ts';
 
 /*
- * Twenty replacements in one lab, with real election timeouts: about three minutes. An application publishes all the
- * time with the addresses that the lab had at first. The gaps that this prints are those of docs/measured.md.
+ * Replaces a node twenty times in one lab, with real election timeouts, which takes about three minutes. An application
+ * publishes all the time, using the addresses that the lab had at first. The test prints the periods without acks that
+ * docs/measured.md reports.
  */
 const KINDS = ['running leader', 'running follower', 'dead leader', 'dead follower'] as const;
 const ROUNDS = 5;

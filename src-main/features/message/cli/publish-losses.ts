@@ -97,7 +97,7 @@ export function filterOf(subject: string): string {
 }
 
 /**
- * How many bytes the messages take in a stream, at most.
+ * Returns an upper bound for the bytes that the messages take in a stream.
  *
  * @public for optional features
  */

@@ -172,7 +172,8 @@ async function sendOne(lab: Lab, cli: Cli, draft: PublishDraft): Promise<void> {
   if (result.at === 'replied' && !cli.out.isJson) {
     const answer = Buffer.from(result.payload, 'base64');
     process.stdout.write(answer);
-    // A pipe gets the exact bytes. In a terminal, a remark or the prompt would look like a part of the answer.
+    // Add a newline only in a terminal, where a remark or the prompt would otherwise look like a part of the answer. A
+    // pipe gets the exact bytes.
     if (process.stdout.isTTY && answer.length > 0 && answer.at(-1) !== 0x0a) process.stdout.write('\n');
     if (result.error !== null) cli.out.remark(`The service answered with an error: ${result.error}`);
     if (result.ackOf !== undefined) cli.out.remark(describeAckAsReply(result.ackOf));

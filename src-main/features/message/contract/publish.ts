@@ -30,7 +30,7 @@ export const publish = {
   }),
   /**
    * Sends a request, and collects its answers until the timeout. `leftOut` counts those after the first 1,000.
-   * `failure` says why the request could not be sent, or that nobody subscribes.
+   * `failure` is set if the request could not be sent or had no responders.
    */
   'publish.gather': command({
     effect: 'write',

@@ -92,8 +92,8 @@ function byRetention(
   }
   return {
     cause: 'acked',
-    // Lower the severity to `info` if a consumer gets the schedule but not the messages that it publishes. Such a
-    // consumer probably exists only to keep the schedule stored.
+    // Lower the severity to `info` if a consumer gets the schedule but not the messages that the schedule publishes.
+    // Such a consumer probably exists only to keep the schedule stored.
     severity: receivers.some((consumer) => !receives(consumer, target)) ? 'info' : 'warning',
     text: `It will not fire once it is acked by ${names}: an interest stream removes what all consumers have acked.`,
     remedy,

@@ -142,13 +142,14 @@ function ask(
       }
     },
   });
-  // Start the timer only now. If subscribing throws, it would reject a promise that nobody awaits, which ends Jetlab.
+  // Start the timer only after subscribing. If subscribing threw, an earlier timer would reject a promise that nobody
+  // awaits, and that would end Jetlab.
   const timer = setInterval(() => {
     if (!isLive()) fail(natsError('server-disconnected', context));
     if (performance.now() - lastReceivedAt > silenceMs)
       fail(natsError('server-timeout', { request: context.request, ms: silenceMs, isRead: true }));
   }, POLL_MS);
-  // Set `requestSubject`, so that the client library reports a permission error for the request to this subscription,
+  // Set `requestSubject`, so that the client library passes a permission error for the request on to this subscription,
   // as it does for its own requests.
   Object.assign(subscription, { requestSubject: apiSubjects.directGet(stream) });
   const stop = (): void => resolve({ at: 'read', pending: null });

@@ -44,8 +44,8 @@ export interface ReaderOptions {
     missed: { from: number; to: number } | null;
   }): void;
   /**
-   * Called when no messages can arrive. The reader retries until it is closed. `isFinal`: only an outside action can
-   * solve the problem, such as recreating the stream; called once for each such problem.
+   * Called when no messages can arrive. The reader retries until it is closed. `isFinal` means that only an outside
+   * action, such as recreating the stream, can solve the problem. Each final problem is reported only once.
    */
   onProblem(error: JetlabError, isFinal: boolean): void;
 }

@@ -46,9 +46,10 @@ const WIDER = 8;
 const MAX_TRIES = 80;
 
 /**
- * Reads a page backwards. The server can only read forwards, so this reads the range from `from` to `seq`. It moves
- * `from` back until the range has messages, and forward again if the range has more than a page. The search keeps two
- * bounds for `from`: starting at `full` gives more than a page, and starting at `empty` gives too few messages.
+ * Reads a page backwards. The server can only read forwards, so this searches for a start sequence `from`, and reads
+ * from there to `seq`. It lowers `from` until the range has messages, and raises it again if the range has more than a
+ * page. The search keeps two bounds for `from`: starting at `full` gives more than a page, and starting at `empty`
+ * gives too few messages.
  */
 async function readOlder(reader: StreamReader, request: PageRequest, bounds: Bounds): Promise<ReadPage> {
   const { stream, seq, filter, limit } = request;

@@ -92,8 +92,9 @@ export class LeaderReader implements StreamReader {
   }
 
   /**
-   * Reads these sequences, and leaves out deleted messages. The leader answers parallel requests in any order, so a
-   * message that is missing before a found one may have been stored in between. It is requested again.
+   * Reads these sequences, and leaves out deleted messages. The leader answers parallel requests in any order. So if
+   * one sequence was not found but a higher one was, the missing message may have been stored just after its request
+   * was answered. It is therefore requested again.
    */
   async #readEach(stream: string, seqs: readonly number[]): Promise<StoredMessage[]> {
     const read = (seq: number) => readFromLeader(this.#account, stream, { seq });

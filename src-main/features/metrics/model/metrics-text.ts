@@ -35,8 +35,8 @@ export function metricsText(nodes: readonly NodeReports[]): string {
 }
 
 /**
- * Fills in the JetStream figures of `/varz` from `/jsz`. A server that first answered `/varz` before JetStream was on
- * never reports them in `/varz`.
+ * Fills in the JetStream figures of `/varz` from `/jsz`. If a server's first `/varz` request came before JetStream was
+ * on, its `/varz` never reports these figures.
  */
 function withJetStream(varz: Report, jsz: Report | null): Report {
   if (jsz === null || fieldOf(varz, 'jetstream.config') !== undefined) return varz;

@@ -139,8 +139,8 @@ describe.skipIf(!hasPrometheus)('with Prometheus', () => {
 });
 
 /**
- * The names of the metrics, except the request counters of the monitor endpoints, which a first response does not have
- * yet.
+ * Returns the `# TYPE` line of each metric. Leaves out the request counters of the monitor endpoints, because a
+ * server's first response does not have them yet.
  */
 function namesIn(metrics: string): string[] {
   return metrics.split('\n').filter((line) => line.startsWith('# TYPE') && !line.includes('http_req_stats'));

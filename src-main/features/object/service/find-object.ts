@@ -28,9 +28,9 @@ export async function findMeta(
 }
 
 /**
- * Returns the expected revision for storing a new object under a name: 0, or the sequence of the name's last meta
- * message if that marks the object as deleted or expired. If an object has the name, it also returns 0, so that the
- * server refuses the write.
+ * Returns the expected revision for storing a new object under a name. If the name's last meta message marks its object
+ * as deleted or expired, that is the message's sequence. Otherwise it is 0, so the server refuses the write if an
+ * object has the name.
  */
 export async function freeRevision(account: AccountSession, bucket: string, subject: string): Promise<number> {
   const message = await lastOf(account, bucket, subject, 'leader');

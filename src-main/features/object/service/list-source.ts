@@ -89,7 +89,8 @@ export function objectList(
             if (!meta.deleted) count += 1;
             const formerName = owners.give(name, meta.deleted ? '' : meta.entry.nuid);
             // If the chunks belonged to another name before, treat that as a rename, but only after the initial
-            // listing. During the listing it means that an unfinished rename has left both names stored.
+            // listing. During the listing, two names with the same chunks mean that an unfinished rename has left both
+            // stored.
             if (formerName !== null && isListed) {
               entries.delete(formerName);
               gone.add(formerName);
@@ -107,8 +108,8 @@ export function objectList(
             isListed = false;
             count = 0;
           }
-          // Set `anew` also if `scan` has already sent the objects of a replica, because some of them may no longer
-          // exist.
+          // Also set `anew` if `scan` has already sent the objects of a replica, because some of those objects may no
+          // longer exist.
           if (how === 'resumed') describe({ kind: 'resumed' });
           else describe({ kind: 'begin', pending, anew: how === 'anew' || scanned === 'yes' });
           if (pending === 0) listed();

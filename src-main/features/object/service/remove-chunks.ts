@@ -29,9 +29,9 @@ export interface OrphanedChunks {
 }
 
 /**
- * Deletes chunks that no object uses any more. First checks with the leader that the object's meta message does not
- * refer to the chunks: that message may have been written just before the host exited, or without an ack. Does nothing
- * if the bucket no longer exists.
+ * Deletes chunks that no object uses any more. First asks the leader for the object's meta message, and checks that it
+ * does not refer to the chunks. Jetlab may not know of that message, if it was written just before the host exited or
+ * its ack was lost. Does nothing if the bucket no longer exists.
  *
  * @throws any other error; the caller must then keep its record of the chunks
  */

@@ -19,10 +19,7 @@ export interface UploadPlan {
   name: string;
   /** The meta subject of the object; see `subjectToWrite`. */
   subject: string;
-  /**
-   * The revision of the object that the user has seen under this name, and that the upload replaces; 0 for an unused
-   * name.
-   */
+  /** The revision of the object that the upload replaces, as the user last saw it; 0 for an unused name. */
   replaces: number;
   chunkSize: number;
   description: string;

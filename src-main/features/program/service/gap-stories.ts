@@ -6,8 +6,8 @@ import type { ProgramRecorder } from '#features/timeline/service/record-programs
 import { describeGap } from '../model/format-gap.ts';
 
 /**
- * The delays after a period without acks at which the streams are read: once soon, and again later, because the program
- * may still be retrying.
+ * The delays before reading the streams after a period without acks. The streams are read soon and then again later,
+ * because the program may still be retrying.
  */
 const READINGS_AFTER_MS = [1_000, 3_000, 5_000];
 /**

@@ -20,7 +20,7 @@ export function setUpLines(
     own.length === 0 ? [] : ['', title, ...own.flatMap((change) => changeLines(change, style))];
   const possible = changes.filter(({ refused }) => refused.length === 0);
   const confirms = possible.flatMap(({ question, name }) => (question === null ? [] : [` --confirm ${name}`]));
-  // Leave out instructions that a failure already prints as its help, which happens with --apply.
+  // Leave out instructions that are already printed as the help text of a failure. That happens with --apply.
   const steps = changes.flatMap((change) => {
     const text = recreateSteps(change);
     return text === null || failures.some(({ help }) => help === text) ? [] : `${change.name}: ${text}`;

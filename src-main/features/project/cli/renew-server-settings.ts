@@ -15,7 +15,8 @@ export async function renewServerSettings(cli: Cli): Promise<boolean> {
     import('../service/set-up/record.ts'),
     import('#features/cluster/cli/write-stopped-config.ts'),
   ]);
-  // Only replace lines that came from the project. Otherwise they are the user's own, and no file has a copy of them.
+  // Replace the lab's server settings only if they came from the project. Otherwise they are the user's own, and no
+  // file has a copy of them.
   if (!new SetUpRecord(cli.workspaceDir, { isReadOnly: true }).items.includes('config')) return false;
   const { folder, lab } = readProject(cli.project);
   if (!(await writeStoppedConfig(cli, lab.config === undefined ? '' : readText(join(folder, lab.config)))))

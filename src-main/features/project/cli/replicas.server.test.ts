@@ -59,7 +59,7 @@ test('`up` succeeds only if a stream gets its replicas', async () => {
   pull(3, 3);
   const { code, out, err } = await jetlab('up', '--apply');
 
-  // nats-server 2.15.1 stalls here. A server that does not needs no restart.
+  // nats-server 2.15.1 stalls here until a node is restarted. With a server that does not stall, skip the restart.
   if (code !== 0) {
     expect(err).toMatch(/design\.yaml: ORDERS should have 3 replicas, but is still only on n\d/);
     expect((await jetlab('why', 'ORDERS')).out).toMatch(/It is still only on n\d/);

@@ -160,7 +160,7 @@ function valid({ path, text }: { path: string; text: string }, { out }: Cli): Na
 
 /**
  * Turns `connection-unknown` into an error that names the environment. An environment refers to a connection by the
- * name that the project's author gave it, so it is often missing on this computer.
+ * name that the project's author chose, and this computer often has no connection of that name.
  */
 function namingEnvironment(error: unknown, name: string | undefined, context: string | undefined): unknown {
   const isMissing = isJetlabError(error, 'connection-unknown') && name !== undefined && context !== undefined;

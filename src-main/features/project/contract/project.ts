@@ -12,8 +12,8 @@ export const project = {
    */
   'project.known': command({ effect: 'local', input: z.null(), output: z.array(KnownProject) }),
   /**
-   * Starts Jetlab for a workspace of `project.known`, unless it is already running. `here` returns an address that a
-   * browser page can navigate to; `window` opens a window, and returns `null`.
+   * Starts Jetlab for a workspace of `project.known`, unless it is already running. With `how: 'here'`, returns an
+   * address that a browser page can navigate to. With `how: 'window'`, opens a window and returns `null`.
    */
   'project.open': command({
     effect: 'local',

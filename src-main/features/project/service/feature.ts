@@ -52,8 +52,8 @@ export const project: Feature = (services) => {
     const size = shape ?? nodes;
     if (size !== undefined) lab.shapes.use(size);
     if (server !== undefined) workspace.setup.write('versions', { ...DEFAULT_VERSIONS, all: server });
-    // Opening the listeners now avoids a restart. Extra origins and the network listener are left to the set-up, which
-    // checks who requests them.
+    // Open the listeners now, to avoid a restart later. Leave extra origins and the network listener to the set-up,
+    // because it checks who requests them.
     const { websocket, mqtt } = listenersOf({ websocket: Boolean(read.lab.websocket), mqtt: read.lab.mqtt });
     if (websocket !== null || mqtt) workspace.setup.write('listeners', { ...NO_LISTENERS, websocket, mqtt });
     // Ignore the project's ports if the project was unpacked from a case, because its lab may run at the same time as

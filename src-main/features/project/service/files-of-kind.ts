@@ -20,7 +20,7 @@ export interface FilesOfKind {
 
 /**
  * Splits the YAML files of a folder into requests or mocks (depending on `kind`) and other files. A file that looks
- * like one but lacks the line `jetlab:` is included, so that parsing it reports the missing line.
+ * like a request or mock but lacks the line `jetlab:` counts as one, so that parsing it reports the missing line.
  *
  * @throws JetlabError `file-unreadable`, `file-too-large`, `file-not-text`
  */

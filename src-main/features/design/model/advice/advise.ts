@@ -152,8 +152,8 @@ function streamsBefore(design: Design, branch: string, needs: readonly Need[]): 
     else if (branch !== '' && !isInBranch(planned.subject, branch)) index.add(toPattern(planned.subject), false);
   }
   const own = design.streams.filter((stream) => {
-    // Leave out streams that copy others, except those that keep the last message per subject: a proposal can create
-    // such a stream with sources.
+    // A proposal may not change a stream that copies others. The exception is a stream that has sources and keeps the
+    // last message per subject, because a proposal can create such a stream itself.
     const isCopy = stream['sources'] != null && stream['max_msgs_per_subject'] !== 1;
     if (stream['mirror'] != null || isCopy) return false;
     const subjects = allSubjects(stream);
@@ -234,8 +234,8 @@ function reusedStreams(
     return [...stores(group.needs)].flatMap(([stream, needs]) => {
       if (retentionOf(group.retention) !== (stream['retention'] ?? 'limits')) return [];
       if (stream === same) return [{ at, stream, common: Infinity }];
-      // Reuse a stream for a group of more than two domains only if it stores at least half of the group's subjects.
-      // Otherwise the group could get the name of just one domain.
+      // A group of more than two domains reuses a stream only if the stream stores at least half of the group's
+      // subjects. Otherwise the group could get a stream that is named after just one of its domains.
       const isAlike = group.domains.length <= 2 || needs.length * 2 >= group.needs.length;
       return isAlike ? [{ at, stream, common: needs.length }] : [];
     });

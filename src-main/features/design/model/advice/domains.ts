@@ -61,9 +61,9 @@ export function domainsOf(subjects: readonly PlannedSubject[], max: number): str
 }
 
 /**
- * Counts the subjects that a split would put into parts that are only values of one token, such as regions, and not
- * separate business areas. Such a part is named like a code (`de`, `4711`), or has the same child tokens as another
- * part with the same owner.
+ * Counts the subjects that a split would put into parts that are not business areas of their own, but only values such
+ * as regions. A part counts as a value if it is named like a code (`de`, `4711`), or if another part with the same
+ * owner has the same child tokens.
  */
 function inAlikeParts(
   parts: ReadonlyMap<string, readonly number[]>,

@@ -193,7 +193,8 @@ function together(needs: readonly Need[]): number[][] {
   };
   for (;;) {
     const now = sets();
-    // A stream replaces overlapping patterns with a wider one, so also add the subjects that the wider pattern matches.
+    // Overlapping patterns in one stream are replaced with a wider pattern. The subjects that the wider pattern matches
+    // must therefore join the set too.
     for (const members of now) {
       const own = members.flatMap((at) => needs[at]?.patterns ?? []);
       if (own.length < 2) continue;

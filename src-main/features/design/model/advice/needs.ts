@@ -26,8 +26,8 @@ export interface Need {
   patterns: readonly string[];
   retention: RetentionKind;
   /**
-   * The age limit if the retention is `log`; 0 means forever. It is the declared age or else the default, never the
-   * current stream's, so that a proposal does not depend on the previous one.
+   * The age limit if the retention is `log`; 0 means forever. It is the declared age or else the default. The limit of
+   * the current stream is not used, so that a proposal does not depend on an earlier proposal.
    */
   maxAge: Nanos;
   /** Like `maxAge`, but falls back to the current age limit of the subject's stream. */

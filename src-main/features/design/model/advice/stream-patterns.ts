@@ -4,8 +4,8 @@ import { PatternIndex } from '../match/pattern-index.ts';
 import { withoutOverlap } from '../match/without-overlap.ts';
 
 /**
- * A subject pattern with the number of the group (proposed stream) that it belongs to. A negative number marks subjects
- * that get no stream in the result, and that the patterns of all groups must not match.
+ * A subject pattern with the number of the group (proposed stream) that it belongs to. A negative number marks a
+ * subject to avoid: it gets no stream, and no group's patterns may match it.
  */
 export interface Owned {
   pattern: string;
@@ -59,8 +59,9 @@ export function streamPatterns(owned: readonly Owned[]): Map<number, string[]> {
 }
 
 /**
- * Narrows `patterns` so that they avoid the `subjects` with a negative group number: a pattern that matches one is
- * replaced with patterns for the subjects of group 0. The result matches nothing that `patterns` did not match.
+ * Narrows `patterns` so that they match the subjects to keep (group 0 in `subjects`), but not the subjects to avoid (a
+ * negative group). A pattern that matches no subject to avoid stays unchanged. The result matches nothing that
+ * `patterns` did not match.
  */
 export function narrowPatterns(patterns: readonly string[], subjects: readonly Owned[]): string[] {
   return patterns.flatMap((own) => {
@@ -91,7 +92,7 @@ function widened(owned: readonly Owned[]): Owned[] {
   );
 }
 
-/** Replaces a wildcard with the individual subjects below it if it partly overlaps with another pattern. */
+/** Replaces each wildcard pattern that partly overlaps with another pattern by the individual subjects below it. */
 function narrowed(patterns: ReadonlyMap<string, Node | null>): string[] {
   const index = new PatternIndex<string>();
   for (const pattern of patterns.keys()) index.add(pattern, pattern);

@@ -85,8 +85,8 @@ export function checkAssets(before: Design, after: Design): Refused | null {
 }
 
 /**
- * Returns the subjects that the user chose for a stream. A stream without subjects stores the subject of its own name,
- * which counts as chosen only if the design plans that subject.
+ * Returns the subjects that the user chose for a stream. If a stream has no subjects, the server uses the stream's name
+ * as its subject. That subject counts as chosen only if the design plans it.
  */
 export function chosenSubjects({ subjects }: Design, stream: PlannedStream): readonly string[] {
   if ((stream.subjects?.length ?? 0) > 0) return streamSubjects(stream);

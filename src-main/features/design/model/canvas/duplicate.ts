@@ -201,8 +201,8 @@ class Copies {
     );
     const filters = consumerFilters(consumer.config);
     const copied = this.#stores.get(store);
-    // If the stream was copied too, put the new consumer on the copy, provided that the consumer has no filter, or that
-    // it reads copied subjects and the copy stores some. Otherwise put it on the original stream.
+    // If the stream was duplicated too, put the new consumer on the duplicate in two cases: the consumer has no filter,
+    // or it reads duplicated subjects and the duplicate stores some. Otherwise use the original stream.
     const stream =
       copied !== undefined && (filters.length === 0 || (read.length > 0 && this.#copiedInto(store).length > 0))
         ? copied

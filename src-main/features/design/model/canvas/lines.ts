@@ -29,7 +29,7 @@ export function linesOf(system: System): Line[] {
   return [...lines.values()];
 }
 
-/** A line as a sentence without full stop: "checkout publishes orders.created". */
+/** Describes a line as a sentence without a full stop: "checkout publishes orders.created". */
 export function describeLine(line: Line): string {
   const [from, to] = [shownName(line.from), shownName(line.to)];
   switch (`${kindAndName(line.from)[0]} ${kindAndName(line.to)[0]}`) {

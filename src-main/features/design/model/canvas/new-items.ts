@@ -33,7 +33,7 @@ export function freeServiceName(design: Design, wanted: string): string {
 
 /**
  * Returns an unused stream name. The name must not be a subject of the design either, because a stream without subjects
- * stores the subject of its own name.
+ * uses its name as its subject.
  */
 export function freeStreamName({ subjects, streams }: Design, wanted: string): string {
   const taken = new Set([

@@ -16,7 +16,7 @@ import { followOnMap, followService } from './references.ts';
 
 /**
  * Removes boxes and lines from a design. A stream or consumer that loses its last line is removed too, because a stream
- * without subjects would store the subject of its own name, and a consumer without filters would get every message.
+ * without subjects would use its name as its subject, and a consumer without filters would get every message.
  */
 export class Removal {
   /**
@@ -141,8 +141,8 @@ export class Removal {
       .filter(([subject]) => this.#boxes.routesOf(subject).some(({ stores }) => stores[0] === store))
       .flatMap(([subject, storedAs]) => {
         const group = subjects.includes(subject) ? -1 : 0;
-        // A mapped subject reaches the stream under its new name. If that name is a planned subject too, the entry of
-        // that subject decides whether the stream keeps it.
+        // A mapped subject reaches the stream under the mapping's destination. If the destination is a planned subject
+        // too, add nothing here: the stream keeps or loses it as that planned subject.
         if (isDirect(subject)) return [{ pattern: toPattern(subject.name), group }];
         return group === 0 && !this.#boxes.subjects.hasColliding(toPattern(storedAs))
           ? [{ pattern: toPattern(storedAs), group }]

@@ -184,7 +184,10 @@ function putStream(plan: PlannedStream, there: PlannedStream | undefined, differ
   };
 }
 
-/** An intermediate update that keeps only the subjects that are both in the plan and in the live stream. */
+/**
+ * Returns the step for an intermediate update, which keeps only the subjects that are both in the plan and in the live
+ * stream.
+ */
 function half(plan: PlannedStream, there: PlannedStream): ApplyStep {
   const next = new Set(streamSubjects(plan));
   const kept = streamSubjects(there).filter((subject) => next.has(subject));

@@ -33,7 +33,7 @@ interface DesignRepair {
 }
 
 /**
- * Copies the values of `part` into one environment of a design.
+ * Copies the values of the asset in `part`, a design from `partFor`, into one environment of `design`.
  *
  * @param environment `null` for the common values
  * @param fields the fields that differ

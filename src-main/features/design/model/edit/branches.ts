@@ -89,8 +89,8 @@ export function spreadPlaceholder(design: Design, path: string): Change {
 }
 
 /**
- * Merges several branches of the same level. If the new token is a placeholder that does not exist yet, its values are
- * the old tokens: `orders.eu`, `orders.us` into `{region}`.
+ * Merges several branches of the same level. For example, `orders.eu` and `orders.us` become `orders.{region}`. If the
+ * new token is a placeholder that does not exist yet, the old tokens become its values.
  */
 export function mergeBranches(design: Design, paths: readonly string[], token: string): Change {
   const first = paths[0] ?? '';

@@ -13,8 +13,8 @@ export function followRename(design: Design, from: string, to: string): EditStep
   const after = toPattern(to);
   if (before === after) return [];
   const renamed = (text: string): string => {
-    // Leave the text unchanged if the old path consists only of wildcards. A pattern that begins the same way would do
-    // so by chance, and not because it refers to this branch.
+    // Leave the text unchanged if the old path consists only of wildcards. A pattern can begin with the same wildcards
+    // without referring to this branch.
     if (!/[^*.]/.test(before)) return text;
     return isInBranch(text, before) ? after + text.slice(before.length) : text;
   };

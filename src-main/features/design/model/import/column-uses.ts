@@ -84,7 +84,7 @@ const SUBSCRIBES =
 /** The meaning of a column is guessed from at most this many cells. */
 const MAX_EXAMINED = 300;
 
-/** How to read the rows of a table; `null` if no column has subjects. */
+/** Guesses how to read the rows of a table. Returns `null` if no column has subjects. */
 export function formOf(table: TextTable, chosen: ChosenColumns): TableForm | null {
   const { heads } = table;
   const rows = table.rows.slice(0, MAX_EXAMINED);

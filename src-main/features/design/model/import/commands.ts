@@ -107,8 +107,8 @@ const MAX_NAMED = 20;
 const BRACES = /(?<![${])\{[\w.*>-]*(?:,|\.\.)[\w.*>,-]*\}/;
 const UNDER_CONDITION = 'may not run, because of a condition, a loop or an exit. Jetlab takes it as run.';
 /**
- * Matches the first word of a command that is only known at run time: `eval`, an unresolved `$variable`, or a variable
- * that expanded to a whole `nats …` command.
+ * Matches the first word of a command whose name is known only at run time: `eval`, an unresolved `$variable`, or a
+ * variable that expanded to a whole `nats …` command.
  */
 const COMPUTED_COMMAND = /^(?:eval$|\$\{?\w+(?:\[[@*]\])?\}?$|(?:\S*\/)?nats\s)/;
 const NOT_WORKED_OUT =
@@ -137,7 +137,7 @@ function usedDefaults(source: ImportSource): Remark[] {
       .filter(([, name = '', , value = '']) => !isForConnection(name, value))
       .map(([, , at]) => assumed(`Argument ${at} of the script has its default.`, line)),
   );
-  // The first alternative consumes comments.
+  // The regular expression also matches comments (`#.*`), so that the variables in them are skipped.
   const ofVariables = [...source.text.matchAll(/#.*|\$\{([A-Za-z_]\w*):?-([^{}$]+)\}/g)]
     .filter(([, name, value = '']) => name !== undefined && !isForConnection(name, value))
     .map(({ 1: name, 2: value, index }) => assumed(`${name} has its default, ${value}.`, source.lineAt(index)));

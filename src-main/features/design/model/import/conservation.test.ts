@@ -11,8 +11,8 @@ import { read } from './testing/read-import.ts';
 interface Column {
   titles: string[];
   /**
-   * Returns the cell's text for a row, and the text that the design's JSON must contain for it; empty if it is not
-   * imported.
+   * Returns the cell's text for a row, and the text that the design's JSON must contain for that cell. The second text
+   * is empty if the cell is not imported.
    */
   cell: (row: number) => [written: string, kept: string];
 }

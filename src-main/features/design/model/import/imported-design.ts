@@ -18,7 +18,7 @@ export interface ImportedDesign {
   columns?: ReadColumn[];
 }
 
-/** Whether the import found nothing usable, although the file has content. */
+/** Whether the file has entries, but the import left all of them out and found no subject. */
 export function isNothing({ design, lines }: ImportedDesign): boolean {
   return lines.length > 0 && lines.every((line) => line.is === 'left out') && design.subjects.length === 0;
 }

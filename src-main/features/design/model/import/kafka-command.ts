@@ -13,7 +13,8 @@ export function settingsIn(words: readonly string[]): Fields {
 /** Returns the options and settings of a topic-creating command that a design has no field for. */
 export function otherOptions(words: readonly string[]): string[] {
   const options = words.flatMap((word) => /^--[\w-]+|^-[pr]$/.exec(word)?.[0] ?? []);
-  // A variable that is not the value of an option can hold more options, and one after `--config` a setting.
+  // Also report unresolved variables that can hide something. A variable that is not the value of an option can hold
+  // more options, and a variable after `--config` can hold a setting.
   const unknown = words.filter(
     (word, at) => at > 0 && /^\$\{?\w+\}?$/.test(word) && /^(?!-)|^--config$/.test(words[at - 1] ?? ''),
   );

@@ -68,7 +68,7 @@ function missingIn({ open }: Resource): string | null {
   return field === undefined ? null : `Only the chart has its ${field}: ${open.get(field) ?? ''}.`;
 }
 
-/** Fields of text. Without quotes, YAML reads `007` there as 7 and `1.10` as 1.1. */
+/** The fields whose values must be strings. If such a value has no quotes, YAML reads `007` as 7 and `1.10` as 1.1. */
 const TEXTS = [
   ...NEEDED,
   'description',

@@ -86,14 +86,17 @@ function streamIn(options: readonly string[]): string {
   return text(readNatsOptions('consumer', ['', ...options]).config['durable_name']) ?? '';
 }
 
-/** The options that `nats stream add` prefers to its file, with their fields (natscli, stream_command.go). */
+/**
+ * The options of `nats stream add` that override its `--config` file, each with the field that it overrides (natscli,
+ * stream_command.go).
+ */
 const OVER_FILE = new Map([
   ['--subjects', 'subjects'],
   ['--description', 'description'],
   ['--replicas', 'num_replicas'],
 ]);
 
-/** Reads a command with `--config`. A name on the command line replaces that in the file. */
+/** Reads a command with `--config`. A name on the command line replaces the name in the file. */
 function readFile(kind: 'stream' | 'consumer', options: readonly string[], file: Fields | string): ToolConfig {
   const config: Fields = {};
   const problems = typeof file === 'string' ? [file] : [];

@@ -33,7 +33,7 @@ export function natsCommandIn(words: readonly string[]): NatsCommand | null {
  * `null` for any other command.
  */
 export function natsChangeIn(words: readonly string[]): string | null {
-  // In a bucket, `update` and `del` are also used for a single key or object.
+  // For a bucket, accept only `edit`, because `update` and `del` can also act on a single key or object.
   const command = candidatesIn(words).find(({ is, verb }) =>
     is === 'kv' || is === 'object' ? verb === 'edit' : /^(?:edit|update|copy|cp|rm|del|delete)$/.test(verb),
   );
@@ -42,7 +42,10 @@ export function natsChangeIn(words: readonly string[]): string | null {
 
 type Candidate = NatsCommand & { verb: string };
 
-/** Tries each occurrence of `nats`, because a prefix can contain that word too, as the name of a container or a namespace. */
+/**
+ * Parses a command at each occurrence of the word `nats`. The word can also occur before the command, as the name of a
+ * container or a namespace.
+ */
 function candidatesIn(words: readonly string[]): Candidate[] {
   return words.flatMap((word, at) =>
     /(?:^|[\\/])nats(?:\.exe)?$/.test(word) ? (commandOf(words.slice(at + 1)) ?? []) : [],

@@ -30,7 +30,7 @@ export function addBindings(
   const exchangesOfKey = new Map<string, Set<string>>();
   for (const { key, exchange } of bindings)
     exchangesOfKey.set(key, (exchangesOfKey.get(key) ?? new Set()).add(exchange));
-  /** The exchanges whose name is missing in a subject, with the first line of each. */
+  /** The exchanges whose names were not made part of a subject, each with the line number of its first such binding. */
   const dropped = new Map<string, number | null>();
   for (const { exchange, key, destination, isToExchange, line } of bindings) {
     const type = types.get(exchange) ?? BUILT_IN.get(exchange);

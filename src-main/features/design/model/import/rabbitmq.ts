@@ -33,7 +33,7 @@ export const importRabbitMq: ImportFormat = (source) => {
   const bound = new Set(bindings.flatMap((binding) => [binding['source'], binding['destination']]));
   for (const queue of queues) {
     const name = text(queue['name']) ?? '';
-    // Without any binding, publishers send to the queues themselves.
+    // If the file has no bindings at all, publishers send directly to the queues, so each queue's name is a subject.
     if (bindings.length === 0) found.subject(name, source.lineOf(queue, 'name'), { subscribers: [name] });
     else if (!bound.has(name)) found.leftOut(`queue ${name}`, source.lineOf(queue, 'name'), 'It has no binding.');
   }

@@ -17,7 +17,8 @@ export function readReference({ heads, rows }: TextTable, into: Reference, found
   const [from, to] = [column(/^from$/), column(/^to$/)];
   const [role, publish, subscribe] = [column(/^(?:role|user)$/), column(/^publish$/), column(/^subscribe$/)];
   const isPlaceholders = ['name', 'type', 'values', 'distinct'].every((title, at) => titles[at] === title);
-  // The columns From and To can also hold services, so check that the table has mappings.
+  // Columns titled From and To can also hold service names. Take them as mappings only if the table has no subject
+  // column and each From cell looks like a subject.
   const isMappings =
     from >= 0 &&
     to >= 0 &&

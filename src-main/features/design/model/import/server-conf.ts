@@ -42,8 +42,8 @@ export const importServerConf: ImportFormat = (source) => {
     readPart('', root, fields(root['authorization'])),
     ...taken.map(([account, value]) => readPart(account, fields(value), fields(value))),
   ];
-  // Drop the part of the configuration outside all accounts if it has no users or mappings. Its default permissions
-  // then apply to nobody, and only contribute subject names.
+  // Drop the part of the configuration outside all accounts if that part has no users or mappings. Its default
+  // permissions then apply to nobody, so only their subject names are imported.
   const parts = everyPart.filter((part) => part.account !== '' || part.users.length + part.mappings.length > 0);
   const areApart = parts.length > 1;
   if (areApart && parts[0]?.account === '') {
@@ -199,7 +199,9 @@ const USED = [
 
 const PLANNED_KEYS = ['accounts', 'authorization', 'mappings', 'maps'];
 
-/** A name for the global account, because the server's own name for it cannot be used in a configuration. */
+/**
+ * The name that the design gives the global account. The server's own name, `$G`, cannot be used in a configuration.
+ */
 const WITHOUT_ACCOUNT = 'DEFAULT';
 
 const MAX_NAMED = 3;

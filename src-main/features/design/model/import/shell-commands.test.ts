@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import { tempFolder } from '#core/testing/temp-folder.ts';
 import { commandsIn } from './shell-commands.ts';
 
-/** Lines that stand between `A=1` and `nats $A`. Each may change the variable, or keep the command from running. */
+/** Lines to insert between `A=1` and `nats $A`. Each may change the variable, or keep the command from running. */
 const BETWEEN = [
   'A=2',
   'A=2 true',
@@ -90,7 +90,8 @@ test.skipIf(process.platform !== 'linux').each(BETWEEN)('claims no command that 
   const env = { PATH: `${folder.path}:${process.env['PATH']}` };
   const run = spawnSync('bash', ['-c', script], { cwd: folder.path, env, encoding: 'utf8' }).stdout.split('\n');
 
-  // The import names each command that is conditional, or still has a variable.
+  // Check only the commands that `commandsIn` is sure about. The import reports the others, which are conditional or
+  // still have a variable.
   const certain = commandsIn(script)
     .filter(({ words, isConditional }) => words.includes('nats') && !isConditional)
     .map(({ words }) => words.slice(words.indexOf('nats')).join(' '))

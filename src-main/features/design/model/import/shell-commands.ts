@@ -25,9 +25,9 @@ export function fileNameOf(path: string): string {
 }
 
 const MAX_TURNS = 1_000;
-/** How many lines of functions are read for all calls together. Calls in calls multiply. */
+/** The maximum number of function body lines to read, summed over all calls. Nested calls can multiply the number. */
 const MAX_CALLED_LINES = 100_000;
-/** Stands for a `$` in an argument during a call, so that a variable of the function cannot fill it in. */
+/** Replaces `$` in the arguments of a function call, so that the function's own variables are not expanded in them. */
 const CALLERS_DOLLAR = '\uE001';
 /** Matches a command inside a string argument of another command, as in `sh -c "nats stream add …"`. */
 const INNER = /(?:^|\s)(?:\S*\/)?(?:nats|rpk|kafka-topics(?:\.sh)?)\s/;
@@ -207,8 +207,8 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
 }
 
 /**
- * The commands that a call runs. A variable of the caller that the function changes gets the new value if the whole
- * function surely runs, and is unknown otherwise.
+ * Returns the commands that a function call runs. If the function changes a variable of the caller, the variable gets
+ * the new value only if the whole function is certain to run. Otherwise its value becomes unknown.
  */
 function commandsOfCall(called: ShellFunction, given: readonly string[], caller: Scope, runsOnce: boolean): Command[] {
   const restored = (word: string): string => word.replaceAll(CALLERS_DOLLAR, '$');

@@ -18,7 +18,7 @@ export function forgetChanged(words: readonly string[], variables: Map<string, u
   }
 }
 
-/** The command of `A=1 B=2 command`. Such assignments count only for that command. */
+/** Returns the `command` part of `A=1 B=2 command`. Such assignments apply only to that command. */
 export function withoutAssignments(words: readonly string[]): readonly string[] {
   const at = words.findIndex((word) => !/^\w+=/.test(word));
   return at < 0 ? [] : words.slice(at);

@@ -1,6 +1,6 @@
 import { commandsOf, type ScriptLine } from './shell-words.ts';
 
-/** A function of a script. Its body is read at each call, because only then its variables have their values. */
+/** A function of a script. Its body is read at each call, because the values of its variables are known only then. */
 export interface ShellFunction {
   name: string;
   body: ScriptLine[];
@@ -10,7 +10,7 @@ const HEAD = /^(\s*)(?:function\s+([\w-]+)\s*(?:\(\s*\))?|([\w-]+)\s*\(\s*\))\s*
 /** Matches a line that ends with a closing brace, or has further commands after it. */
 const CLOSED = /^(|.*[;\s])\}\s*(?:;(.*)|#.*)?$/;
 
-/** The lines of a script, with each function in the place of the lines that define it. */
+/** Returns the lines of a script, with the lines of each function definition replaced by one `ShellFunction`. */
 export function withFunctions(lines: readonly ScriptLine[]): (ScriptLine | ShellFunction)[] {
   const parts: (ScriptLine | ShellFunction)[] = [];
   for (let at = 0; at < lines.length; at += 1) {
@@ -44,7 +44,7 @@ function lastLineOf(lines: readonly ScriptLine[], head: number, indent: number):
   return indented ?? head;
 }
 
-/** The variables that a function keeps to itself, and whether it can end before its last line. */
+/** Returns the local variables of a function, and whether the function has a `return` that can end it early. */
 export function scopeOf({ body }: ShellFunction): { locals: Set<string>; canReturn: boolean } {
   const commands = body.flatMap(({ text }) => commandsOf(text));
   const declared = commands.filter((words) => words.some((word) => /^(?:local|declare|typeset)$/.test(word)));

@@ -61,10 +61,10 @@ const REDIRECTED = /^\d?(?:>>?|<)(?:&\d)?$/;
 /** A redirection that has its target in the same word: `2>&1`, `>/dev/null`. */
 const SILENCED = /^[\d&]?>(?:&\d|\/dev\/null)$/;
 
-/** Stands for a `$` in single quotes or after a backslash, where it begins no variable. */
+/** Replaces a literal `$`, in single quotes or after a backslash, so that it is not expanded as a variable. */
 const PLAIN_DOLLAR = '\uE000';
 
-/** Returns a word of `commandsOf` as the command gets it. Call it after the variables are filled in. */
+/** Restores the literal `$` signs in a word from `commandsOf`. Call it after the variables are expanded. */
 export function withDollars(word: string): string {
   return word.replaceAll(PLAIN_DOLLAR, '$');
 }

@@ -14,8 +14,8 @@ interface TreeLine {
 }
 
 /**
- * Imports a tree of subjects from a text. The tree can use indentation, drawn branch lines, or blank space in place of
- * the prefix that a line shares with the line above.
+ * Imports a tree of subjects from a text. The tree can use indentation or drawn branch lines. Or each line can have
+ * blanks in place of the prefix that it shares with the line above.
  */
 export const importSubjectTree: ImportFormat = (source) => {
   if (typeof source.documents[0] === 'object' && !DRAWN.test(source.text)) return null;
@@ -98,8 +98,9 @@ function indentedTree(lines: readonly string[]): TreeLine[] | null {
 const TABS = [4, 8, 2, 3];
 
 /**
- * Reads a tree in which a line begins with a separator (`.` or `/`), indented to stand below the separator in the line
- * above where its name branches off. Tries several tab widths, and takes the first with which all lines align.
+ * Reads a tree whose lines continue the name in the line above. Such a line begins with a separator (`.` or `/`), which
+ * is aligned with the separator above at which the two names diverge. Tries several tab widths, and takes the first
+ * with which all lines align.
  */
 function continuedTree(lines: readonly string[]): TreeLine[] | { offset: number; text: string } | null {
   for (const width of TABS) {

@@ -23,7 +23,7 @@ const MAX_BEFORE = 20;
 /** Imports the tables that have a column for subjects or topics from a Markdown page or a CSV file. */
 export const importTables: ImportFormat = (source) => {
   const tables = markdownTables(source.text);
-  // Without Markdown tables, a text that parses as YAML or JSON is not a CSV file either.
+  // If the text has no Markdown tables and parses as YAML or JSON, do not try to read it as CSV.
   if (tables.length === 0 && typeof source.documents[0] === 'object') return null;
   const found = tables.length > 0 ? tables : tablesIn('', csvRows(source.text), source.columns);
   const read = importRows(found, source.name, 'Table', source.columns);

@@ -133,7 +133,7 @@ export const importTerraform: ImportFormat = (source) => {
   if (streams.length + consumers.length + found.subjects.length === 0) return importCommands(source);
   for (const { type, labels } of blocks)
     if (!/^(?:resource|variable|locals|terraform)$/.test(type)) others.add([type, ...labels].join(' '));
-  // Whoever runs Terraform can give any variable another value.
+  // Report each default that the import used, because the user of Terraform can override any variable.
   for (const [{ labels, offset }, value] of defaults) {
     const shown = typeof value === 'object' ? '' : `, ${JSON.stringify(value)}`;
     found.remarks.push(assumed(`var.${labels[0]} has its default${shown}.`, source.lineAt(offset)));
@@ -228,7 +228,7 @@ function plainText(value: HclValue | undefined): string | null {
 
 /**
  * Returns the name of a stream, given a reference such as `jetstream_stream.ORDERS.id` or the provider's id for the
- * stream. If the file does not have the name, it is made from the reference.
+ * stream. If the file does not define the name, the resource's label in the reference is used instead.
  */
 function streamOf(id: HclValue | undefined, resources: readonly HclBlock[]): { stream: string; isKnown: boolean } {
   const written = String(id ?? '').replace(/^\$\{([^]*)\}$/, '$1');

@@ -27,7 +27,7 @@ export class ToolDefaults {
     }
   }
 
-  /** One remark for each setting, so that a file with many streams does not bury its other remarks. */
+  /** Returns one remark for each setting, not for each stream, so that these remarks do not crowd out the others. */
   remarks(): Remark[] {
     return [...this.#lines].map(([setting, [first, ...others]]) => {
       const more = others.length > MAX_NAMED ? ` and ${others.length - MAX_NAMED} more` : '';

@@ -165,7 +165,8 @@ export function readWritten(kind: Kind, values: Record<string, unknown>): Writte
         problems.push(`${key} is ${JSON.stringify(value)}, which is no ${UNITS[field.unit] ?? 'value of it'}`);
       else {
         const wire = field.name.startsWith('!') ? read === false : read;
-        // Two keys can mean one field, as `filter_subject` and `filter_subjects` do. An empty list yields to the other.
+        // Two keys can mean the same field, as `filter_subject` and `filter_subjects` do. If one of them has an empty
+        // list, use the value of the other.
         if (!(name in config) || isEmptyList(config[name])) config[name] = wire;
         else if (!isEmptyList(wire) && JSON.stringify(wire) !== JSON.stringify(config[name]))
           problems.push(`${key} is ${JSON.stringify(value)}, but ${name} is already set`);

@@ -94,8 +94,8 @@ function reached(accesses: readonly Access[], does: Access['does']): Reached {
 }
 
 /**
- * Maps each role to the subjects that it owns. A request or command belongs to the service that handles it, any other
- * subject to its publisher. A role without planned subjects owns those that it may publish.
+ * Maps each role to the subjects that it owns. A request or command belongs to the service that handles it, and any
+ * other subject to its publisher. A role without planned subjects owns the subjects that it may publish.
  */
 function ownedSubjects(design: Design): Map<PlannedRole, PlannedSubject[]> {
   const owned = new Map<PlannedRole, PlannedSubject[]>();

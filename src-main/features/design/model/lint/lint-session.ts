@@ -87,8 +87,8 @@ export class LintSession {
       fields.some((field) => before[field] !== design[field] || (field === 'limits' && labLimits !== this.#labLimits));
     const reported = this.#reported;
     const isRenamed = changed('subjects') && this.#indexSubjects(before?.subjects ?? [], design.subjects);
-    // Recompute for all subjects which streams store them. If the design has mappings, do so after any stream change
-    // too, because a stream can then store planned subjects that its own subjects do not match.
+    // Recompute which streams store each subject. If the design has mappings, do this after any change of a stream too,
+    // because a mapping lets a stream store planned subjects that the stream's own subjects do not match.
     if (changed('placeholders', 'limits', 'mappings') || (changed('streams') && design.mappings.length > 0)) {
       this.#coverage = new Coverage(design);
       this.#bySubject = new WeakMap();

@@ -73,7 +73,7 @@ function bySubject(planned: PlannedSubject, stream: PlannedStream, consumers: Co
   const receivers = consumers.filter(
     ({ filters }) => filters.length === 0 || filters.some((filter) => subjectsCollide(filter, pattern)),
   );
-  // In an interest stream, a consumer that gets only the schedules is assumed to exist in order to keep them stored.
+  // In an interest stream, assume that a consumer that gets only the schedules exists to keep them stored.
   const isKept = receivers.some(
     ({ filters }) => filters.length > 0 && filters.every((filter) => isOnlyForSchedules(filter, design)),
   );

@@ -9,7 +9,10 @@ export interface KeyedPattern {
   keyAt: number;
 }
 
-/** The subjects with this placeholder that a stream may store: no requests, and none that may be lost. */
+/**
+ * Returns the subjects that contain the placeholder `key` and that a stream may store. Leaves out requests and
+ * loss-tolerant subjects.
+ */
 export function keyedSubjects(design: Design, key: string): PlannedSubject[] {
   return design.subjects.filter((subject) => isStored(subject) && placeholderNames(subject.subject).includes(key));
 }

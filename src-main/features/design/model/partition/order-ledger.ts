@@ -64,7 +64,7 @@ export class OrderLedger {
     return this.#first;
   }
 
-  /** Whether each published message was finished. */
+  /** Whether the workers have finished every published message. */
   get isWhole(): boolean {
     return [...this.#rows.values()].every(({ published, done }) => done === published);
   }

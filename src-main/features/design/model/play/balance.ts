@@ -83,7 +83,7 @@ export type Loss = z.infer<typeof Loss>;
 /** How messages get to a reader. `stream` is the name of the stream, also for a bucket (`KV_prices`). */
 export const Through = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('core'), queue: z.string().nullable() }),
-  /** Without a consumer, the row ends in the stream: sent = stored + waiting + lost. */
+  /** If `consumer` is `null`, the row counts messages only as far as the stream: sent = stored + waiting + lost. */
   z.object({ kind: z.literal('stream'), stream: z.string(), consumer: z.string().nullable() }),
   z.object({ kind: z.literal('bucket'), stream: z.string() }),
 ]);

@@ -17,7 +17,7 @@ export interface PublishError {
 
 /** What Jetlab has observed about the losses of a line. */
 export interface LossEvidence {
-  /** The errors of the publishes, each with the stream that was to store the message first. */
+  /** The publish errors, each with the name of the first stream that should have stored the message. */
   errors: readonly (PublishError & { stream: string })[];
   /** The limits that the line's stream has reached; empty if that is unknown. */
   reachedLimits: readonly string[];
@@ -193,8 +193,8 @@ export function explainLoss(
 }
 
 /**
- * Quotes the errors with which streams refused messages. The cure removes the limits behind those errors, from the
- * first of these streams that still has such a limit.
+ * Quotes the errors with which streams refused messages. The suggested edit (`cure`) removes the limits that caused the
+ * errors. It changes only the first of these streams that still has such a limit.
  */
 function explainRefusals(
   refusals: LossEvidence['errors'],

@@ -91,8 +91,8 @@ export interface PlanLine {
   /** `null` for core NATS, and for the line that ends in a stream. */
   consumer: PlanConsumer | null;
   /**
-   * `false` for a stream's line without a consumer, if the design plans no unread messages there: consumers or bucket
-   * watchers read them all. Such a line counts only its `parts` and unplanned messages.
+   * `false` for a stream's line without a consumer if, according to the design, consumers or bucket watchers read all
+   * the stream's messages. Such a line counts only its `parts` and unplanned messages.
    */
   isPlanned: boolean;
 }

@@ -137,7 +137,10 @@ export const PlayStatus = z.object({
   failure: ErrorValue.nullable(),
   /** Why the last edit, or a part of it, has not taken effect. */
   refusedEdit: ErrorValue.nullable(),
-  /** Set if the stand-ins send or have sent less than planned: the share of the planned rates, and a sentence. */
+  /**
+   * Set if the stand-ins send or have sent less than planned. `share` is the share of the planned rates that they
+   * reach, and `text` is a sentence for the user.
+   */
   scaledDown: z.object({ share: z.number(), text: z.string() }).nullable(),
   /** Notes on where Play deviates from the design, such as a default rate for a subject that has none. */
   notes: z.array(z.object({ element: Element.nullable(), text: z.string() })),

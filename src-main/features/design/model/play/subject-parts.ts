@@ -22,10 +22,10 @@ interface Position {
 }
 
 /**
- * Finds the lines that get only a part of a planned subject, because streams or filters take only some of its values.
- * Returns the plan with the `parts` of these lines, and with a note for each subscriber that gets only a part of a
- * loss-critical subject. If some part of that subject reaches no reader at all, the note also goes into `unplayed`, so
- * that the verdict cannot be `held`.
+ * Finds the lines that get only a part of a planned subject, because a stream or filter matches only some values of its
+ * placeholders. Returns the plan with `parts` set on these lines, and with a note for each subscriber that gets only a
+ * part of a loss-critical subject. If some part of that subject reaches no reader at all, the note is also added to
+ * `unplayed`, so that the verdict cannot be `held`.
  */
 export function withSubjectParts(plan: PlayPlan, system: System): PlayPlan {
   const placeholders = placeholdersByName(plan.placeholders);
@@ -151,7 +151,10 @@ function variantsOf(positions: readonly Position[]): string[][] {
   );
 }
 
-/** Writes variants as subjects. A placeholder stays where the variants have all its values. */
+/**
+ * Formats variants as subjects. Variants that together cover all values of a placeholder are merged into one subject
+ * with that placeholder.
+ */
 function labelsOf(variants: readonly string[][], positions: readonly Position[]): string[] {
   let merged = variants;
   for (const [at, { text, values }] of positions.entries()) {

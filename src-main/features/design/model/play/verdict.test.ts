@@ -70,7 +70,7 @@ class PlayedLedger {
     this.ledger.handled(line, id, line.line.readers[0]!, null, this.#now);
   }
 
-  /** Advances the clock, and reports the stream's first sequence twice in that time. */
+  /** Simulates two polls, 5 s apart, that both report `firstSeq` as the stream's first sequence. */
   read(name: string, firstSeq: number): void {
     const stream = this.ledger.streams.get(name)!;
     for (const _ of [1, 2]) {

@@ -19,7 +19,7 @@ export type FollowedNames = FollowedRename['names'][number];
 type NamesOf = (kind: FollowedNames['kind'], plan: readonly string[], there: readonly string[] | null) => string[];
 
 /**
- * The design with the names that the cluster needs now, so that an apply keeps every rename:
+ * Returns the design with the subject names that the cluster needs now, so that an apply undoes no rename:
  *
  *     design      after "accept"           after "map"      after "end"
  *     orders.>    orders.>, shop.order.>   shop.order.>     shop.order.>, until the design has the new names itself
@@ -39,8 +39,8 @@ export function followRenames(
       next = { ...next, mappings: mappingsDuring(next, live, state) };
     } else {
       next = withNames(next, live, namesAfter(state), names);
-      // If the design still has an old name anywhere, assume that it predates the rename. Then also rename the subjects
-      // of its items that the cluster does not have yet.
+      // If the design still has an old name anywhere, assume that the design predates the rename. In that case, also
+      // use the new names in those items of the design that the cluster does not have yet.
       if (names.length > 0) next = withNewNamesOnly(next, live, state, names);
     }
     if (state.next !== null || names.length > 0) renames.push({ ...state, names });
@@ -105,8 +105,8 @@ function mappingsDuring({ mappings }: Design, live: LiveAssets, state: RenameSta
   if (live.mappings.some((mapping) => isOwnMapping(mapping, state))) {
     return [...allRedirected(mappings, state).filter(({ subject }) => subject !== state.from), ownMapping(state)];
   }
-  // A mapping of the design may already lead to the new name. If the cluster's mapping still leads to the old name, use
-  // the old name.
+  // A mapping in the design may already have the new name as its destination. If the same mapping in the cluster still
+  // has the old name, use the old name.
   const before = allRedirected(mappings, { from: state.to, to: state.from });
   const targetsOf = (mapping: PlannedMapping | undefined): string =>
     JSON.stringify(mapping?.to.map((item) => item.subject));

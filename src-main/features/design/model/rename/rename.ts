@@ -27,7 +27,9 @@ export const RenamePlan = z.object({
 });
 export type RenamePlan = z.infer<typeof RenamePlan>;
 
-/** A subject rename, in progress or ended, that makes an apply use different subject names than the design has. */
+/**
+ * A subject rename, in progress or ended, because of which an apply uses other subject names than those in the design.
+ */
 export const FollowedRename = RenamingInput.extend({
   /** The phase to apply next; `null` if the rename has ended and the design still has old names. */
   next: RenamePhaseName.nullable(),

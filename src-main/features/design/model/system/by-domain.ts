@@ -52,7 +52,8 @@ export function layOutByDomain(
   const needed = Math.max(0, ...columns.map(({ nodes }) => heightOf(nodes, isBounded ? TIGHT : 14)));
   const height = Math.ceil(Math.max(isBounded ? available.height : 0, needed + TOP + MARGIN));
   const size = { width: available.width, height };
-  // Allow wider gaps on the canvas, where hints and notes are shown between the boxes.
+  // Allow wider gaps on the editable canvas than in a picture, because the canvas shows hints and notes between the
+  // boxes.
   arrange(columns, neighboursOf(bundles, ends), { height, widestGap: purpose === 'picture' ? 14 : 40 });
   const top = Math.min(height, ...columns.map(({ nodes: [first] }) => first?.y ?? height));
   const cards = columns.flatMap((column) => column.nodes).filter((node): node is Card => 'kind' in node);
@@ -97,7 +98,10 @@ function columnsOf(
   const widths = columnWidths(system, sides, available.width, purpose);
 
   const ends = new Map<string, End>();
-  /** Maps each element, prefixed with its side, to the key of the card or row at which its lines end. */
+  /**
+   * Maps each element to the key of the card or row at which its lines end. The element is prefixed with its side,
+   * because a service can be drawn both as a publisher and as a reader.
+   */
   const found = new Map<string, string>();
   const enter = (side: string, cards: Card[]): Card[] => {
     for (const node of cards) {

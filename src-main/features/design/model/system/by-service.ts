@@ -173,7 +173,10 @@ function across(from: Card, to: Card, { width, height }: Size): Pick<Link, 'path
   };
 }
 
-/** A line from edge to edge, a little to the right of the straight path, so that the opposite line fits beside it. */
+/**
+ * Returns the points of a line between the edges of two cards. The line bends a little to the right, so that a line in
+ * the opposite direction fits beside it.
+ */
 function beside(from: Card, to: Card): Point[] {
   const middle = (card: Card): Point => ({ x: card.x + card.width / 2, y: card.y + card.height / 2 });
   const [a, b] = [middle(from), middle(to)];

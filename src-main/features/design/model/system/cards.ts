@@ -120,8 +120,8 @@ export function domainWithRows(domain: Domain, width: number, purposes: boolean)
 }
 
 /**
- * Creates a domain card with the short names of its subjects. The domain's name stands beside them, and takes `left`
- * pixels.
+ * Creates a domain card with the short names of its subjects. The domain's name is to their left, in a space `left`
+ * pixels wide.
  */
 export function domainWithNames(domain: Domain, width: number, left: number, min: number): Card {
   const names = shortNames(domain.subjects);

@@ -87,7 +87,7 @@ export function domainColumn({ subjects }: System, { width, height }: Size): Car
   const owners = new Map(
     all.map((domain) => [domain.name, mostFrequent(domain.subjects.flatMap(({ planned }) => planned.owner ?? []))]),
   );
-  // Start with the domains of each owner side by side, which avoids most crossings.
+  // For the initial order, put the domains of each owner next to each other. That avoids most line crossings.
   const domains = [...Map.groupBy(all, (domain) => owners.get(domain.name) ?? domain).values()].flat();
   const marks = (some: readonly Domain[]) => () => {
     const isHigh = height / some.length >= 46;
@@ -97,8 +97,8 @@ export function domainColumn({ subjects }: System, { width, height }: Size): Car
     );
   };
   /**
-   * Builds the form with subject names. While the cards are too tall for the column, the tallest one shows marks
-   * instead of names, for up to a third of the cards.
+   * Builds the cards that show subject names. As long as the cards are too tall for the column, the tallest is switched
+   * from names to marks (small rectangles). At most a third of the cards are switched.
    */
   const names = (): Card[] => {
     const left = headWidth(domains, 'below', width * 0.3);

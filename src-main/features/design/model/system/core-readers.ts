@@ -3,8 +3,8 @@ import { consumerReaders, serviceNames } from './consumer-readers.ts';
 import { SubjectRoutes } from './routes.ts';
 
 /**
- * Returns a function that names the services that get a subject over core NATS. A subject's `subscribers` do not say
- * that, because they also list the services that read it through a consumer or from a bucket.
+ * Returns a function that names the services that get a subject over core NATS. A subject's `subscribers` field is not
+ * enough, because it also lists the services that read the subject through a consumer or from a bucket.
  */
 export function coreReaders(design: Design): (subject: PlannedSubject) => string[] {
   const readerOf = consumerReaders(design.services ?? [], serviceNames(design));

@@ -37,7 +37,7 @@ export interface System {
   mappings: readonly SubjectMapping[];
 }
 
-/** A service writes to a bucket, or watches it. */
+/** The use of a bucket by a service, which puts into the bucket or watches it. */
 export interface BucketUse {
   service: Service;
   store: Store;

@@ -1,6 +1,6 @@
 /**
- * Reads a number from a spreadsheet: `1,234.5`, `1 234,5`, `1.234,5` or `0,5`. Like in English, three digits after a
- * single comma are thousands, and after a single point a fraction. `NaN` if it is not a number.
+ * Parses a number from a spreadsheet: `1,234.5`, `1 234,5`, `1.234,5` or `0,5`. Ambiguous numbers are read as in
+ * English: `1,234` is 1234, and `1.234` has a fraction. Returns `NaN` if the text is not a number.
  */
 export function readNumber(text: string): number {
   const plain = text.trim().replaceAll(/(?<=\d)[\s'’](?=\d{3}(?!\d))/g, '');

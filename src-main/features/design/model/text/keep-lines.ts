@@ -140,7 +140,7 @@ function nameOf(item: unknown): string {
   return JSON.stringify([subject, name, stream, durable, on]);
 }
 
-/** Returns the index at which the empty lines and comments before a line begin. */
+/** Returns the index of the first of the empty lines and comments that directly precede the line `at`. */
 function leadOf(lines: readonly string[], at: number): number {
   let start = at;
   while (start > 0 && /^\s*(?:#.*)?$/.test(lines[start - 1] ?? '')) start -= 1;

@@ -35,7 +35,8 @@ export function patchYaml(lines: readonly string[], before: unknown, after: unkn
     throw error;
   }
   let patched = text;
-  // Of two insertions at one offset, the later one is applied first, so that it ends up behind the other.
+  // If two insertions have the same offset, apply the later one first, so that its text ends up after that of the
+  // earlier one.
   for (const { from, to, text: next } of edits.toReversed().toSorted((a, b) => b.from - a.from || b.to - a.to))
     patched = patched.slice(0, from) + next + patched.slice(to);
   return patched.split('\n');

@@ -47,7 +47,10 @@ function isRecord(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null;
 }
 
-/** Whether a subject that a client publishes or subscribes to overlaps with `row`, the subject of a `TrafficRow`. */
+/**
+ * Whether a subject that a client publishes on or subscribes to overlaps with `row`, which is the subject of a
+ * `TrafficRow`.
+ */
 export function isOfRow(row: string, subject: string): boolean {
   const pattern = toPattern(row);
   return subject.includes('*') || subject.includes('>')

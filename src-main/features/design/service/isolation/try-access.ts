@@ -126,15 +126,16 @@ async function readStored(
   await api.deleteStream(stream.name);
   const asked = `${access.who} asked ${access.on}`;
   if (answer === null) return { isAllowed: false, evidence: refusal.text ?? `${asked}, and got no answer.` };
-  // A consumer and a direct get reply with the message itself, the other requests with JSON.
+  // A consumer and a direct get reply with the stored message itself. The other requests reply with JSON that contains
+  // it.
   const isMessage = answer.subject === subject || answer.string().includes('"message"') || answer.string() === SAMPLE;
   const got = isMessage ? `a message on ${subject} from ${stream.name}` : 'no message';
   return { isAllowed: isMessage, evidence: `${asked}, and got ${got}.` };
 }
 
 /**
- * Sends a request and waits for the reply. It does not use the client's `request`, which matches replies by subject and
- * would miss a message from a consumer, because that keeps its original subject.
+ * Sends a request and waits for the reply. It does not use the client's `request`, which matches replies by subject. A
+ * message that a consumer delivers keeps its original subject, so `request` would miss it.
  */
 async function answerTo(
   who: NatsConnection,

@@ -7,9 +7,9 @@ import type { ParsedDesign } from '../../model/text/parse.ts';
 export type ParsedText = Pick<ParsedDesign, 'design' | 'problems'>;
 
 /**
- * The thread's result. The lists of `design` are empty, and their items are serialized in `pieces`, so that the host
- * can deserialize them bit by bit. Receiving a whole design at once would block the host for half as long as parsing it
- * would.
+ * The worker thread's result. The lists of `design` are empty, and their items are serialized in `pieces`, so that the
+ * host can deserialize one piece at a time. Receiving a whole design at once would block the host for half the time
+ * that parsing it takes.
  */
 export interface ParsedInPieces extends ParsedText {
   pieces: { list: DesignList; items: Uint8Array }[];

@@ -119,8 +119,8 @@ export class TrialRun {
     const seat = this.#seat(member, 'up');
     if (seat.onTaken !== null) return;
     const killed = Promise.withResolvers<void>();
-    // Kill the worker synchronously, not after an await. Otherwise its report that it has finished the message could be
-    // handled first.
+    // Kill the worker synchronously, not after an `await`. Otherwise the worker's report that it has finished the
+    // message could be handled before the kill.
     const kill = (message: Taken | null): void => {
       clearTimeout(idle);
       seat.onTaken = null;

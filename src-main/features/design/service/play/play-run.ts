@@ -142,8 +142,8 @@ export class PlayRun {
       const direct = servers.filter(({ node }) => links.some((link) => link.node === node));
       const [clientUrls, directUrls] = [links.map(({ url }) => url), direct.map(({ address }) => address)];
       const opened = this.#process.ask('open', { clientUrls, directUrls, login: logins.tenant(PLAY_ACCOUNT) });
-      // Await `opened` only after the streams are created. Otherwise its failure could start the cleanup while they are
-      // still being created. Until then, suppress the unhandled rejection.
+      // `opened` is awaited only after the streams are created, because its failure could otherwise start the cleanup
+      // while they are still being created. This `catch` prevents an unhandled rejection in the meantime.
       opened.catch(() => undefined);
       await account.withApi((api) => changeAssets(api, NO_ASSETS, this.#plan));
       await opened;

@@ -22,7 +22,10 @@ export class Arrivals {
     return this.#runs.get(run)?.size ?? 0;
   }
 
-  /** Counts how many of the messages of a load run in `all` this receiver missed, and how many it got twice. */
+  /**
+   * Compares this receiver with `all`, which has every message of the load run. Returns how many messages were
+   * expected, how many this receiver missed, and how many it got twice.
+   */
   against(all: Arrivals, run: string): { expected: number; missed: number; twice: number } {
     const own = this.#runs.get(run) ?? new Map<number, number>();
     const expected = [...(all.#runs.get(run)?.keys() ?? [])];

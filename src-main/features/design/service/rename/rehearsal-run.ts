@@ -16,8 +16,8 @@ import type { Renamer } from './renamer.ts';
 export type RunningRehearsal = Exclude<Rehearsal, { at: 'idle' }>;
 
 /**
- * A stream that the rehearsal creates as a copy of an affected stream. `subject` is a literal subject of the copy,
- * under the old name.
+ * A stream that the rehearsal creates as a copy of an affected stream. `subject` is a literal subject that the copy
+ * stores, in its form before the rename.
  */
 export interface Copy {
   stream: string;

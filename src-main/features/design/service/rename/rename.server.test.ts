@@ -79,7 +79,8 @@ test('renames live subjects in four phases, of which each can be taken back', as
   await apply('end', true);
   expect(await host.call('rename.plan', names)).toMatchObject({ next: null });
 
-  // Undo back to the mapping phase: subscribers of the old name receive the messages published from now on.
+  // Undo the `end` phase, which restores the mapping. Subscribers of the old name receive the messages published from
+  // now on.
   const list = core.topic('applied.list', null);
   const [last] = list.value;
   expect(last?.title).toBe('Rename orders.> to shop.order.>: End the old name');
@@ -90,7 +91,8 @@ test('renames live subjects in four phases, of which each can be taken back', as
   expect(observed).toEqual(['orders.back']);
   expect(await host.call('rename.plan', names)).toMatchObject({ next: 'end' });
 
-  // Undo back to both names: the stream stores the old name again, but not the messages that the relay sent.
+  // Undo `move` and `map`, back to the phase that accepts both names. The stream stores the old name again, but not the
+  // messages that the relay sent.
   for (const phase of ['move', 'map']) {
     const id = list.value.find(({ rename }) => rename?.phase === phase)?.id ?? '';
     expect(await host.call('applied.takeBack', { id })).toMatchObject({ outcome: 'applied' });

@@ -55,8 +55,8 @@ export function countSequences({ first_seq: first, last_seq: last, messages }: S
 }
 
 /**
- * The limits that can have removed messages by now, as `max_msgs 5`. No server records why it removed a message, so a
- * purge or a deletion can always be the true reason.
+ * Returns the limits that may have removed messages by now, each formatted like `max_msgs 5`. No server records why it
+ * removed a message, so a purge or a deletion can always be the true reason.
  */
 export function limitsAtWork({ config, created, second: state }: StreamFlow, now: number): string[] {
   const { max_msgs: count = -1, max_bytes: bytes = -1, max_msgs_per_subject: each = -1, max_age: age = 0 } = config;
@@ -82,7 +82,7 @@ export function limitsAtWork({ config, created, second: state }: StreamFlow, now
   ].filter((limit) => limit !== false);
 }
 
-/** Everything in the configuration that can have removed messages: limits, acks, TTLs and rollups. */
+/** Lists everything in the stream's configuration that may have removed messages: limits, acks, TTLs and rollups. */
 export function removersOf(flow: StreamFlow, now: number): string[] {
   const { retention, allow_msg_ttl: hasTtl, allow_rollup_hdrs: hasRollups, mirror } = flow.config;
   const others = [
@@ -101,7 +101,7 @@ export function streamBalance(flow: StreamFlow, now: number): Figure[] {
   const start = startOf(config);
   const [before, { came, gone, between }] = [countSequences(first, start), countSequences(second, start)];
   const lastAt = came === 0 ? null : timeOf(second.last_ts);
-  // With gaps, the message with `last_seq` may be gone too.
+  // If the stream has gaps, name only the first sequence, because the message at `last_seq` may be gone too.
   const sequences =
     between === 0 ? `sequences ${second.first_seq} to ${second.last_seq}` : `from sequence ${second.first_seq}`;
   const range = second.messages === 0 ? '' : `, ${sequences}`;

@@ -39,7 +39,9 @@ export interface Tally {
   gone: number;
   /** Deliveries of a message that was delivered before, provided that the consumer always had its present filter. */
   repeats: number;
-  /** The part of `repeats` that holds even if the filter was changed, which no server reports. */
+  /**
+   * The part of `repeats` that is certain even if the consumer's filter was changed. No server reports such a change.
+   */
   provenRepeats: number;
   /** Whether `repeats` is exact, because nothing is gone and the consumer's start is known. */
   isExact: boolean;
@@ -80,8 +82,8 @@ export function tallyOf({ config, figures, stream, firstNewSeq, everMatching }: 
 }
 
 /**
- * Returns a clause with the harmless explanations for messages that were removed undelivered. A reset is always among
- * them, because Jetlab cannot see a reset by another client.
+ * Returns a clause that lists the harmless reasons why messages can seem to have been removed undelivered. It always
+ * names a consumer reset, because Jetlab cannot see a reset by another client.
  */
 export function unreadCaveat({ lost, unread }: Tally, isMirror: boolean): string {
   const older = lost < unread ? ' or created later' : '';

@@ -144,8 +144,8 @@ export function nextOf(context: ConsumerCase): NextDelivery {
     figures,
     held,
     isOffered,
-    // If the consumer is moving, its position can be beyond `last`, because the stream was read before it. Use the
-    // higher sequence then.
+    // If the consumer is delivering, its position can be beyond `last`, because the stream's state was read before the
+    // consumer's. Use the higher sequence then.
     last: standsStill(context) ? last : Math.max(last, figures.delivered.stream_seq),
     stored: messages,
     isWhole,
@@ -228,7 +228,7 @@ function isAtWork(context: ConsumerCase): boolean {
   return last === null || context.now <= last + ackWaitMs(context.config);
 }
 
-/** Whether the stream replica on the consumer's leader lacks the newest messages. */
+/** Whether the node that leads the consumer has a replica of the stream that lacks the newest messages. */
 export function isCopyBehind({ replicas }: Pick<ConsumerCase['of'], 'replicas'>, leader: string | null): boolean {
   return replicas.some(({ node, current, lag }) => node === leader && (!current || lag > 0));
 }

@@ -61,7 +61,7 @@ const RULES: readonly Rule<ConsumerCase>[] = [
   storedTwice,
   wiped,
   streamFull,
-  // Both rules can match the same case. `passedOver` must be checked before `lost`, because only its finding offers a
+  // `passedOver` and `lost` can match the same case. `passedOver` must come first, because only its finding offers a
   // remedy.
   position.passedOver,
   position.lost,

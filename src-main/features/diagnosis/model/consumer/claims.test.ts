@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { at, diagnoseSample, NOW, replica, stream } from './testing/sample-case.ts';
 
-/* Each case meets the condition of a rule, but does not prove all that the rule could say. */
+/* In each of these tests a rule applies, but the facts prove only a part of what the rule can claim. */
 const said = (...facts: Parameters<typeof diagnoseSample>) => JSON.stringify(diagnoseSample(...facts).findings);
 const explicit = { ack_policy: 'explicit', ack_wait: 600e9, max_ack_pending: 1_000 } as const;
 const unused = { delivered: at(0, 0), ack_floor: at(0, 0) };

@@ -26,11 +26,15 @@ export function figures(context: ConsumerCase): Evidence {
   ];
 }
 
-/** The deliveries that were repeated between the two samples. They tell a present trouble from a past one. */
+/**
+ * Returns evidence of how many deliveries were repeated between the two samples. It distinguishes a current problem
+ * from a past one.
+ */
 export function repeatsMeanwhile({ first, second, apartMs }: ConsumerCase): Figure {
   const deliveries = second.delivered.consumer_seq - first.delivered.consumer_seq;
   const passed = second.delivered.stream_seq - first.delivered.stream_seq;
-  // The position moves back only in a reset, across which the counters cannot be compared.
+  // The consumer's stream sequence decreases only in a reset. Counters from before and after a reset cannot be
+  // compared.
   const least = passed < 0 ? 0 : deliveries - passed;
   return {
     label: `Repeated in ${formatLength(apartMs)}`,
@@ -52,7 +56,10 @@ export function edit(
   return action('consumer.edit', { stream, consumer }, config.durable_name ? remedy : { ...remedy, nats: null });
 }
 
-/** The server's default. Ten times a wait that was given in the wrong unit is still too short. */
+/**
+ * The lowest ack wait to propose, which is the server's default. If the user gave the wait in the wrong unit, ten times
+ * that value would still be too short.
+ */
 const MIN_ACK_WAIT_NS = 30e9;
 
 /**

@@ -176,9 +176,10 @@ export const missed: Rule<ConsumerCase> = {
   },
 };
 
-/** The sequences that the consumer has passed without a delivery between the two samples. */
+/** Counts the sequences that the consumer passed between the two samples without delivering their messages. */
 function skippedMeanwhile({ first, second, of, config }: ConsumerCase): number {
-  // Count nothing if the stream has gaps, because those messages may have been removed before the consumer was created.
+  // Count nothing if the stream has gaps, because the missing messages may have been removed before the consumer was
+  // created.
   const hasGaps = of.messages !== of.last_seq - of.first_seq + 1;
   if (hasGaps || first.delivered.consumer_seq === 0 || config.deliver_policy === 'last_per_subject') return 0;
   const moved = second.delivered.stream_seq - first.delivered.stream_seq;

@@ -13,8 +13,8 @@ export function countSkipped(context: ConsumerCase): number {
   const isPaced = config.replay_policy === 'original' || (config.rate_limit_bps ?? 0) > 0;
   if (!flow || position === 0 || of.retention !== 'limits' || !deliversAll(context) || isPaced) return 0;
 
-  // The stream's state was read after the consumer's, so `messages` cannot include one that was deleted before the
-  // consumer reached it.
+  // The stream's state was read after the consumer's. So `messages` cannot include a message that the consumer skipped
+  // because it was already deleted.
   const { messages, last_seq: last } = flow.second;
   const own = filters(context);
   if (own.length === 0) return position > last ? 0 : Math.max(0, messages - (last - position) - deliveries);

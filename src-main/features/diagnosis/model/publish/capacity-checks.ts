@@ -107,7 +107,10 @@ export const noCapacity: Check = (arrival) => {
   return subjectFull;
 };
 
-/** The limit or header by which storing the message deletes older ones; `null` if the figures show none. */
+/**
+ * Returns the limit or header that makes the stream delete older messages when it stores this one; `null` if the
+ * figures show no such deletion.
+ */
 export function deletedBy(arrival: Arrival): Stored['deletes'] | null {
   const { stream, headers, size } = arrival;
   const { config, state, onSubject } = stream;

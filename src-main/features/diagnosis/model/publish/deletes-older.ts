@@ -23,8 +23,8 @@ export const deletesOlder: Rule<TakenCase> = {
     }
     const { max_msgs = -1, max_bytes = -1, max_msgs_per_subject = -1, discard = 'old' } = stream.config;
     const { state, onSubject, config } = stream;
-    // Skip schedules, which replace the previous schedule on purpose, and counters, whose stored size differs from the
-    // published one.
+    // Skip schedules, because they replace the previous schedule on purpose. Skip counters, because their stored size
+    // differs from the published size.
     if (headers['Nats-Schedule'] || headers['Nats-Schedule-Next'] || headers['Nats-Incr']) return null;
     const isUncounted = onSubject === null || subjectIn(config, taken.subject).isByChance;
     if ((max_msgs_per_subject > 0 || headers['Nats-Rollup']) && isUncounted)

@@ -38,7 +38,7 @@ export function editStream(
   ...changes: string[]
 ): Remedy {
   const words = ['stream', 'edit', name, ...changes];
-  // Repeat `no_ack`, because `nats stream edit` turns acks on otherwise.
+  // Pass `no_ack=true` again, because `nats stream edit` would otherwise turn acks on.
   const kept = no_ack === true && !changes.includes('no_ack=false') ? ['no_ack=true'] : [];
   return action('stream.edit', { stream: name }, { ...command(text, ...words), nats: natsFor([...words, ...kept]) });
 }

@@ -31,8 +31,8 @@ export interface RetentionCase {
  */
 export function explainRetention(retentionCase: RetentionCase): Retention {
   const { config, message, now } = retentionCase;
-  // Conclude that one of `readers` keeps the message only if all consumers answered. Otherwise it may be one that did
-  // not.
+  // Conclude that a consumer in `readers` keeps the message only if all consumers answered. Otherwise the message may
+  // be kept for a consumer that did not answer.
   const isKeptByReaders = retentionCase.unanswered === null && (config.retention ?? 'limits') !== 'limits';
   const waiting = holdersOf(retentionCase.readers, message, isKeptByReaders);
   const ends = [
@@ -112,14 +112,14 @@ function inTime(by: End['by'], at: number, now: number, what: string): End {
 }
 
 /**
- * Yields each stream limit through which newer messages will push this message out. Skips limits at which the stream
+ * Yields each stream limit that will delete this message when newer messages arrive. Skips limits at which the stream
  * refuses new messages instead.
  */
 function* byLimits({ config, state, older, onSubject }: RetentionCase): Generator<End> {
   const { max_msgs: most = -1, max_bytes: bytes = -1, max_msgs_per_subject: each = -1, discard, sealed } = config;
   if (sealed === true) return;
-  // Add a caveat if newer messages can leave the stream first, by expiring or by being acked, because this message is
-  // then pushed out later than computed.
+  // Add a caveat if newer messages can leave the stream first, by expiring or by being acked. The limit then deletes
+  // this message later than computed.
   const unless =
     config.allow_msg_ttl === true || (config.retention ?? 'limits') !== 'limits' ? ', unless others leave before' : '';
   if (each > 0 && !(discard === 'new' && config.discard_new_per_subject === true)) {

@@ -16,8 +16,8 @@ const EXPIRY_MS = 1_300;
 const TIMEOUT = { timeout: 20_000 };
 
 /**
- * The mappings and users of the account. Messages published on `in.X.a` are mapped to X.a, and no message ever arrives
- * on X.lost.
+ * The mappings and users of the account. With X as the name of a stream, messages published on `in.X.a` are mapped to
+ * `X.a`, and those published on `X.lost` are mapped away from the stream.
  */
 export const ACCOUNT = `
 name: random

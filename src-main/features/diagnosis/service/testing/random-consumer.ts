@@ -250,7 +250,8 @@ const Any: fc.Arbitrary<RandomConsumer> = fc
       stream: defined({
         ...stream,
         ...(copies === 'mirror' && { subject_transform: undefined }),
-        // Copies use `discard: old`, because a full copy with `discard: new` stops copying permanently.
+        // Give mirrors and sources `discard: old`, because with `discard: new` they stop copying permanently once they
+        // are full.
         ...(copies !== 'nothing' && { discard: 'old' }),
         discard_new_per_subject:
           stream.discard_new_per_subject &&

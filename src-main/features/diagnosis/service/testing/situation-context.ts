@@ -149,7 +149,7 @@ export class SituationContext implements AsyncDisposable {
     await connection.flush().catch(() => undefined);
   }
 
-  /** A client that subscribes, asks for messages, and never reads. */
+  /** Starts a client that subscribes and asks for messages, but never reads from its socket. */
   async listenDeaf(subject: string, request = ''): Promise<void> {
     const socket = openSocket(this.servers.port, '127.0.0.1');
     socket.on('error', () => undefined);

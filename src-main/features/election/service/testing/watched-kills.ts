@@ -29,7 +29,8 @@ export async function compareKills(wanted: number): Promise<void> {
   for (let kill = 1, complete = 0; complete < wanted; kill += 1) {
     expect(kill - 1 - complete, 'incomplete replays').toBeLessThanOrEqual(MAX_INCOMPLETE);
     const killed = await until('heartbeats of the leader are heard', () => {
-      // Only the latest heartbeat counts: an older one may be of a term in which the same node led before.
+      // Check only the latest heartbeat. An older one may belong to an earlier term in which the same node was the
+      // leader.
       const beat = observed.value?.recent.findLast(({ kind }) => kind === 'append');
       return beat?.from === leader() && beat.heard.length === 3 && leader();
     });

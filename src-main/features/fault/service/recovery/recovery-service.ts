@@ -43,8 +43,8 @@ import { RegionSession, rescue } from './region-session.ts';
 /** How long to wait for the copy to get the last messages before it takes over. */
 const LEVEL_MS = 30_000;
 /**
- * How long to wait in a failover until the former stream has released its subjects. Its own region may be unreachable
- * and unable to confirm that update, but the meta leader still applies it.
+ * How long to wait in a failover until the former stream has released its subjects. The former stream's region may be
+ * unreachable and unable to confirm that update, but the meta leader still applies it.
  */
 const FREE_MS = 10_000;
 /**
@@ -143,7 +143,7 @@ export class RecoveryService {
   }
 
   /**
-   * Resolves when the regions share one meta leader again. After a cut that takes some seconds.
+   * Resolves when the regions share one meta leader again. That takes some seconds after the regions are reconnected.
    *
    * @throws JetlabError `recovery-impossible`
    */
@@ -156,10 +156,10 @@ export class RecoveryService {
   }
 
   /**
-   * Renews the rescue of a cut-off region. Its reduced meta quorum expires after 5 minutes, which would leave the
-   * region without a leader again. While the region has a leader, the servers refuse another rescue, so this retries
-   * until they accept. It sends none while any servers of the two regions are connected, because the request would
-   * reach them all.
+   * Renews the rescue of a cut-off region. The reduced meta quorum expires after 5 minutes, which would leave the
+   * region without a leader again. The servers refuse another rescue while the region has a leader, so this retries
+   * until they accept. It sends no request while any servers of the two regions are connected, because the request
+   * would reach both regions.
    */
   #renewRescue(): void {
     const run = this.#lab.runOrNull;
@@ -348,8 +348,8 @@ export class RecoveryService {
 }
 
 /**
- * Returns the sequence after which the recreated consumer must continue. The ack floor alone is not enough: if a
- * consumer has never had an ack, a restart of the servers resets its ack floor, but not its start position.
+ * Returns the sequence after which the recreated consumer must continue. The ack floor alone is not enough: for a
+ * consumer that has never had an ack, a restart of the servers resets the ack floor but keeps the start position.
  */
 function doneUpTo({ config, delivered, ack_floor: floor, num_ack_pending: open }: ConsumerDetail): number {
   const begun = open === 0 ? (delivered?.stream_seq ?? 0) : ((config as ConsumerConfig).opt_start_seq ?? 1) - 1;

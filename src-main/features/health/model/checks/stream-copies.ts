@@ -116,8 +116,8 @@ function factsOf({ config, detail, account, accounts, reportedAt }: Copy, from: 
     return { ...own, origin: reported, position: last_seq, lacks: false };
   const facts = { ...own, origin: reported, position };
   if (position !== null && position >= last_seq) return { ...facts, lacks: false };
-  // Check whether the origin's last message is certain to exist and to be meant for the copy. That holds only without
-  // filters, without a start time, and without deleted messages in the origin.
+  // Check whether the origin's last message certainly exists and should be copied. That is so only if the copy has no
+  // filters and no start time, and the origin has no deleted messages.
   const isPlain =
     own.filters.length === 0 &&
     own.startSeq <= last_seq &&
@@ -127,8 +127,9 @@ function factsOf({ config, detail, account, accounts, reportedAt }: Copy, from: 
   // Check that this origin is the stream's only input. With other sources or subjects of its own, the stream may have
   // dropped the origin's message as a duplicate.
   const isAlone = originsIn(config).length === 1 && !config.subjects?.length;
-  // Leave it open whether the copy lacks messages unless both conditions hold. A source stamps each message with its
-  // time of arrival, so its newest message must also be older than the origin's by a margin.
+  // Conclude that the copy lacks messages only if `isPlain` and `isAlone` both hold; otherwise that is unknown. A
+  // source stamps each message with its time of arrival, so its newest message must also be older than the origin's by
+  // a margin.
   if (!isPlain || !isAlone || (position === null && Math.min(storedAt, reportedAt) - copiedAt < LASTING_MS))
     return { ...facts, lacks: null };
   return { ...facts, lacks: { forMs: Math.max(reportedAt - storedAt, Math.min(storedAt, reportedAt) - copiedAt) } };

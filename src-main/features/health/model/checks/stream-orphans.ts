@@ -36,15 +36,16 @@ export const streamOrphans: Check = {
     });
     if (mayWantOldest)
       return awaited >= state.messages ? passes({ messages: state.messages, 'Pending or in flight': awaited }) : BUSY;
-    // Check that no consumer has acked recently. Consumers are polled at other moments than their stream, so on a busy
-    // queue they can wrongly seem to have skipped its oldest message.
+    // Check that no consumer has acked recently. Consumers are not polled at the same moment as their stream, so on a
+    // busy queue they can wrongly seem to have skipped its oldest message.
     const isQuiet = reported.every(
       ({ detail }) => !(Date.parse(detail.ack_floor?.last_active ?? '') > reportedAt - APART_MS),
     );
     const was = earlier?.oldest?.[inAccount(account, name)];
     const hasStayed = was?.seq === state.first_seq && reportedAt - was.at > APART_MS;
     // Skip a busy queue whose oldest message has changed since the earlier sample. If there is no earlier sample,
-    // report the condition anyway: it becomes a finding only if it lasts, and it makes an audit take a second sample.
+    // report the condition anyway. That makes an audit take a second sample, and the condition becomes a finding only
+    // if it lasts.
     if (!isQuiet && !hasStayed && earlier !== null) return BUSY;
     return {
       cause: `${name} is a work queue with messages that none of its consumers takes.`,

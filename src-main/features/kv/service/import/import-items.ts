@@ -58,7 +58,8 @@ export class ImportItems implements BulkItems {
         if (isLeft) return 'skipped';
         try {
           for (const [i, { does, value, ttl, headers }] of parts.entries()) {
-            // Write a repeated key without a condition, because this import has just written its earlier value.
+            // If the key occurs several times in the file, write its later values without a condition, because this
+            // import has just written the earlier one.
             const expect = existing === 'overwrite' || i > 0 ? ({ at: 'any' } as const) : ({ at: 'absent' } as const);
             const id = i === parts.length - 1 ? writeId : `${writeId}-${i}`;
             if (does === 'put') await putEntry(tools, bucketInfo, { key, value, ttl, headers, expect, writeId: id });

@@ -35,8 +35,8 @@ const TIMEOUT_MS = 30_000;
 const RETRY_MS = [100, 250, 500, 1_000];
 const MAX_REPORTED = 500;
 /**
- * Roughly how many times more memory an item takes as an object than in the compact list of an import. `#letGo` turns
- * the unfinished items into objects only if that saves memory: at most 1 in `LARGE_PART` may be left.
+ * An item takes roughly this many times more memory as an object than in the compact list of an import. So `#letGo`
+ * turns the unfinished items into objects only if at most 1 in `LARGE_PART` items is unfinished.
  */
 const LARGE_PART = 8;
 

@@ -23,7 +23,7 @@ export class Exchanges {
   /** Records a request, which is any message with a reply subject. */
   asked(request: Seen, reply: string): void {
     this.#asked++;
-    // A second request with the same reply subject begins a new exchange, so move the old exchange to another key of
+    // A second request with the same reply subject begins a new exchange. Keep the old exchange under another key of
     // the map.
     const old = this.#byReply.get(reply);
     if (old !== undefined) {

@@ -64,8 +64,8 @@ export class MessageRing {
     const kept = { ...rest, ...this.#slabs.add(payload), size: payload.length };
     const at = this.#end % this.bounds.messages;
     const replaced = this.#arrivals[at];
-    // Reuse the object of the message that is overwritten, because the garbage collector frees long-lived objects only
-    // when the heap has grown a lot.
+    // Reuse the object of the overwritten message instead of storing a new one, because the garbage collector frees
+    // long-lived objects only when the heap has grown a lot.
     if (replaced === undefined) this.#arrivals[at] = kept;
     else Object.assign(replaced, kept);
     this.#end++;

@@ -12,7 +12,10 @@ export interface PublishTo {
   connection: NatsConnection;
   how: 'jetstream' | 'core' | 'request';
   timeoutMs: number;
-  /** For a request: whether to wait a moment for more replies, since several services may subscribe. */
+  /**
+   * For a request: whether to wait a moment after the first reply for more replies, since several services may
+   * subscribe.
+   */
   isAlone?: boolean;
   /** Whether the lab has edges, whose streams may store the message too. Each sends its own ack. */
   hasEdges?: boolean;
@@ -59,7 +62,10 @@ export async function publishOne(message: Outgoing, to: PublishTo): Promise<Publ
   }
 }
 
-/** Sends a request, and collects the answers that arrive within the timeout. Beyond a maximum, it only counts them. */
+/**
+ * Sends a request, and collects the answers that arrive within the timeout. Answers beyond a maximum number are only
+ * counted.
+ */
 export async function gatherReplies({ subject, payload, headers }: Outgoing, to: PublishTo) {
   const startedAt = performance.now();
   const replies: Reply[] = [];

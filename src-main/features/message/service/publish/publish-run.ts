@@ -14,8 +14,9 @@ const WINDOW = 256;
  */
 const CORE_WINDOW = 4_000;
 /**
- * The maximum of unacked bytes. Large messages reach it before the limit on the message count. The timeout of a message
- * runs while it waits behind the others, so a higher limit causes timeouts on a busy machine.
+ * The maximum number of unacked bytes. Large messages reach this limit before the limit on the message count. A
+ * message's timeout already runs while the message waits behind the others, so a higher limit causes timeouts on a busy
+ * machine.
  */
 const MAX_BYTES_IN_FLIGHT = 8_000_000;
 const MAX_ERRORS = 20;

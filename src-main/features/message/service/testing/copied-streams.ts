@@ -54,9 +54,9 @@ const anyRead = fc.oneof(
 type Read = typeof anyRead extends fc.Arbitrary<infer T> ? T : never;
 
 /**
- * A lab with a stream, a KV bucket and an object store. Each has a complete mirror and one with a filter, which answer
- * direct reads of their origin. Then messages, keys and objects are deleted and purged in the origins; a mirror keeps
- * them.
+ * A lab with a stream, a KV bucket and an object store. Each has two mirrors, one complete and one with a filter, and
+ * both mirrors answer direct reads of their origin. Messages, keys and objects are then deleted and purged in the
+ * origins, while the mirrors keep them.
  */
 export class CopiedStreams implements AsyncDisposable {
   readonly lab: TestCore;

@@ -62,7 +62,10 @@ export function versionsOf({ instances }: ServiceView): string[] {
   return [...new Set(instances.filter(({ isGone }) => !isGone).map(({ version }) => version))].toSorted();
 }
 
-/** Identifies an endpoint within its service. Several can have the same name, in different groups. */
+/**
+ * Identifies an endpoint within its service. The name alone is not enough, because endpoints in different groups can
+ * have the same name.
+ */
 export function endpointKey({ name, subject }: { name: string; subject: string }): string {
   return `${name} ${subject}`;
 }

@@ -9,7 +9,8 @@ interface Misplaced {
 
 /**
  * Finds a section, such as `expect`, that is indented too far, so that YAML reads it as a part of a body or a variable.
- * Call it only where the section is missing. So a body can still have such a field, beside an empty section.
+ * Call it only where the section is missing. A body can then still have a field of that name, if the user adds an empty
+ * section beside it.
  *
  * @param values the fields whose content is free, by name
  */
@@ -36,10 +37,10 @@ export function indentedSection(
 }
 
 /**
- * Finds a body under the name that another tool has for it. Call it only where `body` is missing, because the message
- * would then be sent empty.
+ * Finds a body that is written under the field name that another tool uses for it. Call it only where `body` is
+ * missing, because the message would then be sent empty.
  *
- * @param path of the step or the answer
+ * @param path the path of the step or the answer
  */
 export function bodyUnderOtherName(
   unknown: readonly Unknown[],

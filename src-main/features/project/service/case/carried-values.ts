@@ -29,8 +29,8 @@ export function carriedValues(
 }
 
 /**
- * Describes where a value from outside the project was found. For a message it says only "contains", because a match
- * can be chance: "prod" is also a part of "production-key".
+ * Describes where a value from outside the project was found. For a message it says only "contains", because the match
+ * can be a coincidence: "prod" is also a part of "production-key".
  */
 function factOf({ source, usedBy }: OutsideValue): string {
   return usedBy === PROJECT_FILE

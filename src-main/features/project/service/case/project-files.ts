@@ -96,7 +96,10 @@ const ASSIGNED = /(?<![\w.-])([\w.-]{1,80})["']?[ \t]*[:=](?=[ \t]*([^,]{0,60}))
 const NO_SECRET = /^(?:\s*$|""|''|[{[]|"\*\*\*"|(?:true|false|null|0)\b(?![.\w]))|\{\{/;
 const PRIVATE =
   /BEGIN [A-Z ]*(?:PRIVATE KEY|NKEY SEED)|\bS[UAO][A-Z2-7]{56}\b|:\/\/[^\s/:@\p{Cc}\uFFFD]{1,100}:[^\s/@{\p{Cc}]{1,100}@/gu;
-/** Random bytes contain a short name such as `pwd=` by chance. The bytes that follow it are then not text. */
+/**
+ * Whether a match is probably a coincidence in binary data. Random bytes can contain a short name such as `pwd=`, but
+ * the bytes that follow it are then not text.
+ */
 const isNoise = (name: string, value: string): boolean => name.length < 5 && value.includes('\uFFFD');
 
 /**

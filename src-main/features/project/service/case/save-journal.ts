@@ -47,8 +47,8 @@ export async function removeUnfinishedSaves(workspace: string, host: Host): Prom
 async function removeSave(scratch: string, host: Host): Promise<void> {
   const journal = readJournal(scratch);
   if (journal !== null) {
-    // Ignore errors: the removal fails only for a path at which the file could not have been created either, such as a
-    // path below another file.
+    // Ignore errors. The removal fails only if the file could not have been created at this path either, for example
+    // because a parent in the path is a file.
     await rm(journal.partFile, { force: true, maxRetries: 5 }).catch(() => undefined);
     if (journal.state !== null) await removeState(host, journal.state);
   }

@@ -69,7 +69,7 @@ export class DueLines {
       publication.kind === 'message' || publication.kind === 'request'
         ? (this.#bySubject.get(publication.name) ?? [])
         : [];
-    // If another stream stores the message, count it as missed only on planned lines that have a reader.
+    // If a mapping has sent the message to another stream, count it as missed only on planned lines that have a reader.
     let inStreams = unmappedStops
       .flatMap((stop) => this.#linesAt(stop))
       .filter((tracked) => !isStored || (tracked.line.readers.length > 0 && planned.includes(tracked)));

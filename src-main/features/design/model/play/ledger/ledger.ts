@@ -359,7 +359,10 @@ export class Ledger {
     return stops;
   }
 
-  /** The planned subject that a message has after the mappings. */
+  /**
+   * Returns the canvas element of the planned subject to which the mappings have sent a message, or else the
+   * publication's own element.
+   */
   #arrivedAs(publication: Publication, subject: string): ElementId {
     const target = this.#mapsTo.get(publication.name)?.find((name) => subjectMatches(subject, toPattern(name)));
     return target === undefined ? publication.element : `subject ${target}`;

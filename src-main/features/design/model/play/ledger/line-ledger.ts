@@ -134,8 +134,8 @@ export class LineLedger {
   }
 
   /**
-   * Marks the line as removed by an edit, and hands over its waiting messages. Messages that the reader has already
-   * received stay, because the reader still finishes them.
+   * Marks the line as removed by an edit, and calls `handOver` for its waiting messages. Messages that the reader has
+   * already received stay on this line, because the reader still finishes them.
    */
   remove(): void {
     this.isRemoved = true;
@@ -200,8 +200,8 @@ export class LineLedger {
   }
 
   /**
-   * For a line without a consumer. Counts a waiting message that the stream no longer has as lost, unless one of
-   * `copies`, the lines of streams that mirror or source this one, tracks the message.
+   * Counts a waiting message that the stream no longer has as lost, unless a line in `copies` tracks the message.
+   * `copies` are the lines of the streams that mirror or source this stream. Use it only on a line without a consumer.
    */
   loseUnlessCopied(id: number, cause: LossCause, copies: readonly LineLedger[]): void {
     if (!copies.some((copy) => copy.knows(id) && !copy.#released.has(id))) return this.lose(id, cause);

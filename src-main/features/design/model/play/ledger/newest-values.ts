@@ -17,13 +17,13 @@ export class NewestValues {
     this.#bySubject.set(subject, newest.slice(-history));
   }
 
-  /** Whether the subject has got so many newer values that the stream had to remove this one. */
+  /** Whether the subject has so many newer messages that the stream had to remove the message with this sequence. */
   isReplaced(stream: PlanStream, subject: string, seq: number): boolean {
     const newer = (this.#bySubject.get(subject) ?? []).filter((other) => other > seq);
     return newer.length >= (historyOf(stream) ?? Infinity);
   }
 
-  /** Forgets a subject whose newest value has this sequence. */
+  /** Forgets a subject, but only if its newest message has this sequence. */
   forget(subject: string, seq: number): void {
     if (this.#bySubject.get(subject)?.at(-1) === seq) this.#bySubject.delete(subject);
   }

@@ -56,8 +56,8 @@ function figuresOf(
       return { cause, count: ids.size, critical, text, cure: tracked.isRemoved ? null : cure };
     })
     .toSorted((a, b) => b.count - a.count);
-  // Keep what was measured before the user's program took over, but not a count of zero, which would falsely suggest
-  // that nothing happened since.
+  // Keep the counts that were measured before the user's program replaced the stand-in. Report a count of zero as
+  // unmeasured, because it would falsely suggest that nothing has happened since.
   const partly = {
     ...UNMEASURED,
     lost: tracked.lostCount || null,

@@ -223,8 +223,8 @@ export class StreamLedger {
   #release(seq: number, message: { id: number; subject: string; at: number } | null | undefined, now: number): void {
     if (!message || !this.rest?.handled.has(message.id)) return;
     const isReplaced = this.#newest.isReplaced(this.stream, message.subject, seq) || this.#onlyReplaces;
-    // A bucket is meant to replace its values, so give a replaced value an infinite age, which makes its removal no
-    // loss.
+    // A bucket is meant to replace its values. Give a replaced value an infinite age, so that its removal does not
+    // count as a loss.
     const ageMs =
       isReplaced && this.stream.kind !== 'stream'
         ? Infinity
@@ -237,7 +237,7 @@ export class StreamLedger {
     return isLimit(first) ? first - 1 : 0;
   }
 
-  /** Whether a newer value is the only reason for which the stream removes a message. */
+  /** Whether the stream removes a message only when a newer message on the same subject replaces it. */
   get #onlyReplaces(): boolean {
     const { kind, config } = this.stream;
     // With `discard: new`, `max_msgs` and `max_bytes` remove nothing, because a full stream refuses new messages

@@ -34,8 +34,8 @@ const NO_MESSAGE = 10037;
 export class StreamWatch {
   everyMs = 250;
   /**
-   * The time of the last poll that got the state of the stream and of all its consumers, and could match each stored
-   * message with a sent one.
+   * The time of the last complete poll: one that got the state of the stream and of all its consumers, and identified
+   * each stored message.
    */
   auditedAt = -Infinity;
   readonly #tracked: StreamLedger;

@@ -17,7 +17,7 @@ const MAX_SHARE = 0.5;
  * those that do not match.
  */
 export function trafficCheck(target: Target, registry: SchemaRegistry): Cell<TrafficCheck> {
-  // Only the first rule of each pattern is used.
+  // If several rules have the same pattern, use only the first.
   const rules = [...new Map(registry.rules.toReversed().map((rule) => [rule.pattern, rule])).values()].toReversed();
   const counts = new Map(rules.map((rule) => [rule, nothingOf(rule)]));
   let connecting: Promise<NatsConnection> | null = null;
