@@ -79,7 +79,7 @@ const EXTENDED = [
   'src-main/features/cluster/service/server-versions.server.test.ts',
   'src-main/features/kv/service/kv-{bulk,import-kill}.server.test.ts',
   'src-main/features/message/service/transfer/*.server.test.ts',
-  // This test is here because it is slow: it can wait minutes for an alert about a lost server outside the lab.
+  // This test is in this list because it is slow: it can wait minutes for an alert about a lost server outside the lab.
   'src-main/features/health/service/remote-alerts.server.test.ts',
   'src-main/core/version-*.server.test.ts',
 ];

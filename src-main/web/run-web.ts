@@ -90,8 +90,8 @@ async function openPageEarly(options: WebOptions, rendererDir: string | null): P
 }
 
 /**
- * Resolves at the first signal or `lab.shutdown`. A second signal exits at once; the broker host then stops its
- * servers.
+ * Resolves at the first signal or `lab.shutdown`. A second signal makes this process exit at once, and the broker host
+ * then stops the servers.
  */
 function endAsked(running: RunningHost): Promise<string> {
   return new Promise((resolve) => {

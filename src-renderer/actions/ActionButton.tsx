@@ -19,7 +19,10 @@ interface ActionButtonProps<C> {
   'data-point'?: string | undefined;
 }
 
-/** A button for an action. It shows why it is disabled, and is a hold button if the action's kind is `hold`. */
+/**
+ * A button for an action. When disabled, it shows the reason. If the action's kind is `hold`, the user must press and
+ * hold it.
+ */
 export function ActionButton<C>(props: ActionButtonProps<C>) {
   return <DrawnButton {...props} title={props.action.title(props.context)} />;
 }

@@ -163,8 +163,8 @@ function FocusTitle({ main, path, opener }: FocusTitleProps) {
   useEffect(() => {
     const startedAt = performance.now();
     let timer: ReturnType<typeof setTimeout> | undefined;
-    // A closing dialog or menu that navigated here gives the focus back to the element that opened it. That does not
-    // count as the user's choice, so the title may still take the focus.
+    // If a dialog or menu navigated here, it returns the focus to its opener when it closes. The user did not choose
+    // that focus, so the title may still take it.
     let left = opener.current;
     const poll = (): void => {
       const title = main.current?.querySelector<HTMLElement>('h1');

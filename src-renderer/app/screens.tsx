@@ -55,7 +55,7 @@ const all: readonly Screen[] = [
     also: ['new-bucket', 'edit-bucket'],
   },
   { path: 'objects', title: 'Objects', icon: 'objects', keys: 'Mod+6', at: 'top', component: ObjectsScreen },
-  // The Learn screen exists only if a feature contributes a list.
+  // The Learn screen exists only if a feature contributes a list to it, such as the lessons.
   ...(hasLists ? [lab] : []),
   {
     path: 'monitor',

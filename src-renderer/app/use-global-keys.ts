@@ -33,7 +33,7 @@ function firstFocusable(region: HTMLElement): HTMLElement | undefined {
   );
 }
 
-/** Listens for the keys of bound actions, and for F6, which goes round the regions of the window. */
+/** Listens for the shortcuts of actions, and for F6, which cycles the focus through the regions of the window. */
 export function useGlobalKeys(): void {
   const tools = useToolsNow();
   const onKey = useEffectEvent((event: KeyboardEvent) => {

@@ -90,7 +90,7 @@ export const showShortcuts = defineAction({
   run: () => useView.getState().showShortcuts(true),
 });
 
-/** One action for each screen. */
+/** The actions that navigate to a screen, one for each screen. */
 export const goToScreens = screens.map((screen) =>
   defineAction({
     id: `go.${screen.path}`,

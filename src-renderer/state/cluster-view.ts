@@ -24,7 +24,7 @@ interface ClusterViewState {
   linkTab: LinkTab;
   chooseGroup(id: string): void;
   select(selection: Selection): void;
-  /** Selects a node, opens the inspector and turns to one of its tabs. */
+  /** Selects a node, opens the inspector and switches to one of its tabs. */
   openNode(node: string, tab: NodeTab): void;
   /** Selects a link, opens the inspector and switches to one of its tabs. */
   openLink(link: string, tab: LinkTab): void;

@@ -31,7 +31,7 @@ function targetOf(targetState: TargetState | undefined): CommandTarget | undefin
   const { workspace = null } = targetState;
   if (targetState.kind === 'lab') return { context: null, workspace };
   const { id, label } = targetState.connection;
-  // Prefix the name with the connection's kind, unless it is a context of the `nats` command line. Without a prefix, a
-  // context of the same name would be chosen instead.
+  // Prefix the name with the connection's kind, unless the connection is a context of the `nats` command line. Without
+  // the prefix, `--context` would prefer a `nats` context of the same name.
   return { context: id.startsWith('context/') ? label : `${id.split('/')[0]}/${label}`, workspace };
 }

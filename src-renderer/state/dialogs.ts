@@ -8,7 +8,7 @@ interface DialogState {
   open: { key: number; view: DialogView } | null;
 }
 
-/** The dialog that an action opened. One at a time; the shell draws it. */
+/** The store for the dialog that an action has opened. Only one dialog is open at a time, and the shell renders it. */
 export const useDialogs = create<DialogState>(() => ({ open: null }));
 
 let nextKey = 1;

@@ -2,7 +2,10 @@ import { useEffect, useState } from 'react';
 import { useHost } from '#renderer/host/index.ts';
 import { useMoment } from './moment.ts';
 
-/** How long the clocks on screen keep running without news from the host, which sends its time each second. */
+/**
+ * How long the clocks on screen keep running after the last message from the host. The host normally sends its time
+ * each second.
+ */
 export const QUIET_MS = 2_000;
 
 /** The current time, read again every `everyMs`. */
@@ -43,7 +46,10 @@ export function usePresent(everyMs = 1_000): number {
   return newsAt === null ? now : Math.min(now, newsAt + QUIET_MS);
 }
 
-/** The time of the host's last update, if that is too long ago to show the state as live; else `null`. */
+/**
+ * Returns the time of the host's last update if that update is too old to show the state as live. Otherwise returns
+ * `null`.
+ */
 export function useQuietSince(): number | null {
   const now = useNow();
   const newsAt = useHost().newsAt();

@@ -181,7 +181,7 @@ class ReplaySource implements PastSource {
 
 const sources = new WeakMap<HostClient, ReplaySource>();
 
-/** The single replay source for a window's host. */
+/** Returns the `ReplaySource` of a host client. It is created at the first call, and then reused. */
 export function replaySourceOf(host: HostClient): ReplaySource {
   const source = sources.get(host) ?? new ReplaySource(host);
   sources.set(host, source);

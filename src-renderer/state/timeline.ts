@@ -13,7 +13,10 @@ interface TimelineState {
   receive(batch: readonly TimelineEvent[], restarted: boolean): void;
   receiveRange(from: number, batch: readonly TimelineEvent[]): void;
   select(id: number | null): void;
-  /** Shows the complete events of an imported recording. */
+  /**
+   * Shows the events of an imported recording instead of this workspace's. `events` must be all of the recording's
+   * events.
+   */
   showOther(events: readonly TimelineEvent[]): void;
   showOwn(): void;
 }

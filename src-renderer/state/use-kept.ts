@@ -4,8 +4,8 @@ import { useState, type SetStateAction } from 'react';
 const kept = new Map<string, { about: string; value: unknown }>();
 
 /**
- * Like `useState` for a dialog's input, but remembers it when the dialog closes. Esc and a click outside close a dialog
- * without asking, so the input is restored when it next opens for the same item.
+ * Like `useState` for a dialog's input, but remembers the input when the dialog closes, because Esc and a click outside
+ * close it without asking. The input is restored when the dialog next opens for the same item.
  *
  * @returns the value, its setter, and a function that discards the remembered input
  */

@@ -12,7 +12,7 @@ interface CheckboxProps {
   children: ReactNode;
 }
 
-/** A choice that takes effect when the user submits its form. */
+/** A checkbox, for a choice that takes effect only when the user submits its form. */
 export function Checkbox({ isOn, onChange, isDisabled = false, children }: CheckboxProps) {
   return (
     <AriaCheckbox isSelected={isOn} onChange={onChange} isDisabled={isDisabled} className={cx(styles.checkbox)}>

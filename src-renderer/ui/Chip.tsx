@@ -31,7 +31,7 @@ const iconOfKind: Partial<Record<ChipKind, IconName>> = {
 
 interface ChipProps {
   kind?: ChipKind;
-  /** Replaces the icon of the kind; `null` for none. */
+  /** An icon to use instead of the default icon of `kind`; `null` for no icon. */
   icon?: IconName | null | undefined;
   title?: string;
   className?: string | undefined;

@@ -26,7 +26,7 @@ interface HoldButtonProps {
   'data-point'?: string | undefined;
 }
 
-/** Danger button: acts only after being held for 900 ms by pointer, Space or Enter. */
+/** A button for destructive actions. It acts only after being held for 900 ms with the pointer, Space or Enter. */
 export function HoldButton({
   label,
   hint,

@@ -10,7 +10,7 @@ interface ScreenBarProps {
   children?: ReactNode;
   /** At the right end: actions, the primary one last. */
   actions?: ReactNode;
-  /** Moves the actions to a second line when they do not fit. For a bar in which nothing can be shortened. */
+  /** Moves the actions to a second line when they do not fit. Use it for a bar whose content cannot be truncated. */
   wraps?: boolean;
 }
 

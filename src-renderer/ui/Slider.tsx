@@ -17,7 +17,10 @@ interface SliderProps {
   help?: string | undefined;
 }
 
-/** A slider with an editable figure, for a value such as an added delay. Grey at the neutral value, otherwise magenta. */
+/**
+ * A slider with a text field for its value, such as an added delay. It is grey at the neutral value, and otherwise
+ * magenta.
+ */
 export function Slider({ label, value, scale, onCommit, isDisabled = false, help }: SliderProps) {
   const id = useId();
   const known = value === 'mixed' ? scale.neutral : value;

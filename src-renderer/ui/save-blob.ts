@@ -1,4 +1,4 @@
-/** Saves a blob as a file, as a download of the browser or of Electron. */
+/** Saves a blob as a file by starting a download, in a browser or in Electron. */
 export function saveBlob(fileName: string, blob: Blob): void {
   const url = URL.createObjectURL(blob);
   const link = document.createElement('a');

@@ -1,6 +1,6 @@
 import { saveBlob } from './save-blob.ts';
 
-/** Saves bytes as a file, as a download of the browser or of Electron. */
+/** Saves bytes as a file by starting a download, in a browser or in Electron. */
 export function saveBytes(fileName: string, parts: readonly Uint8Array<ArrayBuffer>[]): void {
   saveBlob(safeFileName(fileName), new Blob([...parts], { type: 'application/octet-stream' }));
 }

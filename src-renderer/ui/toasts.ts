@@ -18,7 +18,10 @@ let nextId = 1;
 const timers = new Map<number, ReturnType<typeof setTimeout>>();
 const listeners = new Emitter();
 
-/** Shows a toast for 6 s; those in the tone `down` stay until dismissed. At most three are shown. */
+/**
+ * Shows a toast for 6 s. A toast with the tone `down` (an error) stays until it is dismissed. At most three toasts are
+ * shown.
+ */
 export function toast(value: Omit<ToastValue, 'id'>): number {
   const id = nextId++;
   shown = [...shown.filter((other) => other.title !== value.title || other.text !== value.text), { ...value, id }];

@@ -28,8 +28,8 @@ const STEP = 'footer button[data-step]';
  * @param submits `false` for destructive dialogs. Then Enter does nothing, and no button gets the focus
  */
 export function useDialogKeys(dialog: RefObject<HTMLElement | null>, submits: boolean) {
-  // Select the field's initial text in the frame in which the dialog appears. Any later, a letter that the user has
-  // already typed would be selected too, and overwritten.
+  // Select the field's initial text in the frame in which the dialog appears. If this ran later, a letter that the user
+  // had already typed would be selected too, and overwritten.
   useLayoutEffect(() => {
     if (dialog.current?.contains(document.activeElement)) selectProposal(document.activeElement);
   }, [dialog]);

@@ -31,9 +31,10 @@ interface Hold {
 }
 
 /**
- * Hold to confirm: by pointer, Space or Enter, for 900 ms on one element. Leaving the element, releasing it or losing
- * the focus ends the hold without effect, and coming back does not resume it. The press is timed by its events, so
- * a hold also counts if a busy window runs its timer only after the release.
+ * Implements hold-to-confirm: the user must hold one element for 900 ms with the pointer, Space or Enter. Leaving the
+ * element, releasing it or losing the focus ends the hold without effect, and coming back does not resume it. The
+ * duration is taken from the press and release events, so a long enough hold counts even if a busy window runs the
+ * timer only after the release.
  *
  * A press changes the state from `rest` to `holding`, and after 900 ms to `working`. When `onHeld` has finished, the
  * state is `done` for 1.2 s. Releasing too early gives `hint` for 2 s. Both then return to `rest`.

@@ -3,7 +3,7 @@ import type { SliderScale } from './slider-scale.ts';
 
 /** How long the slider must rest before it reports its value. This is longer than a double-click takes. */
 const SETTLE_MS = 350;
-/** How far the pointer may stray before a press on the thumb moves it, in px. */
+/** How far the pointer must move, in px, before a press on the thumb starts to drag the thumb. */
 const SLACK = 2;
 
 interface SliderInput {

@@ -15,7 +15,7 @@ export const TrialRun = z.discriminatedUnion('at', [
 export type TrialRun = z.infer<typeof TrialRun>;
 
 export const trial = {
-  /** The latest trial of a window; `null` before the first, and after one was stopped. */
+  /** The latest trial that a window has started; `null` if none has run yet, or if the latest was stopped. */
   'trial.run': topic({ past: 'live', params: z.null(), value: TrialRun.nullable() }),
   /**
    * Starts `jetlab try --client` for a connected program, with the default situations. It does not run the `drive` and

@@ -10,8 +10,8 @@ import { isSameToken } from './token.ts';
 const GOOD_MS = 10 * 60_000;
 
 /**
- * The port on which a workspace last served its pages, and a hash (`recognises`) of the token that was valid then. The
- * token itself is not stored.
+ * The port on which a workspace last served its pages, and in the field `recognises` a hash of the token that was valid
+ * then. The token itself is not stored.
  */
 const LastAddress = z.object({ port: z.number().int().min(1).max(65_535), recognises: z.string() });
 export type LastAddress = z.infer<typeof LastAddress>;

@@ -12,8 +12,8 @@ export const limits = {
   /** With more unsent bytes than this, topics send only their newest value, and feeds begin to drop items. */
   congestedBytes: 1_000_000,
   /**
-   * With more unsent bytes than this, the host closes the connection. It is enough for two responses with the largest
-   * payload.
+   * With more unsent bytes than this, the host closes the connection. The limit leaves room for two responses with the
+   * largest possible payload.
    */
   abandonedBytes: 200_000_000,
   /** The most items of one feed that are queued while the client is slow. */

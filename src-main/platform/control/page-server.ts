@@ -26,7 +26,7 @@ export interface PageServer {
 export interface PageServerOptions {
   /** The folder of the built pages. With `null`, every page is refused. */
   rendererDir: string | null;
-  /** 0 uses the port of the last start, or any free one. */
+  /** The port to listen on. 0 means the port of the last start, or else any free port. */
   port: number;
   /**
    * The file that keeps the port and the token's fingerprint for the next start. An open tab then finds the host again,

@@ -61,8 +61,8 @@ export function serveConnection(options: {
   let callsWaiting = 0;
   let isOpen = true;
   const gone = new AbortController();
-  // Lifts Node's limit on listeners, because each fault that this client injects adds one to this signal, and `jetlab
-  // try` injects many.
+  // Lift Node's limit on listeners: each fault that this client injects adds a listener to this signal, and `jetlab
+  // try` injects many faults.
   setMaxListeners(0, gone.signal);
 
   const send = (frame: HostFrame): void => {

@@ -36,9 +36,7 @@ export interface SessionOptions {
 const REQUEST_TIMEOUT_MS = 3_000;
 
 const READS = /\.(INFO|LIST|NAMES|GET)(\.|$)/;
-/**
- * How long a request waits for a meta leader. An election takes 4 to 9 s, and the same time again after a split vote.
- */
+/** How long a request waits for a meta leader. An election takes 4 to 9 s, and a split vote adds another 4 to 9 s. */
 const ELECTION_MS = 20_000;
 const POLL_MS = 25;
 

@@ -9,7 +9,10 @@ import type { SystemSession } from './system-session.ts';
 export interface StepDownParts {
   system: SystemSession;
   account: AccountSession;
-  /** The present state of the group, read again while waiting. `null` if it no longer exists. */
+  /**
+   * Returns the current state of a Raft group, or `null` if the group no longer exists. It is called repeatedly during
+   * the wait for the election.
+   */
   groupNow: (id: string) => RaftGroup | null;
 }
 

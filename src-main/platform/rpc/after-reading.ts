@@ -1,8 +1,8 @@
 import type { ValueSource } from './serve.ts';
 
 /**
- * Wraps a source so that it delivers nothing until `reading` has finished, because an empty list would wrongly say that
- * there are no items. After that it delivers at once.
+ * Wraps a source so that it delivers nothing until the promise `reading` has resolved. Before that, its empty list
+ * would wrongly suggest that there are no items. Later subscribers get their value at once.
  */
 export function afterReading<T>(source: ValueSource<T>, reading: Promise<unknown>): ValueSource<T> {
   let isRead = false;

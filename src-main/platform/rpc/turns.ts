@@ -42,7 +42,10 @@ export async function forEachInTurns<T>(items: Iterable<T>, work: (item: T) => v
   }
 }
 
-/** Runs work in the order of its arrival, and lets the host answer others in between. For bursts of callbacks. */
+/**
+ * A FIFO queue of tasks that yields to the event loop between them when due, so that the host stays responsive. Use it
+ * for bursts of callbacks.
+ */
 export class TurnQueue {
   readonly #turns = new Turns();
   #last: Promise<unknown> = Promise.resolve();

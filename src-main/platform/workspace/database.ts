@@ -130,7 +130,8 @@ function backUp(database: Database.Database, to: string): void {
 
 /**
  * Lets only the owner read the database, its write-ahead log and its copies. They hold the passwords of the lab, and a
- * folder that the user has made may be open to others. SQLite gives each later log the mode of the database.
+ * workspace folder that the user has created may be readable by others. SQLite gives each later write-ahead log the
+ * file mode of the database.
  */
 function makePrivate(path: string): void {
   const folder = dirname(path);

@@ -5,7 +5,9 @@ import type { HeldValues, Span } from '#features/history/model/stretches.ts';
 import { DeferredWrites } from './deferred-writes.ts';
 import { parseJson } from './state-rows.ts';
 
-/** The most deleted assets that the history keeps. `MAX_CHANGES` is the same limit for observed changes. */
+/**
+ * The maximum number of deleted assets that the history keeps. `MAX_CHANGES` is the maximum number of observed changes.
+ */
 const MAX_GONE = 5_000;
 const MAX_CHANGES = 20_000;
 const LONGEST_MS = Math.max(...RESOLUTIONS.map((resolution) => resolution.keptMs));
@@ -106,8 +108,8 @@ export class HistoryStore {
   }
 
   /**
-   * Deletes values that are too old. Keeps an asset's newest value before the cutoff, because it still applied after
-   * it.
+   * Deletes values that are too old. Keeps an asset's newest value from before the cutoff, because that value was still
+   * current after the cutoff.
    */
   prune(now: number): void {
     const values = this.#database.prepare<[{ id: number; resolution: number; before: number }]>(

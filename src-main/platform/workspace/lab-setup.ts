@@ -28,8 +28,8 @@ const LabSetup = z
     /** The lab's topology: the number of nodes, or its regions and edges. */
     size: LabShape,
     /**
-     * The topology that the persistent data belongs to. Set only while the lab is ephemeral, and its members have
-     * changed since it became so.
+     * The topology that the persistent data belongs to. Set only if the lab is ephemeral, and its members have changed
+     * since the switch to ephemeral.
      */
     'persistent-size': z.strictObject({ size: LabShape.optional() }),
     /** The versions of nats-server that the user chose. */

@@ -15,8 +15,8 @@ import { OpenLesson } from './learner-store.ts';
 import { parseJson, StateRows } from './state-rows.ts';
 
 /**
- * The last known replicas of a stream, for the preview of a wipe while no server responds. The other fields are
- * optional, because old versions did not save them.
+ * The last known replicas of a stream, used to show what wiping a node's data would lose while no server responds. The
+ * other fields are optional, because old versions did not save them.
  */
 export const SeenStream = LastKnownStream.partial().extend({
   name: z.string(),

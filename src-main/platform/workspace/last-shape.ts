@@ -24,7 +24,8 @@ export function readLastShape(lab: string, nodes: readonly NodeName[]): LabShape
 
 /**
  * Returns the shape of a lab with one cluster: the number of nodes, or the list of members if some were added or
- * removed. The slots can be assigned in order, because the stores do not depend on the ports.
+ * removed. The members get their slots in name order, which is safe because a node's stored data does not depend on its
+ * ports.
  */
 function oneCluster(nodes: readonly NodeName[]): unknown {
   const names = nodes.toSorted(compareNodes);

@@ -11,7 +11,9 @@ interface SystemInfo {
 
 const here = (): SystemInfo => ({ platform: process.platform, home: homedir() });
 
-/** The workspace to use, and the `jetlab.yaml` that chose it; `null` without one. */
+/**
+ * The workspace to use, and the path of the `jetlab.yaml` that chose it. `project` is `null` if no project chose it.
+ */
 export interface FoundWorkspace {
   dir: string;
   project: string | null;

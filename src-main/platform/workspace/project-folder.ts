@@ -153,8 +153,8 @@ export function linkedProject(workspace: string): string | null {
 }
 
 /**
- * The file in the workspace's designs folder that lists the paths of the designs that are stored in the project's
- * folder.
+ * The name of an index file in the workspace's designs folder. It lists the paths of the designs that are stored in the
+ * project's folder instead.
  */
 const ELSEWHERE = 'elsewhere.json';
 

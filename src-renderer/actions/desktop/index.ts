@@ -6,7 +6,8 @@ import { offer } from '../offer.ts';
 import type { Offer } from '../registry.ts';
 
 /**
- * An action that only the desktop app has. Its native menu handles the shortcut, so the page does not listen for it.
+ * Defines an action that only the desktop app has. The app's native menu handles the shortcut, so the page does not
+ * listen for it.
  */
 function inWindow(operation: WindowAction, icon: IconName, title: string, extras: Partial<Action> = {}): Action {
   return defineAction({

@@ -16,7 +16,7 @@ interface UnreadableProps {
   phase: LabPhase | undefined;
 }
 
-/** Replaces a list that cannot be read now: says why, and offers to start the nodes. */
+/** Shown in place of a list that cannot be read now. It says why, and offers to start the nodes. */
 export function Unreadable({ icon, what, phase }: UnreadableProps) {
   const isStarting = phase === 'starting' || phase === undefined;
   return (

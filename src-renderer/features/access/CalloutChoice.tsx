@@ -27,7 +27,8 @@ const KEYS = [
 ] as const;
 
 /**
- * The switch and the key fields for auth callout, with which the servers let the user's own service decide on logins.
+ * The switch that enables auth callout, and the fields for its keys. With auth callout, the servers let the user's own
+ * service decide on logins.
  */
 export function CalloutChoice({ callout, onChange }: CalloutChoiceProps) {
   return (

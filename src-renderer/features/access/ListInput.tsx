@@ -12,8 +12,8 @@ interface ListInputProps {
 /** An input for a comma-separated list of subjects. */
 export function ListInput({ label, placeholder, values = [], onChange }: ListInputProps) {
   const [typed, setTyped] = useState('');
-  // Show the typed text only while it matches the values: after a row above is removed, this field gets the list of
-  // another user.
+  // Show the typed text only while it matches `values`. When a table row above is removed, React reuses this input for
+  // another user's list.
   const text = listOf(typed).join() === values.join() ? typed : values.join(', ');
   const change = (next: string) => {
     setTyped(next);

@@ -44,8 +44,8 @@ export function useBucketForm<Draft extends BucketDraft>(
 ) {
   const id = useId();
   const account = useAccountLimits();
-  // Key the input of an existing bucket by `id`, which is new on each mount, so that its settings always open with the
-  // stored values.
+  // For an existing bucket, store the typed input under `id`, which is new on each mount. Its settings then always open
+  // with the server's values, and not with earlier input.
   const [{ edits, texts, unreadable }, setInput, forget] = useKept<Input<Draft>>(
     now === null ? `new ${kind.prefix}` : 'bucket settings',
     now === null ? '' : id,
@@ -77,7 +77,10 @@ export function useBucketForm<Draft extends BucketDraft>(
     set,
     servers: checkContext.servers,
     isNew: now === null,
-    /** Discards the typed input, which the form of a new bucket otherwise keeps. */
+    /**
+     * Discards the typed input. Without this call, the form for a new bucket shows that input again when it is
+     * reopened.
+     */
     forget,
     /** The id for the element around all fields. */
     id,

@@ -45,8 +45,8 @@ interface Pace {
 }
 
 /**
- * Estimates the time left from the rate of the last seconds; `null` until a rate is known. A new key resets the
- * measurement.
+ * Estimates the time until a replica has caught up, from its rate in the last seconds; `null` until a rate is known. A
+ * change of `key` resets the measurement.
  */
 function useTimeLeft(key: string, behind: number | null, now: number): number | null {
   const [pace, setPace] = useState<Pace>({ key, behind: null, samples: [] });

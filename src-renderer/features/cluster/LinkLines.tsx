@@ -45,7 +45,7 @@ function Line({ line, view }: { line: LinkLine; view: LinkView }) {
   return <path className={cx(lineClass)} d={linePath(line.from, line.to)} />;
 }
 
-/** Returns the length of line that its label covers, plus a margin at both ends. */
+/** Returns the length of the part of a line that is covered by its label, plus a margin at both ends. */
 function gapOf({ from, to }: LinkLine, label: string): number {
   const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
   const [cos, sin] = [Math.abs(to.x - from.x) / length, Math.abs(to.y - from.y) / length];

@@ -127,7 +127,10 @@ export function NodeCard({ ref, node, box, cluster, history, isRoom, isSelected,
   );
 }
 
-/** The most severe fault on the node, and how many more there are. The state of its process is shown elsewhere. */
+/**
+ * Shows the most severe fault on the node, and the number of further faults. The state of the node's process is shown
+ * elsewhere.
+ */
 function Marks({ marks }: { marks: readonly NodeMark[] }) {
   const [first] = marks;
   if (!first) return null;

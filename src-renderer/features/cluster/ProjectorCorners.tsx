@@ -18,7 +18,10 @@ interface ProjectorGroupProps {
   box: Box;
 }
 
-/** Projector mode: the name of the shown group replaces the Raft table. A running change of members is named below it. */
+/**
+ * Shows the name of the chosen Raft group, in place of the Raft table in projector mode. A running change of members is
+ * named below it.
+ */
 export function ProjectorGroup({ cluster: { group }, operation, box }: ProjectorGroupProps) {
   const shown = group === null || group.kind === 'meta' ? null : { label: group.label, ...describeGroup(group) };
   const change = operation?.state === 'running' ? formatChange(operation.plan.change) : null;
@@ -32,7 +35,7 @@ export function ProjectorGroup({ cluster: { group }, operation, box }: Projector
   );
 }
 
-/** Projector mode: one large number replaces the load panel. */
+/** Shows one large number about the load, in place of the load panel in projector mode. */
 export function ProjectorFigure({ cluster, box }: { cluster: Cluster; box: Box }) {
   const load = useTopic(cluster.hasFigures ? 'load.status' : null, null);
   const figure = projectorFigure(load, useShownMoment(load?.at === 'running' ? 250 : 1_000));

@@ -33,8 +33,8 @@ export function TopologyScreen({ lab, isFromEvents = false }: TopologyScreenProp
   const cluster = useCluster(lab, isFromEvents);
   useRttRecorder();
   const isInspectorOpen = useView((state) => state.isInspectorOpen);
-  // Only the audience window of a lecture counts as a slide. A lesson in projector mode keeps the table of programs,
-  // because the buttons for the programs are in that table.
+  // Use the reduced slide layout only in the audience window of a lecture. A lesson in projector mode keeps the table
+  // of programs, because the buttons for the programs are in that table.
   const isSlide = useIsProjected() && document.documentElement.hasAttribute('data-audience');
   return (
     <div className="fill-row">

@@ -8,8 +8,8 @@ import { useReplay } from '#renderer/state/replay.ts';
 import { useTimeline } from '#renderer/state/timeline.ts';
 
 /**
- * Returns the nodes and links to draw for a past moment that has no recorded snapshot. Normally these are the live
- * lab's. For a recording from elsewhere they are derived from its events. `null` if there are none.
+ * Returns the nodes and links to draw for a past moment that has no recorded snapshot; `null` if there are none.
+ * Normally they are those of the live lab. For an imported recording, they are derived from the recording's events.
  */
 export function useLabFrame(): LabSnapshot | null {
   const live = useLiveTopic('lab.snapshot', null) ?? null;

@@ -2,7 +2,7 @@ import type { Actor, NodeSnapshot, NodeState } from '#domain/lab/node.ts';
 import type { IconName } from '#renderer/ui/Icon.tsx';
 import { ago, lasting } from '#renderer/ui/times.ts';
 
-/** The colour in which a state is shown. An icon and a word always carry the same information. */
+/** The colour in which a state is shown. Colour is never the only cue: an icon and a word always show the state too. */
 export type Tone = 'ok' | 'late' | 'down' | 'cut' | 'fault' | 'accent' | 'plain';
 
 export interface NodeView {

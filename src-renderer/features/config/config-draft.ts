@@ -20,7 +20,7 @@ export function withField(config: Config, name: string, value: unknown): Config 
 export function effective(field: AnyField, config: Config): unknown {
   const value = own(config, field.name);
   if (value === undefined || value === null || value === '') return field.default ?? null;
-  // The server returns an empty object for a missing one, so treat it as absent.
+  // The server returns `{}` for an object field that is not set, so treat an empty object as absent.
   if (typeof value === 'object' && Object.keys(value).length === 0) return field.default ?? null;
   if (field.unlimited === -1 && value === 0) return -1;
   return value;

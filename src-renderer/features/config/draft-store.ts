@@ -61,7 +61,8 @@ export function createDraft<Step extends string>(first: Step): DraftStore<Step> 
         const before = own(state.config, name);
         const isRemoved =
           value == null || (Array.isArray(value) && Array.isArray(before) && value.length < before.length);
-        // A removed object or list item takes its inputs with it, so the user could not correct their errors.
+        // When an object or a list item is removed, drop the parse errors of the field's nested values too. Their
+        // inputs disappear, so the user could not correct them.
         const nested = isRemoved ? Object.keys(state.unreadable).filter((path) => path.startsWith(`${name}.`)) : [];
         return { config: withField(state.config, name, value), unreadable: without(state.unreadable, name, ...nested) };
       }),

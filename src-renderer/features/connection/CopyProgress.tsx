@@ -7,7 +7,10 @@ import styles from './ClusterList.module.css';
 
 const WORDS = { running: 'Copied', done: 'Copied', failed: 'Failed after', cancelled: 'Cancelled after' };
 
-/** Shows what was copied into the lab, what was not, and why: in total, and for each stream of an account. */
+/**
+ * Shows what was copied into the lab, and what was not copied and why. It shows the total, and a result for each stream
+ * if a whole account is copied.
+ */
 export function CopyProgress({ job: { at, streams, error } }: { job: CopyJob }) {
   const sum = copiedSum(streams);
   const words = `${WORDS[at]} ${describeCopied(sum)}`;

@@ -14,7 +14,7 @@ interface ElectionDrawingProps {
 
 const ROLES = { leader: 'Leader', candidate: 'Candidate', follower: 'Follower', down: 'Down' };
 
-/** Draws one step of an election: the members' states after that step, and the Raft message that it sent. */
+/** Draws one step of an election: the members' states after that step, and the Raft message that was sent in it. */
 export function ElectionDrawing({ step, scene, travelMs }: ElectionDrawingProps) {
   const positions = placeRing(scene.map(({ node }) => node));
   const sender = positions.get(step.node);

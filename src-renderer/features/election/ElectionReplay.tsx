@@ -24,7 +24,7 @@ export function ElectionReplay({ group, isLive }: { group: RaftGroup | null; isL
   const election = elections?.find((election) => election.group === group?.id);
   if (election && group) return <Replay election={election} label={group.label} />;
   // While live, show nothing until the host has sent the elections, which takes only a moment. Do not wait in a
-  // recording, because older ones contain no elections.
+  // recording, because older recordings contain no elections.
   if (elections === undefined && isLive) return null;
   const name = group?.label ?? 'the group';
   return (

@@ -18,7 +18,7 @@ export function FaultsSet() {
   const set = (useTopic('fault.injections', null) ?? []).filter(isSetFault);
   const wasSet = useRef(false);
   useEffect(() => {
-    // The button disappears with the last fault, so the title of the screen takes the focus.
+    // The button disappears when the last fault ends, so move the focus to the title of the screen.
     if (set.length === 0 && wasSet.current && document.activeElement === document.body)
       document.querySelector<HTMLElement>('main h1')?.focus();
     wasSet.current = set.length > 0;

@@ -30,11 +30,11 @@ export interface Cut {
 }
 
 /**
- * Converts the links that the user's line crosses to faults: one network partition if they separate the nodes into
- * groups, else one cut for each link. `null` if the line crosses no link.
+ * Returns the faults for the links that the user's line crosses: one network partition if cutting these links separates
+ * the nodes into groups, else one cut for each link. `null` if the line crosses no link.
  *
- * @param joins the connections between sites, if there are several. Then only the crossed links are cut, because a
- * partition would also separate the nodes from the other sites.
+ * @param joins the connections between sites, in a lab with several sites. In such a lab only the crossed links are
+ * cut, because a partition would also separate the nodes from the other sites.
  */
 export function cutOf(
   crossed: readonly string[],

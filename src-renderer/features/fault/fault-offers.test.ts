@@ -11,7 +11,7 @@ const group = (id: string, leader: string | null): RaftGroup => {
   return sampleGroup({ id, kind: id === 'meta' ? 'meta' : 'stream', label: stream ?? 'Meta', stream, leader });
 };
 const lab = sampleLab({ meta: { leader: 'n2', term: 1, since: 0 } });
-/** The parts of the world that the fault entries need. */
+/** Builds a partial `World` with only the fields that the palette's fault entries read. */
 const world = (over: Partial<World> = {}) =>
   ({
     isConnected: true,

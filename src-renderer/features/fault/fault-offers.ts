@@ -132,8 +132,8 @@ function consumersOf(groups: readonly RaftGroup[]): OnConsumer[] {
 }
 
 /**
- * Returns the palette's rows for the faults of a consumer, with default values. Its Faults tab has fields for other
- * values.
+ * Returns the palette's rows for the faults of a consumer, with default values. The consumer's Faults tab has fields
+ * for other values.
  */
 function consumerFaultOffers(aim: OnConsumer, world: World): Offer[] {
   const extras = { words: `consumer client worker fault ack redelivery ${aim.stream}`, onlyWhenSought: true };

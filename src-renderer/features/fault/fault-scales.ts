@@ -42,7 +42,7 @@ const FASTEST = 1_000_000_000;
  * rate.
  */
 const TRACK_FASTEST = 100_000_000;
-/** The fraction of the track from which the slider means "no limit". */
+/** Positions at or beyond this fraction of the slider's track mean "no limit". */
 const NO_LIMIT_FROM = 0.97;
 /** The slider's steps: 1, 2, 5, 10 … kB/s. */
 const NOTCHES = [3, 4, 5, 6, 7].flatMap((power) => [1, 2, 5].map((n) => n * 10 ** power)).concat(TRACK_FASTEST);

@@ -20,8 +20,8 @@ export function planShape(target: LinkTarget, direction: FaultDirection, shaping
 }
 
 /**
- * Plans the steps that clear delay, bandwidth or slices in one direction. If the same fault also affects the other
- * direction, it is first injected again for that direction alone.
+ * Plans the steps that clear a delay, bandwidth limit or slicing in one direction. If the fault to clear also affects
+ * the other direction, a step first injects it again for only that other direction.
  */
 export function planReset(
   faults: LinkFaults,

@@ -4,8 +4,8 @@ import type { NodeName } from '#domain/lab/node.ts';
 import { siteLinksBetween } from '#domain/lab/port-block.ts';
 
 /**
- * A direction on the selected links. `forward` is from the first node to the second on a route, from the applications
- * to the node on a client link, and out of the node on all routes of a node.
+ * A direction on the selected links. For one route, `forward` is from its first node to its second. For a client link,
+ * it is from the applications to the node. For all routes of a node, it is out of that node.
  */
 export type Direction = 'forward' | 'backward';
 

@@ -28,7 +28,7 @@ export const isolateNode = faultAction<OnOneNode>({
   recipe: ({ node }) => ({ kind: 'split', groups: [[byName(node)]], how: 'cut' }),
 });
 
-/** Isolates a node, but its connections stay open and no data passes. */
+/** Isolates a node without closing its routes: they stay open, but no data passes. */
 export const blackHoleNode = faultAction<OnOneNode>({
   id: 'fault.isolateSilently',
   icon: 'black-hole',

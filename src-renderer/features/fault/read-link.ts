@@ -24,7 +24,9 @@ export function isSetFault(injection: Injection): boolean {
   return injection.endedAt === null;
 }
 
-/** Returns the faults that were active at a past moment, with `endedAt` reset to `null` so that they count as set. */
+/**
+ * Returns the faults that were active at a past moment, with `endedAt` reset to `null` so that they count as active.
+ */
 export function setAt(injections: readonly Injection[], moment: number): Injection[] {
   return injections
     .filter((injection) => injection.startedAt <= moment && (injection.endedAt === null || injection.endedAt > moment))

@@ -13,7 +13,8 @@ interface OnDisk {
 }
 
 /**
- * Returns `true` if the node is stopped or has crashed, else the reason to show. A running server still uses its disk.
+ * Returns `true` if the node is stopped or has crashed, and otherwise the reason why the action is disabled. A running
+ * server still uses its disk.
  */
 function isFree({ node }: OnDisk, world: World): true | string {
   const at = nodeOf(world, node)?.state.at;

@@ -38,7 +38,7 @@ export function FileButtons({ entry, text: { path, text, isChanged, change }, ca
   };
   const discard = () => {
     change(null);
-    // This button disappears with the changes, so move the focus to the editor.
+    // The Discard button disappears once the changes are discarded, so move the focus to the editor.
     document.querySelector<HTMLElement>('main [data-typing]')?.focus();
   };
   return (

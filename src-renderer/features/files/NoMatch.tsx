@@ -4,7 +4,7 @@ import { Button } from '#renderer/ui/Button.tsx';
 export function NoMatch({ kind, filter, onClear }: { kind: string; filter: string; onClear: () => void }) {
   const clear = () => {
     onClear();
-    // This button disappears with the filter, so move the focus to the search field.
+    // This button disappears once the filter is cleared, so move the focus to the search field.
     document.querySelector<HTMLElement>('main input[type="search"]')?.focus();
   };
   return (

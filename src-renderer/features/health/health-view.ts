@@ -47,7 +47,7 @@ export function groupByCheck(findings: readonly HealthFinding[], checks: HealthR
   return [...groups.values()];
 }
 
-/** Characters that can continue a name. */
+/** Matches a character that can be part of an asset's name. */
 const IN_NAME = /[\w-]/;
 
 /**
@@ -81,8 +81,8 @@ export function describeCount(findings: readonly HealthFinding[]): string {
 const marks = new WeakMap<HealthReport, Map<string, HealthFinding[]>>();
 
 /**
- * Returns the findings that lists mark on one node, stream or consumer, worst first. Leaves out findings of severity
- * `info`, and those that have an `account`.
+ * Returns the findings about one node, stream or consumer that get a health mark in lists, worst first. Leaves out
+ * findings of severity `info`, and findings about another account, which have `account` set.
  */
 export function findingsAbout(report: HealthReport, about: Asset): readonly HealthFinding[] {
   const known = marks.get(report) ?? new Map<string, HealthFinding[]>();

@@ -10,7 +10,8 @@ export function concerns({ group, facts, node }: TimelineEvent, asset: Asset): b
   if (group === null) return true;
   if (asset.node !== null) return node === asset.node || facts['from'] === asset.node;
   const stream = asset.stream ?? '';
-  // An event of an action on a consumer carries its stream's group, so check the consumer in its facts.
+  // The event of an action on a consumer has the stream's Raft group as its `group`, so compare the consumer that its
+  // facts name.
   const consumer = facts['consumer'] ?? null;
   if (group === streamGroupId(stream)) return consumer === null || consumer === asset.consumer;
   return group === consumerGroupId(stream, asset.consumer ?? '');

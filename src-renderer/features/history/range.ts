@@ -22,7 +22,7 @@ export const useRange = create<{ range: Range | null; choose(range: Range): void
   choose: (range) => set({ range }),
 }));
 
-/** The initial range: the last hour, or since the start of the lab if it is younger. */
+/** Returns the initial range: the last hour, or the time since the lab started if that is less than an hour. */
 export function firstRange({ now, startedAt }: { now: number; startedAt: number | null }): 'hour' | 'start' {
   return startedAt !== null && now - startedAt < HOUR ? 'start' : 'hour';
 }

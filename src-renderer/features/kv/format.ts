@@ -26,7 +26,7 @@ export function describeReplica(bucket: KvBucketSummary, current: number | null)
   return `${replicas}, ${current} up to date`;
 }
 
-/** Which server served a read, and what that means. */
+/** Describes which server answered a read, and whether its value may be out of date. */
 export function describeSource(source: KvReadSource): { short: string; long: string; isBehindPossible: boolean } {
   const { via, node, leader, because } = source;
   if (via === 'leader') {

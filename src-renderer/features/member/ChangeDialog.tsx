@@ -30,7 +30,8 @@ const explain = (thrown: unknown): ErrorData => toErrorData(thrown, 'member.chan
  */
 export function ChangeDialog({ change, title = formatChange(change), children, onClose }: ChangeDialogProps) {
   const host = useHost();
-  // Stay subscribed, so that `startChange` gets the previous operation at once and can tell the new one from it.
+  // Stay subscribed to this topic, so that `startChange` knows the previous operation at once and can distinguish the
+  // new operation from it.
   useTopic('member.operation', null);
   const [isBusy, setBusy] = useState(false);
   const [failure, setFailure] = useState<ErrorData | null>(null);

@@ -16,7 +16,10 @@ interface ChangeStatusProps {
   box: { x: number; y: number; width: number };
 }
 
-/** Shows a change in two lines on the cluster diagram: its progress, or its result. Its title opens the inspector. */
+/**
+ * Shows the progress or the result of a change of members, as two lines of text on the topology view. A click on the
+ * title opens the inspector.
+ */
 export function ChangeStatus({ operation, box }: ChangeStatusProps) {
   const { plan, startedAt, endedAt } = operation;
   const title = formatChange(plan.change);

@@ -9,7 +9,10 @@ import styles from './StepList.module.css';
 const NUMBERS = { waiting: 'to-come', running: 'now', done: 'done', skipped: 'skipped', failed: 'problem' } as const;
 const ACCOUNTS = { system: 'the system account', stream: 'the stream’s account' } as const;
 
-/** The steps of a plan or of a running change, each with its command and its request. */
+/**
+ * Lists the steps of a planned or running change of members, each with its terminal command and the NATS request that
+ * it sends.
+ */
 export function StepList({ steps, now }: { steps: readonly (PlannedStep & Partial<MemberStep>)[]; now: number }) {
   return (
     <ol className={styles.steps} aria-label="Steps">

@@ -11,7 +11,10 @@ import { inspectChange } from './show-change.ts';
 const ChangeDialog = lazyPart(async () => (await import('./ChangeDialog.tsx')).ChangeDialog);
 const MoveDialog = lazyPart(async () => (await import('./MoveDialog.tsx')).MoveDialog);
 
-/** Whether the user can request a change now. Other reasons for a refusal are shown in the change's preview. */
+/**
+ * Returns `true` if the user can request a change of members now, or else the reason why not. Further reasons for a
+ * refusal appear only in the change's preview.
+ */
 function canChange(world: World): true | string {
   const phase = world.lab?.phase;
   if (phase !== 'ready' && phase !== 'degraded' && phase !== 'no-quorum') return 'The cluster is not running.';

@@ -78,7 +78,7 @@ export function progressOf({ steps, moves }: MemberOperation): { step: string; d
   };
 }
 
-/** Whether a replica begins again without its data, because its only copy was on a node that is gone. */
+/** Whether a moved replica starts empty, because the only copy of its data was on a node that is gone. */
 export function isEmptied({ id }: ReplicaMove, { plan, result }: MemberOperation): boolean {
   if (result !== null) return result.groups.some((group) => group.id === id && group.isLost);
   return plan.groups.some((group) => group.id === id && group.outcome === 'lost');

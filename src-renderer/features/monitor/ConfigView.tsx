@@ -13,7 +13,7 @@ type NodeConfigState =
   | { at: 'ready'; path: string; text: string }
   | { at: 'failed'; error: ErrorData };
 
-/** Reads the configuration of a node, and again when the node restarts. With a `node` of `null` nothing is read. */
+/** Reads the configuration of a node, and reads it again when the node restarts. Reads nothing if `node` is `null`. */
 function useConfig(node: string | null, startedAt: number | null): NodeConfigState {
   const asked = node === null ? undefined : { node };
   const { answer, error, isCurrent } = useAnswer('node.config', asked, { again: startedAt });

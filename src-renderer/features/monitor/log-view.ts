@@ -9,7 +9,7 @@ const MIN_LEVEL: Record<LevelFilter, number> = { all: 0, warnings: 2, errors: 3 
 export interface LogFilter {
   levels: LevelFilter;
   search: string;
-  /** Lines without a match are left out; otherwise they stay and matches are marked. */
+  /** Whether lines without a match are hidden. If not, all lines are shown and the matches are highlighted. */
   onlyMatches: boolean;
   /** Whether to show the lines that Jetlab itself causes. See `isNoise`. */
   showNoise: boolean;
@@ -19,7 +19,7 @@ export interface FilteredLog {
   lines: LogLine[];
   /** The indexes in `lines` of the lines that match the search. */
   matches: number[];
-  /** How many lines that Jetlab itself causes are hidden. */
+  /** The number of lines that are hidden because Jetlab itself caused them. */
   hiddenNoise: number;
 }
 

@@ -33,7 +33,7 @@ export function useLogSearch(lines: readonly LogLine[], onStep: () => void): Log
     step(by) {
       if (count === 0) return;
       onStep();
-      // The first step goes to the newest match, because the reader is at the end of the log.
+      // The first jump goes to the newest match, because the user is looking at the end of the log.
       setMatch(at === null ? count - 1 : (at + by + count) % count);
     },
   };

@@ -58,8 +58,8 @@ export function BucketScreen({ bucket, selected }: BucketScreenProps) {
   const [filter, setFilter] = useState('');
   const [sort, setSort] = useState<Sort>({ column: 'name', isDescending: false });
   const [isOver, setOver] = useState(false);
-  // If the focused element disappears, restore the focus only in the header. The table is left out, because it unmounts
-  // rows while it scrolls.
+  // Restore the focus when the focused element disappears, but only within the header. That is not done for the table,
+  // because it unmounts rows while it scrolls.
   const head = useRef<HTMLDivElement>(null);
   useFocusStays(head);
   // Plain inputs instead of FileButton, because a shortcut and a menu item open these file choosers too.

@@ -54,8 +54,8 @@ export function enqueue(
 }
 
 /**
- * Retries a failed upload from the beginning. As before, it replaces an object only if that still has the revision
- * which the user saw.
+ * Retries a failed upload from the beginning. Like the first attempt, it replaces an existing object only if that
+ * object still has the revision that the user saw.
  */
 export function sendAgain(host: HostClient, id: number): void {
   change(id, { transfer: null, error: null });

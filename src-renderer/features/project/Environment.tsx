@@ -15,7 +15,7 @@ const useChosen = create<{ chosen: string | null }>(() => ({ chosen: null }));
 
 /**
  * Returns the environment with which a request is sent. An environment that names a connection can be used only in a
- * window on that connection. In other windows, `elsewhere` explains why nothing is sent.
+ * window whose target is that connection. In other windows, `elsewhere` explains why nothing is sent.
  */
 export function useEnvironment(environments: Environments, path: string) {
   const connections = useTopic('connection.list', null);

@@ -44,8 +44,8 @@ function stepAction(by: -1 | 1) {
       const { log, selected } = useTimeline.getState();
       const time = moment.at === 'past' ? moment.time : timeEnd();
       const reported = log.events.filter((event) => event.lane !== 'advisories' && event.kind !== 'load.run');
-      // If an event is selected, step to the adjacent event, even if both have the same time. Otherwise step from the
-      // moment shown.
+      // If an event is selected, step to the adjacent event, even if the two events have the same time. Otherwise step
+      // from the playback position.
       const here = reported.findIndex((event) => event.id === selected && momentAfter(event) === time);
       const byTime = by < 0 ? reported.findLast((item) => item.at < time) : reported.find((item) => item.at > time);
       const event = here >= 0 ? reported[here + by] : byTime;

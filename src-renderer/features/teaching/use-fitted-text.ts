@@ -4,8 +4,8 @@ const STEP = 0.05;
 const MIN_SCALE = 0.4;
 
 /**
- * Shrinks the text of a box until it fits, because an audience cannot scroll. Sets `--fit`, from 1 down, which the font
- * size of the box must use.
+ * Shrinks the text of a box until it fits, because an audience cannot scroll. It sets the CSS variable `--fit` to a
+ * factor of at most 1, so the box's font size must be computed from that variable.
  */
 export function useFittedText<T extends HTMLElement>(): RefObject<T | null> {
   const ref = useRef<T>(null);

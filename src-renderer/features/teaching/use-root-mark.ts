@@ -1,6 +1,9 @@
 import { useLayoutEffect } from 'react';
 
-/** Sets an attribute on the root element. The styles of other parts use it to make space or hide content. */
+/**
+ * Sets a `data-` attribute on the root element while `isOn` is true. The style sheets of other components use it to
+ * make space or hide content.
+ */
 export function useRootMark(name: `data-${string}`, isOn: boolean): void {
   useLayoutEffect(() => {
     if (!isOn) return undefined;

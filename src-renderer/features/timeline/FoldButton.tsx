@@ -3,7 +3,10 @@ import { useCall } from '#renderer/host/index.ts';
 import { timelineFold } from '#renderer/state/timeline-fold.ts';
 import { IconButton } from '#renderer/ui/IconButton.tsx';
 
-/** Expands or collapses the timeline. The choice is a setting, so the next window has it too. */
+/**
+ * Expands or collapses the timeline. The choice is saved in the settings, so it also applies to windows that are opened
+ * later.
+ */
 export function FoldButton({ isOpen }: { isOpen: boolean }) {
   const { call } = useCall('settings.update');
   return (

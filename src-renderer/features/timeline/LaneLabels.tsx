@@ -24,7 +24,7 @@ const lanes: { lane: keyof typeof LANES; icon: IconName; label: string; title: s
   { lane: 'publish', icon: 'send', label: 'Publish', title: 'The publish load, and gaps without acks.' },
 ];
 
-/** The names of the lanes, and whether the plot is live. */
+/** Shows the names of the timeline's lanes, and whether the plot is live. */
 export function LaneLabels({ programs }: { programs: readonly ProgramLane[] }) {
   const isPast = useMoment((state) => state.moment.at === 'past');
   return (

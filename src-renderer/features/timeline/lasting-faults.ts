@@ -2,7 +2,10 @@ import { operationOfEvent } from '#domain/lab/node-operations.ts';
 import type { EventKind } from '#features/timeline/model/event-kinds.ts';
 import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
 
-/** The events that end a kill or stop for every node: the whole cluster started, stopped or was reset. */
+/**
+ * The events that end the bars of all killed or stopped nodes, because the whole cluster has started, stopped or been
+ * reset.
+ */
 const ENDS_ALL = new Set<EventKind>(['lab.ready', 'lab.stop', 'lab.reset']);
 
 /**

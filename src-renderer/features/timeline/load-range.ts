@@ -15,8 +15,8 @@ export const RANGE_LIMIT = 5_000;
 const MAX_CALLS = 64;
 
 /**
- * All events in the range. If there are too many for one response, requests the two halves, because the response does
- * not say which events are missing.
+ * Loads all events in a time range. If there are too many for one response, splits the range in half and loads both
+ * halves, because the response does not say which events are missing.
  */
 export async function loadRange(call: RangeCall, from: number, to: number): Promise<TimelineEvent[]> {
   const found = new Map<number, TimelineEvent>();

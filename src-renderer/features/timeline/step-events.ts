@@ -39,8 +39,8 @@ export function neighbour(events: readonly TimelineEvent[], id: number | null, b
 }
 
 /**
- * The time to allow for an event's effect to appear in the recording. An event's own time is too early, because that is
- * when it was requested or first observed.
+ * The time to allow for an event's effect to appear in the recording. At the event's own time the effect is not visible
+ * yet, because that is when the event was requested or first observed.
  */
 const JUST_AFTER_MS = 500;
 

@@ -3,7 +3,7 @@ import { useFeed, useHost } from '#renderer/host/index.ts';
 import { useTimeline } from '#renderer/state/timeline.ts';
 import { loadRange } from './load-range.ts';
 
-/** Keeps the window's timeline up to date while the dock is mounted, which is always. */
+/** Keeps the window's timeline events up to date. It runs in `TimelineDock`, which is always mounted. */
 export function useTimelineFeed(): void {
   const receive = useTimeline((state) => state.receive);
   useFeed('timeline.live', null, (batch, restarted) => receive(batch.items, restarted));

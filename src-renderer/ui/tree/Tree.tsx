@@ -141,7 +141,7 @@ export function Tree(props: TreeProps) {
     setTimeout(() => {
       if (typed.current.at === now) typed.current.text = '';
     }, TYPING_MS);
-    // The same letter again goes to the next row that begins with it.
+    // Typing the same letter again moves to the next row that begins with that letter.
     const same = [...text].every((item) => item === text[0]);
     const found = find(same && text.length > 1 ? (text[0] ?? '') : text, text.length === 1 || same ? at + 1 : at);
     if (found >= 0) go(found);

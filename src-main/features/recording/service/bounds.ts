@@ -3,7 +3,7 @@ export interface RecordingBounds {
   /** A chunk is closed after `chunkMs`, or when it reaches `chunkBytes` before compression. */
   chunkMs: number;
   chunkBytes: number;
-  /** Size limit of one recording on disk. Deletes the oldest chunks first. */
+  /** The size limit of one recording on disk. Above it, the recording's oldest chunks are deleted. */
   sessionBytes: number;
   sessionMs: number;
   /** The size limit for all recordings together that the user has not marked to keep. The oldest are deleted first. */

@@ -136,7 +136,10 @@ export class RecordingFolder {
     writeFileSync(join(this.dir, EVENTS), gzipSync(JSON.stringify(events)));
   }
 
-  /** The events of an imported recording; `null` if the workspace's own timeline has them. */
+  /**
+   * Reads the events of an imported recording. Returns `null` if there is no readable events file, as in a recording of
+   * this workspace, whose events are in the workspace's timeline.
+   */
   readEvents(): TimelineEvent[] | null {
     try {
       const text = gunzipSync(readFileSync(join(this.dir, EVENTS)), { maxOutputLength: MAX_UNPACKED }).toString();

@@ -8,7 +8,7 @@ export type FirstStep = z.infer<typeof FirstStep>;
 export const Settings = z.object({
   theme: z.enum(['system', 'light', 'dark']),
   projector: z.boolean(),
-  /** The first client port; `null` is Automatic: 4222, or the next free block. */
+  /** The first client port. `null` means automatic: 4222, or else the next free block of ports. */
   portBase: z.number().int().min(1024).max(4_992).nullable(),
   /** Start the cluster when the app opens. */
   startWithApp: z.boolean(),

@@ -20,8 +20,8 @@ interface Facts {
 }
 
 /**
- * One text for a bug report: versions, the state of the cluster, the latest events and the ends of the logs. It also
- * works without a running lab, because a lab that does not start needs it most.
+ * Builds the text for a bug report: versions, the state of the cluster, the latest events and the end of each log. It
+ * also works without a running lab, because the text is needed most when the lab does not start.
  */
 export async function diagnosticsText({ files, version, running }: Facts): Promise<string> {
   const nodes = await readdir(files.lab, { withFileTypes: true }).catch(() => []);

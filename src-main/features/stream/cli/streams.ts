@@ -13,8 +13,8 @@ import { usualReplicas } from './replicas.ts';
 import { addStreamFileCommands } from './stream-files.ts';
 
 /**
- * The fields that have an option when a stream is created. The name is an argument, and only an existing stream can be
- * sealed.
+ * The stream fields that get a command-line option when a stream is created. `name` is left out because it is an
+ * argument, and `sealed` because only an existing stream can be sealed.
  */
 const FIELDS = streamFields.filter(({ name }) => name !== 'name' && name !== 'sealed');
 const PRESET = { num_replicas: 3, allow_direct: true };

@@ -2,7 +2,7 @@ import { isSubset } from '#domain/subject/subject.ts';
 import { formatFew } from '#domain/text/count.ts';
 import { formatDuration, nanosFromWire } from '#domain/text/duration.ts';
 
-/** A setting by which a stream can lose schedules. `text` is a sentence that names the stream. */
+/** A setting that can make a stream lose its message schedules. `text` is a sentence that names the stream. */
 export interface ScheduleRisk {
   cause: 'expires' | 'acked' | 'no-interest';
   text: string;

@@ -4,7 +4,7 @@ import { z } from 'zod';
 export const Snapshot = z.object({
   id: z.string(),
   stream: z.string(),
-  /** The action that the snapshot was taken before: "deleted", "purged", "bucket deleted". */
+  /** What happened to the stream right after the snapshot was taken: "deleted", "purged", "bucket deleted". */
   before: z.string(),
   messages: z.number(),
   /** The compressed size on disk. */

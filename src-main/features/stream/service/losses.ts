@@ -8,8 +8,8 @@ import type { Losses, Purge, StreamDetail } from '../model/stream.ts';
 export type Loss = { kind: 'remove' } | { kind: 'seal' } | { kind: 'purge'; purge: Purge };
 
 /**
- * How many messages would be deleted. `null` if the server cannot count them: messages of one subject before a
- * sequence.
+ * Returns how many messages would be deleted, or `null` if they cannot be counted, as for a purge of one subject up to
+ * a sequence.
  *
  * @param matching number of messages that match the subject of a purge
  * @param holesBefore number of deleted sequences before the sequence of a purge

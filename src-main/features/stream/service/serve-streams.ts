@@ -189,7 +189,7 @@ async function readIfUp({ target }: StreamParts, name: string): Promise<StreamDe
     return await readStream(target.run.account, name);
   } catch (error) {
     if (error instanceof JetlabError && UNANSWERED.has(error.code)) return null;
-    // The meta leader answers for a stream whose servers are gone, also for one that has no member left.
+    // If a stream's servers are gone, or it has no member left, the meta leader responds with "stream is offline".
     if (isJetlabError(error, 'server-refused') && error.details.serverCode === STREAM_OFFLINE) return null;
     throw error;
   }
@@ -227,7 +227,10 @@ function configsOf(target: Target): StreamConfig[] {
   return [...found.values()].toSorted((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-/** Adds to an overlap error that the other stream is offline, because such a stream is hard to find. */
+/**
+ * If the other stream in a `subject-overlap` error is offline, adds that fact to the error, because an offline stream
+ * is hard to find.
+ */
 function withOfflineOwner(refusal: unknown, groups: readonly RaftGroup[]): unknown {
   if (!isJetlabError(refusal, 'subject-overlap') || refusal.details.other === null) return refusal;
   const why = whyDown(groups, refusal.details.other);

@@ -35,7 +35,7 @@ export interface FoundStreams {
  */
 export interface Denied {
   error: unknown;
-  /** The streams that the login may read anyway. */
+  /** The streams that the login may read by name, although it may not list streams. */
   allowed: readonly string[];
 }
 
@@ -90,7 +90,10 @@ function listIn(value: unknown): unknown[] {
   return Array.isArray(value) ? value : [];
 }
 
-/** The streams that a login's permissions name. Servers before 2.10 do not report them. */
+/**
+ * Returns the streams that the login's publish permissions allow it to read by name. Servers before 2.10 do not report
+ * permissions.
+ */
 async function allowedStreams(account: AccountSession): Promise<string[]> {
   const allowed = (await userInfo(account.pick('the permissions')))?.permissions?.publish?.allow ?? [];
   return [...new Set(allowed.flatMap((subject) => streamReadBy(subject) ?? []))];

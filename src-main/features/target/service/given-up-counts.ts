@@ -5,7 +5,7 @@ const MAX_SEQUENCES = 10_000;
 
 /**
  * Counts the messages of each consumer that have reached `max_deliver`, from advisories. The servers do not keep this
- * count. A message counts once, although a consumer that was reset can give it up again.
+ * count. Each message counts once, even if it reaches `max_deliver` again after a reset of the consumer.
  */
 export class GivenUpCounts {
   readonly #sequences = new Map<string, Set<unknown>>();

@@ -38,7 +38,10 @@ export function groupOf({ stream, consumer, cluster, server }: Reported): RaftGr
   return { ...namedGroup(stream, consumer), leader, members, ...sizeOf(members.length, online) };
 }
 
-/** A group that no server reports now. Its quorum is unknown, so it has no members. */
+/**
+ * Builds the entry for a Raft group that no server reports now. The entry has no members, because its quorum is
+ * unknown.
+ */
 export function silentGroup(reported: Pick<Reported, 'stream' | 'consumer'>): RaftGroup {
   return leaderlessGroup(reported, [], 1);
 }

@@ -17,8 +17,8 @@ import type { NodeAnswer } from './node-answers.ts';
 import type { TargetPoller } from './target.ts';
 
 /**
- * The poll interval is `POLL_MS`, or `PER_STREAM_MS` for each stream if that is longer. It grows because in a cluster,
- * one list of 200 streams costs the servers about 300 messages.
+ * The poll interval is `POLL_MS`, or `PER_STREAM_MS` times the number of streams if that is longer. It grows with the
+ * streams because in a cluster, one list of 200 streams costs the servers about 300 messages.
  */
 const POLL_MS = 5_000;
 const PER_STREAM_MS = 30;
@@ -50,7 +50,7 @@ interface WatchOptions {
   /** The server that Jetlab is connected to; `null` while there is none. */
   server: () => NodeName | null;
   groups: Cell<RaftGroup[]>;
-  /** For how many streams a poll lists the consumers without a pause in between; `AT_ONCE` by default. */
+  /** The burst size: how many consumer lists a poll requests without a pause in between. Defaults to `AT_ONCE`. */
   atOnce?: number;
   /** Why the list is not complete; `null` if it is. */
   onProblem(problem: ErrorData | null): void;

@@ -68,13 +68,16 @@ export interface TargetPoller {
   readonly stranded?: readonly StreamDetail[];
   /** The poll interval in milliseconds, if it is longer than a few seconds. */
   readonly apartMs?: number;
-  /** `true` while nothing is polled because nobody needs the lists. A change then never appears in them. */
+  /**
+   * `true` while polling is suspended because nobody needs the lists of streams and consumers. Changes on the servers
+   * then do not appear in those lists.
+   */
   readonly isIdle?: boolean;
   /** The messages that have reached `max_deliver` since Jetlab subscribed to advisories. */
   readonly givenUp: Pick<GivenUpCounts, 'of'>;
   /** Registers a listener that is called after each response of the servers. */
   onAssets(notify: () => void): () => void;
-  /** Polls at the fast interval also while `isWatched` returns true. */
+  /** Adds a condition for polling at the fast interval: the poller does so while `isWatched` returns true. */
   alsoWatchedBy(isWatched: () => boolean): void;
   /** Call it when a window has subscribed or unsubscribed. */
   watchersChanged(): void;
@@ -103,7 +106,7 @@ export interface TargetSession {
   readonly pace: Pace;
   /** The logins for the account and for the system account. `system` is `null` if there is none. */
   readonly logins: { account: Login; system: Login | null };
-  /** Brings the next poll forward, because something has changed. */
+  /** Polls the servers as soon as possible. Call it when something has changed. */
   pollNow(): void;
   /** The monitor port of a node; `null` if it has none or does not answer. */
   monitorOf(node: NodeName): NodeMonitor | null;

@@ -11,7 +11,7 @@ export class WatchedSessions<S extends { close(): Promise<void> }> {
   readonly #sessions = new Map<string, S>();
   readonly #endings = new Map<string, NodeJS.Timeout>();
 
-  /** @param options.unknown the error for an id without a session */
+  /** @param options.unknown creates the error that is thrown for an unknown session id */
   constructor(options: { target: Target; unwatchedMs: number; unknown(): Error }) {
     this.#target = options.target;
     this.#unwatchedMs = options.unwatchedMs;

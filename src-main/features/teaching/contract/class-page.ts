@@ -24,7 +24,7 @@ const row = z.object({ label: z.string(), value: z.string() });
 export const ClassPage = z.object({
   lecture: z.string(),
   scene: z.string(),
-  /** `blank`: the presenter has blanked the screen. `replay`: the large screen shows the past. */
+  /** `blank`: the presenter has blanked the screen. `replay`: the audience's screen shows a replay. */
   shows: z.enum(['lab', 'blank', 'replay']),
   text: LessonText,
   nodes: z.array(

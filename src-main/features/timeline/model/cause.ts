@@ -26,12 +26,12 @@ type Rule = (effect: TimelineEvent, earlier: readonly TimelineEvent[]) => Timeli
  * - `publish.gap`: what happened to the leader of the stream, or to the node the client was on, at the gap's start; or the
  *   sleep of the computer
  * - `program.gap`: a fault that hit a message of this program at that time, or the same as for `publish.gap`
- * - `quorum.lost`: what stopped the last member
+ * - `quorum.lost`: what most recently stopped or cut off a member
  * - `node.ready`: what started or resumed the node; `node.starting`: its crash; `node.stopped`: lame duck mode
  *
- * A cut between servers affects both ends, when it begins and when it ends. Only actions and crashes can cause the
- * first three, and they have no cause themselves, so there are no circles. A cause never comes after its effect, or
- * after the end of a long effect.
+ * A partition between servers affects the nodes on both sides, at its start and again at its end. Elections, gaps and
+ * lost quorums are caused only by actions, faults, crashes and sleep, which have no cause themselves, so causes never
+ * form a cycle. A cause never comes after its effect or, if the effect is a span, after the end of that span.
  *
  * @param earlier the known events in any order; can include `effect` itself or later ones
  */
@@ -66,8 +66,8 @@ const GAP_LEAD_MS = 1_500;
 function causeOfElection(effect: TimelineEvent, earlier: readonly TimelineEvent[]): TimelineEvent | null {
   const from = effect.facts['from'];
   const last = newest(earlier, (e) => isElectionOf(e, effect.group) && e.at <= effect.at);
-  // A partition before the former leader's last shutdown is not the cause, so find that shutdown. It need not be a
-  // user's action: Jetlab also restarts nodes itself, for example after the rescue of a region.
+  // Find the former leader's last shutdown, because a partition before that shutdown cannot be the cause. The shutdown
+  // need not be a user's action: Jetlab also restarts nodes itself, for example after the rescue of a region.
   const shut = newest(earlier, (e) => isShutdownOf(e, from) && e.at <= effect.at);
   return newest(earlier, (event) => {
     const moment = freshMoment(event, effect.at);
@@ -133,8 +133,8 @@ function freshMoment(event: TimelineEvent, at: number): number | null {
 }
 
 /**
- * Whether the node is a member of the event's group. Events of old timelines do not name the members: their labs had
- * three nodes, so a group with three replicas had one on each.
+ * Whether the node is a member of the event's Raft group. Events in old timelines do not list the members. Those labs
+ * had three nodes, so every node was a member of a group with three replicas.
  */
 function isMember(node: string, effect: TimelineEvent): boolean {
   const { members, replicas } = effect.facts;

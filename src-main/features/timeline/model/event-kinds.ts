@@ -170,8 +170,8 @@ const EVENT_KINDS = {
 } satisfies Record<string, EventKindInfo>;
 
 /**
- * The kind of a timeline event. An event that another version stored keeps its own name at run time, so that it is
- * printed and saved unchanged, and counts as `other`.
+ * The kind of a timeline event. An event that another Jetlab version stored can have a kind outside this type. It keeps
+ * that kind at run time, so that it is printed and saved unchanged, but it is treated as `other`.
  */
 export type EventKind = keyof typeof EVENT_KINDS;
 

@@ -84,8 +84,8 @@ export class GroupRecorder {
   }
 
   /**
-   * Adds the explanation of a surprising election, derived from observed Raft messages, to two events: the election's
-   * own, and the `publish.gap` during which it happened.
+   * Adds the explanation of a surprising election, derived from observed Raft messages, to two events: the
+   * `leader.elected` event, and the `publish.gap` during which the election happened.
    */
   explain(election: Election): void {
     const { won, group, messages } = election;

@@ -3,8 +3,8 @@ import { storedReason } from '#features/access/model/refusal-reason.ts';
 import type { Recorder } from './recorder.ts';
 
 /**
- * For how many refused logins the timeline event is remembered, so that a repeat can update it. It is more than the
- * number of logins whose repeats the auth callout service counts.
+ * The maximum number of refused logins whose timeline event is remembered, so that a repeated refusal can update that
+ * event. It exceeds the number of logins for which the auth callout service counts repeats.
  */
 const MAX_REMEMBERED = 200;
 

@@ -27,7 +27,8 @@ export function reportLines(report: TrialReport, style: Style, plan: TrialPlan):
   const mistakes = mistakesOf(report).flatMap(({ situation, mistake, alsoIn }) => {
     const headline = visibleText(`${situation.title}: ${headlineOf(mistake)}.`);
     const also = alsoIn.length === 0 ? '' : ` Also in ${alsoIn.join(', ')}.`;
-    // The subject tells apart two mistakes with one headline, such as an overtaken input and its overtaken result.
+    // Name the subject, to distinguish two mistakes with the same headline, such as an input and its result that are
+    // both out of order.
     const where = mistake.message === null ? '' : visibleText(` The first is on ${mistake.message.subject}.`);
     if (mistake.isAllowed) return ['', `${headline}${where} This is allowed.${also}`];
     const parts = partsOf(mistake).map(([name, text]) => [style.faint(name), visibleText(text)] as const);

@@ -102,8 +102,8 @@ export function tryCommand(command: Command, cli: () => Cli): void {
 
 function planOf(words: string[], options: TryOptions, { project, actor, site: { workspace } }: Cli): TrialPlan {
   const settings = settingsOf(project);
-  // If an assistant runs the command, refuse a `try.feed` subject from jetlab.yaml that can be a reserved one, because
-  // the user has not seen that subject.
+  // If an assistant runs the command, refuse a `try.feed` subject from jetlab.yaml that could be reserved (it begins
+  // with `$` or a template field), because the user has not seen that subject.
   if (actor === 'assistant' && options.feed === undefined && /^\s*(?:\$|\{\{)/.test(settings.feed ?? ''))
     throw commandError('not-allowed', {
       reason: `try.feed of jetlab.yaml is ${settings.feed}, which can be a subject of the servers themselves`,

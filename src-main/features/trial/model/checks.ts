@@ -51,7 +51,10 @@ export function checksOf(played: Played): Checks {
   return check === null ? checks : { ...checks, 'check-failed': check };
 }
 
-/** Why the streams cannot show this harm of a worker; `null` if they can, or if the user's check has ruled it out. */
+/**
+ * Returns why Jetlab cannot detect this harm from a worker's streams. Returns `null` if it can, or if the user's
+ * `--check` has ruled the harm out.
+ */
 function whyUnseen(harm: Counted, { id, check }: Played, { work }: ProgramVerdict): string | null {
   if (check?.result === 'ruled-out') return null;
   const unseen = work.find((item) => {

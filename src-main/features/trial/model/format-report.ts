@@ -8,7 +8,10 @@ import type { ExplainedMistake, SituationResult, TrialReport } from './report.ts
 
 export const FIGURE_TITLES = ['Went on', 'Longest pause', 'Lost', 'Stored twice', 'Handled twice', 'Out of order'];
 
-/** The cells under `FIGURE_TITLES`. A dash is a check that does not apply, a question mark one that was not made. */
+/**
+ * Returns a situation's cells for the columns in `FIGURE_TITLES`. A dash means that the check does not apply, and a
+ * question mark that it was not made.
+ */
 export function figuresOf({ wentOn, verdict, skipped, checks }: SituationResult): string[] {
   if (verdict === null || skipped !== null) return FIGURE_TITLES.map(() => (skipped === null ? '?' : '–'));
   return [

@@ -11,8 +11,8 @@ import { navigate } from '#renderer/state/route.ts';
 import { worldOf, type World } from '#renderer/state/world.ts';
 
 /**
- * The stream that the failover guide creates for its load if the user already has streams, so that theirs are not
- * touched. It stays small.
+ * The stream that the failover guide creates for its load if the user already has streams, so that the user's streams
+ * are not touched. Its limits keep it small.
  */
 const OWN = {
   ...ordersExample,
@@ -80,7 +80,10 @@ async function startNodes(host: HostClient): Promise<void> {
   clearTimeout(late);
 }
 
-/** The stream of the running load, if it can survive the loss of its leader. */
+/**
+ * Returns the stream of the running load if it has at least three replicas, and so survives the loss of its leader.
+ * Otherwise `null`.
+ */
 function loadedStream({ load, groups }: World): string | null {
   if (load?.at !== 'running') return null;
   return (groups?.find(({ id }) => id === `stream/${load.plan.stream}`)?.replicas ?? 0) >= 3 ? load.plan.stream : null;

@@ -11,9 +11,10 @@ const POLL_MS = 250;
 const RING_GAP = 5;
 
 /**
- * Keeps `ring` around an element, in pixels of the page. Measures at most once per frame, after scrolling or a change
- * of size or position, and writes only changes. Uses the first of `points` that is visible; without one, hides the
- * ring. `onTaken` gets that point, or `null` while none is visible.
+ * Keeps the element `ring` positioned around the first visible element of `points`, in pixels of the page. Hides the
+ * ring if none is visible. `onTaken` gets the highlighted point, or `null` while there is none. The hook measures at
+ * most once per frame, after scrolling or a change of size or position, and updates the ring only if the result has
+ * changed.
  */
 export function usePointBox(
   ring: RefObject<HTMLElement | null>,

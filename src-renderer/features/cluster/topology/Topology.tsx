@@ -100,8 +100,8 @@ export function Topology({ cluster }: { cluster: Cluster }) {
     stops.current.get(nextStop(focusStops, from, direction))?.focus();
   };
   const inset = sites ? 16 : geometry.raft.x;
-  // The result of adding or removing a node is shown only while no fault is set and no replica catches up, because
-  // their messages need the space.
+  // Show the result of adding or removing a node only while no fault is active and no replica is catching up, because
+  // the notices about those need the same space.
   const isCalm = cluster.faults.length === 0 && viewCatchUp(cluster.group) === null;
   const isMeasured = size.width > 0;
   return (

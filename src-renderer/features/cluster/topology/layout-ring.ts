@@ -7,7 +7,10 @@ const LOW_PROJECTOR_CARD_HEIGHT = 146;
 const MAX_ROW_GAP = 140;
 const CALLOUT = { width: 240, height: 52 };
 const PROGRESS = { width: 240, height: 50 };
-/** Offsets from the top of the last two cards: of the link between them, and of the status messages below it. */
+/**
+ * Two vertical offsets from the top of the last row of cards: to the link between its two cards, and to the status
+ * messages below that link.
+ */
 const LAST_LINK_Y = 22;
 const MESSAGES_Y = 42;
 const SPACE = 8;
@@ -121,7 +124,10 @@ function placeMessages(slots: readonly Slot[], frame: Frame): { callout: Box; pr
   };
 }
 
-/** The point on the edge of a card where its link to another card ends. Each link has its own, so lines do not merge. */
+/**
+ * Returns the point on the edge of a card where its link to another card ends. Each link gets a different point, so
+ * that the lines do not merge.
+ */
 function portOf(card: Slot, other: Slot, slots: readonly Slot[]): Point {
   const down = Math.sign(other.row - card.row);
   const facing = down > 0 ? card.y + card.height : card.y;

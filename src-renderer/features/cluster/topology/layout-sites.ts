@@ -6,8 +6,8 @@ const ROW_GAP = 40;
 /** How far the middle one of three nodes is shifted outwards, to leave space for the link between the other two. */
 const SHIFT = 116;
 /**
- * The offset of the link between the first and the third node from the edge of their cards. It centres that link in the
- * space that the shifted middle card leaves.
+ * The horizontal offset, from the edge of the cards, of the link between the first and the third node. It centres that
+ * link in the space that the shifted middle card leaves free.
  */
 const BESIDE = 60;
 const FRAME = { head: 30, pad: 12, gap: 16 };
@@ -140,8 +140,8 @@ function drawRoute(link: Ends, cards: TopologyGeometry['cards'], frames: readonl
   if (!a || !b || !frame) return [];
   const isNext = Math.abs(frame.site.nodes.indexOf(link.from) - frame.site.nodes.indexOf(link.to)) === 1;
   const isLeft = frame === frames[0];
-  // The link between the first and the third node runs past the middle card, on the side from which that card is
-  // shifted away.
+  // The link between the first and the third node runs past the middle card, through the space that the shift of that
+  // card leaves free.
   const x = isNext
     ? (Math.max(a.x, b.x) + Math.min(a.x, b.x) + CARD.width) / 2
     : isLeft

@@ -10,7 +10,7 @@ interface ProblemNotesProps {
   showErrors: boolean;
 }
 
-/** Shows advice below the choice that caused it, with its remedies. */
+/** Shows a field's advice with its remedies, below the field that caused it. */
 export function ProblemNotes({ problems, onWay, showErrors }: ProblemNotesProps) {
   const shown = problems.filter((problem) => showErrors || problem.severity === 'advice' || problem.ways?.length);
   return shown.map((problem) => {

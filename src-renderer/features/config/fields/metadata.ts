@@ -1,6 +1,6 @@
 export type Pair = readonly [key: string, value: string];
 
-/** Whether the server itself puts this key into metadata. Such entries are neither shown nor edited. */
+/** Whether this metadata key is one that the server adds. Such entries are neither shown nor edited. */
 const isServers = (key: string) => key.startsWith('_nats.');
 
 /** Entries of metadata as rows, without the server's own. */

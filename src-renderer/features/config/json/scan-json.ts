@@ -31,7 +31,7 @@ interface Frame {
   from: number;
   /** The token that the scanner expects next. */
   expects: 'key' | 'colon' | 'value' | 'comma';
-  /** True until the first member or comma. */
+  /** True until the scanner has seen a member or a comma in this object or array. */
   isEmpty: boolean;
 }
 

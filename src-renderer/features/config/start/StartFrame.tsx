@@ -15,7 +15,7 @@ export function StartFrame({ isBusy, children }: { isBusy: boolean; children: Re
 interface StartSectionProps {
   title: string;
   lead?: string;
-  /** Buttons in a row instead of cards. */
+  /** Whether the section shows its choices as a row of buttons instead of as cards. */
   isRow?: boolean;
   children: ReactNode;
 }

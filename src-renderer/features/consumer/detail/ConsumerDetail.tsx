@@ -31,7 +31,7 @@ interface ConsumerDetailProps {
   stream: string;
   name: string;
   tab: string;
-  /** `undefined`: the list has no consumer of that name. */
+  /** The consumer's entry in the consumer list; `undefined` if the list has no consumer of that name. */
   consumer: ConsumerSummary | undefined;
   /** Whether the list of consumers has been loaded. */
   isKnown: boolean;

@@ -11,7 +11,10 @@ export interface DeliverySample {
 export interface DeliveryRates {
   deliveredPerSecond: number;
   ackedPerSecond: number;
-  /** A lower bound for redeliveries per minute: how much more the consumer sequence grew than the stream sequence. */
+  /**
+   * A lower bound for redeliveries per minute: the growth of the consumer sequence minus the growth of the stream
+   * sequence.
+   */
   redeliveredPerMinute: number;
   /** Redeliveries because of a nak, and because of ack_wait. `null` while the naks are unknown. */
   causes: { nakedPerMinute: number; ackWaitPerMinute: number } | null;

@@ -12,7 +12,7 @@ export function leftMs(delivery: Delivery, now: number): number | null {
   return delivery.deadline === null ? null : Math.max(0, delivery.deadline - now);
 }
 
-/** The state of a delivery as a chip. */
+/** Returns the kind, icon and text of the chip that shows a delivery's state. */
 export function stateChip(delivery: Delivery, now: number): { kind: ChipKind; icon: IconName; text: string } {
   const { state } = delivery;
   switch (state.at) {

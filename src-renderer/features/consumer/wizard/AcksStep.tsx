@@ -9,7 +9,7 @@ import { DeadLetterOffer, type DeadLetterPlan } from './DeadLetterOffer.tsx';
 interface AcksStepProps {
   draft: FieldRowDraft;
   version: string | null;
-  /** The offer of a stream for dead letters; `null` if there is no offer. */
+  /** The state of the offer to create a stream for dead letters; `null` if the wizard makes no such offer. */
   deadLetters: DeadLetterPlan | null;
 }
 

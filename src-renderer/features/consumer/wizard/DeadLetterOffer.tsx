@@ -13,7 +13,10 @@ export interface DeadLetterPlan {
   onWanted: (isWanted: boolean) => void;
 }
 
-/** The server reports each dead letter once, in an advisory. Offers a stream that stores the advisories. */
+/**
+ * Offers to create a stream that stores the advisories about dead letters. The server reports each dead letter only
+ * once, in such an advisory.
+ */
 export function DeadLetterOffer({ plan }: { plan: DeadLetterPlan }) {
   if (plan.keeper !== null)
     return (

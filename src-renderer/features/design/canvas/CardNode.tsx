@@ -85,8 +85,9 @@ export const CardNode = memo(
 );
 
 /**
- * Returns a card's handles for dragging lines, relative to its corner. A part that is not drawn as a full row has a
- * handle only while it is selected. An `isQuiet` handle is visible only while the pointer is on its card.
+ * Returns the handles from which lines are dragged, positioned relative to the card's corner. An item of the card that
+ * is not drawn as a full row has a handle only while it is selected. An `isQuiet` handle is visible only while the
+ * pointer is on its card.
  */
 function handlesOf({ card, chosen }: CardData): { item: Item; left: number; top: number; isQuiet: boolean }[] {
   const hasRows = card.parts[0]?.form === 'row';

@@ -70,8 +70,8 @@ function usePointer(): Point | null {
 const Targets = memo(function Targets({ scene, drag }: { scene: Scene; drag: LineDrag }) {
   const isCrowded = drag.outcomes.size > MAX_LABELLED;
   return [...drag.outcomes].map(([item, outcome]) => {
-    // Label only streams and the boxes to the right of the source, where most lines end. Other labels, and refusals on
-    // rows, would only hide names.
+    // Label only streams and the boxes to the right of the source, where most lines end. Labels on other boxes would
+    // only hide their names, and so would a "refused" label on a row inside a card.
     const isRefusedRow = 'refusal' in outcome && scene.cardOf(item)?.key !== item.key;
     const isAhead = item.x > drag.source.x || item.key.startsWith('stream');
     const isLabelled = !isCrowded && isAhead && !isRefusedRow && !/^(?:subject|domain) /.test(item.key);

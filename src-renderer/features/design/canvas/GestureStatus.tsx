@@ -3,7 +3,10 @@ import { Button } from '#renderer/ui/Button.tsx';
 import { Icon } from '#renderer/ui/Icon.tsx';
 import { refusalText, takeInstead, useCanvas } from './canvas-state.ts';
 
-/** The result of the last gesture: why it was refused, or what it did and what else it could have meant. */
+/**
+ * Shows the result of the last editing gesture on the canvas: why it was refused, or the edit that it made and the
+ * alternative edits that the user can choose instead.
+ */
 export function GestureStatus({ design }: { design: Design }) {
   const refusal = useCanvas((state) => state.refusal);
   const taken = useCanvas((state) => (state.taken?.design === design ? state.taken : null));

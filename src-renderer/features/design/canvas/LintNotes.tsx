@@ -94,7 +94,10 @@ function Fixes({ violation, max }: { violation: PlainViolation; max: number }) {
 
 interface Spot extends Point {
   key: string;
-  /** Whether the spot is where a core NATS line crosses the column of streams. Only there is space for a callout. */
+  /**
+   * Whether the spot is where a core NATS line crosses the column of streams. That is the only place with space for a
+   * callout.
+   */
   isOnLane: boolean;
   isOnLine: boolean;
 }

@@ -36,7 +36,10 @@ const PAN_BUTTONS = [1];
 /** How long the pointer must rest before it highlights an item, so that merely passing over the map highlights nothing. */
 const REST_MS = 120;
 
-/** The system map as an editor. React Flow pans, zooms and drags; the layout and the shapes are those of the exports. */
+/**
+ * The editable system map. React Flow handles panning, zooming and dragging. The layout and the shapes are the same as
+ * in the exported map.
+ */
 export function SystemCanvas({ routes, emphasis: given, drag, layOutWith, children, ...context }: SystemCanvasProps) {
   const { scene, selection, onOpen, onMove } = context;
   const flow = useReactFlow();

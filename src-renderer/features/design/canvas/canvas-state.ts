@@ -56,7 +56,7 @@ export function select(keys: readonly string[]): void {
 }
 
 /**
- * Applies the first offer of a gesture, or shows its refusal.
+ * Applies the first of the edits that a gesture can mean (its offers), or shows why the gesture is refused.
  *
  * @param asksName whether the user names the element that the gesture creates
  */
@@ -71,7 +71,7 @@ export function perform(outcome: Outcome | null, { asksName = false } = {}): voi
   announce(`Not possible. ${refusalText(outcome.refusal)}`);
 }
 
-/** Undoes the last gesture and applies another of its offers. */
+/** Undoes the edit of the last gesture, and applies one of that gesture's alternative edits instead. */
 export function takeInstead({ offer, others }: Taken, wanted: Offer): void {
   useDesign.getState().undo();
   take(wanted, [offer, ...others.filter((other) => other !== wanted)], false);

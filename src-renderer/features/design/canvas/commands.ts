@@ -26,8 +26,8 @@ export const BOXES: Record<BoxKind, { label: string; icon: IconName; key: string
 export const BOX_KINDS = Object.keys(BOXES) as BoxKind[];
 
 /**
- * The prefix for the line menu's entries that create a box, by column. Subjects and streams need none, because the
- * labels of their offers already name the new box.
+ * Label prefixes, by column, for the entries of `lineMenu` that create a box. Subjects and streams need no prefix,
+ * because their labels already name the new box.
  */
 const NEW_IN: Record<Column['id'], string> = {
   publishers: 'New service: ',

@@ -53,8 +53,8 @@ class DesignSaver {
   }
 
   /**
-   * Reloads the design if another program has changed its file and this window has no unsaved changes. The reload
-   * counts as one edit. Returns whether it reloaded.
+   * Reloads the design if another program has changed its file and this window has no unsaved changes. The reload is
+   * one step in the undo history. Returns whether the design was reloaded.
    *
    * @param version the current version of the file
    */

@@ -23,7 +23,7 @@ import type { Side } from './sides.ts';
 interface RepairDialogProps {
   row: EnvironmentRow;
   sides: readonly Side[];
-  /** The path of this comparison, to open it in the window of another cluster. */
+  /** The URL path of this comparison, used to reopen the comparison in a window on another cluster. */
   path: string;
   onRepaired: () => void;
   onClose: () => void;

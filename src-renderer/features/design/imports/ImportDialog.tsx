@@ -39,7 +39,10 @@ interface ImportDialogProps {
 
 const ALL = '';
 const MAX_REMARKS = 6;
-/** The most remarks that are listed, including the collapsed ones. Further ones appear only in the table of lines. */
+/**
+ * The maximum number of remarks that are listed, including the collapsed ones. Further remarks appear only in the table
+ * of lines.
+ */
 const MAX_FOLDED = 500;
 
 /** Previews what Jetlab would import from a file or a text. Creates nothing until the user accepts it. */

@@ -222,7 +222,10 @@ function edit(list: 'streams' | 'consumers', at: number, patch: Config): void {
   if (history) change(updateItem(history.design, list, at, patch));
 }
 
-/** Renames the selected box as the canvas does, and keeps it selected. Returns `null`, or why the name is refused. */
+/**
+ * Renames the selected item with the same rules as a rename on the canvas, and keeps it selected. Returns `null` on
+ * success, or why the name is refused.
+ */
 function rename(element: ElementId, text: string, prefix = ''): string | null {
   const { history, renameChosen } = useDesign.getState();
   if (!history) return null;

@@ -66,8 +66,8 @@ export function PlanFields<Item extends Configured>({
 }
 
 function Row({ field, draft }: { field: AnyField; draft: FieldRowDraft }) {
-  // Use the choice of 1 to 5 replicas only for streams. It cannot show a consumer's default of 0, which means the same
-  // replicas as the stream.
+  // Use `ReplicasRow`, which offers 1 to 5 replicas, only for streams. It cannot show a consumer's default of 0, which
+  // means "the same replicas as the stream".
   if (field.name === 'num_replicas' && field.default === 1)
     return <ReplicasRow field={field} draft={draft} servers={PLANNED_SERVERS} />;
   const value = draft.config[field.name];

@@ -8,8 +8,8 @@ type Responses = PlannedRole['allow_responses'];
 const limits = new Map<string, Responses>();
 
 /**
- * A role's response permission after a change of the switch "May answer requests". Switching it off and on again
- * restores its limits.
+ * Returns a role's new response permission when the user toggles "May answer requests". Switching it off and on again
+ * restores the permission's limits.
  */
 export function switchedResponses(design: string, role: PlannedRole, isOn: boolean): Responses {
   const key = JSON.stringify([design, role.name]);

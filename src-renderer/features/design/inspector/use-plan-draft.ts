@@ -23,9 +23,9 @@ export interface PlanDraftSource<Item extends Config> {
 const NONE: ReadonlySet<string> = new Set();
 
 /**
- * Connects the wizards' rows to an item of the design. A choice edits the design at once. Typed text is checked at once,
- * but edits the design only when the user leaves the field or presses Enter, because a design that plays would apply
- * every half-typed limit.
+ * Connects the form rows of the stream and consumer wizards to an item of the design. Choosing an option edits the
+ * design at once. Typed text is validated at once, but edits the design only when the user leaves the field or presses
+ * Enter. Otherwise, while the design plays, every half-typed limit would be applied to the servers.
  *
  * @returns the draft for the rows, and the handlers for the element around them
  */

@@ -13,7 +13,10 @@ import { saver } from '../document/design-saver.ts';
 import { useDesign } from '../document/design-state.ts';
 import styles from './IsolationView.module.css';
 
-/** Why one role can reach the subjects of another, and the result of trying it on a real server. */
+/**
+ * Explains why one role can access the subjects of another role, and shows the result of testing that access on a real
+ * server.
+ */
 export function PairDetails({ id, pair }: { id: string; pair: Pair }) {
   const { who, whose, reads, writes } = pair;
   const call = useCall('isolation.try');

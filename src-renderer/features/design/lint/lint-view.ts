@@ -2,7 +2,7 @@ import { create } from 'zustand';
 
 interface LintViewState {
   isOpen: boolean;
-  /** The violation that has the tab stop. */
+  /** The index of the violation that has the list's tab stop. */
   at: number;
   setOpen(isOpen: boolean): void;
   goTo(at: number): void;

@@ -1,4 +1,4 @@
-/** How much of a subject a stream stores: all that can match, or only a part of it. */
+/** Whether a stream stores `all` concrete subjects that a planned subject can match, or only `part` of them. */
 export type Take = 'all' | 'part';
 
 /** What a row of the subject map shows about its subject, or about all subjects of a folded branch. */

@@ -38,8 +38,8 @@ export function moveOnMap(layout: MapLayout, at: Placed, key: string, pageRows =
 }
 
 /**
- * Finds the token above or below `at`. If `at` has its own row, that is the token of the adjacent row. Otherwise it is
- * the nearest token of the same depth or, failing that, of a smaller one.
+ * Finds the token above or below `at`. If `at` has its own row, returns the token of the adjacent row. Otherwise
+ * returns the nearest token of the same depth or, if there is none, of a smaller depth.
  */
 function besides(layout: MapLayout, at: Placed, step: 1 | -1): Placed | null {
   if (at.hasRow) return layout.rows[at.firstRow + step] ?? null;

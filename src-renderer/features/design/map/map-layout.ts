@@ -44,8 +44,8 @@ export function tokenWidth(token: string, isFolded = false): number {
 }
 
 /**
- * Assigns rows to each token. A subject needs one row, and so does a closed branch. Other tokens cover the rows of
- * their children. Not recursive, because a file could have any depth.
+ * Assigns rows to each token. A subject needs one row, and so does a folded branch. Other tokens cover the rows of
+ * their children. The traversal is iterative, because a design file can nest tokens to any depth.
  */
 export function layOutMap(tree: TokenTree, folded: ReadonlySet<string>): MapLayout {
   const placed: Placed[] = [];

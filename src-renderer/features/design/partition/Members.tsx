@@ -11,8 +11,8 @@ import styles from './Partition.module.css';
 
 const STATES = { starting: 'Starting', up: 'Up', dead: 'Dead', ended: 'Ended' };
 /**
- * The number of waiting messages that counts as a backlog. It is above two, because any busy partition has one or two
- * waiting.
+ * The number of waiting messages that counts as a backlog. It is more than two, because any busy partition has one or
+ * two messages waiting.
  */
 const BEHIND = 3;
 

@@ -125,8 +125,8 @@ function endsAtReader({ to }: Link): boolean {
 }
 
 /**
- * Returns the number of lost messages to show on each drawn link. The losses of a balance row go on one of its links,
- * preferably a lane that carries no other line, else the link into a reader.
+ * Returns the number of lost messages to show on each drawn link. The losses of a balance row are shown on only one of
+ * its links: preferably a link into a lane that carries no other line, else the link into a reader.
  */
 function lostByLink({ balance }: PlayStatus, links: readonly Link[]): Map<Link, number> {
   const lost = new Map<Link, number>();

@@ -9,8 +9,8 @@ import { usePlay } from './play-state.ts';
 import styles from './Play.module.css';
 
 /**
- * The nodes of the lab with their buttons, above the canvas while the design plays. A window on other servers
- * cannot control the lab's nodes, and only says where the design plays.
+ * Shows the lab's nodes with their buttons above the canvas, while the design plays. A window that is connected to
+ * other servers cannot control the lab's nodes, so there it only says where the design plays.
  */
 export function PlayStrip() {
   const isRemote = currentTarget() !== null;

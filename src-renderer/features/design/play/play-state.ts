@@ -52,7 +52,10 @@ export function stopPlay(host: HostClient): Promise<void> {
   });
 }
 
-/** Keeps `usePlay` up to date while a design is open, and sends its edits to the host while it plays. Renders nothing. */
+/**
+ * Keeps `usePlay` up to date while a design is open. While the design plays, also sends each edit of the design to the
+ * host. Renders nothing.
+ */
 export function PlayLink({ id, design }: { id: string; design: Design }): null {
   const host = useHost();
   const status = useTopic('play.status', null) ?? null;

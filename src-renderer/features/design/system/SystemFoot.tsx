@@ -34,8 +34,8 @@ interface SystemFootProps {
 }
 
 /**
- * The footer of the system map. It shows the legend, or the actions for the selected boxes. It keeps its height, so
- * that a click moves nothing.
+ * The footer of the system map. It shows the legend, or the actions for the selected boxes. Its height is the same for
+ * both, so that selecting a box does not shift the map.
  */
 export function SystemFoot({ id, scene, system, selection, rates, onOpen, onStop }: SystemFootProps) {
   const { design } = scene.canvas;

@@ -2,7 +2,10 @@ import { layOutByDomain } from '#features/design/model/system/by-domain.ts';
 import { within, type Size } from '#features/design/model/system/drawing.ts';
 import type { System } from '#features/design/model/system/system.ts';
 
-/** Below this width the four columns do not fit, and the drawing is scaled down. */
+/**
+ * The minimum width of the four columns, while the design is edited (`toDraw`) and while it plays (`toPlay`). In a
+ * narrower frame the drawing is scaled down.
+ */
 export const NARROWEST = { toDraw: 860, toPlay: 920 };
 /** The height that the boxes of services need for their figures. In a shorter frame the drawing is scaled down. */
 const HEIGHT_TO_PLAY = 480;

@@ -65,7 +65,7 @@ export function TableView({ model }: { model: DesignModel }) {
   const [block, setBlock] = useState<Block>(() => startBlock(indexes, subjects, chosen));
   const [editing, setEditing] = useState<{ start: string | null } | null>(null);
   const body = useRef<HTMLDivElement>(null);
-  /** The cell to focus once it is selected. */
+  /** The cell that should get the focus as soon as it is rendered as selected. */
   const wantsFocus = useRef<string | null>(null);
   const virtual = useVirtualizer({
     count: indexes.length,

@@ -11,7 +11,7 @@ export interface ChartRow {
   /** The highest value in the interval; `null` where nothing was acked. */
   p50Ms: number | null;
   p99Ms: number | null;
-  /** The titles of the faults that were active during this interval, and "no leader" if there was none. */
+  /** The titles of the faults that were active during this interval, plus "no leader" if the stream had no leader. */
   during: string;
 }
 

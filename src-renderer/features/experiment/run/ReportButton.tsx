@@ -9,7 +9,10 @@ import { saveText } from '#renderer/ui/save-text.ts';
 import { reportName } from './format.ts';
 import styles from './ReportButton.module.css';
 
-/** The reports of a run: buttons that save them, their paths, and the command that checks one without the app. */
+/**
+ * Shows buttons that save the reports of a run, the reports' paths, and the command that checks a report without the
+ * app.
+ */
 export function ReportButton({ run }: { run: ExperimentRun }) {
   const host = useHost();
   const [saving, setSaving] = useState<'json' | 'html' | null>(null);

@@ -81,8 +81,8 @@ function RunActions({ run }: { run: ExperimentRun }) {
 }
 
 /**
- * The button that stops the run. When the run ends and it disappears, the focus returns to the control that had it
- * before.
+ * The button that stops the run. When the run ends, the button disappears, and the focus returns to the previously
+ * focused control.
  */
 function StopButton() {
   useFocusBack(useRef(null));

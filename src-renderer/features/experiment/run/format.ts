@@ -165,7 +165,7 @@ export function gapParts(why: GapStory): GapPart[] {
     .map((part) => ({ what: part.what, title: part.title, length: length(part.ms), share: part.ms / total }));
 }
 
-/** The setup of an earlier run: replicas, storage, faults. */
+/** Formats the setup of an earlier run in one line: its replicas, storage and faults. */
 export function runDetail(run: RunSummary): string {
   const stored = `R${run.stream.replicas}${run.stream.storage === 'memory' ? ', memory' : ''}`;
   return [stored, ...run.faults].join(', ');

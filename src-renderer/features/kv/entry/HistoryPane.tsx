@@ -24,7 +24,7 @@ interface HistoryPaneProps {
   onPurge: () => Promise<unknown>;
 }
 
-/** A key's revisions. The user can compare with one or restore it. */
+/** Lists a key's revisions. The user can choose a revision to compare with, or to restore. */
 export function HistoryPane(props: HistoryPaneProps) {
   const { summary, keyName, revisions, error, isWhole, compareWith, onCompare } = props;
   const newest = revisions?.[0];

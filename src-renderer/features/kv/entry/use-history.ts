@@ -14,7 +14,7 @@ export interface History {
   reload: () => Promise<void>;
 }
 
-/** The revisions of a key, read again when it has a newer one. */
+/** Reads the revisions of a key, and reads them again whenever the key gets a newer revision. */
 export function useHistory(options: { bucket: string; key: string; from: 'any' | 'leader'; newest: number }): History {
   const { bucket, key, from, newest } = options;
   const host = useHost();

@@ -172,7 +172,7 @@ export class KeyStore {
     }
   }
 
-  /** Marks the keys with a revision below `before` as gone. */
+  /** Marks every live key whose revision is below `before` as expired. */
   #end(before: number): void {
     const { table, tree } = this;
     for (let id = 0; id < table.count; id += 1) {

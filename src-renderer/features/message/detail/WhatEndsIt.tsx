@@ -28,7 +28,7 @@ export function WhatEndsIt({ stream, seq }: { stream: string; seq: number }) {
   );
 }
 
-/** Says what the stream's counters and settings show about a sequence without a message. */
+/** Explains why a sequence has no message, as far as the stream's counters and settings show it. */
 export function WhyItIsGone({ stream, seq }: { stream: string; seq: number }) {
   const { error, isCurrent } = useAnswer('doctor.message', { stream, seq }, { quietMs: QUIET_MS });
   return isCurrent && error?.code === 'message-not-found' ? <SafeText text={error.help} /> : null;

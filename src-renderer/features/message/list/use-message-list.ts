@@ -55,7 +55,8 @@ export function useMessageList(options: {
   const { facts, filter, columns, withPreview } = options;
   const host = useHost();
   const columnKey = JSON.stringify(columns);
-  // Another filter or other columns need new pages. The scroll position stays.
+  // Loaded pages are valid only for one filter and one set of columns, so they are discarded when either changes. The
+  // scroll position stays.
   const scope = JSON.stringify([filter, columnKey, withPreview]);
   const [learnt, setLearnt] = useState<{ scope: string; known: Known }>({ scope, known: NOTHING });
   const known = learnt.scope === scope ? learnt.known : NOTHING;

@@ -37,8 +37,8 @@ export function SourceBar({ live }: SourceBarProps) {
       {!hasSources || isAdding ? (
         <SourceForm
           onAdd={async (source) => {
-            // Keep the form open until the call returns. It would otherwise close early, because the host's status can
-            // list the new source before that.
+            // Keep the form open until the call returns. Otherwise it could close early, because the host's status can
+            // list the new source before the call has returned.
             setAdding(true);
             await add(source);
             leaveForm();

@@ -24,8 +24,8 @@ export function useLiveSession(): LiveControls {
   const isOpen = useConnection().at === 'open';
   const status = useTopic(id === null ? null : 'live.status', { id: id ?? '' });
 
-  // Check whether the tail ended while the user was on another screen. If it did, the host refuses this request for one
-  // row.
+  // Check whether the tail ended while the user was on another screen, by requesting one row. The host refuses that
+  // request if the tail has ended.
   useEffect(() => {
     if (id === null || !isOpen) return;
     host.call('live.rows', { id, from: 'end', count: 1 }).catch((error: unknown) => {

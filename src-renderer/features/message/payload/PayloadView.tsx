@@ -32,7 +32,10 @@ interface PayloadViewProps {
   scope: string;
   /** The title at the left of the bar; "Payload" by default. */
   title?: string;
-  /** The message's subject. Its schema checks the payload, and names the fields of Protobuf. */
+  /**
+   * The message's subject. If it has a schema, the payload is checked against that schema, which also supplies the
+   * field names of a Protobuf payload.
+   */
   subject?: string | undefined;
 }
 

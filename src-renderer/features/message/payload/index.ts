@@ -1,4 +1,4 @@
-/** Entry of the feature: shows and edits payloads from all sources. */
+/** The components that show and edit a payload, whatever its source. */
 export { PayloadView } from './PayloadView.tsx';
 export { PayloadEditor } from './PayloadEditor.tsx';
 export {

@@ -36,8 +36,8 @@ export function ExportDialog({ stream, onClose }: ExportDialogProps) {
   const [from, setFrom] = useState('');
   const [to, setTo] = useState('');
   /**
-   * The id of the export job. Initially `undefined`, which shows any export of this stream that is left from an earlier
-   * opening of the dialog.
+   * The id of the export job. While it is `undefined`, as it is at first, the dialog shows any export of this stream
+   * that was started when the dialog was open before.
    */
   const [id, setId] = useState<string | null | undefined>();
   const [refusal, setRefusal] = useState<ErrorData | null>(null);

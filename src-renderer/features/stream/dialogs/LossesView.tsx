@@ -5,7 +5,7 @@ import { formatLoss } from './format-loss.ts';
 
 interface LossesViewProps {
   losses: Losses | null;
-  /** How much a purge deletes. If absent, the whole stream is deleted. */
+  /** For a purge, whether it deletes all or only some messages. Absent if the stream itself is deleted. */
   purges?: 'all' | 'some';
 }
 

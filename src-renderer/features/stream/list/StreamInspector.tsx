@@ -19,7 +19,7 @@ import styles from './StreamInspector.module.css';
 
 interface StreamInspectorProps {
   name: string;
-  /** `undefined`: the list has no stream of that name. */
+  /** The stream's entry in the stream list; `undefined` if the list has no stream of that name. */
   stream: StreamSummary | undefined;
   groups: readonly RaftGroup[] | undefined;
   onClose: () => void;

@@ -77,7 +77,10 @@ interface RetentionFigureProps {
   retention: Retention;
 }
 
-/** Which messages a retention policy keeps. Dashed: removed. Checked: acked and kept. Solid: not acked yet. */
+/**
+ * Illustrates which messages a retention policy keeps. Removed messages are dashed, acked ones that are kept have a
+ * check mark, and unacked ones are solid.
+ */
 function RetentionFigure({ retention }: RetentionFigureProps) {
   const { gone, acked } = shares[retention];
   return (

@@ -9,7 +9,7 @@ import type { World } from '#renderer/state/world.ts';
 import { confirmNodeStops } from '../confirm-node-stops.ts';
 import { LECTURES } from './lecture-path.ts';
 
-/** What is presented: a lecture, or one scene of it. */
+/** The lecture, or single scene of a lecture, that an action presents. */
 interface OnLecture {
   id: string;
   title: string;

@@ -1,6 +1,9 @@
 import { lazyPart } from '#renderer/ui/lazy-part.tsx';
 
-/** Entry of the feature: its part of the Learn screen, the panel next to the screens, and its palette entries. */
+/**
+ * The window's parts for lessons: their list on the Learn screen, the panel next to the screens, and their palette
+ * entries.
+ */
 export { backStep, doForMe, foldPanel, lessonOffers, nextStep } from './lesson-actions.ts';
 export { BlockText } from './panel/BlockText.tsx';
 export { LessonDock } from './panel/LessonDock.tsx';

@@ -14,8 +14,8 @@ import { useFollow } from './use-follow.ts';
 import { useSpotlight } from './use-spotlight.ts';
 
 /**
- * The size of the audience's view before scaling, which projector mode turns into 1280 × 720. A larger window shows the
- * same picture enlarged, like a slide.
+ * The unscaled size of the audience's view. Projector mode scales it up to 1280 × 720. A larger window shows the same
+ * picture enlarged, like a slide.
  */
 const SLIDE = { width: 1_024, height: 576 };
 

@@ -2,7 +2,7 @@ import { usePresenter } from '#renderer/state/presenter.ts';
 import styles from './Presenter.module.css';
 
 /**
- * Covers the screen while the presentation is blanked. With `says`, it also tells the user how to show the screen
+ * Covers the screen while the presentation is blanked. If `says` is set, it also tells the user how to show the screen
  * again.
  */
 export function Blank({ says }: { says: boolean }) {

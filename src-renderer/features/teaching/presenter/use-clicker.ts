@@ -12,8 +12,8 @@ import { clickerMove } from './clicker.ts';
 import { stepMoment } from './step-moment.ts';
 
 /**
- * The time in which a second Escape ends a lecture. Some clickers send Escape with every second press of one button, so
- * a single Escape must not end the lecture.
+ * Two presses of Escape within this time end a lecture. A single Escape must not end it, because some clickers send
+ * Escape on every other press of one of their buttons.
  */
 const SECOND_ESCAPE_MS = 6_000;
 

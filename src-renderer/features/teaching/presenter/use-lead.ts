@@ -13,7 +13,8 @@ const SEND_MS = 80;
 
 /** While this window presents, sends its view to the audience windows. Returns the number of audience windows. */
 export function useLead(): { audience: number } {
-  // Use the live host. The host of `useHost` changes between live and past, which would interrupt presenting each time.
+  // Use the live host. `useHost` returns a different client at each switch between live and past, which would interrupt
+  // presenting.
   const host = useLiveHost();
   const [id] = useState(() => crypto.randomUUID());
   const { isPresenting, spotlight, blank, present } = usePresenter();

@@ -67,7 +67,7 @@ export class LiveMock {
     });
   }
 
-  /** Answers again as soon as the servers of this run accept a connection. */
+  /** Reconnects the mock so that it answers again. Retries until it is connected, it is ended, or the servers stop. */
   async resume(): Promise<void> {
     const { signal } = this.#target.run.over;
     while (!this.#isEnded && !signal.aborted) {

@@ -105,7 +105,7 @@ export class MockService {
       const entry = files.find((file) => file.path === path);
       if (!entry?.version || entry.version === version) return;
       ({ version } = entry);
-      // Ignores errors: if the file is gone again, the mock answers as before.
+      // Ignore errors: if the file was deleted in the meantime, the mock keeps its previous answers.
       void reload().catch(() => undefined);
     });
   }

@@ -83,7 +83,7 @@ function markedBody(body: string, value: string): string {
   } catch {
     return body.includes(value) ? VALUE_MARK : '';
   }
-  // A value that is itself JSON spans several fields, so the whole body is marked.
+  // If the value is in the body but in no single field, because the value is itself JSON, mark the whole body.
   const marked = markedFields(parsed, value) ?? (body.includes(value) ? VALUE_MARK : null);
   return marked === null ? '' : JSON.stringify(marked);
 }

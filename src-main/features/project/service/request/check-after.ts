@@ -7,7 +7,10 @@ import { failed, held, judged, type RequestCheck } from '../../model/request/out
 import type { Expectation } from '../../model/request/request-file.ts';
 
 const POLL_MS = 50;
-/** How long a consumer's count must stay as expected. Otherwise `gets: 1` would hold after the first of two messages. */
+/**
+ * How long a consumer's message count must stay at the expected value. Without this wait, `gets: 1` would pass between
+ * the first and the second of two messages.
+ */
 const STEADY_MS = 500;
 
 /** The positions of streams and consumers before a step, in the same order as in the step's expectation. */

@@ -11,8 +11,8 @@ type Expected = Partial<Expectation>;
 type Replied = Extract<PublishResult, { at: 'replied' }>;
 
 /**
- * With these errors no stream or service has seen the message, so they do not show that it would be refused. The cause
- * can be an outage or a misspelt subject.
+ * The errors that mean that the message reached no stream or service, for example because of an outage or a misspelt
+ * subject. They do not satisfy a step that expects a refusal.
  */
 const NOT_REACHED: ReadonlySet<string> = new Set([
   'no-server',
@@ -71,7 +71,8 @@ function arrivalCheck(how: Asked['how'], expect: Expected, result: PublishResult
   if (how === 'core')
     return judged(result.at === 'sent', ['A server takes the message', 'No server took the message'], seen);
   if (how === 'request') {
-    // A stream's ack is no answer of a service, unless the file expects a specific answer. That is compared separately.
+    // A stream's PubAck does not count as a service's reply. The exception is a step that expects a specific reply
+    // body, which a separate check compares.
     const takesAnyAnswer = expect.answer === undefined || expect.answer === ANY;
     if (result.at === 'replied' && result.ackOf !== undefined && !result.others && takesAnyAnswer)
       return failed('No service answered', describeAckAsReply(result.ackOf));

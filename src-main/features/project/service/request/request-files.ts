@@ -21,8 +21,9 @@ export function yamlFilesIn(folder: string): string[] {
 }
 
 /**
- * The entries that `yamlFilesIn` skips although a user may expect them: hidden YAML files, hidden folders that
- * have some, and links named like a YAML file or a folder. Links are judged by name only, because they can lead anywhere.
+ * Lists the entries that `yamlFilesIn` skips although a user may expect them to be read: hidden YAML files, hidden
+ * folders that contain YAML files, and symbolic links named like a YAML file or a folder. Links are judged by name
+ * only, because they can lead anywhere.
  */
 export function unreadIn(folder: string): string[] {
   const { links, hidden } = entriesIn(folder);

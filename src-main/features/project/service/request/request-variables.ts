@@ -13,8 +13,8 @@ export class KeptValues {
   readonly hidden = new Map<string, string>();
 
   /**
-   * Takes the values that a file has kept. Forgets those that it has failed to keep, so that later files do not use the
-   * value of an earlier one.
+   * Stores the values that a request file has saved with `keep`. If the file failed to produce one of them, deletes the
+   * old value of that name, so that later files do not use a stale value.
    */
   replace({ steps }: RequestFile, kept: Variables): void {
     for (const name of steps.flatMap(({ keep }) => Object.keys(keep))) delete this.values[name];

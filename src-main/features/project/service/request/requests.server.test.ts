@@ -153,7 +153,8 @@ test('a consumer that gets a second message a moment later has not got exactly o
   const send = () => run('jetlab: request\nsubject: parcels.twice');
   await send();
   await until('the consumer has the first message', async () => (await checksAfter(host, expected, before))[0]?.isMet);
-  // Sends a message after each reading of the consumer, so that the order does not depend on time.
+  // Send a message after each call that reads the consumer, so that the order of reads and messages does not depend on
+  // timing.
   const call: typeof host.call = async (name, input) => {
     const answer = await host.call(name, input);
     await send();

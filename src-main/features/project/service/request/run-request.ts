@@ -85,8 +85,8 @@ async function runStep(
     // Skips the schema check for a step that expects a refusal, which may send an invalid body on purpose.
     if (!expect?.refused && expect?.error === undefined)
       outcome.checks.push(...(await schemaChecks(options.host, subject, draft.body)));
-    // Fill in the expectations as far as possible, to read the positions before sending. Template fields whose values
-    // come from the reply stay unfilled for now.
+    // Fill in the template fields of the expectations now, because the positions of their streams and consumers must be
+    // read before sending. Fields whose values come from the reply stay unfilled for now.
     const early = expect && filled(new Filler({ ...variables, ...kept }, sources), afterOf(expect));
     const before = expect && (await positionsOf(options.host, { ...expect, ...early }));
     recordOutsideValues(draft, options);

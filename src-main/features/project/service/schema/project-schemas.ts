@@ -19,7 +19,9 @@ import type { Project } from '../read-project.ts';
 import { nameIn } from '../request/request-files.ts';
 import { asyncApiRules, isAsyncApi } from './asyncapi-rules.ts';
 
-/** The schema files that are used automatically if they are next to jetlab.yaml, even if it does not name them. */
+/**
+ * The schema files that are used automatically if they are next to jetlab.yaml, even if jetlab.yaml does not list them.
+ */
 const USUAL = ['asyncapi.yaml', 'asyncapi.yml', 'asyncapi.json'];
 const MAX_BYTES = 5_000_000;
 const MAX_FILES = 500;

@@ -22,7 +22,10 @@ const UPDATE_WAIT = { timeoutMs: 2_000, everyMs: 200 };
 /** The changes that the designer applies together, keyed by their ids in the designer. */
 type Changes = Map<string, ProjectChange>;
 
-/** Why the server has refused a change, by its id. `null` for a consumer that is left out with its stream. */
+/**
+ * The server's reason for refusing each change, by the change's id. The reason is `null` for a consumer that was not
+ * created because the change to its stream was refused.
+ */
 type Refusals = Map<string, string | null>;
 
 /**
@@ -92,8 +95,8 @@ function ackPendingLimit({ project }: SetUpContext): number | undefined {
 }
 
 /**
- * Whether to judge the deletion of a consumer only after the new consumers of its stream are created. In an interest
- * stream, they can keep the messages that the deletion would lose now.
+ * Whether to postpone an unconfirmed deletion of a consumer until the new consumers of its stream are created. In an
+ * interest stream, the new consumers can retain messages that would be lost if the old consumer were deleted first.
  */
 function awaitsSuccessor({ run }: SetUpContext, id: string, changes: Changes): boolean {
   const change = changes.get(id);
@@ -101,7 +104,7 @@ function awaitsSuccessor({ run }: SetUpContext, id: string, changes: Changes): b
   return [...changes].some(([other, { does }]) => does === 'create' && streamOf(other) === streamOf(id));
 }
 
-/** The changes with these ids, as they are for the lab now. */
+/** Plans the sync again against the lab's current state, and returns the changes with these ids. */
 async function plannedAgain(context: SetUpContext, source: SyncSource, ids: string[], file: string): Promise<Changes> {
   if (ids.length === 0) return new Map();
   const { changes } = await planWithLeaders(context, source);

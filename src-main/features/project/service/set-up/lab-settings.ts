@@ -27,8 +27,9 @@ export async function setUpShape(context: SetUpContext): Promise<void> {
 }
 
 /**
- * The streams whose number of replicas the project's files set. A resize must not raise it: the set-up would lower it
- * again, and nats-server 2.15.1 stalls at the next scale-up of a stream that was restored and then scaled down.
+ * Returns the streams whose replica count is set in the project's files. A resize must not raise their count, because
+ * the set-up would lower it again. nats-server 2.15.1 stalls at the next scale-up of a stream that was restored and
+ * then scaled down.
  */
 function streamsWithReplicas({ project, record }: SetUpContext): string[] {
   const prefix = idOf({ kind: 'stream', name: '' });

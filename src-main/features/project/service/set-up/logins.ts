@@ -12,7 +12,8 @@ import { plainChange } from './set-up-run.ts';
 const OPEN = { mode: 'open', encryption: 'none' } as const;
 
 /**
- * Sets the login mode and the encryption to those of the project. If it never had `logins`, the user's choice is kept.
+ * Sets the login mode and the encryption to those of the project. If the project has never had a `logins` field, the
+ * user's choice is kept.
  */
 export async function setUpLoginMode(context: SetUpContext): Promise<void> {
   const { host, project, run, streams, record } = context;
@@ -95,8 +96,8 @@ function differences(before: LoginItem, after: LoginItem): ProjectChange['fields
 }
 
 /**
- * Describes what is deleted with an account. It always asks for confirmation: Jetlab lists only the streams of the
- * account LAB, so it cannot tell whether this account has any.
+ * Describes what is lost when an account is deleted. The deletion always needs confirmation: Jetlab lists only the
+ * streams of the account LAB, so it cannot tell whether this account has streams.
  */
 function accountLoss(access: Access, account: LoginItem): Pick<ProjectChange, 'loses' | 'question'> {
   const kept = new Set([account, ...itemsOf(account.removeFrom(access))].map(idOf));

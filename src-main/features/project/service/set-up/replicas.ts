@@ -5,9 +5,9 @@ import { nameIn } from '../request/request-files.ts';
 import { LEADERS_WAIT, type SetUpContext } from './context.ts';
 
 /**
- * Records a failure for each stream of the project that stays alone on its node although it should have more replicas.
- * Its configuration matches the files, so no comparison shows this. nats-server 2.15.1 does it to a stream that was
- * restored with three replicas, as in a resize, and then scaled to one and back: it stores nothing until its node
+ * Records a failure for each stream of the project that runs with one replica although it is configured with more.
+ * Comparing configurations does not show this. With nats-server 2.15.1 it happens to a stream that was restored with
+ * three replicas, as in a resize, and then scaled to one and back. Such a stream stores nothing until its node
  * restarts.
  */
 export async function checkReplicas(context: SetUpContext): Promise<void> {
@@ -22,7 +22,8 @@ export async function checkReplicas(context: SetUpContext): Promise<void> {
   for (const id of Object.keys(record.design)) if (id.startsWith(prefix)) sources.set(id.slice(prefix.length), design);
   await Promise.all(
     Array.from(sources, async ([stream, source]) => {
-      // Right after a change, a stream can have no leader for a moment. That does not show that it got its replicas.
+      // Right after its replica count has changed, a stream can briefly have no leader, so that its state is `unknown`.
+      // Keep polling such a stream, because it may still turn out to lack its replicas.
       const isDecided = (found: Replication): boolean =>
         found.at === 'replicated' || (found.at === 'unknown' && !isScaled(context, stream));
       const found = await pollUntil(() => readReplication(context, stream), isDecided, LEADERS_WAIT);
@@ -31,7 +32,10 @@ export async function checkReplicas(context: SetUpContext): Promise<void> {
   );
 }
 
-/** `alone`: the stream has none of its further replicas yet. A replica that is catching up counts as present. */
+/**
+ * `alone`: the stream has one replica, although it is configured with more. A replica that is catching up counts as
+ * present.
+ */
 type Replication = { at: 'replicated' | 'unknown' } | { at: 'alone'; node: string; replicas: number };
 
 async function readReplication({ host }: SetUpContext, name: string): Promise<Replication> {

@@ -8,7 +8,10 @@ export type SetUpMode = 'preview' | 'missing' | 'all';
 
 type Source = Pick<ProjectChange, 'file' | 'line'>;
 
-/** The code with which a single server refuses replicas. The line to change may be in another file than the stream. */
+/**
+ * The error code with which a single server refuses more than one replica. This refusal gets its own hint, because
+ * `nodes` is set in jetlab.yaml while the stream may be declared in another file.
+ */
 const NOT_CLUSTERED = '(10074)';
 const MORE_NODES =
   'The lab has one node. Ask for one replica, or write `nodes: 3` under `lab` in jetlab.yaml. Then run `jetlab up --apply`.';

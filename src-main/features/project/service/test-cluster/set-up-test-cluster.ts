@@ -33,8 +33,8 @@ interface TestCluster {
 const NO_KEYCHAIN = { read: async () => null, write: async () => undefined, remove: async () => undefined };
 
 /**
- * Runs the set-up of `jetlab up` on a test cluster without streams. It reaches the cluster through a connection in a
- * temporary workspace. Both are gone afterwards, so that the test sees no connection of Jetlab.
+ * Runs the set-up of `jetlab up` on a test cluster without streams, through a connection in a temporary workspace.
+ * Closes the connection and deletes the workspace afterwards, so that the test sees no connection of Jetlab.
  */
 export async function setUpTestCluster(
   project: Project,

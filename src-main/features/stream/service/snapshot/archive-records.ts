@@ -9,7 +9,7 @@ const MAX_HEAD_BYTES = 50;
 export interface ArchiveRecord {
   /** The subject of a message, or the name of another entry. */
   name: Buffer;
-  /** Nanoseconds since 1970 in zigzag encoding, which doubles them. */
+  /** Nanoseconds since 1970 in zigzag encoding, so the stored number is twice the real one. */
   time: bigint;
   /** 0 unless the entry is a message. */
   sequence: bigint;

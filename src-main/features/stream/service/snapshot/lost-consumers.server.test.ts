@@ -16,7 +16,7 @@ import { restoreSnapshot } from './restore-snapshot.ts';
 import { takeSnapshot } from './take-snapshot.ts';
 
 const old = await oldServerProgram();
-// A single server, because a cluster assigns a restored consumer again if it is deleted through the API at once.
+// Use a single server: a cluster would assign a restored consumer again if the test deleted it right after the restore.
 const server = forAllTests(() => ConfiguredServer.start(''));
 const account = forAllTests(() => openSession(server));
 afterAll(() => account.close());

@@ -6,7 +6,10 @@ import { listConsumers } from '../consumer-requests.ts';
 /** How long to wait for the next restored consumer. In a cluster they appear a moment after their stream. */
 const NEXT_WITHIN = { timeoutMs: 5_000, everyMs: 50 };
 
-/** Waits for the consumers of a restored stream for as long as more appear. Returns the names of those that do not. */
+/**
+ * Waits for the consumers of a restored stream, and gives up when no further one has appeared within `NEXT_WITHIN`.
+ * Returns the names of the consumers that are still missing.
+ */
 export async function missingConsumers(account: AccountSession, stream: string, wanted: string[]): Promise<string[]> {
   const read = async (): Promise<string[]> => {
     const names = new Set(await retryDuringElection(null, () => listConsumers(account, stream, 'NAMES')));

@@ -9,7 +9,10 @@ export function lectureActions({ lab = [], scenes }: LectureFile): LessonAction[
   return [...lab, ...scenes.flatMap((scene) => [...(scene.lab ?? []), ...(scene.act?.do ?? [])])];
 }
 
-/** Problems that the schema cannot find: names that the lecture does not list, and values that nothing measures. */
+/**
+ * Returns the problems that the schema cannot find, such as streams or buckets that the lecture uses without declaring
+ * them, and values that it uses without measuring them.
+ */
 export function checkLecture(file: LectureFile): Wrong[] {
   const { scenes } = file;
   const ids = scenes.map(({ id }) => id);

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-/** An address of this computer on which learners can reach it. */
+/** An IP address at which learners can reach this computer. */
 export const ClassAddress = z.object({
   address: z.string().max(45),
   /** The name of the network card: `wlan0`, `en0`. */

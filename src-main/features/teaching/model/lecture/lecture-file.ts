@@ -95,7 +95,7 @@ export const Scene = z.strictObject({
 });
 export type Scene = z.output<typeof Scene>;
 
-/** The YAML file of a lecture. Everything that it needs is in it, except saved lab states. */
+/** The YAML file of a lecture. The file is self-contained, except for the saved lab states that it names. */
 export const LectureFile = z.strictObject({
   jetlab: z.literal('lecture'),
   version: z.literal(1),
@@ -111,7 +111,7 @@ export const LectureFile = z.strictObject({
 export type LectureFile = z.output<typeof LectureFile>;
 
 export const BEATS = ['show', 'ask', 'act', 'answer', 'replay'] as const;
-/** A step of a scene, which one press of the clicker begins. */
+/** A step of a scene. Each press of the presenter's clicker starts one step. */
 export type Beat = (typeof BEATS)[number];
 
 /** The steps of a scene, one for each press of the clicker. */

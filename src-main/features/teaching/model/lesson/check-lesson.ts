@@ -12,8 +12,8 @@ export interface Wrong {
 }
 
 /**
- * Problems that the schema cannot find: values that are not measured yet, streams that the lesson does not declare,
- * predictions that do not exist.
+ * Returns the problems that the schema cannot find: values that are used before they are measured, streams that the
+ * lesson does not declare, and references to predictions that do not exist.
  */
 export function checkLesson(file: LessonFile): Wrong[] {
   return [

@@ -8,7 +8,10 @@ interface Uses {
   actions: readonly LessonAction[];
 }
 
-/** The keys that a step or a scene reads, each once. No topic has the values of keys, so they must be polled. */
+/**
+ * Returns the KV keys that a step or a scene reads, without duplicates. They must be polled, because no topic of the
+ * host reports the values of keys.
+ */
 export function keysIn({ until, readings, actions }: Uses): { bucket: string; key: string }[] {
   const conditions = [...(until ? [until] : []), ...actions.flatMap((item) => (item.do === 'wait' ? item.until : []))];
   const keys = [...conditions.flatMap(leavesOf), ...readings].flatMap((reading) =>

@@ -45,9 +45,8 @@ const common = {
   measure: z.array(Measure).max(12).default([]),
   figures: z.array(Figure).max(6).default([]),
   /**
-   * The actions that lead from the lab's state after the lesson's preparation to its state at the beginning of this
-   * step. If they are given, a learner can enter the lesson at this step, to continue or to repeat it. The first step
-   * always allows that.
+   * The actions that bring a freshly prepared lab to the state in which this step begins. A step that has them is an
+   * entry point: a learner can continue or repeat the lesson from here. The first step is always an entry point.
    */
   enter: actions.optional(),
 };

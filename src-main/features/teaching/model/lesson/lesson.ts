@@ -183,8 +183,8 @@ export const LessonRun = z.object({
   at: z.enum(['preparing', 'step', 'cleaning', 'put-back', 'failed']),
   index: z.number().int(),
   /**
-   * The step at which the lesson would continue if the learner left it now. It can be an earlier one, because some
-   * steps need the step before them.
+   * The step at which the lesson would continue if the learner left it now. It can be before the current step, because
+   * not every step is an entry point.
    */
   continuesAt: z.number().int(),
   steps: z.array(LessonStepMark),

@@ -1,7 +1,10 @@
 import { z } from 'zod';
 import type { LessonAction } from './action.ts';
 
-/** Whether a lesson or lecture can stop `all` replicas of a stream, or one node at a time; `null` if it stops none. */
+/**
+ * How a lesson or lecture can stop nodes: `all` if all replicas of a stream can be down at once, `in-turn` if only one
+ * node is down at a time, and `null` if it stops no node.
+ */
 export const NodeStops = z.enum(['all', 'in-turn']).nullable();
 export type NodeStops = z.infer<typeof NodeStops>;
 

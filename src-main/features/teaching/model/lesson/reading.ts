@@ -54,7 +54,10 @@ export const READINGS = {
   quorum: { of: ofGroup, unit: 'yes-no' },
   /** How often a leader was elected since the step began. */
   elections: { of: ofGroup, unit: 'times' },
-  /** Time from the exit of the old leader's process to the last election since the step began. */
+  /**
+   * The time from the exit of the old leader's process until the new leader was elected. Uses the latest election since
+   * the step began.
+   */
   'election.took': { of: ofGroup, unit: 'ms' },
   /** The number of members of a group, including those that are down. */
   members: { of: ofGroup, unit: 'members' },

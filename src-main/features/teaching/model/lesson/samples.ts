@@ -1,8 +1,8 @@
 import { z } from 'zod';
 
 /**
- * The programs that lessons can run: six by their names in `docs/examples/programs`, and two instances of a program
- * that holds a lease (`service/sample/lease-holder.ts`).
+ * The programs that lessons can run. The first six are named after their files in `docs/examples/programs`. The last
+ * two are instances of a program that holds a lease (`service/sample/lease-holder.ts`).
  */
 export const SampleName = z.enum([
   'careful-publisher',

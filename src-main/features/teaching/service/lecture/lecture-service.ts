@@ -129,7 +129,7 @@ export class LectureService {
         isTrial: options.isTrial,
         times: this.#times,
         onChange: (run) => {
-          // Publishes only a changed view, because most of the four updates per second change nothing.
+          // Publish the view only if it has changed. It is rebuilt four times per second, and is usually the same.
           if (!isDeepStrictEqual(run, this.#run.value)) this.#run.set(run);
         },
       });

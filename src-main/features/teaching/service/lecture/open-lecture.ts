@@ -228,7 +228,7 @@ export class OpenLecture {
     this.#tick();
   }
 
-  /** Adds a mark, so that the recording of the lecture can be opened at each scene. */
+  /** Adds a named mark to the running recording, so that the user can later jump to each scene of the lecture. */
   #mark(name: string): void {
     void this.#parts.sources.host
       .call('recording.mark', { recording: null, at: Date.now(), name })

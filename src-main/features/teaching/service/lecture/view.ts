@@ -13,7 +13,7 @@ import { blocksOf } from '../lesson/text-blocks.ts';
 import type { ScenePlayer } from './scene-player.ts';
 import type { SceneTimes } from './scene-times.ts';
 
-/** The state of the open lecture, without that of the lab. */
+/** The state of the open lecture. It does not include the state of the lab. */
 export interface LectureState {
   file: LectureFile;
   isTrial: boolean;

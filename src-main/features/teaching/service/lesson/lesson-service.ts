@@ -158,7 +158,7 @@ export class LessonService {
         record:
           from === 'beginning' && record ? { ...record, step: null, answers: {}, values: {}, doneBy: {} } : record,
         onChange: (run) => {
-          // Publishes only a changed view, because most of the four updates per second change nothing.
+          // Publish the view only if it has changed. It is rebuilt four times per second, and is usually the same.
           if (!isDeepStrictEqual(run, this.#run.value)) this.#run.set(run);
         },
         keep: (kept) => this.#changed(() => this.#learners.keep(profile.id, id, kept)),

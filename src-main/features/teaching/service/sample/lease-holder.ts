@@ -6,9 +6,11 @@ import { connect } from '@nats-io/transport-node';
 const RENEW_MS = 1_000;
 const RETRY_MS = 250;
 
-/** A program's hold on the key `lock`, which expires unless it is renewed. */
+/** A program's lease on the key `lock`. The lease expires unless it is renewed. */
 interface Lease {
-  /** The revision with which the holder created the key. A later holder always has a higher one. */
+  /**
+   * The fencing token: the revision with which the holder created the key. A later holder always has a higher token.
+   */
   token: number;
   /** The revision of its last renewal. */
   revision: number;

@@ -91,8 +91,9 @@ export function aimsOf(situation: Situation, context: TrialContext, leases: read
 }
 
 /**
- * The streams on which the program's publishes get faults, each with the stream subject that matches them. These are
- * the first stream that it publishes to, and those in `resultsIn`. A bucket is first only if there is no plain stream.
+ * Returns the streams on which the program's publishes get faults, each with the stream subject that matches those
+ * publishes. These are the streams in `resultsIn`, and the first of the streams that the program publishes to. Buckets
+ * are ordered after plain streams.
  */
 function targetsOf({ subjects }: WatchedProgram, view: LabView, resultsIn: readonly string[]) {
   const found = view.streams

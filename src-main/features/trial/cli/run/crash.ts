@@ -26,8 +26,8 @@ interface RunningSituation {
 }
 
 /**
- * The aims whose program can be judged after a kill. A worker always can, because its consumer shows what must be done
- * again. A publisher can only with `--drive` or `--check`.
+ * Returns the aims whose program can be judged after a kill. A worker can always be judged, because its consumer shows
+ * which messages must be processed again. A publisher can be judged only with `--drive` or `--check`.
  */
 export function killableOf(aims: readonly SituationAim[], { drive, check }: TrialContext): SituationAim[] {
   return aims.filter((aim) => !isPublisher(aim) || drive !== null || check !== null);
@@ -131,7 +131,7 @@ async function killAt(
   // Drop the retries too, so that a quick retry does not store the result before the kill.
   if (trip.kind === 'program.lose-publish') await retries.inject([{ ...trip, count: MAX_HITS }]);
   const isHit = () => faults.areProved || underTest.ended !== undefined;
-  // If only some inputs lead to a result, the worker gets one input after the other until one does.
+  // If only some inputs lead to a result, give the worker one input after another until it produces a result.
   const skipsSomeInputs =
     situation.isOneAtATime &&
     (nextInput === 'after-ack' || work.some(({ resultsIn, isResultDue }) => resultsIn.length > 0 && !isResultDue));

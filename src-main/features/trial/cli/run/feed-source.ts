@@ -47,7 +47,7 @@ export async function sourceOf(view: LabView, pattern: string, payload: string |
   if (stored === null) return fromText(DEFAULT_PAYLOAD, null);
   const body = Buffer.from(stored.payload, 'base64');
   const headers = stored.headers.filter(([name]) => !/^(?:nats|kv)-/i.test(name));
-  // The value of a key is written again as it is, so that the trial does not change it.
+  // For a KV key, write its current value again without varying it, so that the trial does not change the value.
   const template = isKey ? null : templateOf(body.toString(), firstNumber);
   if (template !== null) return fromText(template, stored.origin, { subject: stored.subject, headers });
   return {

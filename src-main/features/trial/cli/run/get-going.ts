@@ -14,8 +14,8 @@ const NEXT_PULL_MS = 35_000;
 const JOB_INPUTS = 5;
 
 /**
- * Waits until the programs are active. If they only wait for messages, Jetlab starts to send some. Returns `null`, or
- * why they cannot be tried and what to give them.
+ * Waits until the programs are active. If they only wait for messages, Jetlab starts to send some. Returns `null` on
+ * success, and otherwise a text that says why they cannot be tested and which options would help.
  *
  * @throws JetlabError `program-not-tried` if they end with an error before they have done anything
  */

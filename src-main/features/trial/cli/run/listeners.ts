@@ -3,7 +3,10 @@ import type { LabView } from './lab-view.ts';
 
 /** What a running program listens to, as the servers report it. */
 export interface Listeners extends Pick<WatchedProgram, 'consumers' | 'subscriptions'> {
-  /** Whether a pull request that waits at a consumer can be the program's. The servers do not say whose it is. */
+  /**
+   * Whether a consumer has a waiting pull request that may be from this program. The servers do not say which client
+   * sent a pull request.
+   */
   mayPull: boolean;
 }
 

@@ -17,8 +17,8 @@ import { missingStream, whyNoWork } from './steady.ts';
 import { settle, verdictOf, type Period } from './verdicts.ts';
 
 /**
- * How long a program may take to resume its work while a node is down. An election takes 4 to 9 s, and as long again
- * after a split vote.
+ * How long a program may take to resume its work while a node is down. An election takes 4 to 9 s, and a split vote
+ * adds another 4 to 9 s.
  */
 const MEANWHILE_MS = 25_000;
 const NO_SUCCESSOR_MS = 5_000;
@@ -26,7 +26,8 @@ const SECOND_INSTANCE_MS = 1_000;
 /** The most redeliveries that are caused while looking for a message that leads to a result. */
 const MAX_REDELIVERIES = 8;
 /**
- * Slows a job by this much per message until a fault of the lab has begun, so that a short job does not end before it.
+ * The delay per message with which a job is slowed until a fault of the lab has begun, so that a short job does not end
+ * before the fault.
  */
 const JOB_PACE_MS = 200;
 
@@ -335,8 +336,8 @@ export class Play {
   }
 
   /**
-   * Stops sending messages for the programs, and waits until they have finished those they have. Returns whether they
-   * are idle then: if so, they work only in response to Jetlab's messages.
+   * Pauses Jetlab's test messages, and waits until the programs have finished the messages that they already received.
+   * Returns whether the programs are then idle, which means that they work only in response to Jetlab's messages.
    */
   async #quiet(): Promise<boolean> {
     const context = this.#context;

@@ -19,8 +19,8 @@ const CONNECTS_MS = 120_000;
 export const RESUME_TIMEOUT_MS = 45_000;
 
 /**
- * How long `learn` waits for each kind of activity to recur. If a program has other work, a rarer activity is not
- * tested.
+ * How long `learn` waits for each kind of activity to recur. An activity that recurs less often is not tested, unless
+ * it is the programs' only activity.
  */
 const SELDOM_MS = 10_000;
 
@@ -72,8 +72,8 @@ function activitiesOf(
 }
 
 /**
- * Starts, watches and kills the programs that `jetlab try` tests: all that connect after the user's command has
- * started, or the running one that was named.
+ * Starts, watches and kills the programs that `jetlab try` tests. These are all programs that connect after the user's
+ * command has started, or else the running program that `--client` names.
  */
 export class ProgramUnderTest {
   /** Whether the command ends by itself when its work is done. It is then run once for each situation. */

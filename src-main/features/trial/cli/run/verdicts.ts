@@ -8,8 +8,8 @@ const SETTLES_MS = 120_000;
 /** Like `SETTLES_MS`, for the audit at the end of the trial, when each situation has already waited. */
 const AUDIT_SETTLES_MS = 20_000;
 /**
- * How far before its period the verdict of one situation looks to learn the program's behaviour. The final audit looks
- * at all traffic.
+ * How much traffic from before a situation's period its verdict uses to learn the program's behaviour. The final audit
+ * uses all traffic.
  */
 const LEARNS_MS = 60_000;
 /** How many times `settle` may run a job again, so that it takes the messages that its consumer redelivers. */
@@ -37,9 +37,9 @@ export async function settle(period: Period, context: TrialContext): Promise<Pro
 }
 
 /**
- * Judges all periods again at the end of the trial, with one reading of the streams. Each period is extended to the
- * start of the next (the last one until now), so that every message counts once. Only this finds late retries, and old
- * messages that a stream lost afterwards.
+ * Judges all periods again at the end of the trial, reading the streams once. Each period is extended to the start of
+ * the next (the last one until now), so that every message counts once. Only this final audit finds late retries, and
+ * old messages that a stream lost afterwards.
  */
 export async function audit(periods: readonly Period[], context: TrialContext): Promise<(ProgramVerdict | null)[]> {
   const { view, startedAt, patienceMs } = context;

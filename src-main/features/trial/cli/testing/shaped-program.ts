@@ -60,7 +60,7 @@ const SHAPES: Record<string, () => Promise<unknown>> = {
       else await store(message.string(), `mail-${id}`, 'lab.invoices.mailed');
       message.ack();
     }, `notifier-${argument}`),
-  /** Has two results for each message, and skips the second if the stream already had the first. */
+  /** Publishes two results for each message, but skips the second if the PubAck marks the first as a duplicate. */
   shortcut: () =>
     work(async (message) => {
       const { duplicate } = await store(message.string(), `shortcut-${message.seq}`);
@@ -75,7 +75,7 @@ const SHAPES: Record<string, () => Promise<unknown>> = {
       nc.publish('lab.orders.audit', id);
     }
   },
-  /** Terminates every message that comes again. */
+  /** Terminates every redelivered message. */
   impatient: () =>
     work(async (message) => {
       if (message.redelivered) return message.term();
@@ -131,7 +131,10 @@ const SHAPES: Record<string, () => Promise<unknown>> = {
       while (!(await bucket.putBlob({ name }, Buffer.from(name)).catch(() => null))) await pause(200);
     }
   },
-  /** If its invoice fails, it stores the message as a dead letter. With the argument `report`, it stores only the id. */
+  /**
+   * Stores a message as a dead letter if publishing its invoice fails. With the argument `report`, the dead letter has
+   * only the id.
+   */
   'dead-letters': () =>
     work(async (message) => {
       const [{ id }, msgID] = [message.json<{ id: string }>(), `dead-${argument}-${message.seq}`];

@@ -17,7 +17,7 @@ export interface YamlProblem {
 }
 
 export type ReadYaml<T> =
-  /** `remarks`: what is probably a mistake, such as a field that nothing reads. */
+  /** `remarks` are warnings about probable mistakes, such as an unknown field. */
   { file: T; problems: []; remarks?: YamlProblem[] } | Refused;
 
 type Refused = { file: null; problems: YamlProblem[] };

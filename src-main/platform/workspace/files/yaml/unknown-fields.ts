@@ -28,8 +28,8 @@ export function unknownFields(
 }
 
 /**
- * Returns the name of the field at a path, the names that the schema allows in that place, and the most similar other
- * one.
+ * Returns the name of the field at a path, the field names that the schema allows there, and the allowed name that is
+ * most similar to the field's name without being equal to it.
  */
 export function namesAt(schema: z.ZodType, path: readonly PropertyKey[]): Omit<UnknownField, 'path' | 'value'> {
   const name = String(path.at(-1));

@@ -3,7 +3,7 @@ import { ActionButton } from '#renderer/actions/index.ts';
 import { backStep, nextStep, repeatStep } from '../lesson-actions.ts';
 import styles from './StepFoot.module.css';
 
-/** Buttons to the next and the previous step, and why the next step is not open yet. */
+/** Shows the buttons that go to the next and the previous step, and says why the learner cannot go on yet. */
 export function StepFoot({ run }: { run: LessonRun }) {
   const { step } = run;
   const asks = step.prediction !== null && step.prediction.isOpen && step.prediction.answer === null;

@@ -24,8 +24,7 @@ export function useLessonNews(run: LessonRun, panel: RefObject<HTMLElement | nul
     return () => cancelAnimationFrame(frame);
   }, [stepKey, panel]);
 
-  // The button with which Jetlab does the step for the learner disappears when it is pressed, so move the focus to the
-  // title.
+  // The "do it for me" button disappears when it is pressed, so move the focus to the step's title.
   const forMe = run.step.forMe?.state;
   useEffect(() => {
     if ((forMe === 'running' || forMe === 'done') && document.activeElement === document.body) focusTitle(panel);

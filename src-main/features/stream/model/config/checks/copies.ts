@@ -204,8 +204,8 @@ function isTooSmall(config: StreamConfig, origin: StreamConfig | undefined): boo
 }
 
 /**
- * Checks the origin of a copy: whether it exists, whether the filter matches anything, and whether copying deletes its
- * messages.
+ * Checks the origin stream of a mirror or source: whether it exists, whether the filter matches any of its subjects,
+ * and whether copying deletes messages from the origin.
  */
 function checkOrigin(
   source: StreamSource,

@@ -21,7 +21,7 @@ const SERVERS_OWN = [
   { subject: '$SYS.>', except: '$SYS.ACCOUNT.>' },
 ];
 
-/** Other subjects that the server and its clients use. The server accepts streams with these. */
+/** Other subjects that the server and its clients use. The server does not refuse a stream that captures them. */
 const RESERVED = [
   { subject: '$KV.>', use: 'key-value buckets' },
   { subject: '$O.>', use: 'object stores' },

@@ -3,7 +3,7 @@ import type { PublishResult } from '#features/message/model/publish.ts';
 import type { AnsweredCall } from '#platform/rpc/create-host.ts';
 import type { Outcome } from '../../../model/lesson/facts.ts';
 
-/** The result of a publish or a write from the answer of a command; `null` for other commands. */
+/** Extracts the outcome of a publish or a write from a host command's response. Returns `null` for other commands. */
 export function outcomeOf({ name, input, answer }: AnsweredCall, at: number): Outcome | null {
   switch (name) {
     case 'publish.send': {

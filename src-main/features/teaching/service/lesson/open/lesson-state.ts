@@ -102,8 +102,8 @@ export function isUnmeasured(state: LessonState, facts: Facts): boolean {
 }
 
 /**
- * When a value is measured, unless the lesson says otherwise: at the beginning of a results step, which shows it, and
- * at the end of any other step.
+ * Returns when a value is measured. Unless the lesson sets `at`, that is at the beginning of a results step, because
+ * such a step shows the value, and at the end of any other step.
  */
 function whenOf({ at }: Measure, { kind }: LessonStep): 'begin' | 'end' {
   return at ?? (kind === 'results' ? 'begin' : 'end');

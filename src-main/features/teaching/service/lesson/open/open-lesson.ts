@@ -62,7 +62,7 @@ export class OpenLesson {
   readonly #before: LearnerRecord | null;
   #working: Promise<void> = Promise.resolve();
   #puttingBack: Promise<void> | null = null;
-  /** When a tick last saw Jetlab doing the step for the learner, by `performance.now()`. */
+  /** The last `performance.now()` time at which Jetlab was seen performing the step's actions for the learner. */
   #actedAt = -Infinity;
 
   constructor(parts: OpenLessonParts) {
@@ -264,8 +264,9 @@ export class OpenLesson {
   }
 
   /**
-   * Whether the step's condition held during Jetlab's actions, but does not hold just now. Under load a follower is
-   * behind for a moment, and a measurement at that moment would contradict the finished step.
+   * Whether to delay the step's measurements, because Jetlab has just performed the step's actions and its condition is
+   * momentarily false again. For example, under load a follower falls behind for a moment, and a measurement taken then
+   * would contradict the finished step.
    */
   #isSettling(facts: Facts): boolean {
     const step = stepOf(this.#state);

@@ -16,8 +16,8 @@ export interface PutBackStep {
 }
 
 /**
- * The steps that restore the lab after a lesson: end its clients, load and faults, start the nodes, and delete what it
- * created. You can repeat each step.
+ * Returns the steps that restore the lab after a lesson: stop the lesson's clients, load and faults, start the nodes,
+ * and delete what the lesson created. Each step is idempotent.
  */
 export function putBackSteps(
   open: Pick<OpenLesson, 'streams' | 'buckets' | 'mappings' | 'design' | 'nodes'>,

@@ -8,7 +8,10 @@ export const nanos = (ms: number): number => ms * 1_000_000;
 const LEADER_MS = 20_000;
 const PAUSE_MS = 60 * 60_000;
 
-/** The actions of a lesson on streams and consumers. Creating one that exists leaves it unchanged. */
+/**
+ * The actions of a lesson on streams and consumers. An action that creates a stream or consumer leaves an existing one
+ * unchanged.
+ */
 export const onStreams = {
   'stream.create': async (action, context) => {
     const name = owned(action.stream, context);
