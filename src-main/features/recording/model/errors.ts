@@ -25,6 +25,10 @@ const catalogue = {
     message: `Jetlab cannot read this moment of ${d.name}: ${d.reason}.`,
     help: 'Choose another moment of the recording. The cluster is not affected.',
   }),
+  'recording-events-damaged': (d: { name: string }) => ({
+    message: `Jetlab cannot read the events of ${d.name}.`,
+    help: 'Remove the recording, and open its file again. The cluster is not affected.',
+  }),
   'replay-unreadable': (d: { name: string; reason: string; advice?: string }) => ({
     message: `${d.name} is not a valid recording: ${d.reason}.`,
     help: d.advice ?? 'Save the recording again on the computer that made it, and open the new file.',

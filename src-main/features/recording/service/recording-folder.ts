@@ -1,4 +1,4 @@
-import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
@@ -137,15 +137,19 @@ export class RecordingFolder {
   }
 
   /**
-   * Reads the events of an imported recording. Returns `null` if there is no readable events file, as in a recording of
-   * this workspace, whose events are in the workspace's timeline.
+   * Reads the events of an imported recording. Returns `null` if there is no events file, as in a recording of this
+   * workspace, whose events are in the workspace's timeline.
+   *
+   * @throws JetlabError `recording-events-damaged`
    */
   readEvents(): TimelineEvent[] | null {
+    const path = join(this.dir, EVENTS);
+    if (!existsSync(path)) return null;
     try {
-      const text = gunzipSync(readFileSync(join(this.dir, EVENTS)), { maxOutputLength: MAX_UNPACKED }).toString();
+      const text = gunzipSync(readFileSync(path), { maxOutputLength: MAX_UNPACKED }).toString();
       return z.array(TimelineEvent).parse(JSON.parse(text));
-    } catch {
-      return null;
+    } catch (cause) {
+      throw recordingError('recording-events-damaged', { name: this.about.name }, { cause });
     }
   }
 

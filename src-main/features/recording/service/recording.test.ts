@@ -223,6 +223,20 @@ test('a file that was cut off or changed in any place is refused, and nothing is
   expect(session.list).toEqual([]);
 });
 
+test('damaged events of an opened recording are an error, and are not replaced by those of this workspace', async () => {
+  using folder = tempFolder();
+  const [path, recordings] = [join(folder.path, 'x.jetlab-replay'), join(folder.path, 'w')];
+  writeFileSync(path, writeReplay(content(validChunk({ t: 1_500, k: { 'load.status': { at: 'idle' } } })), 'test'));
+  await using session = new TestRecording(recordings);
+  const { id } = await session.host.call('recording.open', { path });
+  const events = () => session.host.call('recording.events', { recording: id, limit: 10 });
+  await expect(events()).resolves.toEqual({ events: [], total: 0 });
+
+  writeFileSync(join(recordings, id, 'events.json.gz'), 'not gzip');
+
+  await expect(events()).rejects.toMatchObject({ code: 'recording-events-damaged' });
+});
+
 test('accepts the pieces of an uploaded file only in their order', async () => {
   using folder = tempFolder();
   await using session = new TestRecording(folder.path);
