@@ -28,7 +28,7 @@ interface Span {
   first: Delivery;
   last: Delivery;
   subjects: Set<string>;
-  isAcked: boolean;
+  isAnswered: boolean;
 }
 
 /**
@@ -40,7 +40,7 @@ function successorsOf(evidence: Evidence): Map<string, string> {
   const spans = [...Map.groupBy(evidence.ledger.taken, consumerOf).values()].flatMap((own): Span[] => {
     const [first, last] = [own[0], own.at(-1)];
     const subjects = new Set(own.map(({ subject }) => shapeOf(subject)));
-    return first && last ? [{ first, last, subjects, isAcked: own.some(({ reply }) => reply !== null) }] : [];
+    return first && last ? [{ first, last, subjects, isAnswered: own.some(({ reply }) => reply !== null) }] : [];
   });
   const follows = (before: Span, { first, subjects }: Span) => {
     const killedAt = killAfter(before.last.at, evidence) ?? Infinity;
@@ -54,7 +54,7 @@ function successorsOf(evidence: Evidence): Map<string, string> {
   };
   return new Map(
     spans.flatMap((span) => {
-      const [next, ...others] = span.isAcked ? spans.filter((other) => follows(span, other)) : [];
+      const [next, ...others] = span.isAnswered ? spans.filter((other) => follows(span, other)) : [];
       return next && others.length === 0 ? [[consumerOf(span.first), next.first.consumer] as const] : [];
     }),
   );

@@ -16,7 +16,7 @@ export interface PublishTo {
    * For a request: whether to wait a moment after the first reply for more replies, since several services may
    * subscribe.
    */
-  isAlone?: boolean;
+  waitsForMoreReplies?: boolean;
   /** Whether the lab has edges, whose streams may store the message too. Each sends its own ack. */
   hasEdges?: boolean;
   /** The current leader of a stream. */
@@ -40,7 +40,7 @@ export async function publishOne(message: Outgoing, to: PublishTo): Promise<Publ
       connection.publish(subject, payload, { ...options, ...(reply === '' ? {} : { reply }) });
       return await confirmSent(to, subject);
     }
-    if (how === 'request' && to.isAlone) {
+    if (how === 'request' && to.waitsForMoreReplies) {
       const [first, ...others] = await answersOf(message, to);
       if (first === undefined) return { at: 'indeterminate', tookMs: took(), reason: NO_REPLY };
       const otherHeaders = others.slice(0, MAX_REPORTED_ANSWERS).map(({ answer }) => pairsOf(answer));

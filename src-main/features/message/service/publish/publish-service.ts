@@ -103,7 +103,7 @@ export class PublishService {
         await this.check(draft);
         const message = outgoingOf(draft)({ index: 0, now: Date.now(), random: Math.random });
         const to = await this.to(draft);
-        const answer = await publishOne(message, { ...to, isAlone: true });
+        const answer = await publishOne(message, { ...to, waitsForMoreReplies: true });
         // Skip the lookup of the stored message if the lab has edges, because it is unknown which site's JetStream has
         // the stream.
         const result = to.hasEdges ? answer : await checkAfterAck(this.#target.run.account, answer, message);
