@@ -21,8 +21,9 @@ const clusterTypes = {
 };
 
 /**
- * Copies better-sqlite3 into the build, with the prebuilt addons and without `binding.gyp`. If it were a dependency,
- * npm would compile it in the projects that install Jetlab. package.json maps `#built-sqlite` to the copy.
+ * Copies better-sqlite3 into the build, with the prebuilt addons and without `binding.gyp`. If better-sqlite3 were a
+ * dependency of Jetlab, npm would compile it in every project that installs Jetlab. package.json maps `#built-sqlite`
+ * to the copy.
  */
 const builtSqlite: Plugin = {
   name: 'jetlab:built-sqlite',
@@ -47,8 +48,8 @@ const lazyBuiltins: Plugin = {
 };
 
 /**
- * Puts the modules that every command loads into two chunks, because a small file takes as long to load as a large one.
- * The hosts and `jetlab/cluster` share the first chunk.
+ * The modules that every CLI command loads. `loadedAlways` bundles them into two chunks, `common` and `commands`,
+ * because a small file takes as long to load as a large one. The hosts and `jetlab/cluster` use `common` too.
  */
 let always: Set<string> | null = null;
 const loadedAlways = (name: string, part: RegExp) => ({
@@ -61,7 +62,8 @@ const loadedAlways = (name: string, part: RegExp) => ({
 });
 
 /**
- * Matches the modules of class.html, the learners' page. They stay out of the `window` chunk to keep that page small.
+ * Matches the modules of class.html, the learners' page. They stay out of the large `window` chunk, so that class.html
+ * does not have to load that chunk.
  */
 const ON_CLASS_PAGE = /\/teaching\/class\/|tokens\.css|main\.tsx|modulepreload|\.html/;
 
@@ -135,8 +137,8 @@ export default defineConfig({
             ],
           },
         },
-        // Polyfills for Node 20. They are injected, not global, so that they do not leak into the tests of other
-        // projects.
+        // Polyfills for Node 20. They are injected into the bundle and not installed as globals, so that they do not
+        // affect projects that import `jetlab/cluster` in their tests.
         transform: {
           inject: {
             'Promise.withResolvers': [node20, 'withResolvers'],
@@ -166,7 +168,7 @@ export default defineConfig({
       emptyOutDir: true,
       minify: true,
       rolldownOptions: {
-        // The second page is for the learners of a class.
+        // index.html is Jetlab's window. class.html is the page through which learners take part in a lecture.
         input: {
           index: 'src-renderer/index.html',
           class: 'src-renderer/class.html',

@@ -25,7 +25,7 @@ const PICTURES = '**/pictures.spec.ts';
 
 export default defineConfig({
   testDir: 'e2e/specs',
-  // Playwright empties this folder at its start, so the reports of the other suites are outside it.
+  // Playwright empties this folder when it starts, so other test suites must keep their reports outside the folder.
   outputDir: 'test-results/e2e',
   // More workers than cores, because each test has its own lab and ports, and mostly waits for the lab.
   workers: 1 + Math.max(2, availableParallelism()),
@@ -40,7 +40,7 @@ export default defineConfig({
     // Shorter than the test timeout, so that a failure names the unreachable control.
     actionTimeout: 90_000,
     viewport: { width: 1440, height: 900 },
-    // A trace costs a tenth of the processor time. `--trace on` records one.
+    // Tracing is off because it costs a tenth of the processor time. `--trace on` records a trace.
     trace: 'off',
     screenshot: 'only-on-failure',
     // Without a GPU, animations double the processor time of a page.

@@ -1,6 +1,6 @@
 /**
- * Entry of the broker library for Node: a local cluster of real nats-server processes. It does not depend on Electron
- * or a window.
+ * The Node entry point of the broker library, which runs a local cluster of nats-server processes. The library does not
+ * depend on Electron or a window.
  */
 export { portsIn, type ClusterLayout } from './cluster/cluster-layout.ts';
 export type { ClusterOptions, ConfigChange } from './cluster/cluster-options.ts';

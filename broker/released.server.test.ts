@@ -14,8 +14,8 @@ import {
 import { startTestCluster, testServerProgram } from './testing/index.ts';
 
 /*
- * A program that was written for the first two releases of this library. It must compile and run as it stands. The commands of
- * those releases are in `src-main/cli/released.test.ts`.
+ * This test calls the library as users of its first two releases did. It must keep compiling and running without
+ * changes. The CLI commands of those releases are tested in `src-main/cli/released.test.ts`.
  */
 test('the calls of both earlier releases work', async () => {
   // This test cluster is never started. The test only borrows its broker host, ports and folder.

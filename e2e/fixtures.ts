@@ -11,17 +11,23 @@ import { App } from './pages/app.ts';
 interface Fixtures {
   /** Set it with `test.use` if the lab opens its WebSocket or MQTT listener, which needs more ports. */
   opensListeners: boolean;
-  /** Set it with `test.use` for a lab on these ports. Without it, each lab gets a free block. */
+  /** The first port of the lab's block of ports; set it with `test.use`. By default, each lab gets a free block. */
   firstPort: number | null;
-  /** A fresh workspace with its ports, and the web host on it; in the desktop project the host does not run. */
+  /**
+   * A fresh workspace with its own ports. The web host is already running on it, except in the Playwright project
+   * `desktop`.
+   */
   lab: Lab;
-  /** A window on a starting lab, in the web host or the desktop app. */
+  /** The page object of an open Jetlab window, in the browser or the desktop app. Its lab may still be starting. */
   app: App;
   /** Starts the desktop app on the workspace of `lab`. A test can call it again after the app has quit. */
   startApp: (options?: { env?: Record<string, string>; args?: string[] }) => Promise<DesktopApp>;
 }
 
-/** The same user tasks run on both hosts. The name of the Playwright project selects the host. */
+/**
+ * Playwright's `test` with Jetlab's fixtures. The same tests run against the web host and the desktop app; the name of
+ * the Playwright project selects which.
+ */
 export const test = base.extend<Fixtures>({
   opensListeners: [false, { option: true }],
   firstPort: [null, { option: true }],
@@ -39,8 +45,8 @@ export const test = base.extend<Fixtures>({
   startApp: async ({ lab, context }, provide) => {
     const started: DesktopApp[] = [];
     await provide(async ({ env, args = [] } = {}) => {
-      // Gives the window more time. On a busy machine the usual timeout could pass, and the app would fall back to a
-      // browser.
+      // Gives the window more time to appear. On a busy machine the usual timeout could expire, and the app would fall
+      // back to a browser.
       const all = { JETLAB_WINDOW_TIMEOUT: '300', ...lab.env, ...env };
       const desktop = await startDesktop({ workspace: lab.workspace, env: all, args, context });
       started.push(desktop);

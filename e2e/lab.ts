@@ -11,7 +11,7 @@ const HOST_TIMEOUT_MS = 60_000;
 export class Lab {
   readonly workspace: string;
   readonly firstPort: number;
-  /** The variables that a host of this lab gets. */
+  /** The environment variables for the host process of this lab. */
   readonly env: Record<string, string>;
   #process: ChildProcess | null = null;
   #url: string | null = null;
@@ -76,7 +76,7 @@ export class Lab {
     });
   }
 
-  /** Asks the host to end, as Ctrl C does, and waits until it has. */
+  /** Stops the host gracefully, as Ctrl-C would, and waits until it has exited. */
   async stop(): Promise<void> {
     await this.#end('SIGTERM');
   }

@@ -2,8 +2,8 @@ import { posix } from 'node:path';
 import { IMPORT_RULES, OPTIONAL_FEATURES, SERVICE_ORDER } from './import-rules.ts';
 
 /**
- * Why `file` may not import `imported`, or `null` if it may. Both are paths from the root of the checkout; `imported`
- * can also be `npm:NAME` or `node:NAME`.
+ * Returns why `file` may not import `imported`, or `null` if it may. Both are paths from the root of the checkout;
+ * `imported` can also be `npm:NAME` or `node:NAME`.
  */
 export function checkImport(file: string, imported: string): string | null {
   const row = rowOf(file);

@@ -26,14 +26,15 @@ const checks: Check[] = [
   ...TYPED.map((folder) => ({
     name: `types ${folder}`,
     program: ['typescript', 'tsc'] as [string, string],
-    // Use a single checker, because each additional one would infer the types of the contract again.
+    // Limits TypeScript to one checker thread, because each additional thread would infer the types of the contract
+    // again.
     args: ['-p', folder, '--checkers', '1'],
   })),
   { name: 'dead code', program: ['knip'], args: ['--no-progress'] },
   { name: 'formatting', program: ['oxfmt'], args: ['--check'] },
 ];
 
-/** Two at a time: most of the tools use several cores by themselves. */
+/** How many checks run at a time. Two are enough, because most of the tools use several cores by themselves. */
 const LANES = 2;
 const waiting = [...checks];
 let failures = 0;

@@ -6,7 +6,7 @@ import { packageBin } from './console/package-bin.ts';
 import { runQuietly } from './console/run.ts';
 import { installDebianChromium } from './install-debian-chromium.ts';
 
-/** A Chromium for the tests, with the switches it needs here. */
+/** A Chromium for the tests, with the command-line switches to start it with. */
 export interface Chromium {
   executablePath: string;
   args: string[];

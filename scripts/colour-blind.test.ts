@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, test } from 'vitest';
 
-/** Colours of states by theme, as tokens.css has them. */
+/** The text of tokens.css, which defines the colours of states for each theme. */
 const tokens = readFileSync(new URL('../src-renderer/styles/tokens.css', import.meta.url), 'utf8');
 const dark = tokens.slice(tokens.indexOf("[data-theme='dark']"));
 const light = tokens.slice(0, tokens.indexOf("[data-theme='dark']"));
@@ -16,7 +16,10 @@ function token(theme: string, name: string): Rgb {
 
 const toLinear = (value: number) => (value <= 0.04045 ? value / 12.92 : ((value + 0.055) / 1.055) ** 2.4);
 
-/** What people without red or green cones see, in linear light (Viénot, Brettel and Mollon 1999). */
+/**
+ * Matrices that convert a linear RGB colour to what people without red cones (protan) or green cones (deutan) see
+ * (Viénot, Brettel and Mollon 1999).
+ */
 const EYES: Record<string, [Rgb, Rgb, Rgb]> = {
   protan: [
     [0.11238, 0.88762, 0],
@@ -30,7 +33,7 @@ const EYES: Record<string, [Rgb, Rgb, Rgb]> = {
   ],
 };
 
-/** CIE lightness, 0 to 100, of a colour for a colour-blind eye. */
+/** Returns the CIE lightness (0 to 100) of a colour as seen with the colour blindness `eye`, a key of `EYES`. */
 function lightness(colour: Rgb, eye: string): number {
   const linear = colour.map(toLinear);
   const rows = EYES[eye] ?? [];

@@ -21,7 +21,7 @@ const root = join(import.meta.dirname, '..');
 const options = readWebOptions(process.argv.slice(2), process.env);
 const runFile = workspaceFiles(options.workspaceDir).runFile;
 
-/** The same port after every restart, because Vite's proxy reads it only once. */
+/** The web host must use the same port after every restart, because Vite's proxy is configured only once. */
 const hostPort = options.port === 0 ? await freePort() : options.port;
 
 let vite: ViteDevServer | null = null;
@@ -75,8 +75,8 @@ async function restart(): Promise<void> {
 }
 
 /**
- * Returns null if the host exited before it served anything, for example after a syntax error. The next change restarts
- * it.
+ * Starts the web host from its sources. Returns null if the host exited before it served anything, for example after a
+ * syntax error. The next change to a source file starts it again.
  */
 async function startHost(): Promise<{ child: ChildProcess; token: string } | null> {
   const entry = join(root, 'src-main', 'web', 'main.ts');

@@ -68,5 +68,8 @@ export const SERVICE_ORDER: readonly (readonly string[])[] = [
   ['design', 'experiment', 'teaching', 'project', 'trial', 'assistant'],
 ];
 
-/** Features that can be removed. Only the files directly in `features/`, which list all features, import them. */
+/**
+ * Features that can be removed from Jetlab. Other code may not import them, except the files directly in `features/`,
+ * which list all features.
+ */
 export const OPTIONAL_FEATURES = ['assistant', 'design', 'experiment', 'project', 'teaching', 'trial'];

@@ -44,7 +44,9 @@ const SHARED = [
   'src-main/features/program/model/try-settings.ts',
 ];
 
-/** The files that list the features. Removing a feature deletes its lines from them. */
+/**
+ * The files that list all features. When a feature is removed, the lines that refer to it are deleted from these files.
+ */
 const LISTS = [
   'src-main/features/contracts.ts',
   'src-main/features/services.ts',
@@ -160,7 +162,7 @@ function pathsIn(file: string, text: string): string[] {
   return Array.from(named, ([, path = '']) => (/^[.#]/.test(path) ? resolveImport(file, path) : path));
 }
 
-/** Runs one check after the other, and goes on after a failure. */
+/** Runs all checks on the copy, even after one has failed. Returns whether all of them passed. */
 async function passes(copy: string): Promise<boolean> {
   const tool = (name: string, ...args: string[]): string[] => [
     packageBin(root, name, name === 'typescript' ? 'tsc' : name),

@@ -10,15 +10,15 @@ import {
 
 const START_MS = 15_000;
 /**
- * The time that a client gets to nak its unacked messages and exit. That normally takes milliseconds. After this time
- * Jetlab kills a client that cannot reach a server.
+ * The time that a client gets to nak its unacked messages and exit, which normally takes milliseconds. A client that is
+ * still running after this time, for example because it cannot reach a server, is killed.
  */
 const LEAVE_MS = 2_000;
 
 /** A client with a deliberate fault, in its own process. */
 export interface FaultyClient {
   readonly pid: number;
-  /** The name of its connection. */
+  /** The name of the client's NATS connection. */
   readonly name: string;
   /** The client's last report. */
   readonly report: ClientReport;

@@ -180,7 +180,10 @@ export class FaultyConsumer {
     };
   }
 
-  /** Calls `answer` for a message after `ms`. If the server redelivers the message first, the wait starts again. */
+  /**
+   * Calls `answer`, which acks or naks the message, after `ms`. If the server redelivers the message first, the wait
+   * starts again.
+   */
   #later(sequence: number, ms: number, answer: () => void): void {
     const held = this.#held.get(sequence);
     if (held === undefined) return;

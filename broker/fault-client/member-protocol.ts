@@ -8,8 +8,8 @@ import type { ClientEndpoint } from './protocol.ts';
  *     join              ->                     first, once
  *                       <-      ready          it pulls from every consumer
  *                       <-      took           it begins to work on a message
- *                       <-      done           its result
- *     written           ->                     now it acks, so the host has the results in their true order
+ *                       <-      done           it has processed the message
+ *     written           ->                     the member acks only now, so the host gets the results in true order
  */
 export interface MemberPlan {
   /** The name of the connection. */

@@ -6,7 +6,10 @@ import type { ClientEndpoint } from './protocol.ts';
 
 const PULL_MS = 5_000;
 
-/** A member: a worker in its own process that Jetlab may kill. It works on one message of each consumer at a time. */
+/**
+ * A worker that runs in its own process, which Jetlab may kill. It reads several consumers, and processes at most one
+ * message per consumer at a time.
+ */
 export class MemberWorker {
   readonly #plan: MemberPlan;
   readonly #notify: (message: FromMember) => void;

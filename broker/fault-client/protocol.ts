@@ -2,7 +2,7 @@ import { z } from 'zod';
 import type { Login } from '../login/index.ts';
 
 /**
- * Messages between the process that sets a fault and the faulty client, over Node's IPC channel.
+ * Messages between the process that injects a fault and the faulty client, over Node's IPC channel.
  *
  *     injector                  client
  *     start             ->                     first, once
@@ -10,18 +10,21 @@ import type { Login } from '../login/index.ts';
  *                       <-      report         after new deliveries, at most ten times a second
  *                       <-      full           it holds a whole batch, so Jetlab can kill it now
  *     leave             ->
- *                       <-      left           it has nakked its open messages
+ *                       <-      left           it has nakked its unacked messages
  *
- * The side that set the fault checks the form of what it receives.
+ * The injector validates each message that it receives against a schema.
  */
 
-/** Header of a poison message with the id of its fault, so that Jetlab deletes only its own message. */
+/**
+ * The header that marks a poison message. Its value is the fault's id, so that Jetlab deletes only a message that it
+ * published itself.
+ */
 export const MARK_HEADER = 'Jetlab-Fault';
 
 const count = z.number().int().nonnegative();
 const sequence = count.nullable();
 
-/** Counts of deliveries and answers. */
+/** What the faulty client reports about the messages that it has received and acked. */
 const Report = z.object({
   /** Deliveries, including redeliveries. */
   taken: count,
@@ -51,9 +54,9 @@ export const NOTHING_YET: ClientReport = {
   poison: null,
 };
 
-/** What the client does with its messages. */
+/** The way in which the faulty client mishandles its messages. */
 export type Wrong =
-  /** Never answers. */
+  /** Never acks or naks. */
   | { does: 'silent' }
   /** Naks each message. */
   | { does: 'nak' }
@@ -61,11 +64,11 @@ export type Wrong =
   | { does: 'slow'; workMs: number }
   /** Reports when it holds `holding` messages, or when no more arrive. Then Jetlab kills the client. */
   | { does: 'crash'; holding: number }
-  /** Publishes one message, always naks it, and acks all others. */
+  /** Publishes one poison message to `subject`, and naks every delivery of it. Acks all other messages. */
   | { does: 'poison'; subject: string };
 
 export interface ClientPlan {
-  /** Id of the fault, for the header of the published message. */
+  /** The id of the fault. A poison message carries it in the `MARK_HEADER` header. */
   id: string;
   /** The name of the connection. */
   name: string;

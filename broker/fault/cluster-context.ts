@@ -51,9 +51,9 @@ export interface ClusterContextOptions {
   useServer?: FaultContext['useServer'];
   /** Makes a JetStream request in the lab's account, not through the client links. @throws JetlabError */
   request: ApiRequest<RequestContext>;
-  /** The file of a client's process: broker/fault-client/main.ts, or its built version. */
+  /** The entry file of a faulty client's process: broker/fault-client/main.ts, or its built version. */
   clientEntry: string;
-  /** The platform; tests set it to check what other platforms refuse. */
+  /** The operating system. Tests set it to check which faults are refused on other systems. */
   platform?: NodeJS.Platform;
 }
 
@@ -149,7 +149,7 @@ export class ClusterContext implements FaultContext {
       : Object.values((await monitor.gatewayz()).outbound_gateways).map(({ connection }) => connection);
     return connections.map(({ port, rtt }) => ({
       link: links.find(({ id }) => this.#options.cluster.layout.block.links[id] === port) ?? null,
-      // A new connection reports a round trip of 0 until its first ping, so 0 becomes `null`.
+      // The server reports a round trip of 0 until a connection's first ping. `null` marks that as unknown.
       rttMs: goDurationMs(rtt) || null,
     }));
   }

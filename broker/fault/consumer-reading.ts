@@ -40,7 +40,7 @@ export interface ConsumerReading {
   push: { subject: string; group: string | null } | null;
   priorityGroup: string | null;
   isPaused: boolean;
-  /** Whether a push consumer has a client, or a client of a pull consumer waits for messages. */
+  /** True if a client is subscribed to the push consumer, or if the pull consumer has a waiting pull request. */
   hasClients: boolean;
   /** The number of delivered messages that wait for an ack: `num_ack_pending`. */
   inFlight: number;

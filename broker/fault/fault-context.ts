@@ -20,8 +20,8 @@ export interface Dialled {
 }
 
 /**
- * Everything that a fault can use. It names nodes and links as the lab does, and gives no access to pids, ports, paths
- * or hosts. So a fault can never affect anything outside the lab.
+ * Everything that a fault can use. A fault refers to nodes and links by their names in the lab, and gets no access to
+ * pids, ports, paths or hosts. So a fault can never affect anything outside the lab.
  */
 export interface FaultContext {
   readonly nodes: readonly NodeName[];
@@ -31,10 +31,12 @@ export interface FaultContext {
   node(name: NodeName): NodeControl;
   /** The Raft groups as the nodes report them now. */
   groups(): Promise<RaftGroup[]>;
-  /** The node to which Jetlab's load is connected. */
+  /** Returns the node that Jetlab's load generator is connected to; `null` if it is not connected. */
   loadNode(): NodeName | null;
 
-  /** Asks the leader to step down. `to` is `null` if there was no election. */
+  /**
+   * Asks the group's leader to step down. Returns the old and the new leader; `to` is `null` if no election followed.
+   */
   stepDown(group: RaftGroup, preferred: NodeName | null): Promise<{ from: NodeName; to: NodeName | null }>;
 
   setLinkMode(link: string, mode: LinkMode): Promise<void>;
@@ -58,7 +60,7 @@ export interface FaultContext {
   limitStore(node: NodeName, maxFileBytes: number | null): void;
 
   /**
-   * Chooses the nats-server for the next start of these nodes, and resolves with its exact version.
+   * Chooses the nats-server version that these nodes run from their next start. Resolves with the exact version.
    *
    * @throws JetlabError if that version is not available, or if it would damage what the lab stores
    */
@@ -66,9 +68,12 @@ export interface FaultContext {
 
   /** Returns a client for the node's monitor port. */
   ask(node: NodeName): Pick<NodeMonitor, 'varz' | 'jsz' | 'routez' | 'connz'>;
-  /** The node's own connections to other sites. @throws MonitorError */
+  /** Returns the gateway or leaf connections that the node has opened to other sites. @throws MonitorError */
   dialledBy(node: NodeName): Promise<Dialled[]>;
-  /** Whether the system says that the node's process with this pid has ended. Answers only for processes of the lab. */
+  /**
+   * Asks the operating system whether the node's process with this pid has ended. Throws for a pid that this node has
+   * never had.
+   */
   isGone(node: NodeName, pid: number): Promise<boolean>;
   /** Opens a probe that sends test messages between two nodes. `null` if messages do not pass between them. */
   probeRoute(a: NodeName, b: NodeName): Promise<RouteProbe | null>;

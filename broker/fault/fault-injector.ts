@@ -67,8 +67,8 @@ export class FaultInjector {
   readonly #disks: TouchedDisks;
   readonly #active = new Map<string, Active>();
   /**
-   * The proof of each fault, by its id. Includes faults that have ended: a restarted node can be ready before Jetlab
-   * has seen its new process.
+   * The proof of each fault, by the injection's id. Entries stay after the fault has ended, because the proof can come
+   * later: a restarted node can be ready before Jetlab has seen its new process.
    */
   readonly #proofs = new Map<string, Promise<Injection>>();
   /** Faults whose proof is still pending, including those that have ended. */
@@ -193,7 +193,7 @@ export class FaultInjector {
     return all.map((active) => active.injection);
   }
 
-  /** Call this whenever the state of a node has changed. */
+  /** Ends the faults that are over by themselves. Call this whenever the state of a node has changed. */
   nodeChanged(): void {
     for (const active of Array.from(this.#active.values())) this.#endIfOver(active);
   }
@@ -225,7 +225,7 @@ export class FaultInjector {
     return this.#disks.touched;
   }
 
-  /** Marks every fault as ended because the lab is stopping. Does not undo them in the lab. */
+  /** Marks every fault as ended, without undoing its effects. Call this when the lab is stopping. */
   close(): void {
     this.#isClosed = true;
     // Pending proofs become unproved now, because a proof that arrived later could not be stored.
@@ -322,7 +322,7 @@ export class FaultInjector {
     this.#active.delete(active.injection.id);
     if (active.bound !== null) clearTimeout(active.bound);
     const healed = active.placed.healed ?? FAULTS[active.injection.recipe.kind].healed;
-    // There is nothing to check if a later fault replaced this one, or if the lab has stopped.
+    // The recovery is not checked if a later fault replaced this one, or if the lab has stopped.
     const checksRecovery = healed !== undefined && recovery === 'checked' && by !== 'replaced' && !this.#isClosed;
     active.injection = {
       ...active.injection,

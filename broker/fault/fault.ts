@@ -10,7 +10,7 @@ export type Facts = Injection['facts'];
 
 /** The nodes and links that a fault hits, after roles such as "the leader" were resolved at injection. */
 export interface FaultTarget {
-  /** A few words: "n1 killed". */
+  /** A short description of the fault, such as "n1 killed". */
   title: string;
   /** The names of the affected nodes and links: `n1`, `n1-n2`, `client-n3`. */
   resolved: string[];
@@ -56,13 +56,14 @@ export interface AppliedFault {
    */
   heal(): Promise<void>;
   /**
-   * Whether the fault has ended by itself. Called when the state of a node has changed. Missing if the fault ends only
-   * when it is cleared. `at-proof` if the fault is over once it is proved.
+   * Says when the fault ends by itself. A function is called after each change of a node's state, and returns true if
+   * the fault is over. With `at-proof`, the fault is over as soon as it is proved. If `isOver` is left out, the fault
+   * lasts until it is cleared.
    */
   isOver?: (() => boolean) | 'at-proof';
   /**
-   * Checks that the lab has recovered. Set if the check needs data from this injection; it is then used instead of
-   * `Fault.healed`.
+   * Checks that the lab has recovered. If present, it is used instead of `Fault.healed`. Provide it when the check
+   * needs data from this particular injection.
    */
   healed?(): Promise<Proof>;
   /** The time limit for the check of the recovery; 30 s by default. */
@@ -73,7 +74,7 @@ export interface AppliedFault {
 export interface Fault<K extends FaultKind = FaultKind> {
   readonly kind: K;
   readonly undo: Injection['undo'];
-  /** `loses-data`: the fault deletes or changes stored data of a node. */
+  /** Set to `loses-data` if the fault deletes or changes a node's stored data. */
   readonly storage?: 'loses-data';
   /**
    * Finds the nodes and links that the fault would hit. Changes nothing.
@@ -86,7 +87,7 @@ export interface Fault<K extends FaultKind = FaultKind> {
    * nothing to recover from.
    */
   healed?(context: FaultContext, target: FaultTarget, recipe: RecipeOf<K>): Promise<Proof> | Proof;
-  /** Resolves when the fault is active. If it throws, it has undone everything. */
+  /** Applies the fault, and resolves when it is active. Before it throws, this method must undo all its changes. */
   inject(job: Job<K>): Promise<AppliedFault>;
 }
 

@@ -7,8 +7,8 @@ import { startTestCluster, until } from '../testing/index.ts';
 import { node, FaultCluster } from './testing/fault-cluster.ts';
 
 /*
- * Slow tests: they inject faults many times with every kind of aim, and measure how long each proof takes. Run them
- * with `npx vitest run --project long broker/fault`.
+ * Slow tests: they inject many faults, on targets selected by roles such as leader, and measure how long each proof
+ * takes. Run them with `npx vitest run --project long broker/fault`.
  */
 const bench = forAllTests(() => FaultCluster.open());
 const took = new Map<string, number[]>();

@@ -63,14 +63,14 @@ export async function aimLinks(fault: string, aim: LinkAim, roles: Roles): Promi
   throw refuse(`${from} and ${other} have no link between them`);
 }
 
-/** A site, or one of its nodes. */
+/** One end of a fault between sites: a whole site, or a single node. */
 type End = Pick<LabSite, 'name' | 'nodes'>;
 
 function endAt(node: NodeName): End {
   return { name: node, nodes: [node] };
 }
 
-/** The proxies between the nodes of two ends, in both directions. */
+/** Returns all links between a node of `from` and a node of `to`, whichever of the two opens the connection. */
 function linksBetween(from: End, to: End, sites: readonly LabSite[]): SiteLinkAim[] {
   return siteLinksBetween(sites, from.nodes, to.nodes).map(({ id, from: dialer, to: target }) => {
     const forward = from.nodes.includes(dialer) ? 'up' : 'down';
@@ -93,8 +93,8 @@ export function linksAcross(
 }
 
 /**
- * Groups the proxies between sites by the two ends that they connect, so that proving a fault needs only one query of
- * the servers per group.
+ * Groups the links between sites by their `from` and `to`, and drops all other links. A proof then needs to query the
+ * servers only once per group.
  */
 export function joinsOf(links: readonly AimedLink[]): SiteLinkAim[][] {
   const between = links.filter((link) => link.kind === 'site');

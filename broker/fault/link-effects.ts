@@ -16,8 +16,9 @@ export type LinkEffect =
   | { does: 'slow-close'; delayMs: number };
 
 /**
- * Combines the effects of several faults on one link into the link's mode. A cut overrides everything else. A held
- * direction overrides delays and limits. Of two faults of the same kind in one direction, the later one counts.
+ * Combines the effects of several faults on one link into the link's mode. A cut overrides everything else. A hold
+ * overrides the delays and limits in its direction. If two effects of the same kind act in one direction, the later one
+ * wins.
  */
 export function composeMode(effects: readonly LinkEffect[]): LinkMode {
   if (effects.some((effect) => effect.does === 'cut')) return { at: 'reset' };

@@ -6,16 +6,14 @@ import { composeMode, isReplacedBy, type LinkEffect } from './link-effects.ts';
 export type LinkEffects = ReadonlyMap<string, LinkEffect>;
 
 /**
- * Records the effects of each fault on each link, and computes the mode of the link from all of them. So faults do not
- * need to know each other.
+ * Records the effects of each fault on each link, and computes each link's mode from all its effects. So a fault does
+ * not need to know about other faults on the same link.
  */
 export class LinkFaults {
   readonly #options: { setMode(link: string, mode: LinkMode): Promise<void>; onReplaced(owner: string): void };
   readonly #owners = new Map<string, LinkEffects>();
 
-  /**
-   * An owner is the id of a fault. `onReplaced` is called for an owner when newer faults have replaced all its effects.
-   */
+  /** `onReplaced` is called with a fault's id (`owner`) when newer faults have replaced all effects of that fault. */
   constructor(options: { setMode(link: string, mode: LinkMode): Promise<void>; onReplaced(owner: string): void }) {
     this.#options = options;
   }
@@ -39,7 +37,7 @@ export class LinkFaults {
     if (effects !== undefined) await this.#change([...effects.keys()], () => this.#owners.delete(owner));
   }
 
-  /** Drops all effects on links that no longer exist. */
+  /** Drops all effects on these links. Call this when the links no longer exist. */
   forget(links: readonly string[]): void {
     for (const [owner, effects] of this.#owners) {
       const left = [...effects].filter(([link]) => !links.includes(link));

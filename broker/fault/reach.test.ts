@@ -4,15 +4,16 @@ import { expect, test } from 'vitest';
 import { FAULTS } from './registry.ts';
 
 /*
- * Faults can only affect processes, ports and folders of the lab. Recipes contain only names of nodes and streams
- * (broker/domain/lab/fault.test.ts), and the files of faults reach processes, sockets and files only through the `FaultContext`.
+ * These tests check that a fault cannot affect processes, ports or folders outside the lab. The source files of faults
+ * may use processes, sockets and files only through the `FaultContext`. That recipes contain only names of nodes and
+ * streams is tested in broker/domain/lab/fault.test.ts.
  */
 const root = import.meta.dirname;
 const sources = globSync('**/*.ts', { cwd: root })
   .filter((file) => !file.endsWith('.test.ts') && !file.startsWith('testing'))
   .map((file) => ({ file: file.replaceAll('\\', '/'), text: readFileSync(join(root, file), 'utf8') }));
 
-/** The exceptions: the modules that each of these files may import. */
+/** The exceptions to the ban on importing Node modules and packages: for each file, the modules that it may import. */
 const REACHES: Record<string, readonly string[]> = {
   'probe/probe-line.ts': ['node:net'],
   'probe/client-probe.ts': ['node:crypto', 'node:events', 'node:net'],

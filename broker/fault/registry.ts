@@ -29,7 +29,7 @@ import { storageLimit } from './faults/storage-limit.ts';
 import { storageRollBack } from './faults/storage-roll-back.ts';
 import { storageWipe } from './faults/storage-wipe.ts';
 
-/** Every kind of fault. If a kind of the contract is missing here, the code does not compile. */
+/** The implementation of every kind of fault. If a `FaultKind` is missing here, the code does not compile. */
 export const FAULTS: Record<FaultKind, Fault> = {
   'node.kill': nodeKill,
   'node.stop': nodeStop,

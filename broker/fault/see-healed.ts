@@ -9,8 +9,9 @@ const POLL_MS = 100;
 export const HEALING: FaultProof = { state: 'pending', evidence: '', at: null, tookMs: null };
 
 /**
- * Checks the recovery after a fault has ended. The time limit does not run while other faults are active, because they
- * can delay the recovery. Never rejects; `null` if the check was cancelled.
+ * Polls `check` until it proves that the lab has recovered from a fault, or until the time limit. The time limit does
+ * not run while other faults are active, because they can delay the recovery. Never rejects. Resolves with `null` if
+ * `isOver` cancels the check.
  */
 export async function seeHealed(options: {
   check(): Promise<Proof> | Proof;

@@ -32,7 +32,7 @@ export class TouchedDisks {
     return () => added.forEach((node) => this.#touched.delete(node));
   }
 
-  /** Forgets the nodes that the lab no longer has. */
+  /** Forgets all nodes except `nodes`, which are the lab's current nodes. */
   keepOnly(nodes: readonly NodeName[]): void {
     for (const node of this.#touched) if (!nodes.includes(node)) this.#touched.delete(node);
   }
@@ -50,7 +50,7 @@ export class TouchedDisks {
     if (others.size > 0) throw faultError('second-replica', { node: first, touched: [...others].sort() });
   }
 
-  /** Running nodes that do not have all data of their groups yet. */
+  /** Returns the running nodes that are still catching up in a Raft group, or whose role in one is unknown. */
   async #behind(): Promise<Set<NodeName>> {
     const members = (await this.#context.groups()).flatMap((group) => group.members);
     const isBehind = (role: string) => role === 'catching-up' || role === 'unknown';

@@ -15,8 +15,8 @@ export function unwritable(path: string, cause: unknown): JetlabError {
 }
 
 /**
- * The system's reason, such as "no space left on device", without the code and the temporary file's path from Node's
- * message.
+ * Returns the operating system's text for an error, such as "no space left on device". Node's own message is avoided,
+ * because it also contains the error code and the temporary file's path.
  */
 function reasonOf(error: unknown): string {
   if (!(error instanceof Error)) return String(error);

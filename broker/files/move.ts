@@ -9,7 +9,8 @@ const RETRY_MS = 20;
 
 /** Renames a file or a folder. */
 export async function move(from: string, to: string): Promise<void> {
-  // Imported lazily: every command loads this file, and loading these modules takes longer than a short command.
+  // Imported lazily: every CLI command loads this file, and loading these modules takes longer than a short command
+  // runs.
   const { rename } = await import('node:fs/promises');
   const { setTimeout: delay } = await import('node:timers/promises');
   const until = performance.now() + TIMEOUT_MS;

@@ -5,11 +5,11 @@ const CHUNK_BYTES = 1024 * 1024;
 const POLL_MS = 5;
 
 /**
- * Reads a user's file into memory, up to a size limit. A regular file is refused by its size, and a pipe or a device as
- * soon as it has delivered more than the limit.
+ * Reads a user's file into memory, up to a size limit. The size of a regular file is checked before reading. A pipe or
+ * a device is refused as soon as it has delivered more than the limit.
  *
  * @param file a path, or a descriptor, which stays open
- * @param name of the file, for the error
+ * @param name the file's name for the error message
  * @throws JetlabError `file-too-large`; errors of the file system unchanged
  */
 export function readLimited(file: string | number, limit: FileLimit, name = String(file)): Buffer {

@@ -61,7 +61,10 @@ function writeParts(path: string, parts: readonly (string | Uint8Array)[], { fla
   }
 }
 
-/** Whether the earlier file can be replaced by a new one without losing its other hard links or its owner. */
+/**
+ * Whether `draft` can be renamed over the existing file, `earlier`. That requires the same owner and group, and that
+ * the existing file has no other hard links.
+ */
 function isReplaceable(earlier: Stats, draft: Stats): boolean {
   return earlier.nlink === 1 && earlier.uid === draft.uid && earlier.gid === draft.gid;
 }

@@ -3,8 +3,9 @@ import { fork, type ChildProcess, type ForkOptions } from 'node:child_process';
 const MAX_STDERR_CHARS = 2_000;
 
 /**
- * Runs a file of Jetlab with this process's Node, also inside Electron. The process is detached, so that Ctrl-C in the
- * terminal reaches only the parent. It must exit when its IPC channel closes, as `serveParent` does.
+ * Forks a child process that runs `entry` with this process's Node runtime, even if that runtime is Electron. The child
+ * is detached, so that Ctrl-C in the terminal reaches only the parent. The child must exit when its IPC channel closes;
+ * `serveParent` takes care of that.
  */
 export function forkNode(entry: string, args: readonly string[], options: ForkOptions): ChildProcess {
   return fork(entry, args, {
@@ -22,7 +23,7 @@ export interface ForkedProcessOptions {
   serialization?: 'json' | 'advanced';
   onMessage(message: unknown): void;
   /**
-   * Called once, after the last message, also after `kill`.
+   * Called once when the child has ended, even if `kill` ended it. No `onMessage` call follows.
    *
    * @param how "signal SIGKILL" or "exit code 1", with the last error on stderr if there is one
    */

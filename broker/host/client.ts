@@ -21,9 +21,12 @@ import {
   type ServerSpec,
 } from './protocol.ts';
 
-/** Time limit for the broker host's ready message, also on a busy machine. Jetlab notices an early exit at once. */
+/**
+ * Time limit for the broker host's ready message, long enough for a busy machine. If the broker host exits early, the
+ * launch fails at once.
+ */
 const LAUNCH_DEADLINE_MS = 30_000;
-/** Time limit for an answer, because a frozen broker host must not freeze the lab. */
+/** Time limit for the broker host to answer a request, so that a frozen broker host cannot freeze the lab. */
 const ANSWER_DEADLINE_MS = 10_000;
 
 /**
@@ -40,14 +43,14 @@ export interface BrokerHost {
    * @throws JetlabError `port-in-use`, which names the program that uses the port
    */
   openLinks(specs: LinkSpec[]): Promise<void>;
-  /** Closes these links, or all. */
+  /** Closes the links with these ids, or all links if `links` is left out. */
   closeLinks(links?: string[]): Promise<void>;
   setLinkMode(id: string, mode: LinkMode): Promise<void>;
   /** Replaces the ports of a client link. @throws JetlabError `port-in-use`, `address-not-local` */
   setListeners(id: string, listeners: ClientListeners): Promise<void>;
   /** While blocked, every client link resets its connections, on all of its ports and whatever its mode. */
   setClientsBlocked(isBlocked: boolean): Promise<void>;
-  /** Adds a listener for the clients that a link refuses. */
+  /** Calls the listener whenever a link refuses a client. Returns a function that unsubscribes. */
   onRefusal(listener: (refusal: Refusal) => void): () => void;
   linkStats(): Promise<LinkStats[]>;
   /** Returns what applications publish during the next `forMs` milliseconds, at most 5 s. */
@@ -68,7 +71,7 @@ export interface BrokerHost {
   followLog(nodes: string[], listener: (lines: LogLine[], dropped: number) => void): () => void;
   /** Adds a listener for an unexpected exit of the broker host. */
   onClosed(listener: (reason: string) => void): () => void;
-  /** Stops the servers (with one second for a graceful stop), the links and the process itself. */
+  /** Stops the servers, closes the links, and ends the broker host. The servers get one second to stop gracefully. */
   close(): Promise<void>;
 }
 
@@ -76,11 +79,11 @@ export interface LaunchOptions {
   /** The file of the forked process: broker/host/main.ts, or its built version. */
   entry: string;
   runFile: string;
-  /** Folder of broker-host.log, the log of the process itself. */
+  /** The folder for broker-host.log, which gets the broker host's own stdout and stderr. */
   logDir: string;
   launchDeadlineMs?: number;
   answerDeadlineMs?: number;
-  /** Files and folders that the broker host deletes after its servers have ended, also if this process was killed. */
+  /** Files and folders that the broker host deletes after its servers have ended, even if its parent was killed. */
   temporary?: readonly string[];
   /**
    * Whether the broker host keeps this process alive. With `false`, this process can exit without closing the broker
@@ -94,7 +97,7 @@ export async function launchBrokerHost(options: LaunchOptions): Promise<BrokerHo
   mkdirSync(options.logDir, { recursive: true });
   const log = openSync(join(options.logDir, 'broker-host.log'), 'a', 0o600);
   const child = forkNode(options.entry, [options.runFile, String(process.pid), ...(options.temporary ?? [])], {
-    // Shares the compile cache of this process. Node 20 has none.
+    // Lets the broker host use this process's compile cache. Node 20 has no compile cache.
     env: { NODE_COMPILE_CACHE: process.env['NODE_COMPILE_CACHE'] ?? module.getCompileCacheDir?.() },
     serialization: 'advanced',
     stdio: ['ignore', log, log, 'ipc'],

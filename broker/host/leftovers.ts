@@ -13,8 +13,8 @@ export interface Leftovers {
 }
 
 /**
- * How long to wait for an orphaned broker host to exit by itself. When its parent exits, it stops its servers within a
- * second, and then exits.
+ * How long to wait for an orphaned broker host to exit by itself. A broker host that has lost its parent stops its
+ * servers within a second, and then exits.
  */
 const BROKER_HOST_GRACE_MS = 3_000;
 const TERM_GRACE_MS = 1_000;
@@ -68,10 +68,9 @@ async function endServer(server: RunningServer, leftovers: Leftovers): Promise<v
 }
 
 /**
- * Checks that a process is this node's server, which needs two proofs. The start time shows that the system has not
- * given the pid to another process. The server id on the monitor port shows which server the process is. A paused or
- * starting server does not respond, so the program and the configuration file on its command line are then checked
- * instead of the id.
+ * Checks that a process is the server recorded in the run file. First, its start time must match, which shows that the
+ * pid was not reused. Second, its monitor port must report the recorded server id. A paused or starting server does not
+ * respond there, so the fallback checks its executable and the configuration file on its command line.
  */
 async function prove(
   server: RunningServer,
@@ -106,8 +105,8 @@ async function serverIdAt(server: RunningServer): Promise<string | null> {
 }
 
 /**
- * Resumes the process, sends SIGTERM, and kills it after a second. Before each signal, checks that the pid still
- * belongs to the same process.
+ * Ends a process with SIGCONT (in case it is paused), then SIGTERM, and SIGKILL a second later. Before each signal,
+ * checks that the pid still belongs to the same process.
  */
 async function end(proven: RunningProcess, leftovers: Leftovers): Promise<void> {
   const steps: { signal: NodeJS.Signals; graceMs: number }[] = [

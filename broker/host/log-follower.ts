@@ -6,8 +6,9 @@ const BATCH_MS = 100;
 const MAX_WAITING = 5_000;
 
 /**
- * Sends log lines to one reader in batches, each only after the previous one has left this process. For a slow reader,
- * the oldest waiting lines are dropped and counted, so that memory stays bounded.
+ * Sends log lines to one subscriber in batches. A batch is sent only after the previous batch has been written to the
+ * IPC channel. If the subscriber is slow, the oldest waiting lines are dropped and counted, so that memory stays
+ * bounded.
  */
 export class LogFollower {
   readonly nodes: ReadonlySet<string>;

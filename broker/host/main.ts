@@ -1,6 +1,6 @@
 /**
- * The broker host: a small separate process that owns the servers and the links. So a busy window does not slow them
- * down, and they always end when the app ends.
+ * The broker host: a small separate process that owns the servers and the links. Because it is separate, a busy window
+ * does not slow the servers and links down, and they always end when the app ends.
  *
  *     host ──fork, IPC──> broker host ──spawn, pipes──> n1 n2 n3
  *                              └── links: route and client ports

@@ -11,7 +11,8 @@ import {
 import { ObservedPrograms } from '../program/observed-programs.ts';
 
 /**
- * Opens and holds the lab's links by id: the TCP proxies between the servers, and those in front of them for clients.
+ * Opens the lab's links and keeps them by id. Links are the TCP proxies between servers, and between clients and a
+ * server.
  */
 export class OwnedLinks {
   readonly programs = new ObservedPrograms();

@@ -21,7 +21,7 @@ interface OwnedServersOptions {
   onLine(line: LogLine): void;
 }
 
-/** The servers that this process started, at most one for each node. No other process is ever sent a signal. */
+/** The servers that this process started, at most one for each node. Signals are sent only to these servers. */
 export class OwnedServers {
   readonly #options: OwnedServersOptions;
   readonly #processes = new Map<string, ServerProcess>();
@@ -36,7 +36,7 @@ export class OwnedServers {
     this.#writeRunFile();
   }
 
-  /** Returns as soon as the process exists. The caller checks whether the server is ready. */
+  /** Starts a server, and resolves as soon as its process exists. The caller must check whether the server is ready. */
   async spawn(spec: ServerSpec): Promise<{ pid: number }> {
     if (this.#ending) throw labError('broker-host-gone', { reason: 'it is ending' });
     if (this.#processes.has(spec.node)) {
@@ -85,7 +85,10 @@ export class OwnedServers {
     return lines.sort((a, b) => a.at - b.at || a.seq - b.seq);
   }
 
-  /** Stops every server: resumes it, asks it to exit, and kills it after a second. Then deletes the run file. */
+  /**
+   * Stops every server with SIGCONT (in case it is paused), then SIGTERM, and SIGKILL a second later. Then deletes the
+   * run file.
+   */
   async endAll(): Promise<void> {
     this.#ending = true;
     const servers = [...this.#processes.values()];

@@ -4,11 +4,17 @@ import { promisify } from 'node:util';
 
 const run = promisify(execFile);
 
-/** What the system reports about a running process. A pid alone proves nothing, because systems use pids again. */
+/**
+ * What the operating system reports about a running process. A pid alone does not identify a process, because pids are
+ * reused.
+ */
 export interface ProcessIdentity {
-  /** The start time in the format of the system. Use it only to compare with others from the same machine. */
+  /**
+   * The start time, in the operating system's own format. Use it only to compare with start times from the same
+   * machine.
+   */
   startTime: string;
-  /** Path of its program; `null` if the system does not report it. */
+  /** The path of the process's executable; `null` if the operating system does not report it. */
   program: string | null;
   commandLine: string;
 }

@@ -14,8 +14,8 @@ export class ProgramClient {
   }
 
   /**
-   * Makes the client links parse and record the traffic of programs. Returns a function that ends this caller's watch;
-   * recording stops when no watch is left.
+   * Makes the client links parse and record the traffic of programs. Returns a function that ends this watch. Recording
+   * continues until every caller has ended its watch.
    */
   async watch(): Promise<() => void> {
     this.#watchers++;
@@ -33,14 +33,17 @@ export class ProgramClient {
     return z.array(Program).parse(await this.#ask({ do: 'programs' }));
   }
 
-  /** The names of all programs that have connected and whose traffic can be parsed, watched or not. */
+  /**
+   * Returns the names of all programs that have connected and whose traffic can be parsed, even if it is not being
+   * recorded.
+   */
   async names(): Promise<string[]> {
     return z.array(z.string()).parse(await this.#ask({ do: 'program-names' }));
   }
 
   /**
-   * Returns the recorded traffic since `from`. The entries are not validated: there can be 200,000, and they come from
-   * Jetlab's own process.
+   * Returns the traffic recorded since `from`, in milliseconds since the epoch. The entries are not validated: there
+   * can be 200,000, and they come from Jetlab's own process.
    */
   async ledger(from: number): Promise<Ledger> {
     return (await this.#ask({ do: 'ledger', from })) as Ledger;

@@ -22,10 +22,10 @@ const pid = z.number().int().positive();
 
 export const ServerSpec = z.object({
   node,
-  /** Path of the nats-server program. */
+  /** The path of the nats-server binary. */
   program: z.string().min(1),
   configPath: z.string().min(1),
-  /** The node's own folder: working directory and log file. */
+  /** The node's own folder. It is the server's working directory, and contains the log file. */
   dir: z.string().min(1),
   ports: z.object({ client: port, directClient: port, route: port, monitor: port }),
 });
@@ -65,7 +65,7 @@ const LinkMode = z.discriminatedUnion('at', [
 
 export const Request = z.discriminatedUnion('do', [
   z.object({ do: z.literal('open-links'), specs: z.array(LinkSpec) }),
-  /** Without `links`, closes all. */
+  /** Closes all links if `links` is left out. */
   z.object({ do: z.literal('close-links'), links: z.array(z.string()).optional() }),
   z.object({ do: z.literal('set-link-mode'), link: z.string(), mode: LinkMode }),
   z.object({ do: z.literal('set-listeners'), link: z.string(), listeners: ClientListeners }),
@@ -132,7 +132,7 @@ export const NodeExit = z.object({
   signal: z.string().nullable(),
   /** Milliseconds since the epoch. */
   at: z.number(),
-  /** The last lines of its output, oldest first. */
+  /** The last lines of the server's output, oldest first. */
   logTail: z.array(z.string()),
   /** The text of the server's fatal (`[FTL]`) log line. */
   fatal: z.string().nullable(),

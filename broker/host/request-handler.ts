@@ -7,7 +7,7 @@ import type { Request } from './protocol.ts';
 interface Owned {
   servers: OwnedServers;
   links: OwnedLinks;
-  /** Resolves when the message has left this process. */
+  /** Sends log lines to the host. Resolves when they have been written to the IPC channel. */
   sendLines(follower: number, lines: LogLine[], dropped: number): Promise<void>;
   /** Stops the servers and closes the links. Then the process exits by itself. */
   close(): Promise<void>;

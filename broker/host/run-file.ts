@@ -3,9 +3,9 @@ import { z } from 'zod';
 import { replaceFile } from '../files/index.ts';
 
 /**
- * The run file lists the running processes of a lab. The broker host writes it, so that the next start can stop them
- * after a crash. A pid may have been reused by then, so leftovers.ts also checks each process's start time and what it
- * reports about itself.
+ * The run file lists the running processes of a lab. The broker host writes the file, so that after a crash the next
+ * start of the lab can stop these processes. A pid may have been reused by then, so leftovers.ts also checks each
+ * process's start time and what the process reports about itself.
  */
 const RunningProcess = z.object({ pid: z.number().int().positive(), startTime: z.string().nullable() });
 export type RunningProcess = z.infer<typeof RunningProcess>;

@@ -27,10 +27,11 @@ type ConsumerRequest = { stream_name: string; config: object; action?: string };
 type WireMessage = { subject: string; seq: number; time: string; hdrs?: string; data?: string };
 
 /**
- * The JetStream API over any request function.
+ * A client for the JetStream API that sends its requests through any `ApiRequest` function.
  *
- * The manager of the official client is not used here: it adds defaults to configs, checks them against the version of the
- * server, and is bound to one connection. Answers are typed but not validated, and old servers leave out newer fields.
+ * It is used instead of the official client's `JetStreamManager`, which adds defaults to configs, checks configs
+ * against the server's version, and is bound to one connection. Responses are typed but not validated, and old servers
+ * leave out newer fields.
  */
 export class JetStreamApi<Context = void> {
   readonly #request: ApiRequest<Context>;
@@ -39,7 +40,10 @@ export class JetStreamApi<Context = void> {
     this.#request = request;
   }
 
-  /** The API of another domain or account, through the same request function. */
+  /**
+   * Returns a client that uses this API prefix, to reach another JetStream domain or account. It shares this client's
+   * request function.
+   */
   at(prefix: string): JetStreamApi<Context> {
     return new JetStreamApi((subject, body, context) => this.#request(withPrefix(subject, prefix), body, context));
   }
@@ -49,7 +53,7 @@ export class JetStreamApi<Context = void> {
     return this.#ask<JetStreamAccountStats>(apiSubjects.accountInfo, {}, context);
   }
 
-  /** Asks the meta leader to step down. Only the system account may. */
+  /** Asks the meta leader to step down. Only the system account may send this request. */
   metaStepDown(context: Context, options: StepDown = {}) {
     return this.#ask<Success>(apiSubjects.metaStepDown, options, context);
   }

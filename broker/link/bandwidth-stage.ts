@@ -8,7 +8,10 @@ import type { TokenBucket } from './token-bucket.ts';
  */
 const LIMIT = 64 * 1024;
 
-/** Passes a limited number of bytes per second. Connections that share the bucket take turns. */
+/**
+ * Returns a stage that passes only as many bytes per second as the token bucket allows. Connections that share the
+ * bucket take turns.
+ */
 export function bandwidthStage(bucket: TokenBucket): MakeStage {
   return (out) => {
     const queue = new ByteQueue();

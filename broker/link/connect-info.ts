@@ -4,7 +4,7 @@ import { FrameReader } from './frame-reader.ts';
 
 /** The first byte of a TLS handshake. */
 export const TLS_RECORD = 0x16;
-/** The first byte of an MQTT client. */
+/** The first byte that an MQTT client sends. */
 const MQTT_CONNECT = 0x10;
 
 const UNKNOWN = { name: null, lang: null, version: null };
@@ -17,13 +17,15 @@ const Connect = z.object({ name: word, lang: word, version: word }).catch(UNKNOW
 
 /** What a client reports about itself in CONNECT. For an encrypted connection nothing is known. */
 export interface ConnectInfo extends z.infer<typeof Connect> {
-  /** What keeps the link from reading the client's messages; `null` if it can read them. */
+  /**
+   * The protocol that prevents the link from parsing the client's messages; `null` for plain NATS, which it can parse.
+   */
   opaque: 'tls' | 'websocket' | 'mqtt' | null;
 }
 
 /**
- * Parses a client's first line, without delaying its bytes. Calls `on.client` for a CONNECT or a TLS handshake,
- * `on.wrongProtocol` for another protocol, and otherwise neither.
+ * Parses a client's first line, without delaying its bytes. Calls `on.client` for a CONNECT or a TLS handshake, and
+ * `on.wrongProtocol` for MQTT, WebSocket or HTTP. For any other first line, it calls neither.
  */
 export function readConnectInfo(
   socket: Socket,
@@ -47,7 +49,7 @@ export function readConnectInfo(
   socket.on('data', onData);
 }
 
-/** Picks what a client says about itself from the options of its CONNECT. */
+/** Extracts the client's name, language and version from the options of its CONNECT. */
 export function clientIn(options: unknown): ConnectInfo {
   return { ...Connect.parse(options), opaque: null };
 }

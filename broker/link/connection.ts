@@ -24,9 +24,9 @@ export interface ConnectionEvents {
  *     dialer ═══ up flow ══════► target
  *            ◄══ down flow ════
  *
- * While it is still connecting to the target, it already reads from the dialer, to notice when the dialer gives up. If
- * the link holds both directions, it never connects to the target. An error on one side resets the other side, with a
- * delay if the link has a slow-close fault.
+ * The connection reads from the dialer even before the target is connected, to notice when the dialer gives up. If the
+ * link holds both directions, the target is never connected. An error on one side resets the other side, with a delay
+ * if the link has a slow-close fault.
  */
 export class Connection {
   /** Called once. `isBroken` is true if the connection was closed by anything other than the side that opened it. */
@@ -53,8 +53,8 @@ export class Connection {
     mode: LinkMode;
     buckets: LinkBuckets;
     /**
-     * The filters: for each direction, a stage that sits directly next to the side that opened the connection, and
-     * stays until the connection closes.
+     * An optional filter for each direction. A filter is the stage closest to the side that opened the connection.
+     * Unlike the other stages, it stays until the connection closes.
      */
     filters: Partial<Record<Direction, MakeStage>>;
     events: ConnectionEvents;
@@ -71,7 +71,8 @@ export class Connection {
   }
 
   /**
-   * Applies the link's new mode. Not called for a mode that ends a hold: the link resets its connections in that case.
+   * Applies the link's new mode to this connection. When a hold ends, the link resets its connections instead of
+   * calling this.
    */
   setMode(mode: LinkMode): void {
     const before = this.#mode;
@@ -91,7 +92,9 @@ export class Connection {
     return this.#target?.localPort ?? null;
   }
 
-  /** Passes the dialer's bytes to the listener, until the returned function is called. */
+  /**
+   * Calls the listener with each chunk from the side that opened the connection. Returns a function that unsubscribes.
+   */
   observe(listener: (chunk: Buffer) => void): () => void {
     this.#dialer.on('data', listener);
     return () => this.#dialer.off('data', listener);
@@ -107,8 +110,8 @@ export class Connection {
   }
 
   /**
-   * Closes the connection gracefully, as a server does: the dialer still receives the data that was already written,
-   * and then `last`.
+   * Closes the connection gracefully, as a server does. The side that opened it still receives the data that was
+   * already written, followed by the bytes in `last`.
    */
   end(last: Buffer = Buffer.alloc(0)): void {
     this.#firstEnded ??= 'other';

@@ -1,28 +1,30 @@
 import { connect, type Socket } from 'node:net';
 
 /**
- * How long and how often a link retries connecting to the server behind it while that server is down. All 0: try once.
+ * How long and how often a link retries connecting to the server behind it while that server is down. If all values are
+ * 0, the link tries only once.
  */
 export interface DialTimeouts {
   /** Time between two attempts during the first `quickForMs`. */
   quickEachMs: number;
   quickForMs: number;
-  /** Time between two attempts after that, until `forMs` have passed since the first. */
+  /** Time between two attempts once `quickForMs` is over. The attempts stop `forMs` after the first one. */
   eachMs: number;
   forMs: number;
 }
 
 /**
- * The retries of route links. Servers that start together all listen within 50 ms. The first one starts an election
- * after 100 to 800 ms (`server/raft.go`) and needs its routes by then, so the first retries are quick. Without retries
- * the link would reset the connection, and the server would wait a second before its next attempt.
+ * How a route link retries while the server behind it is not listening yet. Without retries the link would reset the
+ * connection, and the connecting server would wait a second before its next attempt. The first retries are quick:
+ * servers that start together all listen within 50 ms, and need their routes for the first election, which starts after
+ * 100 to 800 ms (`server/raft.go`).
  */
 export const ROUTE_TIMEOUTS: DialTimeouts = { quickEachMs: 10, quickForMs: 1_000, eachMs: 50, forMs: 10_000 };
 /** Client links do not retry, because an application has its own list of servers and tries the next one. */
 export const CLIENT_TIMEOUTS: DialTimeouts = { quickEachMs: 0, quickForMs: 0, eachMs: 0, forMs: 0 };
 
 export interface Dial {
-  /** Stops the attempt. Does not call `onAnswer` any more. */
+  /** Stops the attempt. `onAnswer` is not called after this. */
   cancel(): void;
 }
 

@@ -12,8 +12,8 @@ export interface EarlyBytes {
 }
 
 /**
- * Reads a new connection while the link is still connecting to its server, and keeps the data. Reading is the only way
- * to notice that the other side closes; `onEnd` is called then.
+ * Buffers what arrives on a newly accepted socket while the link is still connecting to its server. Calls `onEnd` if
+ * the peer closes the socket, which Node notices only while the socket is being read.
  */
 export function readEarly(socket: Socket, onEnd: () => void): EarlyBytes {
   const chunks: Buffer[] = [];

@@ -29,8 +29,8 @@ export class Flow {
   readonly #onBytes: (count: number) => void;
   readonly #onEnd: () => void;
   /**
-   * The entry and the exit of the flow. A filter, if there is one, sits at one of these two ends: the one on the
-   * dialer's side.
+   * The entry and the exit of the flow. If the flow has a filter, it sits at the end that faces the side that opened
+   * the connection.
    */
   readonly #input: Pick<Stage, 'push' | 'end'>;
   readonly #exit: Pick<Stage, 'push' | 'end'>;

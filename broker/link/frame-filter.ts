@@ -5,13 +5,13 @@ import type { Sink, Stage } from './stage.ts';
 const HELD_LIMIT = 1024 ** 2;
 
 /**
- * What to do with a frame. A number holds it, and all later frames, for that many milliseconds; then `decide` is
- * called for it again.
+ * What to do with a frame. A number means: hold this frame and all later ones for that many milliseconds, then call
+ * `decide` for this frame again.
  */
 export type FrameAction = 'pass' | 'drop' | number;
 
 export interface FrameHandler {
-  /** Whether frames may be dropped or held now. If not, bytes are passed on before they are parsed. */
+  /** True while `decide` may drop or hold frames. While it is false, bytes are passed on before they are parsed. */
   isFiltering(): boolean;
   /**
    * Chooses what happens to a frame.

@@ -1,5 +1,5 @@
 const [CARRIAGE_RETURN, LINE_FEED] = [13, 10];
-/** The longest protocol line. A longer line is taken to be part of a payload. */
+/** The maximum length of a protocol line, in bytes. A longer line is assumed to be part of a payload. */
 const LONGEST_LINE = 64 * 1024;
 /** The largest max_payload of nats-server. */
 const LARGEST_MESSAGE = 64 * 1024 ** 2;
@@ -15,7 +15,10 @@ const WORDS: Record<string, { minArguments: number; sizes: number } | undefined>
   HMSG: { minArguments: 4, sizes: 2 },
 };
 
-/** One operation of the NATS client protocol, such as PUB or SUB. Its offsets refer to `bytes`. */
+/**
+ * One operation of the NATS client protocol, such as PUB or SUB. The fields from `start` to `end` are offsets into
+ * `bytes`.
+ */
 export interface Frame {
   /** The verb in capitals: `PUB`, `MSG`, `SUB`, `-ERR`. Empty for bytes that are not an operation. */
   verb: string;
@@ -32,14 +35,16 @@ export interface Frame {
 }
 
 /**
- * Splits the bytes of a client or a server into frames. Every byte belongs to exactly one frame. It can start in the
- * middle of a stream: a line that is not valid protocol is a frame without a verb, and each message's size shows where
- * the next frame begins. Buffers at most one frame.
+ * Splits the byte stream from a client or a server into frames. Every byte belongs to exactly one frame, and at most
+ * one incomplete frame is buffered.
+ *
+ * The reader can start in the middle of the byte stream. Bytes that are not a valid operation are still returned as
+ * frames, line by line. From the first valid message on, each message's size shows where the next frame begins.
  */
 export class FrameReader {
   #rest: Buffer[] = [];
   #length = 0;
-  /** The number of buffered bytes at which parsing is tried again. */
+  /** The incomplete frame is not parsed again until this many bytes are buffered. */
   #needed = 0;
 
   /** The number of buffered bytes of an incomplete frame. */
@@ -71,7 +76,7 @@ export class FrameReader {
   }
 }
 
-/** Parses the frame that begins at `start`. If it is incomplete, returns how many bytes it needs at least. */
+/** Parses the frame that begins at `start`. If the frame is incomplete, returns its minimum total length in bytes. */
 function frameAt(bytes: Buffer, start: number): Frame | number {
   const feed = bytes.indexOf(LINE_FEED, start);
   const stop = feed === -1 ? bytes.length : feed + 1;

@@ -2,8 +2,7 @@ import { seededRandom } from '#domain/lab/seeded-random.ts';
 import type { MakeStage } from './stage.ts';
 
 /**
- * The most bytes that this stage holds. So a fast sender can send only this much per delay period, as with a TCP
- * window.
+ * The most bytes that this stage holds. Like a TCP window, this limits a sender to that many bytes per latency period.
  */
 const LIMIT = 4 * 1024 * 1024;
 /** Data that is due within this time is passed on at once, because timers have a resolution of only 1 ms. */
@@ -11,7 +10,7 @@ const CLOSE_ENOUGH_MS = 0.5;
 
 interface Held {
   dueAt: number;
-  /** `null` is the end of the stream. */
+  /** The delayed bytes; `null` stands for the end of the byte stream. */
   chunk: Buffer | null;
 }
 

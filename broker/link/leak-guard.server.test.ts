@@ -5,8 +5,8 @@ import { throughout } from '../testing/throughout.ts';
 import type { LinkMode } from './index.ts';
 
 /**
- * How long the test watches for a route that bypasses the links. It outlasts the servers' retries: they try to connect
- * each second, and exchange addresses after each new route.
+ * How long the test watches for a route that bypasses the links. This covers several retries of the servers, which try
+ * to connect each second and exchange addresses after each new route.
  */
 const WATCH_MS = 10_000;
 
@@ -14,8 +14,8 @@ const FULL_MESH = { n1: ['n2', 'n3'], n2: ['n1', 'n3'], n3: ['n1', 'n2'] };
 const WITHOUT_N3 = { n1: ['n2'], n2: ['n1'], n3: [] };
 
 /**
- * The lab keeps routes on its links by setting `cluster.advertise` to an unused port, which is not a documented
- * feature. This test fails if a version of nats-server bypasses the links.
+ * The lab forces all routes through its links by setting `cluster.advertise` to an unused port. That relies on
+ * undocumented behaviour, so this test fails if a version of nats-server bypasses the links.
  */
 test.each([
   ['reset', { at: 'reset' }],
@@ -64,7 +64,9 @@ async function routesAre(lab: TestCluster, expected: Record<string, string[]>): 
   });
 }
 
-/** The names of the nodes that each node has routes to, from its own /routez, one for each connection. */
+/**
+ * Returns, for each node, the names of its peers according to its /routez. A peer appears once per route connection.
+ */
 async function routesByNode(lab: TestCluster): Promise<Record<string, string[]>> {
   const each = lab.nodes.map(async (node) => {
     const { routes } = await monitor(lab, node).routez();
@@ -73,7 +75,7 @@ async function routesByNode(lab: TestCluster): Promise<Record<string, string[]>>
   return Object.fromEntries(await Promise.all(each));
 }
 
-/** Route ports that a node connected to and that are not ports of a link. */
+/** Returns the ports of the routes that bypass the links: ports that a node has dialled and that belong to no link. */
 async function routePortsBesideLinks(lab: TestCluster): Promise<number[]> {
   const links = Object.values(lab.block.links);
   const all = await Promise.all(lab.nodes.map((node) => monitor(lab, node).routez()));

@@ -2,7 +2,10 @@
 export type Direction = 'up' | 'down';
 
 export interface LinkSpec {
-  /** `n1-n2` for the route that n1 opens, `client-n1` for the client port of n1, `n1-n4` also between two sites. */
+  /**
+   * The link's id. `n1-n2` carries the connection that n1 opens to n2, whether they are in the same site or not.
+   * `client-n1` carries the clients of n1.
+   */
   id: string;
   kind: 'route' | 'client' | 'gateway' | 'leaf';
   /** Port on 127.0.0.1 that the link listens on; 0 lets the system choose. */
@@ -11,11 +14,13 @@ export interface LinkSpec {
   targetPort: number;
 }
 
-/** What happens to the bytes of one direction. If all are `null` and `held` is false, they pass at once. */
+/**
+ * How a link treats the bytes of one direction. They pass at once if `held` is false and the other fields are `null`.
+ */
 export interface FlowShape {
   /** Whether this direction is blocked, so that nothing passes. */
   held: boolean;
-  /** Each piece passes after `ms`, plus or minus up to `jitterMs`, but never before the earlier one. */
+  /** Delays each chunk by `ms`, plus or minus up to `jitterMs`. A chunk never overtakes an earlier one. */
   latency: { ms: number; jitterMs: number; seed: number } | null;
   /** The bandwidth limit for all connections of the link together. Links with the same `line` name share one limit. */
   bandwidth: { bytesPerSecond: number; line?: string | undefined } | null;
@@ -24,11 +29,13 @@ export interface FlowShape {
 }
 
 /**
+ * How a link treats its connections.
+ *
  * - `pass`: every byte passes at once.
- * - `reset`: the link resets all connections, also new ones. The port stays in use.
+ * - `reset`: the link resets all connections, including new ones. It keeps listening on its port.
  * - `hold`: connections stay open, but nothing passes in the held direction. No byte is lost: the link stops reading,
  *   so the sender has to wait. With `both`, the link accepts new connections and never answers.
- * - `shape`: each direction has its own behaviour, and the end of a stream (or a reset) passes `slowCloseMs` later.
+ * - `shape`: each direction has its own `FlowShape`, and the end of a stream (or a reset) passes `slowCloseMs` later.
  *
  * When a hold ends, or the mode changes from `shape` to `pass`, the link resets its connections. A server that
  * reconnects recovers in about half a second. Working through the backlog of its old connection would take much longer.
@@ -47,7 +54,10 @@ export interface LinkStats {
   connections: number;
   /** All connections since the link was opened, including refused ones. */
   dials: number;
-  /** Connections that the link reset: in mode `reset`, or because the target did not answer. */
+  /**
+   * The number of connections that the link has reset, because its mode was `reset` or the server behind it did not
+   * answer.
+   */
   refused: number;
   /** Bytes that have passed since the link was opened. */
   bytesUp: number;

@@ -9,7 +9,7 @@ const BACKLOG = 1024;
 export interface LinkPort {
   protocol: ClientProtocol;
   host: string;
-  /** 0 lets the system choose. */
+  /** The port to listen on; 0 lets the operating system choose. */
   port: number;
   /** The port on 127.0.0.1 of the server behind the link. */
   targetPort: number;
@@ -17,7 +17,7 @@ export interface LinkPort {
 
 interface PortEvents {
   connection(dialer: Socket, port: LinkPort): void;
-  /** A new connection was lost, because no file descriptors are left. The port stays open. */
+  /** Called when a new connection could not be accepted because no file descriptors are left. The port stays open. */
   lost(): void;
 }
 
@@ -36,9 +36,9 @@ export class LinkPorts {
   }
 
   /**
-   * Listens on exactly these ports. Connections that came through a port stay open when it closes.
+   * Listens on these ports, and stops listening on all others. Closing a port leaves its existing connections open.
    *
-   * @throws JetlabError `port-in-use`, `address-not-local`; then some of the ports are open
+   * @throws JetlabError `port-in-use`, `address-not-local`; some of the ports may be open after such an error
    */
   async set(ports: readonly LinkPort[]): Promise<void> {
     const wanted = new Map(ports.map((port) => [`${port.host}:${port.port}`, port]));

@@ -303,8 +303,8 @@ async function openPairBeside(pair: Pair): Promise<Pair> {
 }
 
 /**
- * Expects that `measure` returns `expectedMs`, within 20 %. A result that is too long is measured again, but one that
- * is too short fails the test.
+ * Expects the duration from `measure` to be within 20 % of `expectedMs`. If it is too long, `measure` runs again. If it
+ * is too short, the test fails.
  */
 async function expectWithinFifth(expectedMs: number, measure: () => Promise<number>): Promise<void> {
   for (const ms of await expectOnceBelow(expectedMs * 1.2, measure)) expect(ms).toBeGreaterThan(expectedMs * 0.8);

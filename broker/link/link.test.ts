@@ -47,8 +47,8 @@ test('a receiver that does not read slows down the sender, and no byte is lost',
     last = now;
     return now > 0 && same >= 5;
   });
-  // Only as much has passed as fits into two socket buffers of the kernel and one buffer of the link. The rest waits at
-  // the sender.
+  // The link has passed on only what fits into two kernel socket buffers and its own buffer. The rest of the data waits
+  // at the sender.
   expect(link.stats().bytesUp).toBeLessThan(size / 2);
   expect(dialer.socket.writableLength).toBeGreaterThan(0);
   server.socket.resume();

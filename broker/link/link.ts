@@ -11,11 +11,14 @@ import { PublishLog, type ObservedPublish } from './publish-log.ts';
 import { Buckets, type LinkBuckets } from './stages-for.ts';
 
 const LOOPBACK = '127.0.0.1';
-/** How long a client from the network may take to log in. An open lab's servers would wait for minutes. */
+/**
+ * How long a client from the network may take to log in. In a lab without authentication, the servers themselves would
+ * wait for minutes.
+ */
 const LOGIN_TIMEOUT_MS = 30_000;
 /**
- * While a link holds back data, it keeps at most this many connections that one side has already closed. It resets
- * older ones, so that a client's retries cannot pile up.
+ * The most half-closed connections that a link keeps while it holds back data. Beyond this number the link resets the
+ * oldest, so that a client's retries cannot pile up.
  */
 const HALF_OVER_LIMIT = 64;
 
@@ -50,8 +53,8 @@ interface Entry {
  *     dialer ────► │              Connection   ────────┼──► 127.0.0.1:targetPort
  *                  └───────────────────────────────────┘
  *
- * It listens on one port of 127.0.0.1, and a client link can get more: for WebSocket, MQTT and the network. A fault
- * affects all of them. The link owns its connections: when it closes, nothing of it stays open.
+ * A link listens on one port of 127.0.0.1. A client link can have more ports: for WebSocket, for MQTT, and for clients
+ * from the network. A fault affects all ports of the link. Closing the link closes all its ports and connections.
  */
 export class Link {
   readonly #spec: LinkSpec;
@@ -174,7 +177,7 @@ export class Link {
       dialer.on('error', () => undefined).resetAndDestroy();
       return;
     }
-    // A socket that has closed already has no addresses. It counts as coming from the network.
+    // A socket that has already closed has no addresses, and is treated as a client from the network.
     const { remoteAddress: from = '', localAddress = '' } = dialer;
     const entry: Entry = { protocol, address: from.startsWith('127.') ? null : localAddress };
     const isPlain = protocol === 'nats' && entry.address === null;

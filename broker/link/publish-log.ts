@@ -7,7 +7,7 @@ const MAX_SUBJECTS = 500;
 /** What one connection has published to a subject. */
 export interface ObservedPublish {
   link: string;
-  /** The port from which the server sees the connection, as in its /connz. */
+  /** The connection's remote port as the server sees it, and lists it in /connz. */
   port: number;
   subject: string;
   messages: number;

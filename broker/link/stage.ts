@@ -10,7 +10,10 @@ export interface Stage {
   end(): void;
   /** `true` while the stage's buffer is full. The stage must still accept bytes that were read earlier. */
   readonly full: boolean;
-  /** Returns all its waiting data, oldest first, and stops its timers, because the stage is replaced or closed. */
+  /**
+   * Removes and returns all buffered data, oldest first, and stops the stage's timers. Called when the stage is
+   * replaced or closed.
+   */
   takeAll(): Buffer[];
 }
 

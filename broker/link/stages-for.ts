@@ -30,8 +30,8 @@ export interface LinkBuckets {
 }
 
 /**
- * The stages of one direction in a mode, in the order in which bytes pass them. As on a real line, bandwidth comes
- * before latency.
+ * Returns the stages that implement a link mode for one direction, in the order in which bytes pass them. As in a
+ * physical network, the bandwidth limit comes before the latency.
  */
 export function stagesFor(mode: LinkMode, direction: Direction, buckets: LinkBuckets): MakeStage[] {
   const { held, bandwidth, latency, slice } = shapeOf(mode, direction);

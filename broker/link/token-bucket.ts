@@ -1,18 +1,19 @@
 /**
- * The burst size: after a pause, as many bytes may pass at once as the bucket's rate allows in this many milliseconds.
- * Timers are too coarse for a smaller value.
+ * Sets the burst size: after a pause, this many milliseconds' worth of bytes may pass at once. Timers are too coarse
+ * for a smaller value.
  */
 const BURST_MS = 20;
 const PIECE_MS = 5;
 
 interface Waiting {
   turn: () => void;
-  /** How many bytes this connection waits for. It can be less than a full piece, at the end of a message. */
+  /** How many bytes this connection waits to send. At the end of a message, that can be fewer than one turn allows. */
   bytes: number;
 }
 
 /**
- * Limits the total bytes per second of all connections that share it. Waiting connections take turns, one piece each.
+ * Limits the total bytes per second of all connections that share the bucket. Waiting connections take turns, and each
+ * sends one small piece of data per turn.
  */
 export class TokenBucket {
   readonly bytesPerSecond: number;

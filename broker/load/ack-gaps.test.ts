@@ -3,7 +3,8 @@ import { expect, test } from 'vitest';
 import { AckGaps, type GapChange } from './ack-gaps.ts';
 
 /**
- * Runs a scenario, one event per line: `100 take`, `105 ack`, `900 pause`, with a tick every 10 ms between the lines.
+ * Feeds a scenario to `AckGaps`, and returns the gap changes as text. Each line is a time in milliseconds and an event:
+ * `100 take` (a message is created), `105 ack`, `900 pause`. Between the lines, `tick` is called every 10 ms.
  */
 function play(story: string): string[] {
   const gaps = new AckGaps();

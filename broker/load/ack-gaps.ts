@@ -17,12 +17,12 @@ export interface GapChange {
 /**
  * Finds gaps: periods in which messages waited and no ack came.
  *
- * An ack is expected from the time of the last ack if a message was still waiting then, and otherwise from the time the
- * next message is created. A gap opens once an ack has been expected for more than 250 ms, and is measured from the
- * start of that wait. It ends with the next ack, or when the run is paused or stopped.
+ * The wait for an ack starts when a message is created while no other is waiting. Each ack restarts the wait if
+ * messages are still waiting. A wait of more than 250 ms is a gap, measured from the start of the wait. The gap ends
+ * with the next ack, or when the run is paused or stopped.
  *
- * So the idle second between two messages of a load of 1/s is not a gap. But there is a gap if a stream refuses every
- * message, because messages wait and none is stored. Times are milliseconds since the epoch, from one monotonic clock.
+ * So at one message per second, the idle time between two messages is not a gap. But there is a gap if a stream refuses
+ * every message, because no ack comes. Times are milliseconds since the epoch, from one monotonic clock.
  */
 export class AckGaps {
   #expectedSince: number | null = null;
@@ -44,7 +44,10 @@ export class AckGaps {
     return closed;
   }
 
-  /** Call this often. Reports a new gap once, as soon as an ack has been overdue for more than `GAP_MS`. */
+  /**
+   * Opens a gap if an ack has been expected for more than `GAP_MS`. Returns each new gap once, and otherwise `null`.
+   * Call this often.
+   */
   tick(now: number): GapChange | null {
     this.#alive(now);
     if (this.#open || this.#expectedSince === null || now - this.#expectedSince <= GAP_MS) return null;

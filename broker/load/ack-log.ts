@@ -1,12 +1,12 @@
 /**
- * The most ranges that are kept. If the load is the stream's only publisher, it needs a new range only after a retry.
- * With other publishers it can need one for each message.
+ * The most `AckRange`s that are kept. If the load is the stream's only publisher, a new range begins only after a
+ * retry. With other publishers, each message can need its own range.
  */
 const MAX_RANGES = 100_000;
 
 /**
- * A run of `count` consecutive acks: it starts with the load's message `number`, which was stored at the stream
- * sequence `sequence`.
+ * `count` acked messages whose numbers and stream sequences are both consecutive. The first is the load's message
+ * `number`, which was stored at the stream sequence `sequence`.
  */
 export type AckRange = [number: number, sequence: number, count: number];
 

@@ -4,7 +4,7 @@ import type { LatencySummary } from './latency.ts';
 import type { Counts } from './outbox.ts';
 import type { LoadSample } from './protocol.ts';
 
-/** From this many messages per second on, a quarter of a second has enough acks to compute a rate. */
+/** The lowest rate, in messages per second, at which a quarter of a second has enough acks to compute the ack rate. */
 const SLOT_RATE = 20;
 
 /** The figures before the first message. */

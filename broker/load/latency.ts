@@ -1,10 +1,16 @@
-/** Buckets per doubling. A quantile is at most 1/32 of an octave, about 2.2 %, above the true value. */
+/**
+ * The number of histogram buckets per octave (a doubling of the latency). With 32, a reported quantile is at most about
+ * 2.2 % above the true value.
+ */
 const PER_OCTAVE = 32;
 /** The histogram covers up to 2^27 microseconds (134 s), which is longer than Jetlab retries any message. */
 const OCTAVES = 27;
 const BUCKETS = PER_OCTAVE * OCTAVES + 1;
 
-/** Latencies in fixed logarithmic buckets from one microsecond up. Needs constant memory and one addition per ack. */
+/**
+ * Counts latencies in fixed logarithmic buckets, from one microsecond up. It uses constant memory, and recording an ack
+ * only increments counters.
+ */
 export class LatencyHistogram {
   readonly #counts = new Uint32Array(BUCKETS);
   #total = 0;

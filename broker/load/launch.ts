@@ -20,7 +20,7 @@ export interface LoadEnd {
 }
 
 export interface LoadOptions {
-  /** The file of the forked process: broker/load/main.ts, or its built version. */
+  /** The entry file of the load process: broker/load/main.ts, or its built version. */
   entry: string;
   servers: LoadServer[];
   login: Login;
@@ -42,7 +42,10 @@ export interface LoadHandle {
   /** Stops creating messages, but still retries those in flight. */
   pause(): void;
   resume(): void;
-  /** The acks that the load has received, also after its end; `null` if its process ended without a report. */
+  /**
+   * Returns the acks that the load has received. This still works after the load has ended, but gives `null` if its
+   * process died without a final report.
+   */
   acks(): Promise<Acks | null>;
   /** Stops publishing, waits up to 5 s for messages in flight, and resolves with the final figures. */
   stop(): Promise<LoadEnd>;

@@ -60,7 +60,7 @@ export class LoadRun {
   }
 
   /**
-   * Starts as soon as the client is connected, or after a second without a connection. In that case the messages wait
+   * Connects and starts the run. If there is no connection after a second, the run starts anyway, and its messages wait
    * for the connection.
    */
   static async start(options: LoadRunOptions): Promise<LoadRun> {
@@ -88,8 +88,8 @@ export class LoadRun {
   }
 
   /**
-   * Ends the run: creates no more messages, and waits up to 5 s for those in flight. Messages that still wait then end
-   * without an ack.
+   * Ends the run: creates no more messages, and waits up to 5 s for those in flight. Messages that have no ack by then
+   * count as `failed` or `indeterminate`.
    */
   async stop(): Promise<LoadFigures> {
     if (this.#at === 'running' || this.#at === 'paused') {
@@ -163,7 +163,7 @@ export class LoadRun {
     this.#outbox.disconnected(clock());
   }
 
-  /** Ends the run because the client has given up and can send nothing more. */
+  /** Ends the run with a failure. Called when the NATS client has closed its connection for good. */
   #failed(reason: string): void {
     if (this.#at === 'ended') return;
     this.#lastError = reason;

@@ -13,7 +13,7 @@ interface WatchedLoad extends AsyncDisposable {
   handle: LoadHandle;
   figures(): LoadFigures;
   gaps: { change: 'opened' | 'closed'; gap: AckGap }[];
-  /** The open gap in each status message. */
+  /** The gaps that status messages reported as still open, one entry per such message. */
   openGaps: AckGap[];
   ends: LoadEnd[];
 }

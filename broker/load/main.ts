@@ -1,6 +1,6 @@
 /**
- * The load process: publishes one run and ends. It is a separate process, so that a busy window or supervisor does not
- * change the rate or the measured latencies.
+ * The entry point of the load process, which runs one load and then exits. It is a separate process, so that a busy
+ * window or host does not change the rate or the measured latencies.
  *
  *     host ──fork, IPC──> load process ──official NATS client──> client links
  */

@@ -3,8 +3,8 @@ import type { Answer } from './answer.ts';
 /** Time limits for the attempts of a message. */
 export interface RetryPolicy {
   /**
-   * How long one attempt waits for its answer, on average. `spread` varies it, so that attempts do not all time out at
-   * once.
+   * How long one attempt waits for its answer, on average. The exact time differs from message to message, so that
+   * attempts do not all time out at once.
    */
   attemptMs: number;
   /** How long a message is retried in total. After that, it ends as `failed` or `indeterminate`. */
@@ -22,10 +22,12 @@ export interface Message {
   attempts: number;
   /** When the last attempt was sent; `null` before the first. */
   sentAt: number | null;
-  /** `due`: the next attempt starts at `until`. `out`: an attempt waits for its answer until `until`. */
+  /**
+   * `due`: the next attempt starts at the time `until`. `out`: an attempt was sent, and times out at the time `until`.
+   */
   at: 'due' | 'out';
   until: number;
-  /** Whether the message may be stored although it has no ack, because at least one attempt has an unknown outcome. */
+  /** True if an attempt had an unknown outcome, so the stream might contain the message although no ack came. */
   maybeStored: boolean;
   /** The error of the last attempt without an ack. */
   trouble: { code: number; text: string } | null;
@@ -41,7 +43,10 @@ export interface Ended {
 
 type Ack = Extract<Answer, { kind: 'ack' }>;
 
-/** Every message counts once. At every moment, taken = acked + failed + indeterminate + inFlight. */
+/**
+ * Message counts by outcome. `taken` is the number of messages created, and always equals acked + failed +
+ * indeterminate + inFlight.
+ */
 export interface Counts {
   taken: number;
   acked: number;
@@ -117,8 +122,9 @@ export class Outbox {
   }
 
   /**
-   * Records the response to an attempt, and returns the message's outcome. An ack counts for any attempt; a refusal
-   * only for the current one. Returns `null` if the message needs another attempt, or had already ended.
+   * Records the response to an attempt, and returns the message's outcome. An ack is accepted for any attempt, but
+   * other responses are ignored unless they are for the current attempt. Returns `null` if the message is still in
+   * flight, or had already ended.
    */
   answered(seq: number, attempt: number, answer: Answer, now: number): Ended | null {
     const message = this.#waiting.get(seq);
@@ -132,7 +138,10 @@ export class Outbox {
     return null;
   }
 
-  /** Ends attempts that have waited too long, and messages whose time is over. */
+  /**
+   * Times out the attempts that have waited too long. Gives up on the messages that have no time or no attempts left,
+   * and returns their outcomes.
+   */
   expire(now: number): Ended[] {
     const ended: Ended[] = [];
     for (const message of this.#waiting.values()) {

@@ -14,10 +14,10 @@ export class Pacer {
   #tokens: number;
   #last: number;
 
-  /** `rate` in messages per second. The first message is due at once. */
+  /** `rate` is in messages per second. The first message is due at once. */
   constructor(rate: number, now: number) {
     this.#perMs = rate / 1_000;
-    // The burst has one extra token, so that the fraction left from the last message is never lost.
+    // The bucket holds one extra token, so that capping it never discards the fraction left over from the last message.
     this.#burst = 1 + this.#perMs * CATCH_UP_MS;
     this.#tokens = 1;
     this.#last = now;

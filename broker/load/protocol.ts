@@ -30,7 +30,7 @@ const Plan = z.object({
   node: NodeNameMessage.optional(),
 }) satisfies z.ZodType<LoadPlan>;
 
-/** Where a client reaches a node: Jetlab's client link in front of it. */
+/** A node, and the URL of its client link. */
 export const LoadServer = z.object({ node: NodeNameMessage, url: z.string() });
 export type LoadServer = z.infer<typeof LoadServer>;
 
@@ -85,7 +85,7 @@ export const FromLoad = z.discriminatedUnion('t', [
   z.object({ t: z.literal('status'), figures: Figures, openGap: Gap.nullable(), sample: Sample }),
   z.object({ t: z.literal('gap'), change: z.enum(['opened', 'closed']), gap: Gap }),
   z.object({ t: z.literal('acks'), acks: AckList }),
-  /** `failure` is `null` after a stop on request. */
+  /** `failure` is `null` if the load ended because the host sent `stop`. */
   z.object({ t: z.literal('ended'), figures: Figures, acks: AckList, failure: z.string().nullable() }),
 ]);
 export type FromLoad = z.infer<typeof FromLoad>;

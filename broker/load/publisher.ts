@@ -24,11 +24,14 @@ export interface PublisherEvents {
   onUp(serverName: string): void;
   /** The connection is lost. Messages without an answer may have arrived or not. */
   onDown(reason: string): void;
-  /** The client has given up. */
+  /** The NATS client has closed the connection for good, and will not reconnect. */
   onClosed(reason: string): void;
 }
 
-/** Connects like an application that never gives up. `urls` are the client links; the client tries the first one first. */
+/**
+ * Opens a connection that retries and reconnects without limit. `urls` are the client links, starting with the one to
+ * try first.
+ */
 export async function connectWithRetry(name: string, urls: readonly string[], login: Login): Promise<NatsConnection> {
   const connection = await connect({
     ...clientOptions(login, urls),
@@ -52,8 +55,9 @@ export async function connectWithRetry(name: string, urls: readonly string[], lo
 }
 
 /**
- * Uses the official client to publish with many messages in flight. It handles the replies itself (reply subjects
- * `<inbox>.<seq>-<attempt>`), because a request of the client library ignores an ack that comes after its time limit.
+ * Publishes through the official NATS client, with many messages in flight. This class subscribes to the replies
+ * itself, on `<inbox>.<seq>-<attempt>`, because the client's `request()` would ignore an ack that comes after the
+ * timeout.
  */
 export class Publisher {
   readonly #connection: NatsConnection;

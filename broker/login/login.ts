@@ -26,7 +26,7 @@ export interface Login {
   apiPrefix?: string;
 }
 
-/** A login without credentials, which is enough for an open lab. */
+/** A login without credentials, which is enough for a lab without authentication. */
 export const NO_LOGIN: Login = {};
 
 /** The schema of a `Login` in a message between Jetlab's processes. */
@@ -37,7 +37,7 @@ export function clientOptions(login: Login, addresses: readonly string[]): Parti
   return { ...credentialOptions(login), ...tlsOptions(login, addresses) };
 }
 
-/** What a client sends to log in to a server that sent this nonce. */
+/** Returns the authentication fields of CONNECT for this login. `nonce` comes from the server's INFO. */
 export function loginAnswer(login: Login, nonce: string | undefined): object {
   return buildAuthenticator(credentialOptions(login))(nonce) ?? {};
 }
@@ -56,8 +56,8 @@ function credentialOptions({ user, password, token, seed, jwt, inboxPrefix }: Lo
 function tlsOptions({ tls }: Login, addresses: readonly string[]): Partial<ConnectionOptions> {
   if (!tls) return {};
   const hosts = addresses.map((address) => address.replace(/^\w+:\/\/|:\d+$/g, '').replaceAll(/[[\]]/g, ''));
-  // When it connects to an IP address, the client library checks the certificate against "localhost". This check uses
-  // the real addresses instead.
+  // For a connection to an IP address, the client library checks the certificate against "localhost". `identityProblem`
+  // checks it against the configured addresses instead.
   const meant = hosts.filter((host) => isIP(host) !== 0 || host === 'localhost');
   const identityProblem: typeof checkServerIdentity = (name, certificate) => {
     const names = name === 'localhost' && meant.length > 0 ? meant : [name];

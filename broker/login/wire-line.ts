@@ -13,8 +13,8 @@ export type DialOutcome =
 const LINE_END = Buffer.from('\r\n');
 
 /**
- * A connection to a NATS server with the few protocol messages that a measurement needs: greeting, ping, messages. It
- * does not reconnect or buffer, so it measures the link and not the client.
+ * A minimal NATS client for measurements. It supports only the greeting, pings, publishing and subscribing. It does not
+ * reconnect or buffer, so measurements show the behaviour of the link and not that of a client library.
  */
 export class WireLine {
   #socket: Socket;

@@ -6,11 +6,11 @@ import type { Survey } from '#domain/member/survey.ts';
 import { formatCountOf } from '#domain/text/count.ts';
 import type { ChangeRun } from './change-run.ts';
 
-/** The change fails if its replica moves make no progress for this long. */
+/** A change of the cluster's members fails if moving its replicas makes no progress for this long. */
 const STALL_MS = 60_000;
 /**
- * How long to wait for a group whose outcome the plan cannot predict, such as one without a majority. The servers need
- * about 8 s to create a lost stream again.
+ * How long to wait for a Raft group if the plan cannot predict whether it will recover, such as a group without a
+ * majority. The servers need about 8 s to create a lost stream again.
  */
 const UNSURE_MS = 20_000;
 

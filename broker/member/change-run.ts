@@ -68,9 +68,10 @@ export class ChangeRun {
   }
 
   /**
-   * Surveys the nodes until `isDone` or the time is over, and returns the last survey.
+   * Polls the nodes for a `Survey` of their Raft groups until `isDone` accepts it or the time is over. Returns the last
+   * survey.
    *
-   * @throws JetlabError `member-change-failed` if the change was ended, or if its new node is down
+   * @throws JetlabError `member-change-failed` if the change was aborted, or if the node that it adds is down
    */
   async watch(isDone: (survey: Survey) => boolean, timeoutMs: number): Promise<Survey> {
     const read = (): Promise<Survey> => {
@@ -120,7 +121,10 @@ export class ChangeRun {
     return askJetStream(portsIn(layout.block, node).directClient, subject, body, { request: subject }, login);
   }
 
-  /** Sends a request to the meta leader. A new leader ignores requests for a moment, so it is tried three times. */
+  /**
+   * Sends a request to the meta leader. Tries up to three times if no answer comes, because a newly elected leader
+   * ignores requests for a moment.
+   */
   async askMetaLeader(request: MemberRequest): Promise<void> {
     for (let tries = 1; ; tries += 1) {
       try {
@@ -153,7 +157,7 @@ export class ChangeRun {
   }
 }
 
-/** Whether a request got no answer, so that it may have had its effect or not. */
+/** Whether the error means that a request got no answer. Such a request may or may not have taken effect. */
 export function isUnanswered(error: unknown): boolean {
   return isJetlabError(error) && !('serverCode' in error.details) && error.code !== 'member-change-failed';
 }

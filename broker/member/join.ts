@@ -10,7 +10,9 @@ import { type ChangeRun } from './change-run.ts';
 
 const JOIN_MS = 60_000;
 
-/** Starts the new node of a change, and resolves when the meta leader can place replicas on it. */
+/**
+ * Starts the node that a change adds to the cluster, and resolves when the meta leader can place replicas on that node.
+ */
 export async function join(run: ChangeRun, node: NodeName): Promise<string> {
   const { cluster } = run.lab;
   if (!cluster.layout.nodes.includes(node)) await addMember(run, node);

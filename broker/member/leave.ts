@@ -10,10 +10,16 @@ import { isUnanswered, type ChangeRun } from './change-run.ts';
 /** How long to wait for the effect of a request before it is sent again. */
 const EFFECT_MS = 3_000;
 const TRIES = 5;
-/** Error codes: the server is not a member (10044), and another change of the members is in progress (10202). */
+/**
+ * The error codes after which the request to remove a node is retried: the server is not a member (10044), and another
+ * change of the members is in progress (10202).
+ */
 const TRANSIENT_CODES = new Set([10044, 10202]);
 
-/** Kills a node that is paused or cut off, and cancels the restart of one that has crashed. */
+/**
+ * Makes sure that a node that is paused, cut off or crashed stays down: kills its process, or cancels its pending
+ * restart.
+ */
 export async function fence({ lab: { cluster }, options: { by } }: ChangeRun, node: NodeName): Promise<string> {
   const { state } = cluster.node(node);
   if ('pid' in state) await cluster.killNode(node, by);
@@ -41,8 +47,8 @@ export async function takeOut(run: ChangeRun, node: NodeName): Promise<string> {
   const { lab } = run;
   const isOut = ({ meta }: Survey): boolean => meta.leader !== null && !meta.members.includes(node);
   const { request } = removeServer(node);
-  // The same request with the node's peer id. A meta leader that has restarted since the node went down no longer knows
-  // the node's name.
+  // Adds the node's peer id to the request, because a meta leader that has restarted since the node went down no longer
+  // knows the node's name.
   const byId = { ...request, body: { ...request.body, peer_id: peerIdOf(node) } };
   await run.placingLeader();
   let survey: Survey = await run.led();

@@ -17,13 +17,13 @@ import { readPlanInput, readSurvey } from './read-survey.ts';
 
 const STEP_DOWN_MS = 5_000;
 /**
- * How many times at most a node is evacuated again, to move the streams that clients created on it during the previous
- * evacuation.
+ * The most times that an evacuation is repeated. Each repetition moves the streams that clients created on the node
+ * during the previous evacuation.
  */
 const MAX_ROUNDS = 3;
 
 export interface ChangeOptions extends RunOptions {
-  /** Called with the plan before anything changes. Throw to refuse it. */
+  /** Called with the plan before anything changes. Throw to refuse the change. */
   approve(plan: MemberPlan): void;
 }
 
@@ -36,7 +36,7 @@ export interface ChangeOptions extends RunOptions {
  *     replace    start ─────────────────────────────────── remove ─ stop ─ catch up    a node that is gone
  *     remove                                   step down ─ remove ─ stop ─ catch up
  *
- * No step trusts an answer of the servers: each ends when the monitor ports show its effect.
+ * A successful response is not enough: each change waits until the monitor ports show the effect of its requests.
  */
 export class MemberChanges {
   readonly #lab: MemberLab;
@@ -46,16 +46,16 @@ export class MemberChanges {
     this.#lab = lab;
   }
 
-  /** Says what a change would do now. Changes nothing. */
+  /** Returns the plan for a change, based on the cluster's current state. Changes nothing. */
   async preview(change: MemberChange): Promise<MemberPlan> {
     return planChange(change, await readPlanInput(this.#lab, change));
   }
 
   /**
-   * Makes a change, and resolves with what the servers report afterwards.
+   * Carries out a change of the members, and resolves with what the servers report afterwards.
    *
-   * @throws JetlabError `member-change-running`, or the refusal of the plan; then nothing has changed. Any other error
-   * leaves the change half done, and the partial result has then been passed to `onProgress`.
+   * @throws JetlabError `member-change-running`, or the error in `plan.refusal`. In both cases nothing has changed. Any
+   *   other error leaves the change half done, and `onProgress` has received the partial result.
    */
   async make(change: MemberChange, options: ChangeOptions): Promise<MemberOperation> {
     if (this.#running) throw memberError('member-change-running', { running: `“${formatChange(this.#running)}”` });
@@ -86,8 +86,8 @@ export class MemberChanges {
   }
 
   /**
-   * Finishes the removal of a node that an earlier run of Jetlab began. Call this while the lab is starting without
-   * that node. Resolves with the node's name, or with `null` if no removal is pending.
+   * Finishes removing a node, if an earlier run of Jetlab left the removal unfinished. Call this while the lab is
+   * starting without that node. Resolves with the node's name, or with `null` if no removal is pending.
    */
   async finishRemoval(options: RunOptions): Promise<NodeName | null> {
     const members = membersOf(this.#lab.shape());
@@ -118,7 +118,10 @@ export class MemberChanges {
     }
   }
 
-  /** Resolves with what Jetlab observed, or with `null` if the step was not needed. */
+  /**
+   * Performs one step of the change. Resolves with a sentence on the step's outcome, or with `null` if the step was not
+   * needed.
+   */
   async #perform(run: ChangeRun, step: MemberStep): Promise<string | null> {
     const { change, newNode, isGone } = run.plan;
     const node = nodeOfChange(change) ?? '';
@@ -143,7 +146,10 @@ export class MemberChanges {
     }
   }
 
-  /** The servers can still place new streams on an evacuated node, so this moves those that were created meanwhile. */
+  /**
+   * Moves the streams that were created on the node during its evacuation. The servers can still place new streams on a
+   * node that is being evacuated.
+   */
   async #moveLatecomers(run: ChangeRun): Promise<string | null> {
     let evidence: string | null = null;
     for (let round = 0; round < MAX_ROUNDS; round += 1) {

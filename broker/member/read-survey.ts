@@ -12,10 +12,14 @@ import { jetStreamOn } from '../jetstream/ask-once.ts';
 import { MonitorError, NodeMonitor } from '../monitor/index.ts';
 import type { MemberLab } from './member-lab.ts';
 
-/** The timeout is long, so that a slow node is not mistaken for a dead one. */
+/** The timeout for a node's monitoring response. It is long, so that a slow node is not mistaken for a dead one. */
 const ANSWER_MS = 10_000;
 
-/** Asks every running node where the groups of all accounts are. For `starting`, see `SurveyOptions`. */
+/**
+ * Asks every running node which Raft groups it has, in all accounts, and combines the answers.
+ *
+ * @param starting how many nodes are about to start; they already count towards the majority
+ */
 export async function readSurvey(lab: MemberLab, starting = 0): Promise<Survey> {
   const { layout, accountId } = lab.cluster;
   const reports = await askRunning(lab, async (monitor): Promise<NodeReport> => {
@@ -34,8 +38,8 @@ export async function readSurvey(lab: MemberLab, starting = 0): Promise<Survey> 
 /** Reads everything that the plan of a change depends on. */
 export async function readPlanInput(lab: MemberLab, change: MemberChange): Promise<PlanInput> {
   const members = membersOf(lab.shape());
-  // Resuming a replacement restarts its new node if that node is down. So the node is counted as starting, because the
-  // majority may depend on it.
+  // If an interrupted replacement is resumed and its new node is down, Jetlab restarts that node. The survey therefore
+  // counts the new node as starting, because the majority may depend on it.
   const spare = members && change.kind === 'replace' ? successorOf(members, change.node)?.name : undefined;
   const [survey, versions] = await Promise.all([
     readSurvey(lab, spare === undefined || isRunning(lab, spare) ? 0 : 1),

@@ -4,7 +4,7 @@ import type { MemberChange } from '#domain/member/member-change.ts';
 /**
  * Brings a cluster back to `size` nodes: adds nodes, or evacuates and removes the newest ones.
  *
- * @param cluster its `nodes` are ordered by number, and its `make` must refuse a change that loses data
+ * @param cluster `nodes()` must list the nodes by ascending number, and `make()` must refuse a change that loses data
  */
 export async function restoreSize(
   size: number,

@@ -6,7 +6,10 @@ export type MonitorFailure =
   | { at: 'silent'; afterMs: number }
   | { at: 'unreadable'; reason: string };
 
-/** A node did not answer, or the answer is not readable. This is normal while nodes stop and start. */
+/**
+ * Thrown if a node's monitor port does not answer, or its answer cannot be parsed. This is normal while nodes stop and
+ * start.
+ */
 export class MonitorError extends Error {
   readonly node: string;
   readonly failure: MonitorFailure;
@@ -34,9 +37,9 @@ export interface MonitorSource {
 const LARGEST_BODY = 64 * 1024 * 1024;
 
 /**
- * Sends a GET to one node's monitor port and keeps the connection (`node:http`, which needs less CPU than `fetch`
- * here). A paused node accepts connections and never answers, so every request has a time limit. After a timeout Jetlab
- * does not use the socket again.
+ * Sends GET requests to one node's monitor port over keep-alive connections. It uses `node:http`, which needs less CPU
+ * for this than `fetch`. Every request has a time limit, because a paused node accepts connections and never answers. A
+ * socket on which a request timed out is not reused.
  */
 export class MonitorHttp implements MonitorSource {
   readonly #node: string;

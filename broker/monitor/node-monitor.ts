@@ -8,7 +8,7 @@ import { Routez } from '#domain/monitor/routez.ts';
 import { Varz } from '#domain/monitor/varz.ts';
 import { MonitorError, MonitorHttp, type MonitorAnswer, type MonitorSource } from './http.ts';
 
-/** The answer of `/healthz`. `reason` is the server's own text, `null` if it is healthy. */
+/** The result of `/healthz`. For an unhealthy server, `reason` is the server's own explanation. */
 export type Health = { ok: true; reason: null } | { ok: false; reason: string };
 
 const Subsz = z.object({
@@ -26,8 +26,8 @@ export type JszDetail = 'summary' | 'assets';
 const MAX_CONNECTIONS = 65_536;
 
 /**
- * The `limit` that Jetlab passes to /subsz, which otherwise lists only 1,024 subscriptions. Each Raft group alone has
- * six.
+ * The `limit` that Jetlab passes to /subsz, which otherwise lists only 1,024 subscriptions. That is soon exceeded,
+ * because each Raft group has six subscriptions.
  */
 const MAX_SUBSCRIPTIONS = 1_000_000;
 
@@ -40,9 +40,9 @@ const JSZ_PATH: Record<JszDetail, string> = {
 };
 
 /**
- * Reads one node's monitor port. Each call rejects with a `MonitorError` if the node refuses, does not answer in time,
- * or does not answer with a JSON object. Missing fields and fields of another type are empty. Names and units are those
- * of the server.
+ * Reads one node's monitor port. Each call rejects with a `MonitorError` if the node refuses the connection, does not
+ * answer in time, or does not answer with a JSON object. A field that is missing or has an unexpected type gets an
+ * empty value. Field names and units are those of the server.
  */
 export class NodeMonitor {
   readonly node: string;
@@ -93,7 +93,10 @@ export class NodeMonitor {
     return { ...jsz, account_details: jsz.account_details.filter(({ id, name }) => (id ?? name) === this.#account) };
   }
 
-  /** Raft state of the groups of an account. Without an account, the groups of the system account: only `_meta_`. */
+  /**
+   * Reads `/raftz` for the Raft groups of an account. Without `account`, it reads the system account, whose only group
+   * is `_meta_`.
+   */
   raftz(account?: string): Promise<Raftz> {
     const path = account === undefined ? '/raftz' : `/raftz?acc=${encodeURIComponent(account)}`;
     return this.#read(path, Raftz, NO_RAFT);
@@ -109,8 +112,8 @@ export class NodeMonitor {
   }
 
   /**
-   * Returns up to `limit` client connections: the open connections with the most pending bytes, or the most recently
-   * closed connections.
+   * Returns up to `limit` client connections. With `pending`, these are the open connections with the most pending
+   * bytes. With `closed`, they are the most recently closed connections.
    */
   fewConnections(of: 'pending' | 'closed', limit: number): Promise<Connz> {
     const order = of === 'pending' ? 'sort=pending' : 'state=closed&sort=stop';
@@ -128,7 +131,10 @@ export class NodeMonitor {
     return (await this.#read(`/subsz?${query.toString()}`, Subsz)).subscriptions_list;
   }
 
-  /** Every subscription of an account on this server, also the server's own. About 100 B for each. */
+  /**
+   * Returns every subscription of an account on this server, including the server's internal ones. The response has
+   * about 100 bytes per subscription.
+   */
   async subscriptionsOf(account: string): Promise<Subsz['subscriptions_list']> {
     const query = new URLSearchParams({ subs: '1', acc: account, limit: String(MAX_SUBSCRIPTIONS) });
     return (await this.#read(`/subsz?${query.toString()}`, Subsz)).subscriptions_list;
@@ -140,7 +146,8 @@ export class NodeMonitor {
    */
   async healthz(): Promise<Health> {
     const answer = await this.#http.get('/healthz', this.#timeoutMs);
-    // The body is checked too: through the system account, an unhealthy server's response has no HTTP error status.
+    // Checks the body too, because a response that comes through the system account has no HTTP error status, even if
+    // the server is unhealthy.
     const isOk = answer.status === 200 && !/"status":"(?!ok")/.test(answer.body);
     return isOk ? { ok: true, reason: null } : { ok: false, reason: reasonOf(answer) };
   }

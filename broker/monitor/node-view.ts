@@ -55,7 +55,10 @@ export async function readNodeView(
   });
 }
 
-/** Returns the nodes of the regions in `names`, which are the regions that a node has gateways to. */
+/**
+ * Returns all nodes of the named regions. Callers pass the names of a node's gateways, to find the nodes that it
+ * reaches through them.
+ */
 export function nodesAcross(names: readonly string[], regions: readonly LabSite[]): string[] {
   return regions.flatMap(({ name, nodes }) => (names.includes(name) ? nodes : []));
 }

@@ -7,15 +7,15 @@ import { isPortFree } from './port-check.ts';
 
 const TRIES = 200;
 /**
- * Blocks are claimed within ranges of this many ports. All ranges end below 32768, where the system's ephemeral ports
- * begin.
+ * The size of a port range. A block of ports occupies part of one or more consecutive ranges. All ranges end below
+ * 32768, where the operating system's ephemeral ports begin.
  */
 const RANGE = 5_000;
 const LAST_RANGE = 25_000;
 
 /**
- * A block of ports is locked by listening on its first port plus this offset. Blocks are ten ports apart and have at
- * most nine nodes, so no node uses that port.
+ * A process locks a block of ports by listening on the block's first port plus this offset. No node uses that port,
+ * because blocks are ten ports apart and have at most nine nodes.
  */
 const CLAIM = 9;
 
@@ -35,7 +35,8 @@ export async function claimFreeBlock(
   sites?: readonly LabSite[],
   protocols: readonly ClientProtocol[] = [],
 ): Promise<ClaimedBlock> {
-  // The ports of one cluster fit into one range. Several sites need two ranges, and WebSocket or MQTT needs three.
+  // Counts the ranges of `RANGE` ports that the block spans: one for a plain cluster, two with several sites, and three
+  // with WebSocket or MQTT.
   const ranges = Math.ceil(Math.max(...portsOf(portBlock(0, nodes, sites), protocols)) / RANGE);
   for (let i = 0; i < TRIES; i += 1) {
     const first = LAST_RANGE - RANGE * (ranges === 1 ? Math.floor(Math.random() * 2) : ranges - 1);
@@ -49,7 +50,10 @@ export async function claimFreeBlock(
   throw new Error(`no free block of ports in ${TRIES} tries`);
 }
 
-/** Claims all of the ports, or none. */
+/**
+ * Locks all of the ports, and returns a function that releases them. If any port is taken, locks none and returns
+ * `null`.
+ */
 async function claimAll(ports: readonly number[]): Promise<(() => void) | null> {
   const claims = await Promise.all(ports.map(claim));
   const release = (): void => claims.forEach((end) => end?.());
@@ -58,7 +62,10 @@ async function claimAll(ports: readonly number[]): Promise<(() => void) | null> 
   return null;
 }
 
-/** Listens on the port, which only one process can do. The system frees it when the process ends. */
+/**
+ * Locks a port by listening on it. Returns a function that releases it, or `null` if the port is taken. The operating
+ * system also releases the port when this process ends.
+ */
 async function claim(port: number): Promise<(() => void) | null> {
   const server = createServer().unref();
   server.listen({ host: '127.0.0.1', port, exclusive: true });

@@ -3,8 +3,8 @@ import { describeHolderOnMac } from './holder-mac.ts';
 import { describeHolderOnWindows } from './holder-windows.ts';
 
 /**
- * The program that listens on the port: "nginx (pid 812)". `null` if nothing listens, or if the system does not tell
- * this user. Never signals a process and never throws.
+ * Names the process that listens on the port, such as "nginx (pid 812)". Returns `null` if nothing listens, or if the
+ * operating system hides the process from this user. Never signals a process and never throws.
  */
 export async function describeHolder(port: number): Promise<string | null> {
   const describe = byPlatform[process.platform];

@@ -15,8 +15,8 @@ import { isPortFree } from './port-check.ts';
 export interface FreeBlock {
   block: PortBlock;
   /**
-   * Set if the block that was tried first was not free. Names the first port that was in use, and the program that uses
-   * it.
+   * Set if the first block that was tried was not free. `port` is the first of its ports that was in use, and `holder`
+   * names the process that uses that port.
    */
   moved: { port: number; holder: string | null } | null;
 }

@@ -1,7 +1,10 @@
 import { readdir, readFile, readlink } from 'node:fs/promises';
 import { basename } from 'node:path';
 
-/** Uses only /proc: finds the inode of the listening socket, then the process that has it open. */
+/**
+ * Names the process that listens on a port, using only /proc. Finds the inode of the listening socket, and then the
+ * process that has this inode open.
+ */
 export async function describeHolderOnLinux(port: number): Promise<string | null> {
   const tables = await Promise.all(['/proc/net/tcp', '/proc/net/tcp6'].map(readOrEmpty));
   const listeners = tables.flatMap((table) => parseListeners(table)).filter((l) => l.port === port);
@@ -46,8 +49,8 @@ async function findOwner(links: ReadonlySet<string>): Promise<number | null> {
 }
 
 /**
- * Returns the file name of a process's program. Falls back to /proc/<pid>/comm, which has at most 15 characters and can
- * be the name of a thread.
+ * Returns the file name of a process's executable. Falls back to /proc/<pid>/comm, which has at most 15 characters and
+ * can be the name of a thread.
  */
 async function programName(pid: number): Promise<string> {
   const exe = await readlink(`/proc/${pid}/exe`).catch(() => '');

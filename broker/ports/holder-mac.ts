@@ -9,7 +9,10 @@ export async function describeHolderOnMac(port: number): Promise<string | null> 
   return parseLsof(output);
 }
 
-/** First process in the output of `lsof -F pc`: one field per line, `p812` then `cnginx`. */
+/**
+ * Names the first process in the output of `lsof -F pc`, which has one field per line: `p812` for the pid, then
+ * `cnginx` for the command.
+ */
 export function parseLsof(output: string): string | null {
   const pid = /^p(\d+)$/m.exec(output)?.[1];
   const name = /^c(.+)$/m.exec(output)?.[1];

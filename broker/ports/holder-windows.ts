@@ -28,7 +28,10 @@ export function parseNetstat(output: string, port: number): number | null {
   return null;
 }
 
-/** Name in `tasklist /FO CSV /NH`: `"nginx.exe","812","Services","0","9,876 K"`. `null` if there is no such process. */
+/**
+ * Returns the process name from the output of `tasklist /FO CSV /NH`, such as `"nginx.exe","812","Services","0","9,876
+ * K"`. Returns `null` if the output lists no process.
+ */
 export function parseTasklist(output: string): string | null {
   return /^"((?:[^"]|"")+)","\d+"/m.exec(output)?.[1] ?? null;
 }

@@ -10,16 +10,17 @@ const CLOCKS_DIFFER_MS = 10;
 export const VERDICT_TIMEOUT_MS = 60_000;
 
 /**
- * Judges the period from `from` until now for a test. Waits while a message can still be retried or redelivered, and
- * while a stream cannot be read.
+ * Returns the verdict on the programs' traffic from the time `from` until now, for use in a test. Waits while a message
+ * can still be retried or redelivered, and while a stream cannot be read.
  *
- * @throws JetlabError `streams-unread`, because a verdict without the streams would look clean
+ * @throws JetlabError `streams-unread` if a stream stays unreadable, because the verdict would then miss problems
  */
 export async function awaitVerdict(
   { timeoutMs, ...asked }: Pick<Question, 'programs' | 'from' | 'patienceMs'> & { timeoutMs: number },
   verdictOf: (question: Question) => Promise<ProgramVerdict>,
 ) {
-  // The timestamps of the links can be a little ahead of this clock, so wait before taking the end of the period.
+  // The timestamps from the client links can be a little ahead of this process's clock. Waiting here keeps the latest
+  // messages inside the judged period.
   await delay(CLOCKS_DIFFER_MS);
   const question = { ...asked, to: Date.now() };
   for (; ; await delay(JUDGE_EVERY_MS)) {

@@ -6,7 +6,10 @@ import { marksOf } from './marks.ts';
 /** The fields of a message that are recorded. */
 export type Described = Pick<Sent, 'subject' | 'size' | 'id' | 'print' | 'gist' | 'marks' | 'isConditional' | 'batch'>;
 
-/** The roles in a fast batch, by the operation in the reply subject (ADR-50): start, append, commit, end of batch. */
+/**
+ * A message's role in a fast batch, indexed by the operation number in its reply subject (ADR-50): 0 start, 1 append, 2
+ * commit, 3 end of batch.
+ */
 const FAST_ROLES = ['member', 'member', 'commit', 'end'] as const;
 
 /**

@@ -5,8 +5,8 @@ import type { ProgramGap } from '#domain/program/program.ts';
  */
 const JOIN_MS = 1_000;
 /**
- * A program that has tried nothing for this long has given up or has nothing to send, so its period of failures counts
- * as over.
+ * If a program tries nothing for this long, its open gap counts as over. The program has given up, or has nothing to
+ * send.
  */
 const IDLE_MS = 15_000;
 const KEPT = 20;
@@ -45,7 +45,7 @@ export class Gaps {
     if (now - this.#lastTrouble > IDLE_MS) this.progress(this.#lastTrouble);
   }
 
-  /** Records a reconnect. That ends the current gap only if it was just a lost connection, without failed publishes. */
+  /** Records a reconnect. This ends the open gap only if no publish has failed during the gap. */
   connected(at: number): void {
     if (this.all.at(-1)?.publishes === 0) this.progress(at);
   }

@@ -1,5 +1,8 @@
 const MESSAGE_ID = /\r\nNats-Msg-Id:[ \t]*([^\r\n]*)/;
-/** Longer message ids are truncated, so that the recorded traffic stays small. A hash of the whole id is appended. */
+/**
+ * The most characters of a message id that are recorded, so that the recorded traffic stays small. A longer id is
+ * truncated, and a hash of the whole id is appended.
+ */
 const LONGEST_ID = 200;
 
 /** A 53-bit hash that identifies a payload without storing it. It does not protect against forgery. */

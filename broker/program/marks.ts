@@ -1,11 +1,14 @@
 import { MAX_MARKS } from '#domain/program/ledger.ts';
 import { hashOf } from './hash.ts';
 
-/** Only the beginning of a longer payload is searched for words. */
+/** Only this many bytes at the start of a payload are searched for words that can be ids. */
 const MAX_READ_BYTES = 16_384;
-/** Shorter words can be in two messages by chance, so their marks are made negative to tell them apart. */
+/**
+ * A word with fewer characters than this can occur in two unrelated messages by chance. Its mark is negated, so that it
+ * can be told from the mark of a long word.
+ */
 const LONG_WORD = 6;
-/** A word without a digit counts as an id from this length on. */
+/** A word without a digit counts as an id if it has at least this many characters. */
 const RANDOM_WORD = 16;
 
 /** Matches a time stamp: RFC 3339, or a Unix time in seconds, milliseconds, microseconds or nanoseconds. */
@@ -25,7 +28,8 @@ export function marksOf(
   const text = whole.replaceAll(TIME_STAMP, ' ');
   const words = new Set<string>();
   for (const [word] of `${subject} ${id ?? ''} ${text}`.matchAll(WORD)) {
-    // The parts count too, because a result may be called `invoice-17` where its input is `order-17`.
+    // The parts of a word between `-` and `_` are candidates too, because the input `order-17` may have the result
+    // `invoice-17`.
     for (const part of [word, ...word.split(/[-_]/)])
       if (part.length >= RANDOM_WORD || /\d/.test(part)) words.add(part);
     if (words.size >= MAX_MARKS) break;

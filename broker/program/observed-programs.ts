@@ -30,7 +30,7 @@ interface Known {
   connectInfo: ConnectInfo;
   connectedAt: number;
   clients: Set<Client>;
-  /** How many of its connections broke, and how many new ones followed them. */
+  /** `broken` counts the program's broken connections, and `reconnects` the new connections that replaced them. */
   broken: number;
   reconnects: number;
   /** Set only while the program's traffic is observed. */
@@ -94,7 +94,7 @@ export class ObservedPrograms {
     });
   }
 
-  /** The program names that a trip can aim at. */
+  /** Returns the names of the programs for which a trip can be set, which are those whose traffic can be parsed. */
   names(): string[] {
     return [...this.#known].flatMap(([name, known]) => (whyNotWatched(known) === null ? [name] : []));
   }
@@ -175,8 +175,8 @@ export class ObservedPrograms {
 }
 
 /**
- * Returns why a program's traffic cannot be observed, or `null` if it can. It cannot be observed if its newest
- * connection or any of its open connections is unreadable, for example because of TLS.
+ * Returns why a program's traffic cannot be observed, or `null` if it can. The program's newest connection and all its
+ * open connections must be readable, which rules out TLS, for example.
  */
 function whyNotWatched({ connectInfo, clients }: Known): string | null {
   const opaque = [connectInfo, ...clients].find((connection) => connection.opaque !== null)?.opaque;

@@ -6,12 +6,15 @@ import { Gaps } from './gaps.ts';
 import { Ring } from './ring.ts';
 import type { SetTrip } from './trips.ts';
 
-/** How many stream names are kept for one program. The same limit applies to its subjects and to its consumer names. */
+/**
+ * The most stream names that are kept for one program. The same limit applies to the program's subjects and consumer
+ * names.
+ */
 const MAX_NAMES = 20;
 
 /**
- * The rate limit for searching payloads for words that can be ids (marks). It keeps the cost of watching low for a
- * program under load.
+ * Limits how many payloads are searched for marks (words that can be ids). The limit keeps the cost of observing a busy
+ * program low.
  */
 const MARKED = { burst: 2_000, perSecond: 500 };
 
@@ -29,12 +32,12 @@ export class Pages {
   #last = 0;
   #marksLeft = MARKED.burst;
 
-  /** Whether one more payload may be searched for words. */
+  /** Returns whether the rate limit `MARKED` allows searching one more payload for marks. If so, counts that search. */
   mayMark(): boolean {
     return this.#marksLeft >= 1 && this.#marksLeft-- > 0;
   }
 
-  /** Raises the number of payloads that may be searched, in proportion to the time that has passed. */
+  /** Refills the budget of `mayMark` for the `ms` milliseconds that have passed. */
   allowMarks(ms: number): void {
     this.#marksLeft = Math.min(MARKED.burst, this.#marksLeft + (MARKED.perSecond * ms) / 1_000);
   }
@@ -52,8 +55,8 @@ export class Pages {
 }
 
 /**
- * Counts the traffic of one program, and finds the periods in which it got no acks. The `Tap` on each of its
- * connections reports to it.
+ * Counts the traffic of one program, and finds the periods in which the program got no acks. The data comes from the
+ * `Tap` on each of the program's connections.
  */
 export class ProgramStats {
   readonly name: string;
@@ -104,7 +107,7 @@ export class ProgramStats {
 
   published(connection: number, described: Described, reply: string | null): Sent {
     const { subject, size, id, print, gist, marks, isConditional, batch } = described;
-    // This runs for each message, so all entries have the same object shape and no spread is used.
+    // For speed, every `Sent` is built with the same fields and without a spread: this code runs for each message.
     const sent: Sent = {
       program: this.name,
       connection,
@@ -139,7 +142,9 @@ export class ProgramStats {
     return sent;
   }
 
-  /** Undoes `waitingFor`, because the response was not the last one. */
+  /**
+   * Marks a publish as waiting again after `waitingFor` has removed it. Call this if a further response will follow.
+   */
   keepWaiting(sent: Sent): void {
     if (sent.reply !== null) this.#pages.waiting.set(sent.reply, sent);
   }
@@ -204,7 +209,7 @@ export class ProgramStats {
     this.#total.taken++;
   }
 
-  /** Records a program's reply. Returns the delivery that it is for, if that delivery was observed. */
+  /** Records the program's ack, nak or term of a delivery. Returns that delivery, if it was observed. */
   replied(ackSubject: string, reply: Delivery['reply']): Delivery | undefined {
     const taken = this.#pages.unacked.get(ackSubject);
     if (taken === undefined || reply === null) return undefined;
@@ -222,7 +227,10 @@ export class ProgramStats {
     keep(this.#subscriptions, subject, subject);
   }
 
-  /** Records that a subscription of the program is that of a push consumer. */
+  /**
+   * Records that the program reads a push consumer. `subject` is the consumer's deliver subject, which is then no
+   * longer listed as a core subscription.
+   */
   pushes(consumer: { stream: string; name: string }, subject: string): void {
     this.#subscriptions.delete(subject);
     this.pulls(consumer);
@@ -238,7 +246,8 @@ export class ProgramStats {
     for (const item of changes.length === 0 ? sent : [...sent, ...changes].toSorted((a, b) => a.at - b.at)) {
       if (!('what' in item)) {
         if (isTroubled(item, now)) this.#gaps.trouble(item.at, 'publishes');
-        // A publish that got its response ends the open gap, even if its own late response opened that gap.
+        // The response to a publish ends the open gap. That includes a gap that the line above has just opened because
+        // this same response was late.
         if (this.#gaps.isOpen && isSettled(item)) this.#gaps.progress(item.answeredAt ?? now);
       } else if (item.what === 'broken') this.#gaps.trouble(item.at, 'broken');
       else if (item.what === 'connected') this.#gaps.connected(item.at);

@@ -13,7 +13,10 @@ import type { Client, Cluster } from '../embed/api.d.ts';
 import { startCluster } from '../embed/index.ts';
 import { startTestCluster, testServerProgram, until } from '../testing/index.ts';
 
-/** The timeout for responses, long enough for a busy machine. A test that expects no response does not wait for it. */
+/**
+ * The timeout for responses, long enough for a busy machine. Tests that expect no response do not wait for this
+ * timeout.
+ */
 const ANSWER_MS = 60_000;
 const SITUATIONS = Number(process.env['JETLAB_SITUATIONS'] ?? 12);
 
@@ -346,7 +349,7 @@ const FAULTS = [
   'refuseNextPublish',
 ] as const satisfies (keyof Client)[];
 const order = fc.record({
-  /** What happens to each attempt. */
+  /** The fault that hits each attempt to publish the order: the first attempt, then the retry. */
   faults: fc.array(fc.constantFrom(...FAULTS), { maxLength: 2 }),
   retries: fc.boolean(),
   id: fc.constantFrom('none', 'same', 'new'),

@@ -6,7 +6,7 @@ import type { Ledger } from '#domain/program/ledger.ts';
 import { subjectMatches } from '#domain/subject/subject.ts';
 import { idIn, hashOf } from './hash.ts';
 
-/** How much traffic before the judged period is read too. It shows how the programs usually behave. */
+/** Traffic from this long before the judged period is read too. It shows how the programs usually behave. */
 const CONTEXT_MS = 5_000;
 /** The maximum number of messages to read from one stream for one verdict. */
 const MAX_READ = 50_000;
@@ -72,7 +72,8 @@ export async function readEvidence(
     const { all, missing } = await listStreams(connection);
     const isCovered = (subject: string) =>
       all.some(({ config }) => config.subjects.some((pattern) => subjectMatches(subject, pattern)));
-    // A stream without a leader is listed without its subjects, so it may be the one that the programs publish to.
+    // The server lists a stream without a leader only by name, in `missing`. If no other stream covers a subject that
+    // the programs publish to, it may belong to such a stream.
     if (missing.length > 0 && !subjects.every(isCovered)) for (const name of missing) named.add(name);
     for (const info of all) {
       const { name, subjects: patterns } = info.config;

@@ -12,8 +12,8 @@ const MAX_REMEMBERED = 1_000;
 export class Subscriptions {
   readonly #stats: ProgramStats;
   /**
-   * The subscription id for each subject. When Jetlab fakes a server's refusal, the MSG must carry this id to reach the
-   * client's request.
+   * The subscription id for each subject. When Jetlab fakes a server's refusal of a publish, the MSG must carry the id
+   * of the inbox subscription, or the client would ignore it.
    */
   readonly #sids = new Map<string, string>();
   /** The reply subjects of the program's pending API requests about consumers. */
@@ -67,7 +67,10 @@ export class Subscriptions {
     if (reply !== null) remember(this.#requests, reply, true);
   }
 
-  /** Whether a publish to this subject answers a request. If so, it is counted. */
+  /**
+   * Returns whether a publish to this subject is the program's reply to a request. If so, counts the reply in the
+   * stats.
+   */
   replies(subject: string): boolean {
     if (this.#requests.size === 0 || !this.#requests.delete(subject)) return false;
     this.#stats.other.replied++;

@@ -83,7 +83,7 @@ export class Tap {
     by.hit(sent);
     this.#down?.insert(refusal.frame);
     this.#stats.answered(Object.assign(sent, { answer: 'refused', reason: refusal.reason }));
-    // A real server closes the connection after a max_payload error, so the link does too.
+    // nats-server closes the connection after a max_payload error, so the link does too when it fakes that error.
     if (by.trip.how === 'max-payload') queueMicrotask(() => this.#connection.end());
     return true;
   }
@@ -116,7 +116,7 @@ export class Tap {
     return 'pass';
   }
 
-  /** Delays only this ack, as a slow leader would. The rest of the connection continues. */
+  /** Delays only this ack, as a slow leader would. Other traffic on the connection is not held up. */
   #sendLate({ bytes, start, end }: Frame, sent: Sent, by: SetTrip, ms: number): void {
     const ack = Buffer.from(bytes.subarray(start, end));
     const send = (): void => {

@@ -24,7 +24,10 @@ export class SetTrip<T extends Trip = Trip> {
   }
 }
 
-/** The first trip of these kinds that matches the message. Decrements its remaining count. */
+/**
+ * Returns the first trip of one of `kinds` that matches the message, and decrements the number of messages that this
+ * trip may still hit. Returns `null` if no trip matches.
+ */
 export function takeTrip<K extends TripKind>(
   trips: readonly SetTrip[],
   kinds: readonly K[],

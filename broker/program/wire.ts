@@ -5,7 +5,7 @@ import type { Frame } from '../link/index.ts';
 
 /* This file parses the JetStream content of client protocol messages, such as acks and deliveries. */
 
-/** A longer payload cannot be the ack of a stream. */
+/** The maximum size of a publish ack in bytes. A longer payload is not treated as an ack. */
 const LONGEST_ACK = 2_000;
 /** The two error codes for "wrong last sequence" (server/errors.json). */
 const CONFLICTS = new Set([10071, 10164]);
@@ -53,7 +53,10 @@ export function deliveryIn(reply: string): Pick<Delivery, 'stream' | 'consumer' 
   return { stream, consumer, attempt: Number(attempt), sequence: Number(sequence) };
 }
 
-/** Parses a program's reply to a delivery; `null` if it only reports progress. */
+/**
+ * Parses a program's reply to a delivery as ack, nak or term. Returns `null` for any other reply, such as "in
+ * progress".
+ */
 export function replyIn({ bytes, payloadAt, payloadEnd }: Frame): Delivery['reply'] {
   const word = bytes.toString('latin1', payloadAt, Math.min(payloadEnd, payloadAt + 4));
   if (word === '' || word === '+ACK' || word === '+NXT' || word === '+OK') return 'ack';
@@ -61,7 +64,10 @@ export function replyIn({ bytes, payloadAt, payloadEnd }: Frame): Delivery['repl
   return word === '+TER' ? 'term' : null;
 }
 
-/** The delay that a nak asks for: `-NAK {"delay":NANOSECONDS}`. 0 if it names none. */
+/**
+ * Returns the redelivery delay that a nak asks for, in milliseconds; 0 if it names none. The payload is `-NAK
+ * {"delay":NANOSECONDS}`.
+ */
 export function nakDelayIn({ bytes, payloadAt, payloadEnd }: Frame): number {
   const text = bytes.toString('latin1', payloadAt, Math.min(payloadEnd, payloadAt + LONGEST_ACK));
   return Number(/"delay":\s*(\d+)/.exec(text)?.[1] ?? 0) / 1e6;
@@ -76,7 +82,9 @@ export function ownSubjectOf(subject: string): string | null {
   return subject.startsWith('$SYS.') || subject.startsWith('_INBOX.') ? null : subject;
 }
 
-/** Whether the answer to this request describes a consumer. */
+/**
+ * Whether the subject is that of an API request whose response is a consumer info: consumer info or consumer create.
+ */
 export function asksForConsumer(subject: string): boolean {
   return /\.API\.CONSUMER\.(?:INFO|CREATE|DURABLE\.CREATE)\./.test(subject);
 }

@@ -13,14 +13,15 @@ export interface Download {
   /** The expected SHA-256 in lower-case hex. Jetlab accepts the file only if it matches. */
   sha256: string;
   onBytes(done: number, total: number | undefined): void;
-  /** How long an attempt may receive no data. */
+  /** An attempt is aborted if it receives no data for this long. */
   stallMs?: number;
   attempts?: number;
 }
 
 /**
- * Downloads a file with a known SHA-256. Continues after a failed attempt if the server supports that. If the complete
- * file has the wrong SHA-256, deletes it and downloads it once more from the start.
+ * Downloads a file with a known SHA-256. After a failed attempt, resumes the download if the server supports range
+ * requests. If the complete file has the wrong SHA-256, deletes it and downloads it once more from the start.
+ *
  * @throws the error of the last attempt
  */
 export async function download({ attempts = 4, stallMs = 20_000, ...wanted }: Download): Promise<void> {
@@ -45,7 +46,7 @@ export async function download({ attempts = 4, stallMs = 20_000, ...wanted }: Do
   throw last;
 }
 
-/** Downloads a small text file, for lists of SHA-256 sums. */
+/** Downloads a small text file, such as a list of SHA-256 sums, and returns its content. */
 export async function downloadText(url: string, timeoutMs = 20_000): Promise<string> {
   const response = await fetch(url, { signal: AbortSignal.timeout(timeoutMs) });
   if (!response.ok) throw new HttpStatusError(response.status);
@@ -73,7 +74,8 @@ async function fetchRest(wanted: Omit<Download, 'attempts' | 'stallMs'>, stallMs
   try {
     const headers = have > 0 ? { range: `bytes=${have}-` } : undefined;
     const response = await fetch(wanted.url, { signal: stall.signal, ...(headers && { headers }) });
-    // 416: there is no more data. The SHA-256 shows whether the file is complete.
+    // Status 416 means that the server has no bytes beyond those already downloaded. The SHA-256 check that follows
+    // shows whether the file is complete.
     if (response.status === 416 && have > 0) {
       await response.body?.cancel();
       return;

@@ -13,7 +13,7 @@ import { standIn, temporaryFolder } from './testing/stand-in.ts';
 /** All sources that need no network, in the order of the registry. */
 const local = [environment, bundled, cache, path];
 
-// The programs of this test are shell scripts.
+// Skipped on Windows, because these tests use shell scripts as fake nats-server binaries.
 describe.runIf(process.platform !== 'win32')('the source of the server program', () => {
   test('is searched in the order environment, bundled, cache, PATH, download', () => {
     expect(SOURCES.slice(0, 4)).toEqual(local);
@@ -135,7 +135,10 @@ async function install(cacheDir: string, version: string) {
   });
 }
 
-/** A machine with a program in each of the four places, each with another version. */
+/**
+ * Puts a fake nats-server, each with a different version, in four places: JETLAB_NATS_SERVER, the app's folder, the
+ * cache and PATH.
+ */
 async function preparedPlace() {
   const folder = await temporaryFolder();
   const { dir } = folder;

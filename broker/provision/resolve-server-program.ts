@@ -4,7 +4,8 @@ import type { ProgramSource, ProvisionContext, ServerProgram } from './source.ts
 import { SOURCES } from './sources/registry.ts';
 
 /**
- * Finds the nats-server for the lab, from the first source that has one, or that has the wanted version.
+ * Finds the nats-server binary for the lab. Takes the first one found in the sources below, in this order. If
+ * `context.version` is set, skips binaries of other versions.
  *
  *     JETLAB_NATS_SERVER > bundled with the app > verified cache > PATH > Debian archive > official release
  *

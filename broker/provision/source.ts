@@ -11,13 +11,16 @@ export interface Progress {
   total?: number;
 }
 
-/** What each source of a nats-server (cache, PATH, download and so on) gets for its search. */
+/** The input for searching one source of the nats-server binary, such as the cache, PATH or a download. */
 export interface ProvisionContext {
-  /** Jetlab's cache folder. Programs live in its `nats-server` folder. */
+  /** Jetlab's cache folder. Downloaded binaries are kept in its `nats-server` subfolder. */
   cacheDir: string;
-  /** Accept only this release (`2.12.4`) or line (`2.12`). If left out, Jetlab uses its default program. */
+  /**
+   * Accept only this exact version (`2.12.4`), or any patch release of this minor version (`2.12`). If left out, Jetlab
+   * uses its default nats-server.
+   */
   version?: string | undefined;
-  /** The folder of the program in a packaged app. */
+  /** In a packaged app, the folder that contains the bundled nats-server binary. */
   bundledDir?: string | undefined;
   env: Record<string, string | undefined>;
   onProgress(progress: Progress): void;
@@ -30,9 +33,9 @@ export interface ProvisionContext {
 export type Lookup = { found: ServerProgram } | { absent: string | null };
 
 /**
- * A place where Jetlab looks for a nats-server, such as PATH or the cache. A source throws only for a problem that the
- * user must know about: the program that the user named does not work, or a verified file has changed. After any other
- * failure it reports `absent`.
+ * A place where Jetlab looks for a nats-server binary, such as PATH or the cache. A source throws only for a problem
+ * that the user must know about: the binary that the user named does not work, or a verified file has changed. After
+ * any other failure it returns `absent`.
  */
 export interface ProgramSource {
   name: string;

@@ -3,7 +3,7 @@ import { StringDecoder } from 'node:string_decoder';
 /** Longest line in characters. The rest of a longer line is cut off. */
 const MAX_LINE = 16_384;
 
-/** Splits a byte stream into lines. Characters that span two chunks stay correct. */
+/** Splits a byte stream into lines. A multi-byte character that is split across two chunks is decoded correctly. */
 export class LineSplitter {
   readonly #decoder = new StringDecoder('utf8');
   readonly #onLine: (line: string) => void;

@@ -1,8 +1,9 @@
 import { closeSync, fstatSync, openSync, renameSync, writeSync } from 'node:fs';
 
 /**
- * A log file with rotation: at `maxBytes` it becomes `<path>.1` and replaces the older one. If Jetlab cannot write the
- * file, it stops writing without an error, because a full disk must not end the servers. The log in memory continues.
+ * A log file with rotation: at `maxBytes` the file is renamed to `<path>.1`, replacing any earlier file of that name.
+ * If a write fails, this class silently stops writing, because a full disk must not end the servers. The log in memory
+ * is not affected.
  */
 export class LogFile {
   readonly #path: string;

@@ -18,8 +18,8 @@ const PREFIXED =
 export const FATAL_START = /^(nats-server[^:\s]*: |panic: |fatal error: )/;
 
 /**
- * Reads one line of output. A line without a prefix is a start error, a panic, or belongs to the line before it. In the
- * last case it gets the level and time of `previous`.
+ * Parses one line of nats-server's output. A line without the usual prefix is a start-up error, a panic, or a
+ * continuation of the line before. A continuation gets the level and time of `previous`.
  */
 export function parseLogLine(line: string, now: number, previous: ParsedLine | null): ParsedLine {
   const match = PREFIXED.exec(line);
@@ -41,8 +41,8 @@ export function parseLogLine(line: string, now: number, previous: ParsedLine | n
 }
 
 /**
- * The line that explains an exit: the first one marked FTL, without the prefix with the program name. `null` if the
- * server ended without one.
+ * Returns the text of the first FTL line, which explains why the server exited, without a leading "nats-server: ".
+ * Returns `null` if there is no FTL line.
  */
 export function fatalText(lines: readonly ParsedLine[]): string | null {
   const first = lines.find((line) => line.level === 'FTL');

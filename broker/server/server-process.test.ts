@@ -8,7 +8,10 @@ let cwd: string;
 beforeEach(() => (cwd = mkdtempSync(join(tmpdir(), 'jetlab-process-'))));
 afterEach(() => rmSync(cwd, { recursive: true, force: true }));
 
-/** A process that runs the script, instead of a server, for tests about its exit. */
+/**
+ * Spawns a `ServerProcess` that runs this Node script in place of nats-server, so that a test controls its output and
+ * its exit.
+ */
 async function run(script: string) {
   const lines: string[] = [];
   const onLine = (_: unknown, raw: string) => void lines.push(raw);

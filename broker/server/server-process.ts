@@ -5,7 +5,10 @@ import { LineSplitter } from './line-splitter.ts';
 import { fatalText, parseLogLine, type ParsedLine } from './log-line.ts';
 import { systemSignal, type ServerSignal } from './server-signal.ts';
 
-/** How long to wait for the end of the output after the exit. A child of the program can keep the pipe open. */
+/**
+ * How long to wait for the end of the output after the process has exited. The limit is needed because a child of that
+ * process can keep the pipe open.
+ */
 const OUTPUT_END_MS = 250;
 /** Number of log lines in an exit event. */
 const TAIL_LINES = 40;
@@ -31,9 +34,11 @@ export interface ServerProcessOptions {
 }
 
 /**
- * One nats-server process, from spawn to exit. A restart creates a new object, so events of the old and the new process
- * cannot be confused. The owner must stop it. This object reads the server's output all the time. If the process that
- * reads it dies, the server exits at its next log line (Go: SIGPIPE on stderr).
+ * One nats-server process, from spawn to exit. The code that spawns it must also stop it. A restart creates a new
+ * object, so events of the old and the new process cannot be confused.
+ *
+ * This object reads the server's output all the time. If this Node process dies, the server exits at its next log line,
+ * because Go ends a program on SIGPIPE on stderr.
  */
 export class ServerProcess {
   readonly pid: number;

@@ -1,9 +1,9 @@
 import { labError } from '#domain/lab/errors.ts';
 
 /**
- * Signals for a server process. `term` ends it gracefully: the server hands over its leaders. `interrupt` does the same
- * and also works in lame duck mode, where the server ignores SIGTERM (server/signal.go). `stop` and `cont` pause and
- * resume it. `lame-duck` is SIGUSR2.
+ * Signals for a server process. `term` ends it gracefully: the server first transfers its Raft leaderships. `interrupt`
+ * does the same and also works in lame duck mode, where the server ignores SIGTERM (server/signal.go). `stop` and
+ * `cont` pause and resume the process. `lame-duck` is SIGUSR2.
  */
 export type ServerSignal = 'term' | 'interrupt' | 'kill' | 'stop' | 'cont' | 'lame-duck';
 

@@ -12,10 +12,10 @@ accounts {
 `;
 
 /**
- * A cluster that Jetlab does not manage, with the users `app`, `few` (who may make no requests) and `sys` (for the
- * system account). It has no JetStream leader yet.
+ * Starts a cluster that Jetlab does not manage. Its users are `app`, `few` (who may make no requests) and `sys` (for
+ * the system account). Does not wait for the election of a meta leader.
  *
- * @param names of the servers, up to nine
+ * @param names the names of the servers, up to nine
  * @param options.first more configuration for the first server
  */
 export async function startConfiguredCluster(

@@ -1,4 +1,4 @@
-/** Real clusters for the tests of every folder. */
+/** Test helpers that start clusters of nats-server processes. The tests of every folder may use them. */
 export { builtEntry } from './built-entry.ts';
 export { startTestCluster, type TestCluster, type TestClusterOptions } from './test-cluster.ts';
 export { startConfiguredCluster } from './configured-cluster.ts';

@@ -1,8 +1,8 @@
 import { cacheDir, resolveServerProgram } from '../provision/index.ts';
 
 /**
- * A nats-server 2.10, the oldest line that Jetlab supports: JETLAB_OLD_NATS_SERVER, or the one that Jetlab finds. If
- * there is none, returns the reason.
+ * Finds a binary of nats-server 2.10, the oldest minor version that Jetlab supports. Uses JETLAB_OLD_NATS_SERVER if it
+ * is set, and otherwise Jetlab's usual search. If there is no such binary, `absent` says why.
  */
 export async function oldServerProgram(): Promise<{ path: string } | { absent: string }> {
   const given = process.env['JETLAB_OLD_NATS_SERVER'];

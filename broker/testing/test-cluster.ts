@@ -23,14 +23,14 @@ export interface TestClusterOptions {
   /** The lab's folder, which is kept after the test. By default, a temporary folder is used and then deleted. */
   dir?: string;
   timings?: Partial<ClusterTimings>;
-  /** `false` does not start the servers. */
+  /** Whether to start the servers; `true` by default. */
   start?: boolean;
   program?: { path: string };
   /** Use `quick` in tests that need an election but do not test its timing: see `QuickElections`. */
   elections?: 'quick';
 }
 
-/** A real cluster on free ports with everything that it needs. Ends with `await using`. */
+/** A cluster of nats-server processes on free ports, with its own broker host and folder. `await using` stops it. */
 export class TestCluster implements AsyncDisposable {
   readonly nodes: readonly NodeName[];
   readonly sites: readonly LabSite[];

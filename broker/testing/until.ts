@@ -7,9 +7,9 @@ import { setTimeout as delay } from 'node:timers/promises';
 const TIMEOUT_MS = 90_000;
 
 /**
- * Polls until the callback returns something other than `null`, `undefined` or `false`, and returns that. Rejects after
- * `withinMs` with the name of the condition and the last result: from `lastSeen`, or the last return value or error of
- * the callback.
+ * Polls until `poll` returns something other than `null`, `undefined` or `false`, and returns that value. Rejects after
+ * `withinMs`. The error names the `condition` and shows the result of `lastSeen`, or else the last result or error of
+ * `poll`.
  */
 export async function until<T>(
   condition: string,

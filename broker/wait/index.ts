@@ -29,7 +29,10 @@ export function waitUntil(condition: () => boolean | Promise<boolean>, polling: 
   return pollUntil(condition, (isTrue) => isTrue, polling);
 }
 
-/** Repeats work that fails with a transient error. Throws any other error at once, and the last one when the time is over. */
+/**
+ * Runs `work`, and retries it while it fails with a transient error. Any other error is thrown at once. When the time
+ * is over, the last transient error is thrown.
+ */
 export async function retry<T>(
   work: () => Promise<T>,
   isTransient: (error: unknown) => boolean,

@@ -19,14 +19,14 @@ export class Publisher {
     this.#client = jetstream(connection);
   }
 
-  /** @param id the same for the same message, also after a restart: the number of an order, not a random one */
+  /** @param id identifies the message, even after a restart: use an order number, for example, not a random id */
   async publish(subject: string, data: string | Uint8Array, id: string, headers?: MsgHdrs): Promise<PubAck> {
     const deadline = Date.now() + GIVE_UP_MS;
     for (let pause = 50; ; pause = Math.min(2 * pause, 1_000)) {
       try {
         return await this.#client.publish(subject, data, { msgID: id, timeout: 2_000, ...(headers && { headers }) });
       } catch (error) {
-        // The stream has read the message and refuses it, so it would refuse it again.
+        // The stream has read the message and refused it, so it would refuse a retry too.
         const isRefused = error instanceof JetStreamApiError && error.status < 500;
         if (isRefused || Date.now() > deadline) throw error;
         await delay(pause);

@@ -10,8 +10,8 @@ import { jetstream } from '@nats-io/jetstream';
  */
 export async function work(connection, { stream, consumer, signal }, handle) {
   const source = await jetstream(connection).consumers.get(stream, consumer);
-  // The client asks again when it hears nothing for `expires`. With the default of 30 s, the worker would pause longer than
-  // the election of a new leader takes.
+  // The client sends a new pull request after `expires` without a response. With the default of 30 s, the worker would
+  // pause for longer than a leader election takes.
   const messages = await source.consume({ max_messages: 100, expires: 5_000 });
   signal.addEventListener('abort', () => void messages.close(), { once: true });
   for await (const message of messages) {

@@ -1,7 +1,8 @@
 import { registerHooks } from 'node:module';
 
 /**
- * Loaded before the built main process (`--import`). Resolves the import of `electron` to the file next to this one.
+ * Node loads this file before the built main process (`--import`). It redirects imports of `electron` to the fake
+ * module in ./electron.ts.
  */
 const standIn = new URL('./electron.ts', import.meta.url).href;
 

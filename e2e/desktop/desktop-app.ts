@@ -9,7 +9,10 @@ import type { FromApp, ToApp } from './messages.ts';
 import { withheldIn, type Withheld } from './withheld.ts';
 
 const root = join(import.meta.dirname, '../..');
-/** The origin of the app's pages in the stand-in. Only Electron can serve `jetlab://app`. */
+/**
+ * The origin of the app's pages when the stand-in for Electron (./electron.ts) runs them. Only Electron itself can
+ * serve `jetlab://app`.
+ */
 const ORIGIN = 'http://app.localhost';
 
 interface Start {
@@ -21,12 +24,17 @@ interface Start {
   context: BrowserContext;
 }
 
-/** The `electron` module in the main process, plus the calls that the stand-in has recorded. */
+/**
+ * The `electron` module as a test sees it in the main process. The stand-in for Electron adds `seen`, which records the
+ * app's calls, and `release`.
+ */
 export type Main = typeof Electron & Pick<typeof import('./electron.ts'), 'seen' | 'release'>;
 
 /** The built desktop app while a test uses it: in Electron, or in Node with the stand-in for Electron. */
 export interface DesktopApp {
-  /** The window with this position among those that were opened; waits for it. */
+  /**
+   * Waits for a window and returns its page. `index` counts the windows in the order in which they were opened, from 0.
+   */
   window(index?: number): Promise<Page>;
   /** Runs a function in the main process. The function is sent as text, so it can use only its two arguments. */
   evaluate<R, A = null>(run: (electron: Main, arg: A) => R | Promise<R>, arg?: A): Promise<R>;
@@ -34,26 +42,29 @@ export interface DesktopApp {
   readonly output: string;
   /** The exit code of the app. */
   readonly ended: Promise<number | null>;
-  /** Quits the app if it still runs, as a signal does, without a confirmation dialog. */
+  /** Quits the app if it still runs. Like SIGTERM, this shows no confirmation dialog. */
   quit(): Promise<void>;
 }
 
 const program = findElectron(root);
-/** Whether the real Electron is installed. Only the stand-in records calls in `seen`. */
+/**
+ * Whether Electron is installed. If not, tests use the stand-in in ./electron.ts. Only the stand-in records the app's
+ * calls in `seen`.
+ */
 export const hasElectron = program !== null;
 
 export async function startDesktop(start: Start): Promise<DesktopApp> {
   return program === null ? startStandIn(start) : startElectron(program, start);
 }
 
-/** Which build the stand-in runs, and with which Node. */
+/** What the stand-in for Electron runs: the Node executable (`execPath`) and the built main script (`main`). */
 interface Build {
   execPath: string;
   main: string;
   onOutput?: (text: string) => void;
 }
 
-/** Starts the app with the stand-in, also where Electron is installed. */
+/** Starts the app with the stand-in for Electron, even if Electron is installed. */
 export function startStandIn(
   start: Start,
   build: Build = { execPath: process.execPath, main: join(root, 'out/main/desktop.js') },
@@ -138,8 +149,8 @@ class StandIn implements DesktopApp {
   }
 
   async quit(): Promise<void> {
-    // Sends a message instead of calling `disconnect()`, because Node never closes the channel if a part of a message
-    // has just arrived.
+    // Asks the app to quit with a message. `disconnect()` is not reliable: Node never closes the IPC channel if part of
+    // a message has just arrived.
     this.#notify({ t: 'quit' });
     await this.ended;
   }
@@ -227,7 +238,10 @@ class StandIn implements DesktopApp {
     (this.#opened[index] ??= Promise.withResolvers()).resolve(page);
   }
 
-  /** Delivers frames to a page in order. Frames that arrive during a delivery are sent as one batch. */
+  /**
+   * Delivers the main process's IPC messages (frames) to a page, in order. Frames that arrive during a delivery are
+   * sent afterwards as one batch.
+   */
   async #deliver(window: number, args: unknown[]): Promise<void> {
     const waiting = this.#frames.get(window);
     if (waiting !== undefined) {

@@ -40,7 +40,10 @@ const windows: StandInWindow[] = [];
 const withheld = withheldIn(process.env);
 const released = Promise.withResolvers<void>();
 
-/** Lets a withheld `ready` or `answer` go ahead, so that a test can simulate a slow machine. */
+/**
+ * Ends the delay that a test has set up with `ready` or `answer` (see withheld.ts). Tests use such a delay to simulate
+ * a slow machine.
+ */
 export const release = (): void => released.resolve();
 
 function emitUnlessWithheld(emitter: EventEmitter | undefined, name: Withheld, ...args: unknown[]): void {
@@ -103,7 +106,10 @@ class StandInApp extends EventEmitter implements Pick<Electron.App, UsedOfApp> {
     ({ openAtLogin: false }) satisfies Partial<Electron.LoginItemSettings> as Electron.LoginItemSettings;
   setLoginItemSettings = (): void => undefined;
 
-  /** Closes the windows first. A window can prevent that, and so can a listener of `will-quit`. */
+  /**
+   * Closes the windows and then quits. A window can cancel the quit, and so can a listener of `before-quit` or
+   * `will-quit`.
+   */
   quit = (): void => {
     if (this.#isQuitting) return;
     this.#isQuitting = emitCancellable(this, 'before-quit');

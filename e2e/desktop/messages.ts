@@ -1,4 +1,7 @@
-/** A message from the app's process, which has no browser, to the test, which has one. */
+/**
+ * A message from the app's main process to the test process. The test process owns the browser that shows the app's
+ * windows.
+ */
 export type FromApp =
   | { t: 'load'; window: number; url: string; preload: string }
   | { t: 'deliver'; window: number; args: unknown[] }

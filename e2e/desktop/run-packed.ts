@@ -6,7 +6,8 @@ import { startStandIn } from './desktop-app.ts';
 /*
  *   node e2e/desktop/run-packed.ts FOLDER
  *
- * Replaces `jetlab-desktop` for a packed folder that has Node in place of Electron. The windows are Chromium pages.
+ * Starts the desktop app from a packed folder that contains Node in place of Electron. For such a folder, this script
+ * does the job of the `jetlab-desktop` executable. The app's windows are opened as Chromium pages.
  */
 const [folder = ''] = process.argv.slice(2);
 const resources = join(folder, 'resources');

@@ -23,12 +23,12 @@ export type Withheld =
   | 'page'
   | 'scripts';
 
-/** Returns the environment variables that make the stand-in withhold the given items. */
+/** Returns the environment variables that make the stand-in for Electron suppress these events and responses. */
 export function withholding(...what: Withheld[]): Record<string, string> {
   return { STAND_IN_WITHHOLDS: what.join(',') };
 }
 
-/** What the stand-in withholds in this environment. */
+/** Reads from the environment variables which events and responses the stand-in for Electron must suppress. */
 export function withheldIn(env: Record<string, string | undefined>): ReadonlySet<Withheld> {
   return new Set(env['STAND_IN_WITHHOLDS']?.split(',') as Withheld[] | undefined);
 }

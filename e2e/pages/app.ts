@@ -56,7 +56,10 @@ export class App {
     await expect(this.page.getByRole('main', { name: screen })).toBeVisible();
   }
 
-  /** Opens the palette, types, and chooses the first result. For a destructive one, holds Enter. */
+  /**
+   * Opens the command palette, types `words`, and runs the first result. Pass `hold` for a destructive command, which
+   * needs Enter to be held down.
+   */
   async command(words: string, options: { hold?: boolean } = {}): Promise<void> {
     await this.page.keyboard.press('ControlOrMeta+k');
     await expect(this.palette.getByRole('combobox')).toBeFocused();

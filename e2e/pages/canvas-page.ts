@@ -22,7 +22,7 @@ export class CanvasPage {
     return this.#page.getByRole('region', { name: 'Balance' });
   }
 
-  /** A box by the beginning of its name: `Stream ORDERS`. */
+  /** Finds a box on the canvas by the beginning of its accessible name, such as `Stream ORDERS`. */
   box(name: string): Locator {
     return this.map
       .getByRole('button', { name: new RegExp(`^${name.replaceAll(/[.{}]/g, '\\$&')}(,| of |$)`) })
@@ -94,7 +94,7 @@ export class CanvasPage {
     return this.#pressUntilFocused(key, control);
   }
 
-  /** Returns the figures in this reader's row of the balance. A dash is `NaN`. */
+  /** Returns the figures in this reader's row of the balance table. A cell that shows a dash becomes `NaN`. */
   async figuresOf(reader: string): Promise<Record<'sent' | 'handled' | 'waiting' | 'lost', number>> {
     const row = this.balance
       .getByRole('row')

@@ -9,7 +9,10 @@ export class ClusterPage {
     this.#page = page;
   }
 
-  /** A node's card. Its name has the state and the role in the chosen group: "n3, Up, leader of ORDERS". */
+  /**
+   * Finds a node's card. The card's accessible name includes the node's state and its role in the selected Raft group:
+   * "n3, Up, leader of ORDERS".
+   */
   node(name: string): Locator {
     return this.#page.getByRole('group', { name: new RegExp(`^${name}, `) });
   }
@@ -18,7 +21,7 @@ export class ClusterPage {
     return this.#page.getByRole('group', { name: new RegExp(`, Up, leader of ${group}$`) });
   }
 
-  /** The name of the node that leads the chosen group, once one does. */
+  /** Waits until a node's card shows it as the leader of `group`, and returns that node's name. */
   async leaderName(group: string): Promise<string> {
     await expect(this.leaderOf(group)).toBeVisible();
     const name = await this.leaderOf(group).getAttribute('aria-label');

@@ -8,8 +8,8 @@ export const SIZES = [
 ];
 
 /**
- * Describes what hides the matching elements: another element covers one, or it is clipped. A scrollable element counts
- * as visible if enough of it is in view.
+ * Returns a description of each problem that hides an element matching `selector`: it is covered by another element, or
+ * it is clipped. A scrollable element counts as visible if enough of it is in view.
  */
 export function whatCovers(page: Page, selector: string): Promise<string[]> {
   return page.evaluate((wanted) => {
@@ -55,7 +55,10 @@ export function whatCovers(page: Page, selector: string): Promise<string[]> {
   }, selector);
 }
 
-/** Texts inside the elements that are cut off, or whose letters are smaller than this share of the window's height. */
+/**
+ * Returns a description of each unreadable text in the elements that match `selector`. A text is unreadable if it is
+ * cut off, or if its font size is less than `leastShare` of the window's height.
+ */
 export function whatIsUnreadable(page: Page, selector: string, leastShare: number): Promise<string[]> {
   return page.evaluate(
     ([wanted, least]) =>

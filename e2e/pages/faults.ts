@@ -3,7 +3,7 @@ import type { Locator, Page } from '@playwright/test';
 /** The fault controls on every screen: the count in the bar, the list that it opens, and the inspector's controls. */
 export class Faults {
   readonly #page: Page;
-  /** "2 faults set · Clear all"; there only while something is set. */
+  /** The indicator "2 faults set · Clear all". It exists only while a fault is active. */
   readonly bar: Locator;
 
   constructor(page: Page) {
@@ -23,7 +23,10 @@ export class Faults {
       .filter({ hasText: title });
   }
 
-  /** A link's label in the topology. Its name has the state: "Link n2 to n3: Cut by you since 4 s: …". */
+  /**
+   * Finds a link's label in the topology. Its accessible name includes the link's state: "Link n2 to n3: Cut by you
+   * since 4 s: …".
+   */
   link(id: string): Locator {
     return this.#page.getByRole('button', { name: new RegExp(`^Link ${id.replace('-', ' to ')}:`) });
   }

@@ -1,9 +1,12 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 
-/** The timeout is long, because a run includes an election, the restart of a server, and reading every replica. */
+/**
+ * How long to wait for an experiment's verdict. A run includes an election, the restart of a server, and reading every
+ * replica.
+ */
 export const VERDICT_TIMEOUT_MS = 180_000;
 
-/** The Learn screen: the files of experiments, the running one, and its verdict. */
+/** The page object for the Learn screen: the experiment files, the running experiment, and its verdict. */
 export class LabPage {
   readonly #page: Page;
 
@@ -31,7 +34,7 @@ export class LabPage {
     return this.#page.getByRole('region', { name: 'Verdict' });
   }
 
-  /** The chip next to the name: the present phase of the run, then its verdict. */
+  /** The status chip next to the experiment's name. It shows the run's current phase, and at the end the verdict. */
   get state(): Locator {
     return this.#page.getByRole('main').getByRole('status').first();
   }

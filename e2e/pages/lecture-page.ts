@@ -1,6 +1,6 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 
-/** The speaker's side of a lecture. */
+/** The page object for the presenter's panel of a lecture. */
 export class LecturePage {
   readonly #page: Page;
 
@@ -34,7 +34,10 @@ export class LecturePage {
     await expect(this.panel.getByRole('button', { name: what, disabled: false })).toBeVisible();
   }
 
-  /** Plays to the end with one key, as fast as the lab allows. Returns the titles of the scenes. */
+  /**
+   * Plays the lecture to its end by pressing only PageDown, as a presenter's remote does. Returns the titles of the
+   * scenes.
+   */
   async playByClicker(): Promise<string[]> {
     const seen = new Set<string>();
     for (;;) {
@@ -48,7 +51,10 @@ export class LecturePage {
     }
   }
 
-  /** Reads title and text together, because the scene can change between two reads. Leaves out the clock. */
+  /**
+   * Reads the panel's title and text in one call, because the scene can change between two reads. Leaves out the line
+   * that says when the scene ends.
+   */
   #shown(): Promise<{ title: string; text: string }> {
     return this.panel.evaluate((panel: HTMLElement) => ({
       title: panel.querySelector('h3')?.innerText ?? '',

@@ -1,7 +1,7 @@
 import { expect, type Locator, type Page } from '@playwright/test';
 import { chooseFiles } from './choose-files.ts';
 
-/** The list of lessons, and the panel next to the screens. */
+/** The page object for the list of lessons, and for the panel that shows the running lesson next to the screens. */
 export class LessonPage {
   readonly #page: Page;
 
@@ -13,7 +13,7 @@ export class LessonPage {
     return this.#page.getByRole('listbox', { name: 'Lessons' }).getByRole('option').filter({ hasText: title });
   }
 
-  /** The button in the inspector: start, or continue. */
+  /** The inspector's button that starts or continues the selected lesson. */
   get begin(): Locator {
     return this.#page.getByRole('button', { name: /^(Start|Continue) .+/ }).first();
   }

@@ -3,7 +3,7 @@ import { expect, type Page } from '@playwright/test';
 
 const THEMES = ['light', 'dark'] as const;
 const TAGS = ['wcag2a', 'wcag2aa', 'wcag21aa', 'wcag22aa'];
-/** The rules that a theme can break. */
+/** The axe rules whose result depends on the colour theme. */
 const COLOURS = ['color-contrast', 'link-in-text-block'];
 
 /** Asserts that the page meets WCAG AA in these themes. */
@@ -18,7 +18,7 @@ export async function meetsAA(
   }
 }
 
-/** The page's WCAG AA violations, each with its first element. */
+/** Returns the page's WCAG AA violations, each as the rule's id and the HTML of the first offending element. */
 export async function violationsOf(page: Page, of: 'all' | 'colours' = 'all'): Promise<string[]> {
   const runOnly = of === 'all' ? TAGS : COLOURS;
   const { violations } = await new AxeBuilder({ page })

@@ -8,7 +8,7 @@ export class Timeline {
     this.region = page.getByRole('region', { name: 'Timeline' });
   }
 
-  /** An event in the list that screen readers get. */
+  /** Finds an event in the timeline's list of events for screen readers. */
   event(words: RegExp): Locator {
     return this.region
       .getByRole('option', { name: words })

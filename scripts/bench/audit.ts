@@ -11,8 +11,8 @@ const ANSWER_MS = 10_000;
 
 /**
  * Measures how long an audit takes and how many requests the servers get, once for the lab and once for the same
- * cluster opened as an outside connection. The regular requests of an open lab, about seven per second, are counted
- * too.
+ * cluster opened as an external connection. The counts include Jetlab's routine polling of the lab, about seven
+ * requests per second.
  */
 export async function audit(options: { streams: number; consumers: number; rounds: number }): Promise<object> {
   const home = mkdtempSync(join(tmpdir(), 'jetlab-audit-'));

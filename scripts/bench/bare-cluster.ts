@@ -5,7 +5,7 @@ import { join } from 'node:path';
 
 /** The baseline: three nats-servers as a plain script starts them, with direct routes and direct client ports. */
 export interface BareCluster extends AsyncDisposable {
-  /** When the first of the three was spawned, in `performance.now()` time. */
+  /** When the first of the three servers was spawned, in `performance.now()` time. */
   spawnedAt: number;
   urls: string[];
 }

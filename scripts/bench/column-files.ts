@@ -1,13 +1,13 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** The arrays that columns are made of. */
+/** The typed array classes that the columns of an experiment's history can have. */
 const KINDS = { Uint8Array, Uint16Array, Uint32Array, Float64Array } as const;
 type Kind = keyof typeof KINDS;
 
 /**
- * Writes a value to a folder: each typed array as its own file, the rest as JSON. When they are read, the arrays are
- * views of the file data, so the process has only one copy in memory.
+ * Writes a value to a folder: each typed array as its own file, the rest as JSON. When the value is read back, its
+ * arrays are views of the file data, so the process has only one copy in memory.
  */
 export function writeColumnFiles(dir: string, value: unknown): void {
   let files = 0;

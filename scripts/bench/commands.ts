@@ -21,7 +21,7 @@ const COMMANDS = [
   ['kv', 'get', 'settings', 'theme'],
 ];
 
-/** Measures each command against an empty Node program, in alternating runs. */
+/** Measures how long each CLI command takes, compared with an empty Node program. The two run alternately. */
 export async function commands({ rounds }: { rounds: number }): Promise<object> {
   await using lab = await CliLab.up();
   await lab.run('stream', 'add', 'ORDERS', '--subjects', 'orders.>');

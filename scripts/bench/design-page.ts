@@ -215,7 +215,10 @@ async function subjectsEdit(page: Page, round: number): Promise<number> {
   return timed(page, 'leave the field');
 }
 
-/** Makes the edit inside the page, and waits for the frame in which the lint count changes. */
+/**
+ * Makes an edit inside the page: clicks another "Class" radio button, or leaves the focused field. Returns the
+ * milliseconds until the frame in which the lint count changes.
+ */
 async function timed(page: Page, edit: 'the other class' | 'leave the field'): Promise<number> {
   return page.evaluate(async (how) => {
     const head = document.querySelector('section[aria-label="Lint"] header');

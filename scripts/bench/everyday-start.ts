@@ -12,9 +12,11 @@ const STREAMS = Array.from({ length: 20 }, (_, i) => `S${i + 1}`);
 const MESSAGE_BYTES = 100_000;
 
 /**
- * Measures the start of a lab that stores 20 streams of three replicas: until a window shows the streams, until the lab
- * is ready, and until every stream takes messages. For comparison, also measures a start without a window, and restarts
- * of bare clusters with as much data: with normal elections, with quick ones, and in two regions.
+ * Measures the start of a lab that stores 20 R3 streams: the time until a window shows the streams, until the lab is
+ * ready, and until every stream accepts messages.
+ *
+ * For comparison, it also measures a start without a window, and restarts of test clusters with as much data:
+ * with normal elections, with quick elections, and in two regions.
  */
 export async function everydayStart(options: { rounds: number; megabytes: number }): Promise<object> {
   const window: number[] = [];

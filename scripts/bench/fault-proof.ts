@@ -11,7 +11,7 @@ const route = between('n1', 'n2');
 
 const worker = { stream: 'BENCH', consumer: 'worker' };
 
-/** A fault with the faults that must be set before it. */
+/** A fault to measure, and the faults that must be injected before it. */
 interface Staged {
   recipe: FaultRecipe;
   before: readonly FaultRecipe[];
@@ -67,7 +67,7 @@ const RECIPES: readonly FaultRecipe[] = [
 ];
 
 const MESSAGES = 200;
-/** A slow or crashed consumer is proved once this ack wait has passed. */
+/** The consumer's ack_wait. The faults with a slow or a crashed client cannot be proved before it has passed. */
 const ACK_WAIT_MS = 1_000;
 
 /**

@@ -3,8 +3,8 @@ import { connect } from '@nats-io/transport-node';
 import { until } from '#broker/testing/index.ts';
 
 /**
- * Milliseconds from `since` (in `performance.now()` time) until a stream of three replicas has acked one message: the
- * meta leader is elected and JetStream is ready. Retries quickly; gives up after 30 s.
+ * Returns the milliseconds from `since` (in `performance.now()` time) until an R3 stream has acked one message. That
+ * ack shows that the meta leader is elected and JetStream is ready. Retries quickly, and gives up after 30 s.
  */
 export async function firstReplicatedAck(urls: string[], since: number): Promise<number> {
   const deadline = since + 30_000;

@@ -9,8 +9,8 @@ import { cpuTicks, familyOf, type ProcessFigures } from './processes.ts';
 import { WebLab } from './web-lab.ts';
 
 /**
- * The resources that Jetlab itself uses: CPU of its idle processes with an open page, memory of host and page after a
- * long load, and the size of the page's initial code.
+ * Measures the resources that Jetlab itself uses: the CPU time of its idle processes while a page is open, the memory
+ * of the host and the page after the load generator has run for a long time, and the size of the page's initial code.
  */
 export async function footprint(options: { idleSeconds: number; loadSeconds: number }): Promise<object> {
   using folder = tempFolder('jetlab-footprint-');

@@ -15,8 +15,8 @@ const HOUR_MS = 3_600_000;
 const BEGAN = Date.UTC(2026, 0, 1);
 
 /**
- * Measures the history's cost with the real service and database, a simulated cluster and a fast clock. `busy` changes
- * every figure between two polls.
+ * Measures the cost of the history feature, using the production service and database with a simulated cluster and a
+ * fast clock. In the `busy` runs, every figure of the cluster changes between two polls.
  */
 export function history(options: { hours: number }): Promise<object> {
   const small = { streams: 5, consumers: 10 };
@@ -142,8 +142,8 @@ function madeUpLab({ streams, consumers, isBusy }: Shape, clock: () => number): 
       },
     ],
   };
-  // Polls alternate between two copies, so that consecutive answers are different objects, as those of a real server
-  // are.
+  // Polls alternate between two copies, so that consecutive answers are different objects, as they are when nats-server
+  // is polled.
   const copies = [Jsz.parse(raw), Jsz.parse(raw)] as const;
   const ids = copies[0].account_details.flatMap((account) =>
     account.stream_detail.flatMap(({ name, consumer_detail }) => [

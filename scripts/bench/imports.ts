@@ -8,7 +8,10 @@ import { median, spread } from './statistics.ts';
 import { WebLab } from './web-lab.ts';
 
 const BUCKET = 'bench';
-/** The import is measured with 1/100, 1/10 and all of the text. The smallest part has the size of a usual file. */
+/**
+ * Divisors of the input size: each import is measured with 1/100, 1/10 and all of the text. The smallest of these is
+ * the size of a typical file.
+ */
 const PARTS = [100, 10, 1] as const;
 
 interface ImportOptions {
@@ -89,7 +92,10 @@ function timed(text: string): number {
   return performance.now() - startedAt;
 }
 
-/** The time for each size, and its ratio to the previous size, which is a tenth as large. */
+/**
+ * Summarises the import times: the median for each input size, and the ratio of each median to the one before. Each
+ * size is ten times the one before.
+ */
 function grown(took: readonly number[][]): object {
   const medians = took.map((item) => median(item));
   return {

@@ -120,7 +120,10 @@ async function hostListing(lab: WebLab, keys: number): Promise<number> {
   return performance.now() - startedAt;
 }
 
-/** Opens the bucket from the list; measured in the page from the press to the first row and to the whole list. */
+/**
+ * Navigates from the list of buckets to the bucket. Returns the milliseconds until the first key and until all keys are
+ * shown, measured inside the page, and the page's heap size.
+ */
 async function openBucket(
   page: Page,
   keys: number,

@@ -9,7 +9,7 @@ import type { ConsumerSummary } from '#features/consumer/model/consumer.ts';
 import type { StreamSummary } from '#features/stream/model/stream.ts';
 import { spread } from './statistics.ts';
 
-/** Parallel requests that create the streams and consumers. */
+/** How many requests run in parallel when the streams and consumers are created. */
 const AT_ONCE = 32;
 
 /**

@@ -41,8 +41,8 @@ import { upAgain } from './up-again.ts';
 /*
  *   npm run bench [-- NAME…] [--quick]     figures as JSON, also in bench-results/
  *
- * A measure that fails is reported with its reason, and the exit code is 1. The others keep their figures.
- * Ratios come from one run on one machine, so run nothing else on it. --quick only tests that a measurement works.
+ * If a benchmark fails, the report gives the reason, the other benchmarks keep their figures, and the exit code is 1.
+ * Ratios compare figures of the same run, so keep the machine otherwise idle. --quick only tests that a benchmark runs.
  */
 const { values, positionals } = parseArgs({ options: { quick: { type: 'boolean' } }, allowPositionals: true });
 const quick = values.quick === true;

@@ -14,9 +14,9 @@ const PIECE_BYTES = 384 * 1024;
 const MIB = 1_048_576;
 
 /**
- * Measures the upload and download of one large object in a bucket with three replicas. Jetlab does it as for the
- * command line (pieces over the control socket, a file written by the host), and alternates with the official client as
- * the baseline.
+ * Measures the upload and download of one large object in a bucket with three replicas. Jetlab transfers it the way its
+ * command line does: the upload goes in pieces over the control socket, and the host writes the download to a file. The
+ * baseline is the official client, in alternating rounds.
  */
 export async function objects({
   rounds,

@@ -2,7 +2,7 @@ import { join } from 'node:path';
 import { chromium, type Browser } from '@playwright/test';
 import { ensureChromium } from '../chromium.ts';
 
-/** A browser without a window; `await using` closes it. */
+/** Launches a headless Chromium; `await using` closes it. */
 export async function openBrowser(): Promise<Browser> {
   const { executablePath, args } = await ensureChromium(join(import.meta.dirname, '../..'), () => undefined);
   return chromium.launch({ executablePath, args });

@@ -7,8 +7,9 @@ import type { RecordedFrame } from '#features/recording/model/recording.ts';
 import { WebLab } from './web-lab.ts';
 
 /**
- * The cost of recording, idle and under load: bytes per minute before and after compression, and the CPU time to find
- * changes, write and compress them. Measured by repeating the work with the recorded data.
+ * Measures the cost of recording a lab, idle and under load: the bytes per minute before and after compression, and the
+ * CPU time to find, write and compress the changes. The CPU time is measured by repeating that work on the recorded
+ * data.
  */
 export async function recording(options: { seconds: number }): Promise<object> {
   using folder = tempFolder('jetlab-recording-');

@@ -8,8 +8,9 @@ const MESSAGE_BYTES = 1_000;
 const WINDOW = 500;
 
 /**
- * Measures the replacement of a node that has a replica of one large stream: from the call until the new replica has
- * every message and the old node is gone. It replaces the running leader of the stream, and a killed follower.
+ * Measures how long it takes to replace a node that has a replica of one large stream: from the call until the new
+ * replica has every message and the old node is gone. There are two cases: the stream's running leader, and a follower
+ * that was killed.
  */
 export async function replaceNode({ rounds, megabytes }: { rounds: number; megabytes: number }): Promise<object> {
   await using lab = await startTestCluster({ elections: 'quick' });

@@ -11,8 +11,9 @@ import { WebLab } from './web-lab.ts';
 const SETTLE_MS = 8_000;
 
 /**
- * How fast the page shows an event, measured in the page by a MutationObserver on the node cards: from the start of the
- * kill command until the node's card says Down, and from the server's time of the election until a card says leader.
+ * Measures how fast the page shows two events. For a kill, it is the time from the start of the command until the
+ * node's card says Down. For an election, it is the time from the server's timestamp until a card says leader. A
+ * MutationObserver in the page watches the node cards.
  */
 export async function shown({ rounds }: { rounds: number }): Promise<object> {
   using folder = tempFolder('jetlab-shown-');

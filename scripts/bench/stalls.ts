@@ -13,11 +13,14 @@ import { WebLab } from './web-lab.ts';
 
 const WANTED_MS = 100;
 const PROBE_EVERY_MS = 5;
-/** How long the tour stays on a screen. Its data has arrived by then. */
+/** How long the benchmark stays on each screen, which is enough for the screen's data to arrive. */
 const DWELL_MS = 700;
-/** The maximum number of links that the tour follows to screens with the same parent, such as the lessons. */
+/** The most screens under one parent path, such as the individual lessons, that the benchmark visits. */
 const MAX_SIBLINGS = 10;
-/** Screens that no link leads to, only a row or a button. The tour finds all other screens by following links. */
+/**
+ * Screens that are opened by a row or a button, not by a link. The benchmark finds all other screens by following
+ * links.
+ */
 const UNLINKED = [
   '/streams/S1/messages',
   '/streams/S1/consumers/c1',
@@ -29,8 +32,9 @@ const UNLINKED = [
 ];
 
 /**
- * A window visits every screen of a freshly started host, so nothing is cached. Meanwhile a second client sends a no-op
- * command in a loop. Its longest wait is the host's longest stall.
+ * Measures the longest time for which the host is unresponsive while a window visits every screen. The host is freshly
+ * started, so nothing is cached. A second client sends a no-op command in a loop, and its longest wait for an answer is
+ * the result.
  */
 export async function stalls(options: { rounds: number; streams: number; messages: number }): Promise<object> {
   using folder = tempFolder('jetlab-stalls-');
@@ -56,7 +60,10 @@ export async function stalls(options: { rounds: number; streams: number; message
   };
 }
 
-/** The longest wait of the second client on each screen. */
+/**
+ * Visits every screen. Returns, by path, the longest time that the host took to answer a no-op command during that
+ * visit.
+ */
 async function tour(lab: WebLab, page: Page): Promise<Map<string, number>> {
   const waits = new Map<string, number>();
   waits.set(

@@ -67,7 +67,7 @@ function ratio(one: number, other: number): number {
   return Math.round((one / other) * 100) / 100;
 }
 
-/** Returns messages per second. */
+/** Publishes `count` messages with the bare client, and returns the rate in messages per second. */
 async function publishAll(client: NatsConnection, stream: string, count: number): Promise<number> {
   const js = jetstream(client);
   const startedAt = performance.now();

@@ -57,7 +57,7 @@ export class WebLab implements AsyncDisposable {
     return lab;
   }
 
-  /** The newest snapshot. */
+  /** The lab's latest state, from the topic `lab.snapshot`. */
   get snapshot(): LabSnapshot {
     if (this.#snapshot === null) throw new Error('No snapshot of the lab was received yet');
     return this.#snapshot;
@@ -67,7 +67,7 @@ export class WebLab implements AsyncDisposable {
     return this.snapshot.nodes.map((node) => `nats://127.0.0.1:${node.ports.client}`);
   }
 
-  /** Resident memory of the host alone, without servers and load. */
+  /** The resident memory of the host process alone, without the servers and the load generator. */
   get hostBytes(): number {
     const { pid } = this.process;
     if (pid === undefined) return 0;

@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 /**
- * The JavaScript file behind a tool of node_modules/.bin. Running it with `process.execPath` needs no shell on Windows and is
- * sure to use this Node.
+ * Returns the path of the JavaScript file behind a tool in node_modules/.bin. Running that file with `process.execPath`
+ * needs no shell on Windows, and always uses the current Node.
  */
 export function packageBin(root: string, packageName: string, tool = packageName): string {
   const folder = join(root, 'node_modules', packageName);

@@ -1,7 +1,7 @@
 import { spawn, type SpawnOptions } from 'node:child_process';
 
 export interface Ended {
-  /** The exit code; 128 and more for a signal, 127 when the program could not be started. */
+  /** The exit code. It is 128 or more if a signal ended the program, and 127 if the program could not be started. */
   code: number;
   /** The program's stdout and stderr, interleaved. Empty if the program wrote directly to the terminal. */
   output: string;

@@ -1,6 +1,9 @@
 import type { Progress } from '#broker/provision/index.ts';
 
-/** The stream for the lines. Standard error by default, so that standard output has only the `--json` output. */
+/**
+ * The output to which `StepLine` writes its progress. It is standard error by default, so that standard output has only
+ * the `--json` output.
+ */
 export interface Screen {
   isTTY?: boolean | undefined;
   write(text: string): unknown;
@@ -34,7 +37,7 @@ export class StepLine {
     this.#screen.write(`${wordsOf(progress)}\n`);
   }
 
-  /** The last line of the step, with the time it took. */
+  /** Prints the step's final line, with the time that the step took. */
   end(text: string): void {
     const seconds = ((this.#now() - this.#startedAt) / 1000).toFixed(1);
     this.#screen.write(`${this.#screen.isTTY === true ? '\r\x1b[2K' : ''}${text} (${seconds} s)\n`);

@@ -29,8 +29,8 @@ const RECORD = 'out/sources.json';
 const COMMAND_LINE = 'src-main/cli/main.ts';
 const COMMAND_TABLE = 'src-main/features/commands.ts';
 /**
- * The dynamic imports of this file are left out of clients.txt. Only `--context` needs them, and with that option
- * bin/jetlab.mjs does not use clients.txt.
+ * The modules that src-main/cli/lab.ts imports dynamically are left out of clients.txt. Only `--context` needs them,
+ * and with that option bin/jetlab.mjs does not use clients.txt.
  */
 const LAB = 'src-main/cli/lab.ts';
 /** A command that can load this package is left out of clients.txt, because the package crashes Node 20. */
@@ -131,7 +131,7 @@ function tablesOf(root: string): { file: string; text: string }[] {
   return [table, ...Array.from(optional, ([, file = '']) => read(`src-main/features/${file}`))];
 }
 
-/** The module that each command of a table loads. */
+/** Parses the source of a command table, and returns each command's name with the path of the module that it loads. */
 function commandModules({ file, text }: { file: string; text: string }): [name: string, file: string][] {
   const rows = text.matchAll(/^ +'?([\w-]+)(?: [^'\n]*')?: \[[^]*?import\('\.\/(.+?)'\)/gm);
   return Array.from(rows, ([, name = '', module = '']) => [name, posix.join(file, '..', module)]);

@@ -79,7 +79,7 @@ async function checkout() {
       await mkdir(dirname(join(root, file)), { recursive: true });
       await writeFile(join(root, file), '');
     },
-    /** A script that replaces electron-vite in the checkout. */
+    /** Installs `script` as the checkout's electron-vite. */
     async builder(script: string) {
       const folder = join(root, 'node_modules/electron-vite');
       await mkdir(folder, { recursive: true });

@@ -7,12 +7,13 @@ import { runQuietly } from '../console/run.ts';
 import { StepLine } from '../console/step-line.ts';
 import { isBuilt } from './build-record.ts';
 
-/** How long a build may take before its lock counts as left behind by a process that was killed. */
+/** A build lock older than this is assumed to be left over from a process that was killed. */
 const STALE_LOCK_MS = 2 * 60_000;
 
 /**
- * Builds the app if there is no build or if a source has changed since. If several processes need it, one builds and the
- * others wait.
+ * Builds the app if there is no build, or if a source file has changed since the last build. If several processes call
+ * this at once, one builds and the others wait.
+ *
  * @throws BuildFailed with the builder's output
  */
 export async function ensureBuilt(root: string): Promise<void> {

@@ -99,7 +99,7 @@ test('finds the downloaded Electron and forgets the earlier failure', async () =
   await expect(readFile(memory)).rejects.toThrow('ENOENT');
 });
 
-/** A checkout whose electron package has the given installer. */
+/** Creates a temporary checkout whose `electron` package has `installer` as its install script. */
 async function checkout(installer: string) {
   const root = await mkdtemp(join(tmpdir(), 'jetlab launch ü '));
   const folder = join(root, 'node_modules/electron');

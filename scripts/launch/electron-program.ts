@@ -6,19 +6,20 @@ import { join } from 'node:path';
 import { StepLine } from '../console/step-line.ts';
 
 /*
- * Electron's npm package does not contain the program. Its install script downloads it into the `dist` folder and
- * writes the relative path to path.txt. This never imports the package, because the import would start a download.
+ * The `electron` npm package does not contain the Electron executable. The package's install script downloads the
+ * executable into the `dist` folder, and writes its relative path to path.txt. This file never imports the package,
+ * because the import would start a download.
  */
 
 /**
- * How long a start waits for Electron's download. A slower download continues in the background, and a later start uses
- * its result.
+ * How long the launcher waits for Electron's download. A slower download continues in the background, and a later start
+ * of Jetlab uses its result.
  */
 const TIMEOUT_MS = 3 * 60_000;
 const PROGRESS_EVERY_MS = 250;
 const REMEMBER_MS = 24 * 60 * 60_000;
 
-/** The program of the checkout's Electron, or null when it is not there. */
+/** Returns the path of the checkout's Electron executable, or null if it has not been downloaded. */
 export function findElectron(root: string, env: NodeJS.ProcessEnv = process.env): string | null {
   const folder = join(root, 'node_modules', 'electron');
   const named = readOrNull(join(folder, 'path.txt'));
@@ -31,7 +32,10 @@ export function findElectron(root: string, env: NodeJS.ProcessEnv = process.env)
 
 export type Fetched = { program: string } | { reason: string };
 
-/** Runs Electron's own installer. A failure is remembered for a day, so that the next start is quick. */
+/**
+ * Downloads Electron by running its own installer. After a failure, no new attempt is made for a day, so that Jetlab
+ * starts quickly in the meantime.
+ */
 export async function fetchElectron(
   root: string,
   cacheDir: string,

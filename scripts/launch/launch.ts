@@ -20,8 +20,8 @@ export { newerNode } from './newer-node.ts';
  */
 
 /**
- * Runs `jetlab` in a checkout or an installed copy. Resolves with an exit code, or with null if this process continues as
- * web host or command line.
+ * Runs `jetlab` in a checkout or an installed copy. Resolves with an exit code, or with null if this process keeps
+ * running as the web host or as a CLI command.
  */
 export async function launch({ root, args }: { root: string; args: string[] }): Promise<number | null> {
   try {

@@ -14,10 +14,10 @@ interface Machine {
 const NODE = packed.version;
 
 /**
- * The path of a Node that can run a lab, for users whose own is too old. npm installs it once into Jetlab's cache and
- * verifies the download.
+ * Returns the path of a Node executable that can run a lab, for users whose own Node is too old. On first use, npm
+ * installs that Node into Jetlab's cache and verifies the download.
  *
- * @returns null if there is none; the reason has been printed
+ * @returns null if no such Node could be installed; the reason has then been printed
  */
 export async function newerNode(cache = cacheDir(process.env), machine: Machine = process): Promise<string | null> {
   const name = `node-${machine.platform === 'win32' ? 'win' : machine.platform}-${machine.arch}`;
@@ -56,7 +56,8 @@ function refuse(remedy: string): null {
 function runNpm(folder: string, what: string): Promise<{ code: number; output: string }> {
   const options = ['--no-save', '--no-global', '--ignore-scripts', '--no-audit', '--no-fund', '--fetch-retries=1'];
   const retries = ['--fetch-retry-mintimeout=1000', '--fetch-retry-maxtimeout=2000'];
-  // On Windows, npm is a script that only a shell can run. It starts in the folder, so no path needs quotes.
+  // On Windows, npm is a script that only a shell can run. npm runs with `folder` as its working directory, so the
+  // arguments contain no path that would need quotes.
   return runQuietly('npm', ['install', '--prefix', '.', ...options, ...retries, what], {
     cwd: folder,
     shell: process.platform === 'win32',

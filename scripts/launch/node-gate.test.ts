@@ -129,7 +129,10 @@ describe.runIf(oldNode !== null)('the launcher under an old Node', () => {
   });
 });
 
-/** A folder with only the launcher, to which the test adds a Node with a given version. */
+/**
+ * Creates a temporary installed copy of Jetlab that contains only the launcher. `bringNode` adds a Node package with a
+ * given version to it.
+ */
 async function installedCopy() {
   const root = await mkdtemp(join(tmpdir(), 'jetlab ü '));
   cpSync(bin, join(root, 'bin'), { recursive: true });

@@ -9,15 +9,15 @@ const OPTIONS = {
 } as const;
 
 export interface OpenArguments {
-  /** The user asks for the web host with `--web`, or with a port, because only the web host has one. */
+  /** True if the user asked for the web host: with `--web`, or by giving a port, which only the web host uses. */
   web: boolean;
   port: number | null;
   workspace: string | null;
-  /** Whether a browser is opened; the address is printed anyway. */
+  /** Whether to open the web host's URL in a browser. The URL is printed in either case. */
   openBrowser: boolean;
 }
 
-/** Invalid arguments. The message is for the user. */
+/** Thrown for invalid arguments. Its message is written for the user. */
 export class UsageError extends Error {
   override name = 'UsageError';
 }

@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest';
 import { WINDOW_LINES } from '#features/settings/contract/window-failure.ts';
 import { crashOf, runElectron } from './run-electron.ts';
 
-// A shell script replaces Electron's program, which is not available on every machine.
+// These tests use a shell script in place of the Electron executable, which is not available on every machine.
 describe.runIf(process.platform !== 'win32')('the window', () => {
   test('gets the app folder and the workspace, and returns its exit code', async () => {
     await using electron = await standIn('[ "$1" = /app ] && [ "$2" = --workspace ] && [ "$3" = "/a b" ] && exit 7');
@@ -64,7 +64,7 @@ describe.runIf(process.platform !== 'win32')('the window', () => {
   });
 
   test.concurrent.each(Object.values(WINDOW_LINES))('has no timeout after the app has written "%s"', async (line) => {
-    // The stand-in outlives the timeout.
+    // The fake Electron runs for longer than `reportTimeoutMs`.
     await using electron = await standIn(`echo "${line}." >&2; sleep 1.2`);
 
     expect(await runElectron(electron.program, '/app', null, { reportTimeoutMs: 1_000 })).toEqual({ code: 0 });

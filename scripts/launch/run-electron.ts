@@ -8,19 +8,20 @@ const KEPT_OUTPUT = 4_000;
 /** The lowest exit status that means a crash on Windows, which has no signals. */
 const WINDOWS_CRASH = 0x80_00_00_00;
 /**
- * The app has its own, shorter timeout for its window. This one covers an Electron that hangs before the app's code
- * runs.
+ * How long to wait for the app to report on its window. The app has its own, shorter timeout for showing the window, so
+ * this one only catches an Electron that hangs before the app's code runs.
  */
 const REPORT_TIMEOUT_MS = 30_000;
 /**
- * A crash within this time after the first page also counts as a failed start, because Chromium crashes like that when
- * it gives up on a graphics driver.
+ * A crash within this time after the first page was shown still counts as a failed start. Chromium crashes that early
+ * when it gives up on a graphics driver.
  */
 const START_MS = 10_000;
 
 /**
- * Runs Electron until its window is closed. If the window never appeared, the result's `reason` says why. An Electron
- * that is only slow keeps running after this returns, and its window then shows the same lab as the browser.
+ * Runs Electron, and resolves with its exit code. If the window never appeared, resolves with the `reason` instead, so
+ * that the caller can fall back to the browser. An Electron that is merely slow is left running; its window later shows
+ * the same lab as the browser.
  *
  * @param root the app's folder; null for a packaged app, which knows its own folder
  */
@@ -31,7 +32,8 @@ export function runElectron(
   { startMs = START_MS, reportTimeoutMs = REPORT_TIMEOUT_MS } = {},
 ): Promise<{ code: number } | { reason: string }> {
   const env = { ...process.env };
-  // Set by editors that are Electron apps themselves; it would turn the window into a bare Node.
+  // Editors that are Electron apps themselves set this variable. It would make Electron run as plain Node, without a
+  // window.
   delete env['ELECTRON_RUN_AS_NODE'];
   const args = [...(root === null ? [] : [root]), ...(workspace === null ? [] : ['--workspace', workspace])];
   const child = spawn(program, args, { env, stdio: ['inherit', 'inherit', 'pipe'] });

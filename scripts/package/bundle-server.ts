@@ -13,10 +13,10 @@ import {
 } from '#broker/provision/index.ts';
 
 /**
- * Puts the pinned official nats-server where electron-builder.yml expects it, `build/nats-server/<platform>-<arch>/`, and
- * never another one that this machine has.
+ * Puts the official nats-server release of `PINNED_VERSION` where electron-builder.yml expects it:
+ * `build/nats-server/<platform>-<arch>/`. Never uses another nats-server that is installed on this machine.
  *
- * @throws if the release cannot be fetched, or the package is for another system
+ * @throws if the release cannot be fetched, or the package is for another operating system
  */
 export async function bundleServer({ electronPlatformName, arch }: AfterPackContext): Promise<void> {
   // Refuse to pack for another operating system, because electron-builder.yml chooses nats-server and the native addons

@@ -8,13 +8,14 @@ import { tempFolder } from '#core/testing/temp-folder.ts';
 import { runQuietly } from '../console/run.ts';
 import { buildWindowsCommand } from './windows-command.ts';
 
-/* Tests the `jetlab` command of each package, with a shell script in place of Electron's program. */
+/* Tests the `jetlab` command of each package, with a shell script in place of the Electron executable. */
 const root = join(import.meta.dirname, '../..');
 const NOT_INSTALLED = 127;
 
 /**
- * Writes a shell script in place of Electron's program. It unsets `NODE_OPTIONS` and `NODE_EXTRA_CA_CERTS`, as an
- * Electron fuse does, and then runs `code` after the same preparation as Jetlab's command line.
+ * Writes a shell script in place of the Electron executable. The script unsets `NODE_OPTIONS` and
+ * `NODE_EXTRA_CA_CERTS`, as an Electron fuse does. It then calls `prepareProcess`, as Jetlab's command line does, and
+ * runs `code`.
  */
 function writeProgram(path: string, code: string): void {
   const prepare = JSON.stringify(join(root, 'src-main/platform/workspace/prepare-process.ts'));

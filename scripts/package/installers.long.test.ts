@@ -12,7 +12,10 @@ import { pack, packFolder, runByNode } from './testing/stand-in.ts';
  */
 const root = join(import.meta.dirname, '../..');
 const MINUTES = 15 * 60_000;
-/** The libraries that Electron links beside glibc. Node links none of them, so the test checks them by name. */
+/**
+ * The shared libraries that Electron needs in addition to glibc. These tests run Node in Electron's place, and Node
+ * would start without them, so the tests check for them by name.
+ */
 const LIBRARIES = [
   'asound atk-1.0 atk-bridge-2.0 atspi cairo cups dbus-1 expat gbm gio-2.0 gtk-3 nspr4 nss3 pango-1.0 udev',
   'X11 xcb Xcomposite Xdamage Xext Xfixes xkbcommon Xrandr',
@@ -38,7 +41,10 @@ afterAll(() => rm(work, { recursive: true, force: true }), MINUTES);
 
 describe('on a minimal Debian 12', { timeout: MINUTES }, () => {
   let system: string;
-  /** Runs a script in the new system, in a network namespace of its own unless it needs Debian's packages. */
+  /**
+   * Runs a shell script inside the new Debian system. The script has no network access unless `online` is set, which is
+   * needed to download Debian packages.
+   */
   const inside = (script: string, { online = false } = {}) => {
     const own = ['--pid', '--fork', '--mount-proc', `--root=${system}`, ...(online ? [] : ['--net'])];
     const start = `export DEBIAN_FRONTEND=noninteractive; ${online ? '' : 'ip link set lo up;'}`;
@@ -123,7 +129,8 @@ test('the .rpm asks for sound and graphics, not for what RHEL 10 lacks, and has 
 test('the container image has the libraries and kills a leader', { timeout: MINUTES }, async () => {
   const storage = [`--root=${join(work, 'images')}`, `--runroot=${join(work, 'running')}`, '--storage-driver=vfs'];
   const buildah = async (...args: string[]) => (await run('buildah', ...storage, ...args)).trim();
-  // A new Debian 13 takes the place of its official image, so that no registry of images is needed.
+  // The base image is built from a fresh Debian 13 system instead of Debian's official image, so that no container
+  // registry is needed.
   const base = await buildah('from', 'scratch');
   await buildah('add', base, await newSystem('trixie'), '/');
   await buildah('commit', '--rm', base, 'base');
@@ -153,7 +160,7 @@ function missingIn(libraries: string): string[] {
   return LIBRARIES.filter((name) => !libraries.includes(`\t${name}`));
 }
 
-/** What the program has printed. Rejects with all its output if it fails. */
+/** Runs a program and returns its standard output. If it fails, rejects with all its output. */
 async function run(program: string, ...args: string[]): Promise<string> {
   try {
     return (await promisify(execFile)(program, args, { maxBuffer: 16e6 })).stdout;

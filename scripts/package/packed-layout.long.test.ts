@@ -118,8 +118,8 @@ describe.runIf(process.platform === 'linux')('the packed app', () => {
 });
 
 /**
- * Writes the two programs that a package installs, pointing at this folder instead of /opt. The program for the window
- * runs with the stand-in for Electron.
+ * Writes scripts for the two executables that a package installs, `jetlab` and `jetlab-desktop`. They use the packed
+ * folder instead of /opt/Jetlab, and `jetlab-desktop` runs with the stand-in for Electron.
  */
 async function install(): Promise<{ window: string; command: string }> {
   await runByNode(folder);

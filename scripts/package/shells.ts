@@ -1,7 +1,7 @@
 import type { SpawnOptions } from 'node:child_process';
 import { runQuietly, type Ended } from '../console/run.ts';
 
-/** Runs a program with the rest of a command line, as if a user had typed it into this shell. */
+/** Runs `program` with the arguments in `rest`, as if a user had typed that command line into this shell. */
 type Shell = (program: string, rest: string, options: SpawnOptions) => Promise<Ended>;
 
 /** Node's own choice of a shell: cmd.exe on Windows, sh elsewhere. */

@@ -8,8 +8,8 @@ import { runQuietly } from '../console/run.ts';
 import { userPath } from './user-path.ts';
 
 /*
- * Installs Jetlab as its users do, into empty folders and without a compiler, and breaks a cluster there. The git URL
- * is this checkout's, so only committed files are installed. Run by `npm test -- package`.
+ * Installs Jetlab as its users do, into empty folders and without a compiler, and then runs an experiment that kills a
+ * leader. The git URL points to this checkout, so only committed files are installed. Run by `npm test -- package`.
  */
 const root = join(import.meta.dirname, '../..');
 /**
@@ -77,7 +77,7 @@ async function installAndKillLeader(name: string, source: string): Promise<void>
   }
 }
 
-/** Runs a program of the machine, not of this checkout's packages, and returns its output. */
+/** Runs a program from a PATH that lacks this checkout's packages, as on a user's machine, and returns its output. */
 async function run(cwd: string, program: string, args: string[], more: NodeJS.ProcessEnv = {}): Promise<string> {
   const env = { ...process.env, ...more, PATH: path };
   // On Windows, npm is a script that only a shell can run.

@@ -9,9 +9,11 @@ import { projectsOf, selectRuns, USAGE, type Run } from './selection.ts';
 import { SUITES, type SuiteName } from './suites.ts';
 
 /*
- * `npm test`. Downloads and builds what the suites need, then runs them all, even if the first one fails.
+ * The script behind `npm test`. It downloads and builds what the suites need, and then runs every selected suite, even
+ * after one has failed.
  *
- * One suite after the other: side by side they take longer, and their clusters lose heartbeats on a machine with few cores.
+ * The suites run one after the other. In parallel they take longer, and their clusters lose heartbeats on a machine
+ * with few cores.
  */
 
 const root = join(import.meta.dirname, '../..');

@@ -1,5 +1,6 @@
 import { afterAll } from 'vitest';
 import { releaseTestBlocks } from '#broker/testing/index.ts';
 
-// Registered first, so it runs last, after the test file has stopped its labs.
+// Releases the port blocks that a test file has claimed. This hook is registered first, so it runs last, after the test
+// file has stopped its labs.
 afterAll(releaseTestBlocks);

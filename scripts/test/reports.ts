@@ -62,7 +62,10 @@ export function reportFile(suite: SuiteName): string {
   return `test-results/${suite}.json`;
 }
 
-/** Null when the report is missing or not a report. */
+/**
+ * Reads a suite's report file and counts its tests by result. Returns null if the file is missing or is not a valid
+ * report.
+ */
 export function readTally(suite: SuiteName, file: string): Tally | null {
   try {
     const report: unknown = JSON.parse(readFileSync(file, 'utf8'));

@@ -9,7 +9,7 @@ export interface Run {
   args: readonly string[];
 }
 
-/** The runs that the arguments of `npm test` ask for, or a text that says what is wrong with them. */
+/** Returns the runs that the arguments of `npm test` ask for, or an error message if the arguments are invalid. */
 export function selectRuns(root: string, [first, ...rest]: readonly string[]): Run[] | string {
   if (first === undefined) return EVERYDAY.map((suite) => ({ suite, args: [] }));
   if (first === '--all') return ALL.map((suite) => ({ suite, args: rest }));
@@ -41,8 +41,8 @@ function runsOfFeature(root: string, feature: string): Run[] | string {
 }
 
 /**
- * Returns the runner's projects for a run. If the run names files, it includes related suites, so that the user need
- * not know which suite a file belongs to.
+ * Returns the vitest or Playwright projects for a run. If the run names test files, the projects of related suites are
+ * included too, so that the user need not know which suite a file belongs to.
  */
 export function projectsOf({ suite, args }: Run): readonly string[] {
   const hasFiles = args.length > 0 && !args[0]?.startsWith('-');

@@ -2,9 +2,10 @@ import { execFileSync } from 'node:child_process';
 import { delimiter, join } from 'node:path';
 
 /**
- * The PATH of a user's machine: without this checkout's packages. On Linux it also has npm 10, and no Python, make or compiler.
+ * Returns a PATH like that of a user's machine, without this checkout's packages. On Linux, that PATH has npm 10, but
+ * no Python, make or compiler.
  *
- * @param folder a new folder for the programs
+ * @param folder a new folder, which on Linux is filled with the programs of that PATH
  */
 export function userPath(folder: string): string {
   const folders = (process.env['PATH'] ?? '').split(delimiter).filter((item) => !item.includes('node_modules'));

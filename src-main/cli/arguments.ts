@@ -10,7 +10,7 @@ export function explainArguments(command: Command, ...words: string[]): Command 
   return command;
 }
 
-/** Reads a whole number within limits. Also accepts "1,000" and "1_000". */
+/** Returns an option parser for a whole number from `min` to `max`. The parser also accepts "1,000" and "1_000". */
 export function integer(min: number, max: number): (text: string) => number {
   return (text) => {
     const value = /^\d[\d,_]*$/.test(text) ? Number(text.replaceAll(/[,_]/g, '')) : NaN;
@@ -37,7 +37,10 @@ export function timeOf(text: string): number {
   return time;
 }
 
-/** Reads a moment in the future: 2026-12-01T08:00:00Z, or how long from now, such as 7d. Returns RFC 3339. */
+/**
+ * Parses a time in the future, given as a timestamp (2026-12-01T08:00:00Z) or as a duration from now (7d). Returns it
+ * in RFC 3339 format.
+ */
 export function comingTime(text: string): string {
   const at = /^\d{4}-/.test(text) ? timeOf(text) : Date.now() + millis(text);
   if (at <= Date.now()) throw new InvalidArgumentError('This time is over.');

@@ -26,7 +26,7 @@ export async function withSecret<T>(
   }
 }
 
-/** Reads a line from the terminal without showing it. Ctrl D gives an empty one. */
+/** Reads a line from the terminal without echoing it. Returns an empty string if the user presses Ctrl D. */
 export async function readSecret(question: string, interrupt: Interrupt): Promise<string> {
   const nowhere = new Writable({ write: (_text, _encoding, done) => done() });
   const terminal = createInterface({ input: process.stdin, output: nowhere, terminal: true, historySize: 0 });

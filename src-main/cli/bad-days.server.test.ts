@@ -10,7 +10,7 @@ import { NAMED_SHAPES } from '#domain/lab/lab-shape.ts';
 import type { LabSnapshot } from '#domain/lab/lab.ts';
 import { ASKED, CliLab } from './testing/run-cli.ts';
 
-/** A lab of one node with one stored message. */
+/** Starts a lab with one node, and stores one message in its stream A. */
 async function singleNode(): Promise<CliLab> {
   const lab = await CliLab.up();
   await lab.json('resize', '1');
@@ -167,7 +167,8 @@ test.runIf(process.platform === 'linux' && process.getuid?.() === 0)(
     expect((await lab.json<LabSnapshot>('status')).phase).toBe('ready');
 
     let said = '';
-    // Publishes until one fails. The first ones can succeed, because a server acks some messages before it writes them.
+    // Publishes until a publish fails. The first few can succeed although the disk is full, because a server acks some
+    // messages before it writes them.
     const refused = await until('a publish fails', async () => {
       const answer = await lab.run('pub', 'a.2', 'x'.repeat(100_000));
       said += answer.out;

@@ -21,13 +21,13 @@ export interface Cli {
   /** The name of the connection to work on; `null` for the lab. */
   context: string | null;
   /**
-   * The connection or workspace in use. Commands that Jetlab suggests in its output name it too, so that they
-   * reach the same servers.
+   * The connection or workspace in use. When Jetlab's output suggests a command, that command names this target too, so
+   * that it reaches the same servers.
    */
   site: CommandTarget;
   /**
-   * Who the timeline names as the author of this command's actions. Commands that `jetlab mcp` starts count as the AI
-   * assistant's.
+   * Who the timeline names as the author of this command's actions: `assistant` for a command that `jetlab mcp` has
+   * started, otherwise `cli`.
    */
   actor: 'cli' | 'assistant';
   install: Install;
@@ -43,9 +43,9 @@ export interface Cli {
   withOptions(options: GlobalOptions): Cli;
 }
 
-/** Paths of Jetlab's own files, which are different for source and build. */
+/** The paths of Jetlab's own entry files. They depend on whether Jetlab runs from its sources or from a build. */
 export interface Install extends HostEntries {
-  /** The file of this command line, to start it again. */
+  /** The entry file of the `jetlab` command line, so that a command can start another `jetlab` process. */
   self: string;
 }
 
@@ -60,8 +60,8 @@ export function requireNodeForLabs({ node } = process.versions): void {
 }
 
 /**
- * Handles Ctrl C. A command that must clean up listens for it; otherwise the process exits at once. A second Ctrl C
- * always exits.
+ * Handles Ctrl C. A command that must clean up calls `requested` to be told of it. If no command has done so, the
+ * process exits at once. A second Ctrl C always exits.
  */
 export class Interrupt {
   #end: (() => void) | null = null;

@@ -5,7 +5,7 @@ import type { Lab } from './lab.ts';
 
 /** The data that a command deletes permanently. */
 interface Loss {
-  /** The name that `--confirm` must repeat. */
+  /** The name of what is deleted. The user must pass this name as the value of `--confirm`. */
   name: string;
   /** A sentence that says what is deleted. */
   effect: string;
@@ -33,8 +33,8 @@ export async function confirmLoss(cli: Cli, { name, effect }: Loss, confirm: str
 }
 
 /**
- * Before a deletion or a purge, warns if Jetlab cannot take a snapshot, and why. An interactive user is then asked
- * again.
+ * Call this before deleting or purging a stream. If Jetlab cannot take a snapshot for undoing that, this prints the
+ * reason, and asks an interactive user to confirm once more.
  */
 export async function confirmWithoutSnapshot(lab: Lab, cli: Cli, loss: InputOf<'stream.losses'>): Promise<void> {
   // Errors are ignored here, because the deletion itself reports what is wrong with the stream.
@@ -43,7 +43,10 @@ export async function confirmWithoutSnapshot(lab: Lab, cli: Cli, loss: InputOf<'
   await confirmLoss(cli, { name: loss.name, effect: losses.undo.reason }, undefined);
 }
 
-/** Asks an interactive user a question. For a script, the answer is no. */
+/**
+ * Asks a yes-or-no question, and returns whether the user answered yes. Returns false without asking if there is no
+ * interactive terminal.
+ */
 export async function askYes(cli: Cli, question: string): Promise<boolean> {
   return isInteractive(cli) && /^y(?:es)?$/i.test((await readAnswer(`${question} [y/N] `)).trim());
 }

@@ -4,27 +4,28 @@ import type { Cli } from './cli.ts';
 import { confirmLoss } from './confirm-loss.ts';
 import { refreshLists, valueOf, type Lab } from './lab.ts';
 
-/** A command that stops servers. */
+/** Describes how a command stops servers, for the warning that `confirmStop` shows. */
 interface Stop {
   /** The beginning of the warning: "Saving stops the lab". */
   cause: string;
   stops: Stops;
-  /** The name that `--confirm` must repeat; `stop` unless given. */
+  /** The word that the user must pass as the value of `--confirm`; `stop` by default. */
   name?: string;
   /** A sentence to add to the warning. */
   note?: string;
 }
 
-/** The option `--confirm` of a command that calls `confirmStop` without a name. */
+/** The definition of the `--confirm` option, for a command that calls `confirmStop` without setting `name`. */
 export const CONFIRM_STOP = [
   '--confirm <word>',
   'write stop, so that a terminal does not ask before streams in memory lose their messages',
 ] as const;
 
 /**
- * Calls `confirmLoss` if stopping the servers would delete messages of memory streams. If the streams are moved
- * (`stops` is `move`), also warns about each stream that loses its position in its sources, and so will copy their
- * messages again.
+ * Calls `confirmLoss` if stopping the servers would delete messages of memory streams.
+ *
+ * If `stops` is `move`, the streams are being moved. A moved stream can lose its position in its source streams, and
+ * then copies their messages again. This function warns about each such stream.
  */
 export async function confirmStop(lab: Lab, cli: Cli, stop: Stop, confirm: string | undefined): Promise<void> {
   if (cli.context !== null) return;

@@ -57,7 +57,8 @@ test.each(pages.flatMap(({ path, text }) => commandsIn(text).map((line) => ({ pa
     // Fails only for Commander's usage errors, such as an unknown option. Missing arguments are allowed, because a page
     // may mention a command without them.
     expect(error).not.toMatchObject({ code: expect.stringMatching(/^commander\.(?!help|missing|version)/) });
-    // A command with a real name, not the placeholder NAME, is meant to be typed, so it needs its required options.
+    // An example with a concrete argument, such as ORDERS instead of the placeholder NAME, is meant to be typed as it
+    // is. So it must include the command's required options.
     if (/\s(?!NAME)[A-Z'"]/.test(line))
       expect(error).not.toMatchObject({ code: 'commander.missingMandatoryOptionValue' });
   },
@@ -87,7 +88,10 @@ test('every source file that a documentation page names exists', () => {
   expect(missing).toEqual([]);
 });
 
-/** The arguments of `jetlab` in code on a page, except for `jetlab open`, which belongs to the launcher. */
+/**
+ * Finds the `jetlab` commands in a page's code blocks and inline code, and returns the arguments of each. Leaves out
+ * `jetlab open`, which the launcher handles.
+ */
 function commandsIn(text: string): string[] {
   const blocks = [...text.matchAll(/^```(?:sh)?\n(.*?)^```/gms)].flatMap(([, block = '']) => block.split('\n'));
   const spans = [...text.matchAll(/`([^`\n]+)`/g)].map(([, span = '']) => span);
@@ -139,7 +143,7 @@ function describe(command: Command, parent: string): string {
   ].join('\n');
 }
 
-/** The text below the options in the help. */
+/** Returns the text that a command's help shows below its options, as a Markdown code block. */
 function remarks(command: Command): string[] {
   let text = '';
   command.configureOutput({ writeOut: (part) => (text += part) }).outputHelp();

@@ -5,7 +5,10 @@ import { EXIT } from './exit-codes.ts';
 import type { Lab } from './lab.ts';
 
 const HELD_MS = 10_000;
-/** With `comesLater`, how long to wait for the second batch. If it does not come, the feed has no existing items. */
+/**
+ * How long to wait for a feed's second batch if `comesLater` is set. If no second batch comes, the feed has no existing
+ * items.
+ */
 const LATER_MS = 1_000;
 
 export interface Following<K extends FeedName> {

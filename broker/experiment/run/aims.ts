@@ -3,8 +3,8 @@ import type { NodeName } from '#domain/lab/node.ts';
 import { consumerOf, holdersOf, leaderOf, type ReplicaReports } from './replica-reports.ts';
 
 /**
- * Returns the node that `aim` selects now, such as the leader, going by the nodes' reports. `null` if no node has that
- * role.
+ * Returns the node that has the role named by `aim`, such as leader, according to `reports`. Returns `null` if no node
+ * has that role.
  */
 export function nodeOf(aim: NodeAim, reports: ReplicaReports, replicas: number): NodeName | null {
   if (aim.by === 'node') return aim.node;
@@ -18,7 +18,11 @@ export function nodeOf(aim: NodeAim, reports: ReplicaReports, replicas: number):
   return holdersOf(reports).find(([node]) => node !== leader)?.[0] ?? null;
 }
 
-/** Replaces every `load-client` in the value with the node that the first publisher is connected to. */
+/**
+ * Returns a copy of `value` in which every `{ by: 'load-client' }` is replaced with `{ by: 'node', node }`.
+ *
+ * @param node the node that the first publisher is connected to; if `null`, nothing is replaced
+ */
 export function withLoadClient<T>(value: T, node: NodeName | null): T {
   if (typeof value !== 'object' || value === null) return value;
   if ('by' in value && value.by === 'load-client' && node !== null) return { by: 'node', node } as T;

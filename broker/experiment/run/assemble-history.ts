@@ -11,7 +11,7 @@ type Seen = Omit<History, 'stream' | 'publishers' | 'subjects' | 'consumers' | '
 /**
  * Builds the history of a run from what was recorded and from the experiment's file.
  *
- * @param own what each node reported about its own data before the reading began
+ * @param own what each node reported about its own replica, before Jetlab began to read the replicas' messages
  */
 export function assembleHistory(file: ExperimentFile, own: ReplicaReports, seen: Seen): History {
   const states = new Map(holdersOf(own).map(([node, { state }]) => [node, state]));

@@ -6,8 +6,8 @@ import type { ConsumerJob, PublisherJob } from '../client/protocol.ts';
 import type { Schedule } from '../schedule/schedule.ts';
 
 /**
- * Returns the instructions for each publisher and consumer client, with everything filled in that the experiment's file
- * leaves open.
+ * Returns the instructions for each publisher client and each consumer client. Fills in the settings that the
+ * experiment's file does not specify.
  *
  * @param nodeOf finds the node that has a role, such as leader; `null` if no node has it now
  * @param loginOf returns the login for one of the experiment's users, or for a client that has no user

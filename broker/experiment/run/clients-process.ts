@@ -51,7 +51,7 @@ export class ClientsProcess {
     this.#child.send({ t: 'behave', id });
   }
 
-  /** Resolves when every message has its outcome. */
+  /** Stops the publishers. Resolves when every publish that was in flight has been acked or has failed. */
   stopPublishing(): Promise<void> {
     this.#child.send({ t: 'stop-publishing' });
     return Promise.race([this.#published.promise, this.failed]);

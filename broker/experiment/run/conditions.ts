@@ -51,7 +51,7 @@ export function assertionWaitMs(condition: Condition): number {
   return state === 'publishing' ? SILENT_MS : 0;
 }
 
-/** Whether a condition is true, and the evidence. */
+/** Tests a condition against the facts. Returns whether the condition holds, and the evidence as text. */
 export function judge(condition: Condition, facts: Facts): Judged {
   if (typeof condition === 'string') return judgeSimple(condition, facts);
   if ('publisher' in condition) {

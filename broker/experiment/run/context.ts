@@ -10,7 +10,9 @@ import type { ClientServer } from '../client/protocol.ts';
 export interface ExperimentContext {
   /** The lab's current nodes. The experiment's steps can add and remove nodes. */
   readonly nodes: readonly NodeName[];
-  /** Where clients connect to the nodes: the client links. */
+  /**
+   * The address at which clients connect to each node. It is that of the node's client link, not of the server itself.
+   */
   readonly servers: readonly ClientServer[];
   /** The login for clients that have no user of their own. */
   readonly login: Login;
@@ -19,7 +21,7 @@ export interface ExperimentContext {
   ask(node: NodeName): Pick<NodeMonitor, 'jsz' | 'varz'>;
   /** Makes a JetStream API request in the lab's account, not through the client links. @throws JetlabError */
   request(subject: string, body: object, what: string): Promise<Record<string, unknown>>;
-  /** Reports advisories of the servers until you call the returned function. */
+  /** Calls the listener with the servers' advisories. Returns a function that unsubscribes. */
   onEvent(listener: (event: ContextEvent) => void): () => void;
   readonly faults: FaultPort;
   readonly members: MemberPort;
@@ -53,12 +55,12 @@ export interface FaultPort {
   /** Resolves when the fault is active. @throws JetlabError */
   inject(recipe: FaultRecipe, boundMs: number | null): Promise<Injection>;
   clear(id: string): Promise<unknown>;
-  /** Adds a listener that is called again for each injection when its proof is known, and when it has ended. */
+  /** Calls the listener whenever an injection changes, such as when its proof is known or it ends. */
   onChange(listener: (injection: Injection) => void): () => void;
 }
 
 interface MemberPort {
-  /** The node that has a role now. @throws JetlabError */
+  /** Returns the node that currently has the role named by `aim`, such as leader. @throws JetlabError */
   nodeOf(aim: NodeAim): Promise<NodeName>;
   /**
    * Changes the lab's members. Refuses if any stream other than `stream` would lose data or replicas.

@@ -6,14 +6,14 @@ import { subjectsOf } from './client-jobs.ts';
 import { judge } from './conditions.ts';
 import type { RunState } from './run-state.ts';
 
-/** Time limit for the replicas to get up to date, if the experiment has no limit. */
+/** Time limit for the replicas to get up to date. An experiment can raise it with `limits.whole`. */
 export const WHOLE_MS = 30_000;
 const LATE_MS = 2_000;
 /** Time limit for consumers to finish after the last message. */
 const IDLE_MS = 15_000;
 /** How long the end of an experiment waits for the proof of a fault that has none yet. */
 const PROOF_MS = 60_000;
-/** How long a run waits for the recovery from the last fault. */
+/** How long the end of an experiment waits for proof that the lab has recovered from the faults. */
 const HEALED_MS = 35_000;
 
 /**

@@ -69,7 +69,7 @@ export class ExperimentRunner {
     } finally {
       await run.healAll();
       run.close();
-      // If no server answers now, Jetlab deletes the stream at the next start of the lab, or before the next run.
+      // If the deletion below fails, Jetlab deletes the stream at the next start of the lab, or before the next run.
       const tries = this.#isAbandoned ? 'once' : 'patiently';
       this.#isTakenDown = await tearDown(context, { name: file.stream.name, runId, tries }).then(
         () => true,
@@ -83,7 +83,9 @@ export class ExperimentRunner {
     return this.#isTakenDown;
   }
 
-  /** Ends at once, without reading the stream and without a verdict, because the lab is about to stop. */
+  /**
+   * Ends the run at once, without reading the stream and without a verdict. Call this when the lab is about to stop.
+   */
   abandon(): void {
     this.#isAbandoned = true;
     this.#run.clients?.abandon('The lab was stopped while the experiment ran');

@@ -229,8 +229,8 @@ test('the checker and an independent client measure the same gap within 100 ms',
     { do: 'heal', id: 'kill' },
     { do: 'wait', for: 'publishing', within: TIMEOUT_MS },
   ]);
-  // Tries up to three times, because on a busy machine the run or the probe is sometimes late. If the run measured
-  // wrongly, the two would disagree every time.
+  // The run and the probe should measure the same gap between acks. On a busy machine one of them is sometimes late, so
+  // the test tries up to three times. A real error in the run's measurement would show in every try.
   const differences: number[] = [];
   while (differences.length < 3 && !differences.some((ms) => ms < 100)) {
     const over = new AbortController();

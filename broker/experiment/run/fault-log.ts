@@ -18,7 +18,10 @@ interface Entry {
   healed: Proof | null;
 }
 
-/** Every fault of a run, in the lab or in a client, by its id in the file. Times are milliseconds since the start. */
+/**
+ * Records every fault of a run, whether it acts on the lab or on a client. Faults are identified by their id in the
+ * experiment's file. Times are milliseconds since the start of the run.
+ */
 export class FaultLog {
   readonly #startedAt: number;
   readonly #entries = new Map<string, Entry>();
@@ -90,9 +93,10 @@ export class FaultLog {
   }
 
   /**
-   * Records the start of a fault of a client or a login, or of a change of the members.
+   * Records the start of a fault that has no injection: a misbehaving client, a changed login, or a change of the lab's
+   * members.
    *
-   * @param on the name of the client or the user
+   * @param on the name of what is affected, such as the client or the user
    */
   misbehaves(id: string, title: string, on: string, at: number): void {
     const proof: Proof = { state: 'pending', evidence: '' };

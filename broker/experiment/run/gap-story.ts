@@ -6,7 +6,7 @@ type Part = GapStory['parts'][number];
 
 export interface StoryOf {
   publisher: string;
-  /** Milliseconds since the start of the run. */
+  /** The period without acks, in milliseconds since the start of the run. */
   gap: { startedAt: number; endedAt: number };
   faults: readonly FaultRecord[];
   /** The elections of the stream's leader, in order. */

@@ -9,8 +9,8 @@ import { stepTitle } from './format-step.ts';
 import type { RunState } from './run-state.ts';
 
 /**
- * Changes the members of the lab, and returns when the change has ended. The change is recorded like a fault, so that
- * the limits of the experiment apply to it. Its proof is the list of members that the servers report.
+ * Changes the members of the lab, and resolves when the change has ended. The change is recorded like a fault, so that
+ * the experiment's `limits` apply to it. The proof of the change is the list of members that the servers report.
  */
 export async function changeMembers(run: RunState, step: MemberStep): Promise<Judged> {
   const { context, file } = run.o;

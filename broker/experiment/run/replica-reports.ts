@@ -54,9 +54,9 @@ function agreed(votes: readonly { node: NodeName; names: string | null }[], repl
 }
 
 /**
- * Whether every replica, by its own message count and last sequence in `now`, has reached what the leader had in
- * `earlier`. Does not use `current` and `lag`: a server can report `current` and lag 0 for a replica that lacks half of
- * its messages.
+ * Checks whether every replica has caught up: its message count and last sequence in `now` must have reached those of
+ * the leader in `earlier`. The server's own `current` and `lag` fields are not used, because a server can report
+ * `current` and lag 0 for a replica that lacks half of its messages.
  */
 export function wholeness(
   earlier: ReplicaReports,

@@ -124,7 +124,7 @@ export class RunState {
   }
 
   /**
-   * Waits for `ms`, or more briefly once the run is stopped.
+   * Waits for `ms`. If the run is stopped, the wait is cut short.
    *
    * @throws if the clients cannot continue
    */

@@ -100,7 +100,9 @@ export class RunTracker {
     this.#step(index, { state: 'running', startedAt: this.#clock() });
   }
 
-  /** Sets the evidence of the current step. It is sent with the next status. */
+  /**
+   * Sets the evidence of the current step, without calling `onChange`. Screens get the evidence with the next update.
+   */
   stepSees(evidence: string): void {
     const step = this.#run.steps[this.#current];
     if (step?.state === 'running' && evidence !== '') this.#run = withStep(this.#run, this.#current, { evidence });
@@ -152,7 +154,7 @@ export class RunTracker {
     this.#set({ bands: this.#bands(this.#run.marks) });
   }
 
-  /** Records that the fault with this id affects the leader of the stream. */
+  /** Records that the fault with this id stops or pauses the stream's leader, or cuts it off from a quorum. */
   takesLeader(id: string): void {
     this.#leaderTaken.add(id);
   }
@@ -268,7 +270,7 @@ export class RunTracker {
     ];
   }
 
-  /** Elections of the stream's own leader. */
+  /** Returns the marks that record an election of the stream's leader, as opposed to a consumer's leader. */
   #elections(marks: readonly Mark[]): Mark[] {
     const group = streamGroupId(this.#run.stream.name);
     return marks.filter((mark) => mark.kind === 'elected' && mark.group === group);
@@ -311,7 +313,7 @@ function leaderless(
 }
 
 /**
- * The longest time that an election is expected to take. It begins 4 to 9 s after the last heartbeat, and the first
- * attempt can fail.
+ * The longest time for which a stream is expected to have no leader. An election begins 4 to 9 s after the last
+ * heartbeat, and the first attempt can fail.
  */
 const ELECTION_MS = 20_000;

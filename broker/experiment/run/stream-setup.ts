@@ -104,7 +104,7 @@ function consumerConfig(consumer: ExperimentFile['consumers'][number]): object {
 /**
  * Deletes a stream that an experiment has created.
  *
- * @param runId delete it only if this run created it; by default, whichever run did
+ * @param runId if given, the stream is deleted only if this run created it
  */
 async function removeLeftover(
   context: Pick<ExperimentContext, 'request'>,

@@ -118,8 +118,8 @@ export class Watch {
   }
 
   #note(view: StreamDetail, node: NodeName, at: number): void {
-    // Only leaders count for the creation time, because a node that is still opening its replica reports the current
-    // time instead.
+    // Records a creation time only if this node leads the stream or consumer. A node that is still opening its replica
+    // reports the current time as the creation time.
     const leads = ({ cluster }: Pick<StreamDetail, 'cluster'>): boolean => cluster === null || cluster.leader === node;
     if (leads(view)) this.#noteCreated(null, view.created, at);
     for (const consumer of view.consumer_detail.filter(leads)) this.#noteCreated(consumer.name, consumer.created, at);

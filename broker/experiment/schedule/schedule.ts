@@ -10,7 +10,7 @@ export type ScheduledStep =
 
 export interface Schedule {
   seed: number;
-  /** The seed for the message bodies of each publisher, in the order of the file. */
+  /** One seed per publisher, for its message bodies. The order is that of the publishers in the experiment's file. */
   publisherSeeds: number[];
   steps: ScheduledStep[];
 }

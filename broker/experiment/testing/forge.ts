@@ -4,8 +4,8 @@ import type { Stored, StoredMessage } from '../history/stored.ts';
 import { replicaOf } from './model-history.ts';
 
 /**
- * Returns a copy of the history in which the operation in `row` has other values. `change` holds the raw numbers of the
- * columns.
+ * Returns a copy of the history in which the operation in `row` is changed. `change` maps column names to their new
+ * values, as the numbers that the columns store.
  */
 export function withOperation(
   history: History,
@@ -22,8 +22,8 @@ export function withOperation(
 }
 
 /**
- * Changes the messages of all replicas, or of those at the given positions. The count that each node reports changes
- * too.
+ * Returns a copy of the history with `change` applied to the messages of the replicas at `indexes`, by default all
+ * replicas. The message count that each node reports is adjusted to match.
  */
 export function withStored(
   history: History,

@@ -5,8 +5,8 @@ import type { StoredMessage } from '../history/stored.ts';
 const ACK_WAIT_MS = 500;
 
 /**
- * Simulates a correct consumer of these messages: only messages without an ack are redelivered, and the ack floor never
- * falls.
+ * Simulates a correct consumer that reads the `stored` messages. Only messages without an ack are redelivered, and the
+ * ack floor never falls.
  */
 export function consume(
   stored: readonly StoredMessage[],

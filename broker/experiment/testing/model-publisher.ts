@@ -7,7 +7,7 @@ export interface PublisherPlan {
   messages: number;
   /** Milliseconds between two messages. */
   everyMs: number;
-  /** How many messages may wait at once. 1 is a sync publisher. */
+  /** How many messages may wait for their ack at once. 1 is a synchronous publisher. */
   window: number;
   ids: 'own' | 'none' | 'sometimes-again';
 }
@@ -26,7 +26,10 @@ export interface World {
 const TIMEOUT_MS = 300;
 const MAX_ATTEMPTS = 4;
 
-/** A correct publisher: retries with the same id, and ends every message with one outcome. */
+/**
+ * Simulates a correct publisher. It retries a message with the same id, and records exactly one outcome for each
+ * message.
+ */
 export class ModelPublisher {
   readonly #plan: PublisherPlan;
   readonly #world: World;

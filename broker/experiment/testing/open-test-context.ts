@@ -6,7 +6,7 @@ import { FaultCluster } from '../../fault/testing/fault-cluster.ts';
 import { NO_LOGIN } from '../../login/index.ts';
 import type { ExperimentContext, ContextEvent } from '../run/context.ts';
 
-/** A real cluster with faults, for tests of a run. */
+/** Starts a cluster of nats-server processes that can take faults, and returns an `ExperimentContext` for it. */
 export async function openTestContext(): Promise<
   AsyncDisposable & { faults: FaultCluster; context: ExperimentContext }
 > {

@@ -8,8 +8,8 @@ import type { Proof } from '../fault.ts';
 import { proved, together, unproved } from './poll-until.ts';
 
 /**
- * Proves that a faulty client has gone: no /connz lists it, and its messages were redelivered to other clients or wait
- * for redelivery.
+ * Proves that a faulty client has gone. No server may list the client in /connz, and the messages that it held must
+ * have been redelivered to other clients or be waiting for redelivery.
  */
 export async function clientIsGone(
   context: FaultContext,

@@ -5,7 +5,7 @@ import { pollUntilProved, proved, together, unproved } from './poll-until.ts';
 
 const TIMEOUT_MS = 5_000;
 
-/** A process of a node before the fault. */
+/** The server process that a node had before the fault. */
 export interface KnownProcess {
   node: NodeName;
   pid: number;
@@ -19,7 +19,7 @@ export function processesOf(context: FaultContext, nodes: readonly NodeName[]): 
   });
 }
 
-/** Proves that the system has no processes with these pids any more. */
+/** Proves that these processes have ended, by asking the operating system about their pids. */
 export function proveGone(
   context: FaultContext,
   processes: readonly KnownProcess[],

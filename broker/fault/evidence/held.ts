@@ -6,7 +6,7 @@ import type { RouteProbe, ProbeDirection } from '../probe/route-probe.ts';
 import { proved, unproved } from './poll-until.ts';
 import { countBytes } from './rate.ts';
 
-/** How long Jetlab sends test messages, none of which may pass the link. */
+/** How long Jetlab sends test messages to prove that the link lets none of them through. */
 const OFFERED_MS = 700;
 const OFFER_EVERY_MS = 50;
 

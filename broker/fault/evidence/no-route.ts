@@ -11,8 +11,8 @@ export interface Pair {
 }
 
 /**
- * Proves that no node on either side lists a route across the cut in /routez. A node without a process has no routes. A
- * node that does not answer proves nothing.
+ * Proves that the two nodes of each pair have no route to each other, according to /routez on both. A node without a
+ * process counts as having no routes. If a running node does not answer, the proof fails.
  */
 export function proveNoRoute(options: {
   context: FaultContext;

@@ -28,7 +28,7 @@ export interface Carrier {
 export function proveRate(options: {
   name: string;
   context: FaultContext;
-  /** The directions of links that share the limit. */
+  /** The links, each in one direction, that share the bandwidth limit. */
   hops: readonly { link: string; direction: Direction }[];
   carrier: Carrier;
   bytesPerSecond: number;

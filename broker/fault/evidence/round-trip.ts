@@ -4,7 +4,7 @@ import { pollUntilProved, proved, unproved } from './poll-until.ts';
 /** How far a measured delay may differ from the wanted one: 20 %. */
 export const TOLERANCE = 0.2;
 const SAMPLES = 5;
-/** The time limit for sampling, so that slow round trips give fewer samples. */
+/** Sampling stops after this time, even if slow round trips have given only a few samples. */
 const SAMPLING_MS = 2_500;
 const TIMEOUT_MS = 8_000;
 

@@ -6,7 +6,7 @@ import type { Proof } from '../fault.ts';
 import type { SiteLinkAim } from '../link-aims.ts';
 import { pollUntilProved, proved, unproved } from './poll-until.ts';
 
-/** Proves that two sites are disconnected: no server has a connection through any of these proxies between them. */
+/** Proves that two sites are disconnected: no server has a connection through any of the `links` between the sites. */
 export function proveApart(options: {
   context: FaultContext;
   links: readonly SiteLinkAim[];
@@ -32,7 +32,10 @@ export function proveApart(options: {
   });
 }
 
-/** Checks that every server is connected to the other site again, through any proxy. */
+/**
+ * Checks that two sites are connected again. Each server that dials through one of `links` must report a connection to
+ * the other site, through any link.
+ */
 export async function sitesAreJoined(context: FaultContext, links: readonly SiteLinkAim[]): Promise<Proof> {
   const reports = await readReports(context, links);
   const apart = reports.filter(({ says }) => typeof says === 'string' || says.length === 0).map(({ node }) => node);
@@ -46,8 +49,8 @@ export async function sitesAreJoined(context: FaultContext, links: readonly Site
 }
 
 /**
- * Returns the phrase that names the links in the evidence: "between east and west". It begins with "over the closed
- * links" if the fault closed only some of the links between the two ends, as a split can.
+ * Returns a phrase for the evidence text, such as "between east and west". If `links` are only some of the links
+ * between the two sites or nodes, the phrase is "over the closed links between east and west".
  */
 function whereOf({ sites }: FaultContext, links: readonly SiteLinkAim[]): string {
   const [from = '', to = ''] = [links[0]?.from, links[0]?.to];
@@ -61,7 +64,7 @@ interface ConnectionReport {
   says: 'silent' | 'no process' | Dialled[];
 }
 
-/** Reads what the servers that connect through these proxies report about their connections. */
+/** Asks each server that dials through one of `links` which connections it has to other sites. */
 function readReports(context: FaultContext, links: readonly SiteLinkAim[]): Promise<ConnectionReport[]> {
   const dialers = [...new Set(links.map(({ dialer }) => dialer))].toSorted();
   return Promise.all(dialers.map(async (node) => ({ node, says: await readReport(context, node) })));

@@ -5,8 +5,8 @@ import { defineFault } from '../fault.ts';
 import { areReady, onNodes, startStopped } from './on-nodes.ts';
 
 /**
- * Sends SIGKILL to every process at once. The system still writes its cached data to disk, so this is no test of a
- * power loss.
+ * Sends SIGKILL to all servers at once. This does not simulate a power loss, because the operating system still writes
+ * its cached data to disk.
  */
 export const clusterKillAll = defineFault({
   kind: 'cluster.kill-all',

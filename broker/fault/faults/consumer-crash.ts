@@ -11,7 +11,7 @@ const TIMEOUT_MS = 15_000;
 const RETURN_MS = 20_000;
 const FAULT = 'A crash of a client';
 
-/** A client pulls a batch, then Jetlab kills its process. The server notices only after ack_wait. */
+/** Adds a client that pulls a batch, and then kills the client's process. The server notices only after ack_wait. */
 export const consumerCrash = defineFault({
   kind: 'consumer.crash',
   undo: 'one-way',

@@ -4,7 +4,7 @@ import { onConsumer, startClient } from './on-consumer.ts';
 
 const FAULT = 'A client that naks';
 
-/** A client naks every message 100 ms after it arrives. */
+/** Adds a client that naks every message 100 ms after it arrives. */
 export const consumerNak = defineFault({
   kind: 'consumer.nak',
   undo: 'heals',

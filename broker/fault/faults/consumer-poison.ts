@@ -12,7 +12,10 @@ import { onConsumer, startClient } from './on-consumer.ts';
 const TIMEOUT_MS = 45_000;
 const FAULT = 'A poison message';
 
-/** Publishes one message that a client always naks. The client acks all others, as an application would. */
+/**
+ * Publishes one poison message, and adds a client that naks every delivery of it. The client acks all other messages,
+ * as an application would.
+ */
 export const consumerPoison = defineFault({
   kind: 'consumer.poison',
   undo: 'heals',

@@ -37,7 +37,7 @@ export const consumerSlow = defineFault({
 /**
  * Returns how long the slow client works on each message, in milliseconds.
  *
- * @throws JetlabError `fault-impossible` if that is less than ack_wait
+ * @throws JetlabError `fault-impossible` if the recipe's `workMs` is not longer than ack_wait
  */
 function workOf({ workMs }: RecipeOf<'consumer.slow'>, { name, ackWaitMs }: ConsumerReading): number {
   if (workMs === undefined) return Math.ceil(ackWaitMs * 1.5);

@@ -26,11 +26,11 @@ export interface Line {
 }
 
 /**
- * Opens a line for each affected route and for each pair of sites before the fault begins, and closes it after the
- * proof.
+ * Runs `inject` with the lines that the proof needs: one for each affected route, and one for each affected pair of
+ * sites. The lines are opened before the fault begins, and closed after the proof.
  *
- * @throws JetlabError `fault-impossible` if no messages use the affected links. A server sends all messages for another site over
- *   one connection, so a link between two sites can be unused.
+ * @throws JetlabError `fault-impossible` if no messages use the affected links. A server sends all messages for
+ *   another site over one connection, so a link between two sites can be unused.
  */
 export async function withLines(
   job: AnyJob,
@@ -79,9 +79,9 @@ function elsewhere({ from, to }: Line, probeDirection: ProbeDirection, hop: Hop 
 }
 
 /**
- * Proves the fault for each direction of a line, one after the other. In one direction, the test messages may take
- * links that this fault does not hit: messages from another region still reach a node through its neighbours. The
- * evidence then says so.
+ * Proves the fault in each of the given directions of a line, one after the other. The test messages of a direction may
+ * bypass the links that the fault hits: messages from another region can still reach a node through the node's
+ * neighbours. The evidence mentions such a bypass.
  */
 export async function proveDirections(
   { target }: AnyJob,
@@ -120,7 +120,7 @@ async function routeLine(context: FaultContext, link: RouteLink): Promise<Line> 
   return { from, to, probe: await context.probeRoute(from, to), hops: () => Promise.resolve(hops) };
 }
 
-/** Opens a line between two sites. For its ends it prefers nodes whose current connections pass these links. */
+/** Opens a line between two sites. As the ends of the line, it prefers nodes that are connected through `links` now. */
 async function siteLine(context: FaultContext, links: readonly SiteLinkAim[]): Promise<Line> {
   const dialers = [...new Set(links.map(({ dialer }) => dialer))];
   const used = (await Promise.all(dialers.map((node) => dialledLinks(context, node)))).flat();

@@ -32,8 +32,9 @@ export const linkBandwidth = defineFault({
 });
 
 /**
- * Names the two shared bandwidth limits of a fault, one for each direction. The names are the same on all links of the
- * fault, whichever side has opened the connection.
+ * Returns the names of a fault's two bandwidth limits, keyed by the link's `up` and `down`. Links that use the same
+ * name share one limit. The names follow the fault's direction, so they match on all links, whichever side opened the
+ * connection.
  */
 function linesOf(id: string, forward: Direction): Record<Direction, string> {
   const [there, back] = [`${id} forward`, `${id} backward`];

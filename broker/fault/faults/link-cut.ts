@@ -3,7 +3,7 @@ import { defineFault } from '../fault.ts';
 import { onLinks } from './on-links.ts';
 import { stopLinks } from './stop-links.ts';
 
-/** Resets all connections, and every new one. */
+/** Resets all open connections on the links, and every new connection. */
 export const linkCut = defineFault({
   kind: 'link.cut',
   undo: 'heals',

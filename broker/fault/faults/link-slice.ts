@@ -5,7 +5,7 @@ import { withLines } from './lines.ts';
 import { onLinks, putOnLinks } from './on-links.ts';
 import { proveRates } from './prove-rates.ts';
 
-/** Sends data in small pieces with pauses between them, so that readers get messages in parts. */
+/** Makes a link forward its data in small pieces with pauses between them, so that messages arrive in fragments. */
 export const linkSlice = defineFault({
   kind: 'link.slice',
   undo: 'heals',

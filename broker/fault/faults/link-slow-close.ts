@@ -8,7 +8,7 @@ import { onLinks, putOnLinks } from './on-links.ts';
 
 const TIMEOUT_MS = 5_000;
 
-/** Passes the end or reset of a connection to the other side with a delay. */
+/** When one side closes or resets a connection, the link tells the other side only after a delay. */
 export const linkSlowClose = defineFault({
   kind: 'link.slow-close',
   undo: 'heals',
@@ -23,7 +23,7 @@ export const linkSlowClose = defineFault({
       facts: { delayMs },
       heal,
       prove: async (signal) => {
-        // Tests only one proxy for each pair of sites, because they all behave alike.
+        // Tests only one link for each pair of sites, because all links between two sites behave alike.
         const tested = [
           ...target.links.filter(({ kind }) => kind !== 'site'),
           ...joinsOf(target.links).flatMap(([link]) => link ?? []),

@@ -12,8 +12,8 @@ const TIMEOUT_MS = 10_000;
 const SILENCE_MS = 700;
 
 /**
- * Sends SIGUSR2: the server hands over its leaders, moves its clients away, then exits. Without clients it exits at
- * once.
+ * Sends SIGUSR2, which starts lame duck mode: the server transfers its Raft leaderships, disconnects its clients
+ * gradually, and exits. A server without clients exits at once.
  */
 export const nodeLameDuck = defineFault({
   kind: 'node.lame-duck',

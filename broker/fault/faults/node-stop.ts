@@ -4,7 +4,7 @@ import { nodesAreUp } from '../evidence/whole-again.ts';
 import { defineFault } from '../fault.ts';
 import { areReady, onlyNode, onNodes, startStopped } from './on-nodes.ts';
 
-/** A graceful stop: the server hands over its leaders before it ends. */
+/** Stops a node gracefully. The server transfers its Raft leaderships before it exits. */
 export const nodeStop = defineFault({
   kind: 'node.stop',
   undo: 'one-way',

@@ -10,10 +10,10 @@ import type { Roles } from '../roles.ts';
 const TIMEOUT_MS = 15_000;
 
 /**
- * Resolves a fault that adds a client to an existing consumer. Refuses the fault if it would have no effect on this
- * consumer.
+ * Returns the `FaultTarget` of a fault that adds a client to an existing consumer. Throws `fault-impossible` if the
+ * fault would have no effect on this consumer.
  *
- * @param title what the client does: "never acks"
+ * @param options.title what the client does, such as "never acks"
  */
 export async function onConsumer(
   { stream, consumer }: ConsumerFault,
@@ -39,8 +39,8 @@ function whyNot({ name, needsAcks, isPaused, maxDeliver, push, hasClients }: Con
 }
 
 /**
- * Starts the misbehaving client. Returns what all consumer faults have in common: their details, and how to prove them,
- * end them and check the recovery.
+ * Starts the misbehaving client. Returns the parts that all consumer faults share: the details to store, and the
+ * functions that prove the fault, end it and check the recovery.
  */
 export async function startClient(
   { id, context }: AnyJob,

@@ -4,7 +4,10 @@ import { aimLinks, nameLinks, nodesOf, type AimedLink } from '../link-aims.ts';
 import type { LinkEffect } from '../link-effects.ts';
 import type { Roles } from '../roles.ts';
 
-/** Finds the links that a link fault hits. `words` builds the fault's title from the name of the links: "n1–n2 cut". */
+/**
+ * Returns the `FaultTarget` of a link fault. `words` turns the name of the links, such as "n1–n2", into the fault's
+ * title, such as "n1–n2 cut".
+ */
 export async function onLinks(
   fault: string,
   options: { link: LinkAim; direction?: FaultDirection; roles: Roles; words(name: string): string },

@@ -4,7 +4,11 @@ import type { Pair } from '../evidence/no-route.ts';
 import type { FaultTarget } from '../fault.ts';
 import { linksAcross, nodesOf } from '../link-aims.ts';
 
-/** The links between the pairs. @throws JetlabError `fault-impossible` if there is none */
+/**
+ * Returns the `FaultTarget` of a network partition: the links to cut so that the two nodes of each pair are separated.
+ *
+ * @throws JetlabError `fault-impossible` if there is no link to cut
+ */
 export function onPairs(pairs: readonly Pair[], sites: readonly LabSite[], title: string): FaultTarget {
   const links = linksAcross(pairs, sites);
   if (links.length === 0) {

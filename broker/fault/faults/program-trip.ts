@@ -8,8 +8,8 @@ import { defineFault, type Facts, type Fault } from '../fault.ts';
 const POLL_MS = 25;
 
 /**
- * Defines one kind of trip. The program's client link applies it to the program's next messages, and reports each one.
- * The fault is over when it has hit the requested number of messages.
+ * Defines the fault for one kind of trip. The client link through which the program is connected applies the trip to
+ * the program's next messages, and reports each hit. The fault is over after the requested number of hits.
  */
 export function programTrip(kind: TripKind): Fault {
   return defineFault({

@@ -9,7 +9,10 @@ import { proveDirections, probeDirectionsOf, type Hop, type Line } from './lines
 
 const DIAL_MS = 5_000;
 
-/** Measures every limited direction of every link. One after the other, because each measurement fills its link. */
+/**
+ * Proves the bandwidth limit in every limited direction of every link. The measurements run one after the other,
+ * because each uses the full bandwidth of its link.
+ */
 export async function proveRates(
   job: AnyJob,
   direction: FaultDirection,

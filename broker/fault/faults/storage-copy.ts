@@ -13,7 +13,10 @@ import { isDown, onNodes } from './on-nodes.ts';
  */
 const LARGEST_WHILE_RUNNING = 512 * 1024 * 1024;
 
-/** Copies the disks of several nodes at one moment, for a later roll-back. Changes nothing by itself. */
+/**
+ * Copies the stored data of several nodes at one moment, so that `storage.roll-back` can restore it later. The data
+ * itself is not changed.
+ */
 export const storageCopy = defineFault({
   kind: 'storage.copy',
   undo: 'one-way',

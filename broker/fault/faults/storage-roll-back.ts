@@ -6,8 +6,8 @@ import { defineFault } from '../fault.ts';
 import { areReady, isDown, onNodes } from './on-nodes.ts';
 
 /**
- * Simulates a power loss: restores the copy of the disk, so all later data is lost. A real power loss loses only data
- * that was not synced yet, and can damage a block.
+ * Simulates a power loss by restoring the copy that `storage.copy` made, so all data written since then is lost. In
+ * contrast, a real power loss loses only data that was not synced yet, and can damage a block.
  */
 export const storageRollBack = defineFault({
   kind: 'storage.roll-back',

@@ -4,11 +4,14 @@ import { connect } from 'node:net';
 import { WireLine, type DialOutcome, type Login } from '../../login/index.ts';
 import { Mailbox } from './mailbox.ts';
 
-/** An application's connection through the client link of one node. */
+/** A test connection through the client link of one node, like the one that an application would open. */
 export interface ClientLine {
   /** Measures a round trip in milliseconds; `null` if it took longer than `withinMs`. */
   roundTrip(withinMs: number): Promise<number | null>;
-  /** Sends messages through the link, and the server sends them back. `arrived` counts those that came back. */
+  /**
+   * Sends a message of this size through the link, and the server sends it back. `arrived` counts the messages that
+   * came back.
+   */
   send(bytes: number): void;
   arrived(): number;
   hasArrived(messages: number, withinMs: number): Promise<boolean>;
@@ -56,8 +59,8 @@ export class ClientProbe {
   }
 
   /**
-   * Closes a connection after the server's greeting, and measures the milliseconds until the server closes its side
-   * too. So the close passes the link in both directions. `null` if it took longer than `withinMs`.
+   * Measures how long a close takes to cross the link in both directions. Connects, waits for the server's greeting,
+   * and closes. Returns the milliseconds until the server has closed its side too, or `null` after `withinMs`.
    */
   async closing(withinMs: number): Promise<number | null> {
     return closing(this.#port, withinMs);

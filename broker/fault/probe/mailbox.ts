@@ -1,4 +1,4 @@
-/** Counts messages, and resolves the calls that wait for them. */
+/** Counts the test messages that arrive, and lets a caller wait until a given number has arrived. */
 export class Mailbox {
   #messages = 0;
   #bytes = 0;

@@ -62,7 +62,7 @@ export class RouteProbe {
 
   send(direction: ProbeDirection, bytes: number): void {
     const line = direction === 'forward' ? this.#a : this.#b;
-    // The payload is random, because servers compress a slow leaf connection, and a regular payload would shrink.
+    // The payload is random so that it cannot be compressed. Servers compress the data on a slow leaf connection.
     line.publish(this.#subjects[direction], randomBytes(bytes));
   }
 

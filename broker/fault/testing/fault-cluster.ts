@@ -9,7 +9,7 @@ import { NO_LOGIN } from '../../login/index.ts';
 import { builtEntry, startTestCluster, until, type TestCluster } from '../../testing/index.ts';
 import { ClusterContext, FaultInjector } from '../index.ts';
 
-/** A real cluster and its faults, shared by all tests of a file. */
+/** A cluster of nats-server processes with a `FaultInjector`, shared by all tests of a file. */
 export class FaultCluster implements AsyncDisposable {
   readonly lab: TestCluster;
   readonly context: ClusterContext;
@@ -66,15 +66,18 @@ export class FaultCluster implements AsyncDisposable {
     return injection;
   }
 
-  /** The recovery of each injection: "n1 paused: proved". Leaves out faults that need no recovery. */
+  /**
+   * One text per injection with the state of its recovery check, such as "n1 paused: proved". Leaves out injections
+   * without such a check.
+   */
   get healed(): string[] {
     const latest = new Map(this.reported.map((item) => [item.id, item]));
     return [...latest.values()].flatMap(({ title, healed }) => (healed === null ? [] : [`${title}: ${healed.state}`]));
   }
 
   /**
-   * Waits until every node is ready, every pair has a route, no fault is active, every link passes data, and every
-   * recovery is checked.
+   * Waits until every node is ready, every pair of nodes has a route, no fault is active, every link passes data, and
+   * no recovery check is pending.
    */
   async whole(): Promise<void> {
     await until(

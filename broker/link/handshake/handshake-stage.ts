@@ -10,7 +10,7 @@ const MAX_BYTES = 256 * 1024;
 const TOO_LONG: Refused = { reason: 'It sent 256 kB and did not log in.', answer: Buffer.alloc(0) };
 
 export interface HandshakeEvents {
-  /** Called before the bytes with the client's CONNECT pass. */
+  /** Called when the client is admitted, before its CONNECT is passed on to the server. */
   admitted(client: ConnectInfo): void;
   /** Called when the client is refused. No more bytes pass, and the listener must close the connection. */
   refused(refused: Refused): void;

@@ -28,7 +28,7 @@ function upgrade(path: string, origin: string): Buffer {
   return Buffer.from(`GET ${path} HTTP/1.1\r\nHost: lab\r\nUpgrade: websocket\r\nOrigin: ${origin}\r\n\r\n`);
 }
 
-/** The payload as two masked WebSocket frames, with a ping between them. */
+/** Splits the payload at `cut` into two masked WebSocket frames, and puts a ping frame between them. */
 function frames(payload: Buffer, cut: number): Buffer {
   const key = [7, 99, 0, 250];
   const frame = (first: number, data: Buffer): number[] => [

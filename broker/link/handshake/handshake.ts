@@ -4,7 +4,7 @@ import type { ConnectInfo } from '../connect-info.ts';
 
 /**
  * The only origin that the servers' own WebSocket ports allow. No web page can have this origin, so a page cannot
- * bypass the links. A link checks the client's real origin, and then replaces it with this one.
+ * bypass the links. A link checks the origin that the client sent, and then replaces it with `CHECKED_ORIGIN`.
  */
 export const CHECKED_ORIGIN = 'http://jetlab.invalid';
 
@@ -12,31 +12,37 @@ export const CHECKED_ORIGIN = 'http://jetlab.invalid';
 export interface Admission {
   /** The origins of the pages that may connect by WebSocket. */
   origins: readonly string[];
-  /** The logins that a client from the network may use; `null` if the servers themselves refuse unknown clients. */
+  /**
+   * The logins that a link accepts from a client on the network. `null` means that the link checks no logins, because
+   * the servers themselves refuse unknown clients.
+   */
   logins: readonly { user: string; password: string }[] | null;
 }
 
-/** Refuses a connection. `answer` is the error for the client, in the client's protocol. */
+/** The decision to refuse a connection. `answer` is the error to send to the client, in the client's protocol. */
 export interface Refused {
   reason: string;
   answer: Buffer;
 }
 
 /**
- * Reads the first bytes of a client, and decides whether they may reach the server. Gets all bytes that have not yet
- * passed, and returns `null` if it needs more.
+ * Decides from a client's first bytes whether they may reach the server. It is called with all bytes held back so far,
+ * and returns `null` if it needs more bytes to decide.
  */
 export type Handshake = (bytes: Buffer) =>
   | null
   | Refused
   /** The client is admitted, and all its bytes pass. */
   | { client: ConnectInfo }
-  /** The first `length` bytes are replaced by `pass`, and `next` reads those that follow. */
+  /**
+   * The handshake has a further step. `pass` goes to the server in place of the first `length` bytes, and the handshake
+   * `next` gets the bytes after those.
+   */
   | { length: number; pass: Buffer; next: Handshake };
 
 /**
  * Checks the login of a client from the network. The link compares the password itself, because the servers would be
- * too lenient: an open lab lets everybody in, and the default password of a user is its name.
+ * too lenient: a lab without authentication lets everybody in, and a user's default password is the user's name.
  *
  * @returns why the client is refused; `null` if it is admitted
  */

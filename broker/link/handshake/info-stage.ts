@@ -11,9 +11,11 @@ const NOTHING = Buffer.alloc(0);
 type Rewrite = (chunk: Buffer) => Buffer;
 
 /**
- * A stage that rewrites each INFO for a client from the network, for two reasons. First, the servers advertise the
- * links on 127.0.0.1. After a failover, the client would dial its own machine and find nothing, or another lab. Second,
- * some clients send their login only if INFO asks for one, and the INFO of an open lab does not.
+ * Returns a stage that rewrites each INFO sent to a client on the network. It fixes two problems.
+ *
+ * First, INFO lists the client links with the address 127.0.0.1. After a failover, the client would dial its own
+ * machine and find nothing, or another lab. Second, some clients send their login only if INFO asks for one, which it
+ * does not in a lab without authentication.
  *
  * @param address the address of this computer that the client has connected to
  */
@@ -47,7 +49,10 @@ function rewriteInfo(address: string): Rewrite {
   };
 }
 
-/** Rewrites the data of a WebSocket. The HTTP answer passes unchanged, and so does a WebSocket that carries MQTT. */
+/**
+ * Wraps `inner` so that it rewrites the payloads of WebSocket frames. The HTTP upgrade response passes unchanged, and
+ * so does a WebSocket that carries MQTT.
+ */
 function inFrames(inner: Rewrite): Rewrite {
   let state: 'http' | 'first-frame' | 'nats' | 'other' = 'http';
   let held: Buffer = NOTHING;

@@ -42,7 +42,7 @@ function refused(status: 400 | 403, reason: string): Refused {
   return { reason, answer: Buffer.from(answer) };
 }
 
-/** Runs a handshake on the payload of WebSocket frames. */
+/** Wraps the handshake `inner` so that it reads the payloads of WebSocket frames instead of the raw bytes. */
 function inFrames(inner: Handshake): Handshake {
   return (bytes) => {
     const payload = Buffer.concat(readFrames(bytes).frames.flatMap(({ data }) => data ?? []));

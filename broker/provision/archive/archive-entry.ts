@@ -1,7 +1,7 @@
 /** The maximum size of a file in an archive. It is much larger than any nats-server, but still safe to unpack. */
 export const MAX_ENTRY_BYTES = 256 * 1024 * 1024;
 
-/** The archive is damaged or incomplete, or does not have the file. */
+/** Thrown if an archive is damaged or incomplete, or does not contain the requested file. */
 export class ArchiveError extends Error {
   override name = 'ArchiveError';
 }

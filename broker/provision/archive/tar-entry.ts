@@ -3,7 +3,7 @@ import { gunzip } from 'node:zlib';
 import { tarEntries } from '#domain/bytes/tar.ts';
 import { ArchiveError, baseNameOf, MAX_ENTRY_BYTES } from './archive-entry.ts';
 
-/** The bytes of the file `baseName` in any folder of a .tar.gz. */
+/** Returns the content of the file named `baseName` from a .tar.gz, whichever folder the file is in. */
 export async function readTarGzEntry(archive: Buffer, baseName: string): Promise<Buffer> {
   const tar = await promisify(gunzip)(archive, { maxOutputLength: 2 * MAX_ENTRY_BYTES }).catch((error: unknown) => {
     throw new ArchiveError('the archive is damaged', { cause: error });
@@ -24,7 +24,10 @@ export function readTarEntry(tar: Buffer, baseName: string): Buffer {
   throw new ArchiveError(`the archive does not contain ${baseName}`);
 }
 
-/** The checksum is the sum of all header bytes, with its own field as spaces. */
+/**
+ * Throws if a tar header's checksum is wrong. The checksum is the sum of all header bytes, with the bytes of the
+ * checksum field counted as spaces.
+ */
 function checkHeader(header: Uint8Array): void {
   const stated = Number.parseInt(String.fromCharCode(...header.subarray(148, 156)), 8);
   if (Number.isNaN(stated) || stated < 0) throw new ArchiveError('the archive is damaged (tar number)');

@@ -19,10 +19,10 @@ interface CentralEntry {
 }
 
 /**
- * The bytes of the file `baseName` in any folder of the zip. Supports stored and deflated entries, but not zip64 or
- * encryption.
+ * Returns the content of the file named `baseName` from a zip, whichever folder the file is in. Supports stored and
+ * deflated entries, but not zip64 or encryption.
  *
- * fflate does not fit: it does not check the CRC, so it would return a damaged program.
+ * The fflate library is not used because it does not check the CRC, so it could return a damaged binary.
  */
 export async function readZipEntry(archive: Buffer, baseName: string): Promise<Buffer> {
   const entry = centralEntries(archive).find((candidate) => baseNameOf(candidate.name) === baseName);
@@ -56,7 +56,10 @@ function centralEntries(archive: Buffer): CentralEntry[] {
   return entries;
 }
 
-/** The end record is at the end, before a comment of at most 64 KiB. */
+/**
+ * Returns the offset of the zip's "end of central directory" record. Only a comment of at most 64 KiB can follow that
+ * record.
+ */
 function findEnd(archive: Buffer): number {
   const lowest = Math.max(0, archive.length - END_SIZE - MAX_COMMENT);
   for (let at = archive.length - END_SIZE; at >= lowest; at--) {
@@ -65,7 +68,10 @@ function findEnd(archive: Buffer): number {
   throw new ArchiveError('the archive is incomplete or not a zip file');
 }
 
-/** Uses the sizes from the directory, because a streaming packer writes zeros in the local headers. */
+/**
+ * Returns an entry's compressed bytes. Their size comes from the central directory, because a tool that writes a zip as
+ * a stream puts zeros in the local headers.
+ */
 function compressedBytes(archive: Buffer, entry: CentralEntry): Buffer {
   const at = entry.localOffset;
   if (at + 30 > archive.length || archive.readUInt32LE(at) !== LOCAL_HEADER) {

@@ -10,13 +10,13 @@ import { runTool } from './run-tool.ts';
 const FETCH_TIMEOUT_MS = 10 * 60_000;
 
 /**
- * Downloads Debian's nats-server package of one suite and puts its program into `dir`. apt uses its own state, lists
+ * Downloads the nats-server package of one Debian suite, and puts its binary into `dir`. apt uses its own state, lists
  * and sources inside `dir`, and refuses packages without a valid signature.
  */
 export async function fetchPackage(wanted: {
   mirror: string;
   suite: string;
-  /** Accept only this release (`2.12.4`) or line (`2.12`). */
+  /** Accept only this exact version (`2.12.4`), or any patch release of this minor version (`2.12`). */
   version?: string | undefined;
   dir: string;
   onProgress(progress: Progress): void;

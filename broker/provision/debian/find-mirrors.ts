@@ -2,7 +2,10 @@ import { runTool } from './run-tool.ts';
 
 const FORMAT = '$(CREATED_BY)|$(ORIGIN)|$(CODENAME)|$(REPO_URI)';
 
-/** The base addresses of Debian's archive in the machine's own apt configuration, without security and backports. */
+/**
+ * Returns the URLs of the Debian mirrors in this machine's apt configuration. Leaves out the security and backports
+ * archives.
+ */
 export async function findMirrors(codename: string | null): Promise<string[]> {
   const targets = await runTool('apt-get', ['indextargets', '--format', FORMAT]).catch(() => '');
   const known = mirrorsOfTargets(targets);

@@ -13,7 +13,7 @@ export function parseOsRelease(text: string): OsRelease {
   return { id: fields.get('ID') ?? '', codename: fields.get('VERSION_CODENAME') ?? null };
 }
 
-/** Derivatives of Debian have their own archives with other suites, so only Debian itself counts. */
+/** True only for Debian itself. Derivatives such as Ubuntu have their own archives with other suites. */
 export function isDebian(release: OsRelease): boolean {
   return release.id === 'debian';
 }

@@ -6,8 +6,8 @@ export interface ToolOptions {
 }
 
 /**
- * Runs a package tool of the system and returns its output. If the tool fails, the thrown error has its last error
- * line.
+ * Runs a package tool, such as apt-get, and returns its output. If the tool fails, throws an error with the tool's last
+ * error line.
  */
 export function runTool(tool: string, args: string[], options: ToolOptions = {}): Promise<string> {
   const { cwd, timeoutMs = 20_000 } = options;

@@ -10,7 +10,7 @@ import { programName } from './program-name.ts';
 /**
  * Installs a downloaded nats-server into the cache atomically, so that several processes can do so at the same time.
  *
- * Each download goes to a folder of its own, `<cache>/nats-server/.staging-xxxxxx/`. Once the program has been tested
+ * Each download goes to a folder of its own, `<cache>/nats-server/.staging-xxxxxx/`. Once the binary has been tested
  * and its manifest written, that folder is renamed to `<cache>/nats-server/<version>/`. So no process sees a
  * half-written version. If two processes install the same version, the first rename wins.
  */
@@ -45,8 +45,8 @@ export async function inStaging<T>(cacheDir: string, work: (dir: string) => Prom
 }
 
 /**
- * Tests the program of a staging folder, writes its manifest, and moves the folder to its place in the cache. If
- * another process has already installed the same version, returns that verified file.
+ * Tests the nats-server binary in a staging folder, writes its manifest, and moves the folder into the cache. If
+ * another process has already installed the same version, returns that installed binary instead.
  */
 export async function installProgram(
   stagingDir: string,
@@ -79,7 +79,10 @@ async function moveUnlessTaken(from: string, to: string): Promise<void> {
   }
 }
 
-/** Deletes a folder that was never verified or has no program. A server that runs from it keeps running. */
+/**
+ * Deletes a folder of the cache that was never verified or has no nats-server binary. A server that runs from the
+ * folder keeps running.
+ */
 async function setAside(target: string): Promise<void> {
   const aside = join(target, '..', `${STAGING}aside-${randomUUID()}`);
   await rename(target, aside).catch(() => undefined);

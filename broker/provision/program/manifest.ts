@@ -6,7 +6,10 @@ import { sha256Of } from './file-digest.ts';
 import { checkExecutable } from './probe-program.ts';
 import { programName } from './program-name.ts';
 
-/** What Jetlab recorded about a downloaded nats-server when it verified it. Stored in a file next to the program. */
+/**
+ * What Jetlab recorded when it verified a downloaded nats-server binary. The manifest is stored in a file next to the
+ * binary.
+ */
 export interface Manifest {
   version: string;
   sha256: string;
@@ -19,7 +22,10 @@ export async function writeManifest(dir: string, manifest: Manifest): Promise<vo
   await writeFile(join(dir, MANIFEST), `${JSON.stringify(manifest, null, 2)}\n`);
 }
 
-/** `null` if there is no readable manifest. Then the folder counts as not verified. */
+/**
+ * Reads the manifest in a folder. Returns `null` if there is no readable manifest; the folder then counts as not
+ * verified.
+ */
 export async function readManifest(dir: string): Promise<Manifest | null> {
   try {
     const value: unknown = JSON.parse(await readFile(join(dir, MANIFEST), 'utf8'));
@@ -30,8 +36,10 @@ export async function readManifest(dir: string): Promise<Manifest | null> {
 }
 
 /**
- * The program of a folder, if it is still the verified file. `null` if the folder has no manifest or no program.
- * @throws `server-program-changed` if the file is different, `server-program-not-executable`
+ * Returns the nats-server binary in a folder, after checking its SHA-256 against the manifest. Returns `null` if the
+ * manifest or the binary is missing.
+ *
+ * @throws `server-program-changed` if the SHA-256 differs, `server-program-not-executable`
  */
 export async function openVerified(dir: string, source: ServerProgram['source']): Promise<ServerProgram | null> {
   const manifest = await readManifest(dir);

@@ -7,7 +7,8 @@ import { isNewEnough, MINIMUM_VERSION, parseVersionAnswer } from './server-versi
 const ANSWER_TIMEOUT_MS = 10_000;
 
 /**
- * Runs the program with `-v` and returns its version.
+ * Runs a nats-server binary with `-v` and returns its version.
+ *
  * @throws `server-program-missing`, `server-program-not-executable`, `server-program-too-old`
  */
 export async function probeProgram(path: string): Promise<string> {

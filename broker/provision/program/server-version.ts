@@ -2,8 +2,8 @@
 export const PINNED_VERSION = '2.15.1';
 
 /**
- * The oldest nats-server that Jetlab accepts. Servers before 2.10.17 do not report the terms of their groups
- * (`/raftz`), but they report everything else.
+ * The oldest nats-server that Jetlab accepts. Servers before 2.10.17 have no `/raftz`, so they do not report Raft
+ * terms, but they report everything else that Jetlab needs.
  */
 export const MINIMUM_VERSION = '2.10.0';
 
@@ -12,7 +12,10 @@ export function parseVersionAnswer(answer: string): string | null {
   return /^nats-server: v?(\d+\.\d+\.\d+(?:-[0-9A-Za-z.-]+)?)/m.exec(answer)?.[1] ?? null;
 }
 
-/** Negative if `a` is older. A pre-release (2.11.0-RC.1) counts as its release, because it has the same features. */
+/**
+ * Compares two versions; the result is negative if `a` is older. A pre-release (2.11.0-RC.1) counts as its release,
+ * because it has the same features.
+ */
 export function compareVersions(a: string, b: string): number {
   const left = numbersOf(a);
   const right = numbersOf(b);

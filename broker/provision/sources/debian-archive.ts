@@ -20,8 +20,8 @@ const SUITES = ['sid', 'testing', 'stable'];
 const SUITES_OF_LINE: Record<string, string[]> = { '2.10': ['trixie'], '2.15': ['sid', 'testing'] };
 
 /**
- * Debian's own package, from the mirror that the machine already uses. apt checks its signature. Needs no root and does
- * not change the system's apt.
+ * Downloads Debian's nats-server package from the mirror that the machine already uses. apt checks the package's
+ * signature. This needs no root, and does not change the system's apt state.
  */
 export const debianArchive: ProgramSource = {
   name: 'Debian archive',

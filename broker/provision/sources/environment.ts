@@ -4,7 +4,10 @@ import { sha256Of } from '../program/file-digest.ts';
 import { probeProgram } from '../program/probe-program.ts';
 import type { ProgramSource } from '../source.ts';
 
-/** The program that the user chose. If it does not work, Jetlab reports the error and does not try other sources. */
+/**
+ * The nats-server binary that the user named in JETLAB_NATS_SERVER. If it does not work, Jetlab reports the error and
+ * does not try other sources.
+ */
 export const environment: ProgramSource = {
   name: 'JETLAB_NATS_SERVER',
   async find({ env }) {

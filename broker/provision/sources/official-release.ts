@@ -17,7 +17,7 @@ export interface Machine {
   arch: string;
 }
 
-/** The archive from the NATS project, checked against the SHA256SUMS file of the release. */
+/** Downloads the NATS project's official release archive, and checks it against the release's SHA256SUMS file. */
 export function officialRelease({ releases = RELEASES, stallMs = 20_000 } = {}): ProgramSource {
   return {
     name: 'official release',
@@ -38,10 +38,10 @@ export function officialRelease({ releases = RELEASES, stallMs = 20_000 } = {}):
 }
 
 /**
- * Downloads a nats-server release, by default the pinned one, and writes its program into `dir`. `machine` can differ
- * from this computer, which packaging needs.
+ * Downloads a nats-server release, by default `PINNED_VERSION`, and writes its binary into `dir`. `machine` can differ
+ * from this computer, so that the app can be packaged for other platforms.
  *
- * @returns the program's path
+ * @returns the path of the binary
  */
 export async function fetchRelease(wanted: {
   machine: Machine;

@@ -6,7 +6,7 @@ import { probeProgram } from '../program/probe-program.ts';
 import { programName } from '../program/program-name.ts';
 import type { ProgramSource } from '../source.ts';
 
-/** A nats-server that is installed on the machine. Reports and skips one that Jetlab cannot use. */
+/** Finds a nats-server binary on PATH. Skips binaries that Jetlab cannot use, and reports why if none is left. */
 export const path: ProgramSource = {
   name: 'PATH',
   async find({ env }) {

@@ -15,7 +15,10 @@ export function archiveName(version = PINNED_VERSION): string {
   return pickArchive(sums.join('\n'), process, version).name;
 }
 
-/** A release server on loopback that has the archive for this machine, with the given program in it. */
+/**
+ * Starts an HTTP server on loopback that serves a fake nats-server release for this machine. `program` is the content
+ * of the binary in the archive.
+ */
 export async function publishRelease(
   program: string | Buffer,
   { sums, version = PINNED_VERSION }: { sums?: string; version?: string } = {},

@@ -1,4 +1,4 @@
-// Wrong: it acks an order before its invoice is stored.
+// A wrong example: this worker acks an order before the order's invoice is stored.
 import { setTimeout as pause } from 'node:timers/promises';
 import { jetstream } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';

@@ -1,4 +1,4 @@
-// Right: it acks an order when its invoice is stored. The invoice has an id that follows from the order.
+// A correct example: it acks an order only after the invoice is stored, and derives the invoice's id from the order.
 import { setTimeout as pause } from 'node:timers/promises';
 import { jetstream } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';

@@ -1,4 +1,4 @@
-# Right: it sends each order until it is acked, always with the same id, and waits longer after each failure.
+# A correct example: it sends each order until it is acked, always with the same id, and backs off after each failure.
 import asyncio
 import json
 import os

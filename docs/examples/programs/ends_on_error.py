@@ -1,4 +1,4 @@
-# Wrong: the first publish without an ack ends it.
+# A wrong example: the first publish without an ack ends it.
 import asyncio
 import json
 import os

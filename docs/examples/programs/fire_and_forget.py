@@ -1,4 +1,4 @@
-# Wrong: it publishes to the subject of a stream without asking for an ack.
+# A wrong example: it publishes to the subject of a stream without asking for an ack.
 import asyncio
 import json
 import os

@@ -1,4 +1,4 @@
-// Wrong: it logs a failure and goes on with the next order.
+// A wrong example: this publisher only logs a failed publish, and goes on with the next order.
 import { setTimeout as pause } from 'node:timers/promises';
 import { jetstream } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';

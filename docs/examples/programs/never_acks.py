@@ -1,4 +1,4 @@
-# Wrong: it forgets to ack.
+# A wrong example: it forgets to ack.
 import asyncio
 import os
 

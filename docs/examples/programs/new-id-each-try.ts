@@ -1,4 +1,4 @@
-// Wrong: each attempt has a new message id.
+// A wrong example: each attempt has a new message id, so the stream cannot detect a duplicate.
 import { setTimeout as pause } from 'node:timers/promises';
 import { jetstream } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';

@@ -1,4 +1,4 @@
-// Wrong: it tries again at once, as fast as the servers refuse.
+// A wrong example: this publisher retries a refused publish at once, without any pause.
 import { setTimeout as pause } from 'node:timers/promises';
 import { jetstream } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';

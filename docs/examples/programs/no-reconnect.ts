@@ -1,4 +1,4 @@
-// Wrong: it does not reconnect after it has lost its connection.
+// A wrong example: this program does not reconnect after it has lost its connection.
 import { setTimeout as pause } from 'node:timers/promises';
 import { jetstream } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';

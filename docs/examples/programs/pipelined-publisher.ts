@@ -1,5 +1,5 @@
-// Right: like careful-publisher.ts, but it sends the next order without waiting for the ack. So a retried order can be
-// stored after later ones.
+// A correct example: like careful-publisher.ts, but it sends the next order without waiting for the ack. So a retried
+// order can be stored after later ones.
 import { setTimeout as pause } from 'node:timers/promises';
 import { jetstream } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';

@@ -1,4 +1,4 @@
-// Wrong: it sends an order again without a message id, so the stream cannot detect the duplicate.
+// A wrong example: it sends an order again without a message id, so the stream cannot detect the duplicate.
 import { setTimeout as pause } from 'node:timers/promises';
 import { jetstream } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';

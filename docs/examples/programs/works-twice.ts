@@ -1,4 +1,4 @@
-// Wrong: it writes an invoice for each delivery, also when the same order comes again.
+// A wrong example: this worker writes an invoice for each delivery, even when the same order is redelivered.
 import { setTimeout as pause } from 'node:timers/promises';
 import { jetstream } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';

@@ -1,4 +1,4 @@
-// The order service: answers a request when the order is stored.
+// The order service: it replies to an order request once the stream has stored the order.
 import { jetstream } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';
 

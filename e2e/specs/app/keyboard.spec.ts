@@ -44,8 +44,8 @@ test('the title of a screen does not take the focus from a control of that scree
     });
   });
 
-  // Repeats the steps, because after the first time the screen's code is cached, and the screen then renders before the
-  // palette has closed.
+  // Repeats the steps, because the timing differs from the second time on: the screen's code is then cached, so the
+  // screen renders before the palette has closed.
   for (let time = 0; time < 3; time += 1) {
     await app.open('Cluster');
     await app.command('new stream');

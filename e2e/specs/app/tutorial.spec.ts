@@ -26,7 +26,8 @@ test('the tutorial works as it is written', async ({ app, lab }) => {
   const press = (name: string | RegExp) => page.getByRole('button', { name, exact: true }).click();
   const [start, runProgram = '', ...jetlabCommands] = blocksOf('sh').join('').trim().split('\n');
 
-  // The fixture has started the app. first-start.spec.ts runs this command in a fresh clone.
+  // The tutorial's first command is only compared, because the fixture has already started the app. first-start.spec.ts
+  // runs `npm start` in a fresh clone.
   expect(start).toBe('npm start');
   await app.ready();
   const url = `nats://127.0.0.1:${lab.firstPort}`;

@@ -23,7 +23,7 @@ test('two windows show the same lab, and a crash of one does not affect the othe
   await app.open('Cluster');
   await expect(app.timeline.event(/n3 killed/)).toHaveCount(1);
 
-  // The renderer process of the second window dies in the middle of a connection.
+  // Crashes the second window's renderer process while it is connected to the host.
   const crashed = secondPage.waitForEvent('crash');
   await Promise.all([crashed, secondPage.goto('chrome://crash').catch(() => {})]);
   await app.cluster.start('n3');

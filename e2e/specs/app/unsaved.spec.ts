@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { Page } from '@playwright/test';
 import { expect, test } from '../../fixtures.ts';
 
-/** Reloads as F5 does. Returns whether the browser asked first. */
+/** Reloads the page as F5 does. Returns whether the browser asked for confirmation first. */
 async function reloadAsks(page: Page, choice: 'accept' | 'dismiss'): Promise<boolean> {
   const question = page.waitForEvent('dialog').then((dialog) => dialog[choice]().then(() => true));
   const loaded = page.waitForEvent('load').then(() => false);

@@ -66,8 +66,8 @@ test('the server of today behind a context: no screen has a raw error', async ({
 });
 
 /**
- * Fills an external server with test data and opens its screens. With `isLong`, also creates a stream and buckets
- * through the window.
+ * Fills an external server with test data, and opens Jetlab's screens on that server. If `isLong` is true, also creates
+ * a stream and buckets through the window.
  */
 async function walk(app: App, lab: Lab, server: ConfiguredServer): Promise<void> {
   const connection = await server.connect();

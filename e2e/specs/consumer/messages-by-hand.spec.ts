@@ -16,7 +16,7 @@ async function applicationOf(app: App): Promise<NatsConnection> {
   return connect({ servers: /nats:\/\/127\.0\.0\.1:\d+/.exec(address)?.[0] ?? '' });
 }
 
-/** Paste, because typing a long text takes minutes in a browser. */
+/** Pastes text into an element. Typing a long text would take minutes in a browser. */
 async function paste(into: Locator, text: string): Promise<void> {
   await into.evaluate((element, pasted) => {
     const clipboardData = new DataTransfer();
@@ -35,7 +35,7 @@ test('a user publishes, tails, pulls and terminates messages, and resends a dead
   await manager.consumers.add('JOBS', {
     durable_name: 'worker',
     ack_policy: AckPolicy.Explicit,
-    // Longer than this test takes on any machine.
+    // `ack_wait` is longer than this test takes on any machine, so that no message is redelivered because of it.
     ack_wait: nanos(300_000),
   });
   const { page } = app;

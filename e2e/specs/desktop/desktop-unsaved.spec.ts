@@ -12,8 +12,8 @@ const reload = (desktop: DesktopApp) =>
   });
 
 /**
- * Waits until the main process has received the page's reports of unsaved work. Calls are handled in order, so it is
- * enough to wait for the answer to a later call, here for the settings.
+ * Waits until the main process has received the page's reports of unsaved work. It opens the Settings screen and waits
+ * for its data. The main process handles calls in order, so the earlier reports have arrived by then.
  */
 async function reportsArrived(app: App): Promise<void> {
   await app.open('Settings');

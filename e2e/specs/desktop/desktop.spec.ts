@@ -10,7 +10,7 @@ import { answer, asked, closeWindow } from '../../desktop/user.ts';
 import { expect, test } from '../../fixtures.ts';
 import { App } from '../../pages/app.ts';
 
-/** For tests that need no cluster: without a nats-server program, the app starts at once. */
+/** For tests that need no cluster. The nats-server binary at this path does not exist, so the app starts at once. */
 const noServer = { JETLAB_NATS_SERVER: '/nowhere/nats-server' };
 
 /** Opens the in-page menu, which replaces the system's menu bar. */
@@ -19,7 +19,7 @@ async function menu(page: Page): Promise<Locator> {
   return page.getByRole('menu', { name: 'Menu' });
 }
 
-/** The processes of the cluster. */
+/** Returns the pids of the lab's nats-server processes, from the broker host's run file. */
 async function serverPids(workspace: string): Promise<number[]> {
   const text = await readFile(join(workspace, 'lab/broker-host.json'), 'utf8');
   return (JSON.parse(text) as { servers: { pid: number }[] }).servers.map(({ pid }) => pid);
@@ -79,7 +79,8 @@ test('the window has a menu, keeps its screen after a reload, and the cluster en
     expect(titleBars).toEqual(['hidden', 'default']);
   }
 
-  // A connection to other servers opens in the same window. Here it points at the lab itself.
+  // A saved connection to other servers opens in the same window. In this test, the connection "mine" points at the lab
+  // itself.
   await page.getByRole('button', { name: 'Local cluster' }).click();
   await page.getByRole('button', { name: 'mine' }).click();
   await expect(page.getByRole('heading', { name: 'This cluster has no streams' })).toBeVisible();
@@ -100,7 +101,8 @@ test('closing the last window asks if an application uses the cluster, and can k
   const app = new App(await desktop.window());
   await app.ready();
   await answer(desktop, 'Cancel');
-  // The shortcut of "Close window" asks even if nothing uses the cluster, because it is easy to press by mistake.
+  // "Close window" asks for confirmation even if nothing uses the cluster, because its shortcut is easy to press by
+  // mistake.
   await desktop.evaluate(({ BrowserWindow, Menu }) => {
     BrowserWindow.getAllWindows()[0]?.focus();
     const entries = Menu.getApplicationMenu()?.items.flatMap((item) => item.submenu?.items ?? []);
@@ -302,8 +304,8 @@ test('the main process answers only its own pages, and denies what they do not n
     ask(90_002, 'jetlab://app/', {});
     ask(90_003, 'jetlab://app/', null);
     ask(90_004, 'jetlab://app/streams', null, 'lab.nothing');
-    // Waits for the answers to the last two calls. Calls are answered in order, so an answer to one of the first two
-    // would have arrived before them.
+    // Waits for the answers to calls 90_003 and 90_004. The first two calls must get no answer. Calls are answered in
+    // order, so a wrong answer to those would have arrived by then.
     await both.promise;
 
     const isPrevented = (url: string) => {

@@ -50,7 +50,7 @@ test('a user asks why a consumer gets nothing, resumes it, asks why a message is
   await manager.streams.add({ name: 'MAIL', subjects: ['mail'] });
   for (const durable_name of ['sender', 'audit'])
     await manager.consumers.add('MAIL', { durable_name, ack_policy: AckPolicy.Explicit });
-  // Makes 55 dead letters, more than one page of their list holds.
+  // Creates 55 dead letters, which is more than fit on one page of the dead letter list.
   for (let n = 0; n < 55; n += 1) await client.request('mail', String(n));
   const sender = await jetstream(client).consumers.get('MAIL', 'sender');
   for await (const message of await sender.fetch({ max_messages: 55 })) message.term();

@@ -25,7 +25,7 @@ limits: { publishGap: ${context.publishGap} }
 `;
 }
 
-/** Opens the page of a report as a file. It must load nothing else and meet WCAG AA. */
+/** Opens a saved HTML report from disk, and asserts that it loads no other resources and meets WCAG AA. */
 async function expectSelfContained(context: BrowserContext, path: string): Promise<void> {
   // Copies the download to an .html file. Chromium saves it without an extension, and would not open that as a page.
   const file = `${path}.html`;

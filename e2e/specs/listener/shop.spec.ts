@@ -29,7 +29,7 @@ test('the shop runs by the commands of its README, and its page survives a kille
     VITE_NATS_URL: `ws://127.0.0.1:${port + 10_000}`,
   };
 
-  /** Starts a command of the README, with this checkout's programs in the place of `npx`. */
+  /** Starts a command from the shop example's README. A command with `npx` runs the tool from this checkout instead. */
   function start(command: string) {
     const [runner, name = '', ...args] = command.split(' ');
     const child = spawn(process.execPath, [runner === 'npx' ? join(ROOT, PROGRAMS[name] ?? '') : name, ...args], {

@@ -6,7 +6,7 @@ import { whatCovers } from '../../pages/covered.ts';
 import { HostSocket } from '../../pages/host-socket.ts';
 import { meetsAA } from '../../pages/meets-aa.ts';
 
-/** Starts a load on the stream ORDERS of three replicas, and returns its leader. */
+/** Creates the R3 stream ORDERS and starts a load on it. Returns the name of the stream's leader. */
 async function underLoad(app: App, lab: Lab): Promise<string> {
   await app.ready();
   const host = await HostSocket.open(lab.url);

@@ -16,7 +16,8 @@ async function fill(port: number): Promise<void> {
   const manager = await jetstreamManager(connection);
   await manager.streams.add({ name: 'EVENTS', subjects: ['events.>'], allow_direct: true, num_replicas: 1 });
   const js = jetstream(connection);
-  // Publish without acks, which would take most of the time. The count at the end proves that all are stored.
+  // Publishes without acks, because waiting for them would take most of the time. The count at the end proves that all
+  // messages are stored.
   for (let n = 1; n <= COUNT; n += 1) {
     const body = JSON.stringify({ n, text: n === 4_242 ? 'needle' : 'hay' });
     connection.publish(`events.${n % 2 === 0 ? 'even' : 'odd'}.${n % 7}`, body);

@@ -131,8 +131,8 @@ test('without a quorum, objects can be read, and an upload says why it does not 
     .getByLabel('Files to upload')
     .setInputFiles({ name: 'late.txt', mimeType: 'text/plain', buffer: Buffer.from('x') });
   await app.page.getByRole('button', { name: 'Upload 1 file' }).click();
-  // The remaining replica either refuses the upload at once, or accepts it because it has not noticed yet that the
-  // others are gone.
+  // The remaining replica either refuses the upload at once, or accepts it because it has not yet noticed that the
+  // other two replicas are gone.
   await expect(transfers(app)).toContainText(/waiting for quorum|(leader|got no answer).*not started/, {
     timeout: ELECTION_MS,
   });

@@ -8,7 +8,8 @@ import { VERDICT_TIMEOUT_MS } from '../../pages/lab-page.ts';
 
 // `npm run pictures` runs this file. Each test makes one picture of the README or the manual.
 
-// Run serially, because the pictures show the usual ports. Stop your own lab first.
+// The tests run one after the other, because all use the default ports (4222 and up), which the pictures show. Stop
+// your own lab before you run them.
 test.describe.configure({ mode: 'default' });
 test.use({ colorScheme: 'dark', firstPort: 4222 });
 

@@ -43,7 +43,7 @@ test('a lecture runs by a clicker alone, and the class guesses on a page of its 
   const [audience] = await Promise.all([page.context().waitForEvent('page'), app.command('open the audience')]);
   await expect(audience.getByRole('heading', { name: 'The leader dies', includeHidden: true })).toBeVisible();
 
-  // Shares the page for the class on this computer only. The audience window shows the page's address.
+  // Shares the page through which learners take part, on 127.0.0.1 only. The audience window shows that page's address.
   await page.getByRole('button', { name: 'Let the class take part…' }).click();
   await page.getByRole('button', { name: /Network/ }).click();
   await page.getByRole('option', { name: '127.0.0.1, only this computer' }).click();
@@ -59,8 +59,8 @@ test('a lecture runs by a clicker alone, and the class guesses on a page of its 
   await page.reload();
   await lecture.canPress('Ask the question');
 
-  // With a single screen, the audience sees the scene beside the topology. The presenter panel can be reopened from the
-  // list.
+  // When the lecture is presented in a single window, the audience sees the scene beside the topology. The presenter
+  // panel can be reopened from the list of lectures.
   await page.getByRole('button', { name: 'Close the presenter panel' }).click();
   await page.keyboard.press('ControlOrMeta+Shift+p');
   const beside = page.getByRole('complementary', { name: 'Join the class' });

@@ -4,7 +4,7 @@ import { LecturePage } from '../../pages/lecture-page.ts';
 /** Plays each lecture several times, to reveal rare failures. */
 const TIMES = Number(process.env['JETLAB_LECTURE_TIMES'] ?? 3);
 
-/** `npm test -- e2e lecture`: every lecture that comes with Jetlab, from its start to its end with one key. */
+/** Plays every lecture that comes with Jetlab from start to end, with one key. Run with `npm test -- e2e lecture`. */
 for (const title of ['What happens when a broker dies', 'Delivery guarantees by breaking them']) {
   test(`${title}: runs by a clicker alone, ${TIMES === 1 ? 'once' : `${TIMES} times in a row`}`, async ({ app }) => {
     const lecture = new LecturePage(app.page);

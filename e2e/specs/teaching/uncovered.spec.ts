@@ -139,7 +139,7 @@ for (const id of LECTURES) {
       await expect.poll(async () => (await audience.keyboard.press('Escape'), run), { intervals: [300] }).toBeNull();
     }
 
-    // Proves that these checks can fail.
+    // Covers the caption on purpose, to prove that `whatCovers` and `whatIsUnreadable` can report a problem.
     await audience.evaluate(() => {
       const cover = Object.assign(document.createElement('p'), { textContent: 'In the way' });
       Object.assign(cover.style, { position: 'fixed', inset: '50% 0 0', zIndex: '99', pointerEvents: 'none' });

@@ -5,20 +5,26 @@ import { promisify } from 'node:util';
 import { publishRelease } from '#broker/provision/testing/release-server.ts';
 import { testServerProgram } from '#broker/testing/index.ts';
 
-/* Packs Jetlab by its own configuration, with a stand-in for Electron's files and with a release server on loopback. */
+/*
+ * Test helpers that pack Jetlab with its electron-builder configuration. They use fake Electron files, and fetch
+ * nats-server from a fake release server on loopback.
+ */
 
 const ROOT = join(import.meta.dirname, '../../..');
 const ASAR = join(ROOT, 'node_modules/@electron/asar/bin/asar.js');
 const run = promisify(execFile);
 
-/** Runs `npm run package` without its build. The results are in `dist` below `work`. */
+/** Runs the packing step of `npm run package`, without building the app first. The results go to `<work>/dist`. */
 export async function pack(work: string, args: readonly string[], env: NodeJS.ProcessEnv = {}): Promise<void> {
   const folders = [`-c.electronDist=${join(work, 'electron')}`, `-c.directories.output=${join(work, 'dist')}`];
   const options = { cwd: ROOT, maxBuffer: 16e6, env: { ...process.env, ...env } };
   await run(process.execPath, [join(ROOT, 'scripts/package/main.ts'), ...args, ...folders], options);
 }
 
-/** Packs for this Linux, and returns the folder that packages install as /opt/Jetlab. */
+/**
+ * Packs the app for Linux on this machine's architecture. Returns the folder that the Linux packages install as
+ * /opt/Jetlab.
+ */
 export async function packFolder(work: string): Promise<string> {
   await mkdir(join(work, 'electron'));
   await writeFile(join(work, 'electron/electron'), programWithFuses(), { mode: 0o755 });
@@ -28,7 +34,7 @@ export async function packFolder(work: string): Promise<string> {
   return join(work, 'dist', process.arch === 'x64' ? 'linux-unpacked' : `linux-${process.arch}-unpacked`);
 }
 
-/** The paths in the archive of a packed folder. */
+/** Lists the paths inside the app.asar archive of a packed folder. */
 export async function archivedIn(folder: string): Promise<string[]> {
   const { stdout } = await run(process.execPath, [ASAR, 'list', join(folder, 'resources/app.asar')]);
   return stdout.split('\n').filter((line) => line !== '');

@@ -2,7 +2,7 @@ import { stripVTControlCharacters } from 'node:util';
 
 export interface Column {
   title: string;
-  /** Aligns figures to the right. */
+  /** How the column's cells are aligned. Use `right` for numbers. */
   align?: 'left' | 'right';
 }
 
