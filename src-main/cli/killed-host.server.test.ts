@@ -62,7 +62,7 @@ function hostPid(): number {
   return pid;
 }
 
-/** Waits until the streams and consumers have leaders. The lab reports that it is ready before they do. */
+/** Waits until the streams and consumers have leaders. The lab reports that it is ready before these are elected. */
 function untilLed(): Promise<void> {
   return asClient(async (app) => {
     const { streams, consumers } = await jetstreamManager(app, { timeout: 1_000, checkAPI: false });
@@ -100,8 +100,9 @@ async function lastEvent(kind: string): Promise<TimelineEvent | undefined> {
 }
 
 /**
- * Starts a command that restores from `folder`, and resolves in the middle of its upload. The archive is a pipe that
- * gets only a part of the data, so the restore cannot end. Disposing of the result puts the archive back.
+ * Starts a command that restores a stream from `folder`, and resolves while that command is uploading the backup. To
+ * keep the upload from ending, the backup's archive is replaced by a named pipe that gets only a part of the data.
+ * Disposing of the result puts the archive back.
  */
 async function halfRestored(folder: string, ...args: string[]) {
   const path = join(folder, 'stream.tar.s2');
@@ -246,7 +247,7 @@ test('the next start names an interrupted upload', async () => {
   execFileSync('mkfifo', [path]);
   const pipe = await open(path, 'r+');
   const put = lab.start('obj', 'put', 'o', path);
-  // A pipe holds less than this, so the write ends only after the upload has begun.
+  // A pipe buffers less than 1 MB, so this write ends only after `obj put` has begun to read and upload the data.
   await pipe.writeFile(randomBytes(1_000_000));
   const pid = hostPid();
   process.kill(pid, 'SIGKILL');

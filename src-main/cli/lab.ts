@@ -79,8 +79,8 @@ async function withConnection<T>(cli: Cli, name: string, run: (lab: Lab) => Prom
 }
 
 /**
- * Makes the lab poll its streams, consumers, buckets and Raft groups now, so that the command prints current data. Not
- * needed for other servers, because each command connects to them anew.
+ * Makes the lab poll its streams, consumers, buckets and Raft groups now, so that the command prints current data. Does
+ * nothing with `--context`: each command then opens a new connection to the servers, so its data is current.
  */
 export async function refreshLists(lab: Lab, cli: Cli): Promise<void> {
   // Errors are ignored, because a lab that an older version of Jetlab started does not know this call.
@@ -92,7 +92,11 @@ export function valueOf<K extends TopicName>(lab: Lab, name: K, params: ParamsOf
   return waitFor(lab, name, params, () => true, { what: `The answer to ${name}`, withinMs: VALUE_MS });
 }
 
-/** Waits for a value of a topic that matches. @throws JetlabError `not-ready-in-time`, `host-disconnected` */
+/**
+ * Subscribes to one of the host's topics, and returns the first value for which `fits` is true.
+ *
+ * @throws JetlabError `not-ready-in-time`, `host-disconnected`
+ */
 export async function waitFor<K extends TopicName>(
   lab: Lab,
   name: K,

@@ -78,7 +78,7 @@ describe.skipIf(process.platform !== 'linux')('files that are too large, for Jet
     const folder = join(lab.workspace, 'exports');
     mkdirSync(folder);
     writeFileSync(join(folder, 'earlier.ndjson'), 'earlier');
-    // The file size limit fails a write like a full disk does: after a part of it was written.
+    // `ulimit -f` simulates a full disk: a write fails after a part of the data was written.
     const limited = (rest: string) => lab.shell(`cd '${folder}'; ulimit -f 8; jetlab kv ${rest}`);
 
     const answers = [

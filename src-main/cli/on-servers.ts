@@ -4,8 +4,8 @@ import type { Cli } from './cli.ts';
 import { withLab } from './lab.ts';
 
 /**
- * A command's result, with the details that the `nats` command line needs to reach the same servers. `to` is `null` if
- * the result was read from a file.
+ * A command's result, together with the servers that it came from. `to` holds what the `nats` CLI needs to reach those
+ * servers, and is `null` if the result was read from a file.
  */
 export interface OnServers<T> {
   result: T;

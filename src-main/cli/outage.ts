@@ -18,9 +18,9 @@ export class Outage {
   }
 
   /**
-   * Handles the error of a failed attempt: reports it once if it is temporary, and throws it otherwise.
+   * Handles the error of a failed attempt. Prints a temporary error once, and throws any other error.
    *
-   * @param isExpected whether the caller knows that this error is temporary too
+   * @param isExpected whether to treat the error as temporary, whatever its code
    */
   note(error: unknown, isExpected = false): void {
     if (!(error instanceof JetlabError)) throw error;

@@ -15,7 +15,10 @@ export interface OutputOptions {
   /** `true` prints JSON instead of text: one value per command, or one per line for commands that keep running. */
   json: boolean;
   verbose: boolean;
-  /** The connection or workspace in use. Commands that are suggested in help texts name it too. */
+  /**
+   * The connection or workspace in use. When the help text of an error suggests a `jetlab` command, this is added to
+   * that command as `--context` or `--workspace`.
+   */
   site: CommandTarget;
 }
 

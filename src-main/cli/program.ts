@@ -8,9 +8,11 @@ import { suggestOnError } from './help/suggest.ts';
 const DESCRIPTION = 'A workbench for NATS JetStream, with a real cluster on your machine.';
 
 /**
- * Builds the Commander program for these arguments. If the arguments name a command, the program has only that command.
- * Otherwise it lists all commands for the help, and after an unknown word it loads them all, to suggest the nearest one.
- * `cli` is called when the command runs, after its options are parsed.
+ * Builds the Commander program for these arguments. If the arguments name a known command, the program has only that
+ * command. Otherwise the program lists all commands for the help. If the arguments name an unknown command, all
+ * commands are also loaded, so that the error can suggest the nearest one.
+ *
+ * @param cli called when the command runs, after its options are parsed
  */
 export async function buildProgram(version: string, args: readonly string[], cli: () => Cli): Promise<Command> {
   const usages = new Map<Command, string>();

@@ -25,8 +25,8 @@ const NODE_TOO_OLD = 'jetlab:node-too-old';
 /**
  * Runs one command line. Sets `process.exitCode`; never throws.
  *
- * @param args without the program's own name
- * @param entryUrl `import.meta.url` of the entry file, from which the other parts are found
+ * @param args the arguments after `jetlab`
+ * @param entryUrl `import.meta.url` of the entry file, used to locate Jetlab's other built files
  */
 export async function runCli(args: readonly string[], entryUrl: string): Promise<void> {
   const interrupt = new Interrupt(() => process.exit(EXIT.interrupted));
@@ -50,8 +50,8 @@ export async function runCli(args: readonly string[], entryUrl: string): Promise
     if (process.exitCode) remarkOnFullDisk(made());
   } catch (error) {
     if (isJetlabError(error, 'node-too-old') && (process as NodeJS.EventEmitter).emit(NODE_TOO_OLD)) {
-      // Removes this process's signal handlers: the launcher now passes signals on to the newer Node, which needs time
-      // to clean up.
+      // The launcher now runs the command again in a newer Node, and forwards signals to that child process. Remove
+      // this process's signal handlers, so that the child has time to clean up.
       for (const signal of SIGNALS) process.off(signal, onSignal);
       return;
     }
@@ -62,7 +62,7 @@ export async function runCli(args: readonly string[], entryUrl: string): Promise
     made().out.error(error, command.name());
     if (NOT_FOUND.has(data.code)) await remarkOnNearName(made(), command);
     if (data.code !== 'disk-full') remarkOnFullDisk(made());
-    // Sends the error to the parent process too, if this is a lab that was started in the background.
+    // If `jetlab up --detach` started this process, send the error to that parent process too.
     process.send?.(data);
   }
 }
@@ -75,8 +75,8 @@ async function remarkOnNearName(cli: Cli, command: Command): Promise<void> {
 }
 
 /**
- * Adds a remark if the workspace's disk is full. That makes commands fail in many ways, even those that never reach a
- * host.
+ * Prints a remark if the workspace's disk is full. A full disk causes many kinds of error, even in commands that never
+ * connect to a host.
  */
 function remarkOnFullDisk({ out, context, workspaceDir }: Cli): void {
   if (context !== null || out.isJson || !hasNoSpace(workspaceDir)) return;

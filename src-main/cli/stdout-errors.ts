@@ -9,8 +9,8 @@ import type { JetlabError } from '#domain/errors.ts';
 const NO_READER = new Set(['EPIPE', 'ECONNRESET', 'EOF', 'EIO', 'ENOTCONN', 'ERR_STREAM_DESTROYED']);
 
 /**
- * Reports why writing to standard output failed, so that `jetlab kv export > file` on a full disk does not count as
- * success.
+ * Listens for failed writes to standard output. Calls `noReader` if the pipe or terminal has closed, and `failed` for
+ * any other error, so that `jetlab kv export > file` on a full disk does not count as success.
  */
 export function onStdoutError(handle: { noReader(): void; failed(error: JetlabError): void }): void {
   process.stdout.on('error', (error: NodeJS.ErrnoException) =>

@@ -45,7 +45,7 @@ export function writeTextFile(path: string, text: string | readonly string[]): v
  * Refuses to overwrite an existing file that is not of the kind that the command writes. This protects the user from a
  * typo in an output path.
  *
- * @param kind the words after "is not": "a progress file"
+ * @param kind names the expected kind of file in the error message, such as "a progress file"
  * @throws JetlabError `not-allowed`
  */
 export function requireReplaceable(path: string, kind: string, isKind: (text: string) => boolean): void {

@@ -30,7 +30,7 @@ test('starts a lab, elects a new leader after a kill, and shows both on the time
   expect(phase).toBe('degraded');
 
   const kill = await until('the kill on the timeline', () => events.items.findLast((e) => e.kind === 'node.kill'));
-  // A new stream can have an earlier election too, so look for the one after the kill.
+  // The timeline can also have the election from the creation of ORDERS, so look for the one after the kill.
   const elected = await until('the election of ORDERS on the timeline, with its term', () =>
     events.items.findLast(
       (e) =>
@@ -107,8 +107,8 @@ test('names a kill as the cause of the election and of the gap in a load run', a
   const from = await until('ORDERS has a leader', leader);
   await lab.call('node.kill', { node: from });
 
-  // The acks may resume before or after the election is reported. Jetlab links an event to its cause only once it has
-  // seen both.
+  // The acks may resume before or after the election is reported, so wait for each event separately. An event gets its
+  // `causeId` only once Jetlab has seen both the event and its cause.
   const waitOptions = { lastSeen: () => events.items.slice(-5) };
   const kill = await until('the kill', () => events.items.findLast((e) => e.kind === 'node.kill'), waitOptions);
   const isCausedByKill = (kind: string) => (e: (typeof events.items)[number]) =>

@@ -21,7 +21,8 @@ export interface Core {
   /** Resolves when the lab is ready for work, and rejects if it fails. Starts the lab if it is off. */
   labReady(): Promise<void>;
   /**
-   * Resolves when a client has asked this host to shut down (`jetlab down`). The creator of the core then closes it.
+   * Resolves when a client has asked this host to shut down (`jetlab down`). The caller of `createCore` must then call
+   * `close`.
    */
   shutdownAsked: Promise<Actor>;
   /**

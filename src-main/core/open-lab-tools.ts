@@ -58,7 +58,7 @@ export async function openLabTools(
     login: () => lab.run.logins.account,
     streams: async (wanted) => {
       if (streams.list.some(({ name }) => name === wanted)) return streams.list;
-      // Asks the server, because the polled list lacks a stream for a moment after a start.
+      // Asks the server, because a stream can be missing from the polled list just after the lab has started.
       const { name, subjects } = (await readStream(lab.run.account, wanted)).config;
       return [{ name, subjects: subjects ?? [] }];
     },

@@ -11,7 +11,7 @@ import { workspaceFiles } from '#platform/workspace/paths.ts';
 import { linkedProject, linkProject } from '#platform/workspace/project-folder.ts';
 import { Workspace } from '#platform/workspace/workspace.ts';
 
-/** The options that a host passes to the core. Each layer uses those that it needs. */
+/** The options that a host passes to the core. Each group of services in the core reads the options that it needs. */
 export interface PlatformOptions {
   workspaceDir: string;
   /** The `jetlab.yaml` of the workspace, if the host was started in its folder. */
@@ -26,7 +26,7 @@ export interface PlatformOptions {
   version: string;
   /** The first port to try when the port setting is Automatic; 4222 by default. */
   firstPort?: number;
-  /** `false` leaves the lab off until it is requested, regardless of the settings. */
+  /** Whether the lab may start with the host. If `false`, it stays off until requested, whatever the settings say. */
   startsLab?: boolean;
   env?: Record<string, string | undefined>;
   timings?: Partial<ClusterTimings>;
@@ -34,7 +34,7 @@ export interface PlatformOptions {
   elections?: 'quick';
 }
 
-/** The lowest layer: the workspace, the log, and the router where all services register. */
+/** The parts of the core that all services build on: the workspace, the log, and the router where they register. */
 export interface Platform {
   options: PlatformOptions;
   workspace: Workspace;
@@ -43,7 +43,7 @@ export interface Platform {
   journal: Journal;
   log: AppLog;
   router: Router;
-  /** Closes everything that the layers have opened, in reverse order. */
+  /** The stack that closes everything that the core has opened, in reverse order. */
   ends: AsyncDisposableStack;
 }
 

@@ -85,7 +85,7 @@ export function openServers(
   return { remotes, streams, names, live, playground, publish, logs, clientLinks };
 }
 
-/** The client links of the running lab. */
+/** Returns, for each node of the running lab, the URL of the link through which clients connect to it. */
 function clientLinksOf(lab: LabService): { node: string; url: string }[] {
   lab.requireRunning();
   return lab.status.nodes.flatMap((node) => {

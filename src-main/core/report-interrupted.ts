@@ -17,15 +17,15 @@ const REPLACING: ReadonlySet<string> = new Set(['lab.resize', 'labState.restore'
  * operation stays in the journal until the lab is ready or the user dismisses its notice, so it is reported again if
  * this process is killed too.
  *
- * @param swap what this start did with an interrupted replacement of the stores
+ * @param swap how this start handled an interrupted replacement of the nodes' data, such as a resize of the lab
  */
 export function reportInterrupted(journal: Journal, { lab, recorder }: OpenedLab, swap: SwapOutcome): void {
   const ofReplacements = new Set<string>();
   const post = (entry: JournalEntry): void => {
     const { notices } = lab.status;
     const dismissed = () => entry.operation.restore === undefined && entry[Symbol.dispose]();
-    // Interrupted replacements use the fixed id `change-interrupted`, so that the next successful replacement can
-    // dismiss their outdated notice.
+    // The notice about an interrupted replacement of the nodes' data has the fixed id `change-interrupted`, so that the
+    // next successful replacement can dismiss it.
     const id = ofReplacements.has(entry.path) ? 'change-interrupted' : entry.operation.noticeId;
     notices.post(id ?? `interrupted-${basename(entry.path, '.json')}`, entry.notice, dismissed);
     lab.status.publish();

@@ -6,7 +6,9 @@ import { createCore, type Core, type CoreOptions } from './core.ts';
 
 interface HostOptions extends Omit<CoreOptions, 'serveMetrics'> {
   port: number;
-  /** An HTTP server for the user interface that the caller has already opened. If the start fails, it stays open. */
+  /**
+   * An already open HTTP server for the user interface, to use instead of a new one. It stays open if the start fails.
+   */
   pages?: PageServer | null;
 }
 

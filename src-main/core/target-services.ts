@@ -50,20 +50,20 @@ export interface TargetServiceOptions {
   /** The logs of the servers; `null` if Jetlab cannot read them. */
   log: ItemSource<LogLine> | null;
   past: Past;
-  /** Where applications connect. */
+  /** Returns the URLs at which applications connect to this target. */
   clientUrls(): string[];
   /** Opens a connection to other servers, or the lab if `id` is `null`. */
   open(id: ConnectionId | null): Promise<OpenedTarget>;
   listener?: ActionListener;
-  /** The extensions with which features add to the services of every target. */
+  /** One extension for each feature that adds its own services to every target. */
   extensions: readonly TargetExtension[];
 }
 
 /** What a feature adds to the services of one target. */
 export type TargetExtension = (options: Omit<TargetServiceOptions, 'extensions'>) => {
   /**
-   * Set if the feature can rename subjects. It supplies the new subjects when a stream from before the renaming is
-   * restored.
+   * Set if the feature can rename subjects. When a stream is restored that was saved before a rename, `names` supplies
+   * its new subjects.
    */
   names?: SubjectNames;
   /**

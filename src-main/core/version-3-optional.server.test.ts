@@ -115,7 +115,7 @@ describe.runIf(release.isThere)('the project and the files that the third releas
       messages: state.messages,
       ...(masks.length === 0 && { sha256 }),
     }));
-    // The masked case leaves out one key, because its value is not JSON and so cannot be masked.
+    // A case file with masks lacks one key of `KV_settings`: its value is not JSON and so cannot be masked.
     const lacking = masks.length === 0 ? {} : { KV_settings: { messages: 2 } };
     expect(Object.keys(streams).toSorted()).toEqual(Object.keys(manifest.streams));
     expect({ ...manifest.streams, ...lacking }).toMatchObject(streams);
@@ -148,7 +148,7 @@ describe.runIf(release.isThere)('the project and the files that the third releas
   });
 });
 
-/** Whether each run of each request was as expected. */
+/** Returns, for each request file in the manifest, one flag per recorded run: whether its expectations were met. */
 function runsOf(lab: TestCore, { requestRuns }: Manifest): Manifest['requestRuns'] {
   const runs = (path: string) => lab.topic('request.outcomes', { path }).value.map(({ isMet }) => isMet);
   return Object.fromEntries(Object.keys(requestRuns).map((path) => [path, runs(path)]));

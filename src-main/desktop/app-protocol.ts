@@ -8,10 +8,7 @@ const HOST = 'app';
 /** The first page of the app. The window loads nothing from other schemes or hosts. */
 export const APP_URL = `${SCHEME}://${HOST}/`;
 
-/**
- * Whether a URL is a page of the app. In Node, URLs with such a scheme have no origin, so this compares scheme and
- * host.
- */
+/** Whether a URL is a page of the app. Compares scheme and host, because Node gives a `jetlab://` URL no origin. */
 export function isAppPage(url: string): boolean {
   const parsed = URL.parse(url);
   return parsed !== null && parsed.protocol === `${SCHEME}:` && parsed.host === HOST;

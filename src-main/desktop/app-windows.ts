@@ -71,7 +71,7 @@ export class AppWindows implements AppOfWindow {
     return window;
   }
 
-  /** Queues a file or link that has been read, for a page to open. */
+  /** Queues a file or link that `readOpened` has read. A window's page takes it from the queue and opens it. */
   open(what: Opened): void {
     this.#opened.push(what);
     this.value.set({ ...this.value.value, opened: this.#opened.length });

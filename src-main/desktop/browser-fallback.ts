@@ -32,8 +32,9 @@ export class BrowserFallback {
   }
 
   /**
-   * Call this for each state change of a window's page. On a failure it opens a browser tab, unless there already is
-   * one. An earlier tab can have been opened for this window, or at startup when Electron did not get ready in time.
+   * Call this for each state change of a window's page. If the page has failed, this opens Jetlab in a browser tab. It
+   * opens no second tab if one was already opened for this window, or at startup because Electron did not get ready in
+   * time.
    */
   onPageState(window: BrowserWindow, state: PageState): void {
     this.#explanations.get(window)?.abort();
@@ -56,8 +57,8 @@ export class BrowserFallback {
       console.error('The lab does not run any more. Start Jetlab with `jetlab open --web`.');
       return;
     }
-    // The URL contains the access token, so it is printed only to a terminal. Otherwise the desktop would write it to
-    // the system journal.
+    // Print the URL only to a terminal, because it contains the access token. Without a terminal, the desktop
+    // environment would write this output to the system log.
     if (process.stderr.isTTY || process.stdout.isTTY) console.error(`Jetlab is running at ${pageUrl(run)}`);
     this.#hasOpened = true;
     this.#lastFailure = failure;

@@ -10,7 +10,7 @@ export interface DesktopHost {
   host: Host;
   /** Returns the API for a connection to servers outside the lab. */
   hostOf(target: ConnectionId): Host;
-  /** `false` if the window uses the lab of another process, which keeps running without the window. */
+  /** Whether the host runs in this process. A host in another process keeps running after the window closes. */
   isOwn: boolean;
   /**
    * Resolves when a client asks this host to stop (`jetlab down`). Never resolves if the window uses the lab of another

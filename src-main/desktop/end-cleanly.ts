@@ -12,8 +12,8 @@ interface Life {
 }
 
 /**
- * Makes the app close the lab before it exits, waiting at most 15 s. Also makes the app exit after an unexpected error,
- * which Electron would ignore although a part of the host may be broken.
+ * Makes the app close the lab before it exits, waiting at most 15 s. Also makes the app exit after an unexpected error.
+ * Electron would keep running, although the error may have broken a part of the host.
  *
  * @param options.again the arguments for relaunching the app with the same options
  */

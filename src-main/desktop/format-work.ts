@@ -20,8 +20,8 @@ export function isTrouble({ phase, faults }: LabSummary): boolean {
 }
 
 /**
- * Returns one line about the health problems that the user was notified of: the cause of a single problem, or the
- * number of several. Returns no line if there are none.
+ * Returns one line about the health problems that the user was notified of. For one problem, the line gives its cause.
+ * For several, it says how many there are. Returns no line if there are none.
  */
 export function formatFinding(reported: readonly { cause: string; cluster: string | null }[]): string[] {
   const [first] = reported;

@@ -11,17 +11,17 @@ interface Windows {
   /** @param hostOf returns the API that this window's page calls: for the lab, or for a connection to other servers */
   attach(contents: WebContents, hostOf: (target?: ConnectionId) => Host): void;
   /**
-   * Notifies the pages that the host is lost (`false`), or that it is back and they must request everything again
-   * (`true`).
+   * Tells the pages whether the host can be reached. `false`: the connection to the host is lost. `true`: it is back,
+   * and the pages must request their data again.
    */
   reach(isOpen: boolean): void;
   close(): void;
 }
 
 /**
- * Carries calls and subscriptions between the windows and the host over Electron's IPC. Accepts messages only from the
- * main frame of the app's own windows, showing the app's own pages. The host then validates their content like any
- * other input.
+ * Carries calls and subscriptions between the windows and the host over Electron's IPC. Accepts a message only from the
+ * main frame of one of the app's windows, and only while that frame shows a page of the app. The host then validates
+ * the message like any other input.
  */
 export function serveWindows(): Windows {
   const connections = new Map<number, Connection>();

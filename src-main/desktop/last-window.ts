@@ -8,8 +8,8 @@ const TIMEOUT_MS = 1_500;
 const CHOICES = ['keep', 'stop'] as const;
 
 /**
- * Whether Jetlab has opened a browser tab as a fallback. `instead`: the window never showed its page. `beside`: the
- * window showed its page later.
+ * Whether Jetlab has opened a browser tab because a window failed to show its page. `none`: there is no tab. `instead`:
+ * there is a tab, and the window does not show its page. `beside`: there is a tab, and the window shows its page too.
  */
 export type BrowserUse = 'none' | 'instead' | 'beside';
 
@@ -17,8 +17,8 @@ export type BrowserUse = 'none' | 'instead' | 'beside';
  * Decides whether closing the last window quits the app. Quitting stops the cluster, so everything that uses it fails.
  *
  * The app keeps running if a browser tab shows Jetlab in place of the window. It quits if no cluster runs. Otherwise
- * the setting `lastWindow` decides: `keep`, `stop` or `ask`. With `ask`, the user is asked if something uses the
- * cluster, and the app quits if nothing does (see `close` for an exception).
+ * the setting `lastWindow` decides: `keep`, `stop` or `ask`. With `ask`, a dialog appears while the cluster is in use,
+ * and the app quits without a dialog while the cluster is idle (see `close` for an exception).
  */
 export class LastWindow {
   readonly #host: Host;
@@ -48,8 +48,8 @@ export class LastWindow {
   /**
    * Closes a window. If it is the last one, first decides whether the cluster keeps running.
    *
-   * @param asks when to ask the user: `busy` only if something uses the cluster; `running` whenever the cluster runs,
-   * for a keyboard shortcut, which is more easily pressed by mistake
+   * @param asks when to show the dialog. `busy`: only while the cluster is in use. `running`: whenever the cluster
+   * runs. A keyboard shortcut passes `running`, because it is easily pressed by mistake
    */
   async close(window: BrowserWindow, asks: 'busy' | 'running'): Promise<void> {
     if (BrowserWindow.getAllWindows().length > 1) return window.close();

@@ -27,11 +27,11 @@ export function openAtLogin(isOn: boolean, args: readonly string[]): void {
     return;
   }
   mkdirSync(dirname(file), { recursive: true });
-  // Uses the path of the AppImage itself, because the program inside is mounted at another path at each start.
+  // Uses the path of the AppImage file, because the executable inside it is mounted at a new path at each start.
   writeFileSync(file, autostartEntry([ownAppImage() ?? process.execPath, ...args]));
 }
 
-/** A desktop entry. Quotes each argument as the Desktop Entry Specification says. */
+/** Returns the text of a `.desktop` file that runs `command`, quoted as the Desktop Entry Specification requires. */
 function autostartEntry(command: readonly string[]): string {
   const quoted = command.map(
     (arg) =>

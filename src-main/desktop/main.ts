@@ -57,7 +57,7 @@ async function start(): Promise<void> {
   try {
     ensureWritableFolder(options.desktopDir);
   } catch (error) {
-    // Reports an unwritable folder here, because Electron would mistake it for one that another instance has locked,
+    // Reports an unwritable user data folder here. Electron would conclude that another instance has locked the folder,
     // and exit silently.
     await app.whenReady();
     throw error;
@@ -116,7 +116,7 @@ function openDesktop(host: DesktopHost, fallback: BrowserFallback): AppWindows {
   if (app.isPackaged && process.platform === 'win32') app.setAsDefaultProtocolClient('jetlab');
 
   const windows = new AppWindows(host, options, fallback);
-  // The system's own parts of the window, such as its buttons, use the theme of the page.
+  // Gives the native parts of the window, such as its buttons, the same light or dark theme as the page.
   host.host.watch('settings.value', null, ({ theme }) => (nativeTheme.themeSource = theme));
   installMenu({ act: (action) => windows.runAction(action), close: () => windows.closeFocused() });
   const openFinding = ({ site, about }: Pick<Alert, 'site' | 'about'>): void => {

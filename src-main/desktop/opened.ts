@@ -11,10 +11,10 @@ const TEXT = /\.ya?ml$/i;
 const MAX_BYTES = 20_000_000;
 
 /**
- * The files and links among the launch arguments. Linux names files by their path or by a URL. All other arguments are
- * for Chromium.
+ * Returns the files and links among the launch arguments. On Linux, a file can be given as a path or as a URL. All
+ * other arguments are for Chromium.
  *
- * @param folder of the shell that started the app
+ * @param folder the working directory of the shell that started the app, for resolving relative paths
  */
 export function openedArguments(args: readonly string[], folder: string): string[] {
   return args

@@ -58,7 +58,7 @@ export class PageWatchdog {
 
   #expectPage(): void {
     clearInterval(this.#poll);
-    // Counts polls and not time, so that a stall of this process or a sleep of the computer is no timeout.
+    // Counts polls instead of elapsed time, so that a stalled process or a sleeping computer does not cause a timeout.
     let pollsLeft = Math.ceil(this.#timeoutMs / POLL_MS);
     this.#poll = setInterval(() => {
       pollsLeft -= 1;

@@ -12,7 +12,7 @@ import { createPartOfHost } from '#platform/rpc/create-host.ts';
 import { serve } from '#platform/rpc/serve.ts';
 import type { UnsavedGuard } from './unsaved-guard.ts';
 
-/** What all windows of the app share. */
+/** The state and functions of the desktop app that all its windows share. */
 export interface AppOfWindow {
   value: Cell<NonNullable<ValueOf<'window.value'>>>;
   logsFolder: string;
@@ -47,8 +47,8 @@ export function hostOfWindow(host: Host, window: BrowserWindow, shared: AppOfWin
 }
 
 /**
- * How much one zoom action changes the zoom level, the same as in Electron's standard menu. A change of 1 zooms by 20
- * %.
+ * How much one zoom action changes Electron's zoom level. Electron's standard menu uses the same step. One whole level
+ * is 20 %.
  */
 const ZOOM_STEP = 0.5;
 

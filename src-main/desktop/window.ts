@@ -3,7 +3,7 @@ import { denyNavigation } from './permissions.ts';
 import { readWindowState, writeWindowState } from './window-state.ts';
 
 const TOP_BAR_HEIGHT = 43;
-/** After this many crashes within a minute, Jetlab no longer reloads the page. */
+/** The most times per minute that a crashed page is reloaded. A further crash is not followed by a reload. */
 const RELOADS_PER_MINUTE = 3;
 
 interface WindowOptions {
@@ -11,15 +11,15 @@ interface WindowOptions {
   stateFile: string;
   icon: string;
   /**
-   * `page`: the top bar of the page is the title bar. A page without a top bar needs the system's title bar, or the
-   * window cannot be moved.
+   * Which title bar the window has. `page`: the top bar of Jetlab's page serves as the title bar. `system`: the native
+   * title bar. A page without a top bar needs the native one, or the user could not move the window.
    */
   titleBar: 'page' | 'system';
   /** Called when a page asks for the audience window, which follows the presenter's window. */
   openAudience: () => void;
 }
 
-/** A sandboxed and isolated window that shows only the app's own pages, at its last position. */
+/** Opens a sandboxed, isolated window at its last saved position. The window can show only the app's own pages. */
 export function openWindow(options: WindowOptions): BrowserWindow {
   const state = readWindowState(options.stateFile);
   const window = new BrowserWindow({
@@ -43,8 +43,8 @@ export function openWindow(options: WindowOptions): BrowserWindow {
       spellcheck: false,
     },
   });
-  // Shows the window at once and not on `ready-to-show`: on Wayland, and on Windows with an overlay, a hidden window
-  // may never get that event.
+  // Shows the window at once and not on `ready-to-show`. A hidden window may never get that event on Wayland, or on
+  // Windows with a title bar overlay.
   if (state.maximized) window.maximize();
   window.show();
   window.on('close', () => {

@@ -82,10 +82,14 @@ export type ItemOf<K extends FeedName> = z.output<Contract[K]['item']>;
 
 /**
  * The host's API for a window or the command line, whether in the same process, over Electron's IPC or over the
- * loopback socket. `call` rejects with a JetlabError. `watch` and `follow` deliver until the returned function is
- * called; after a reconnect, `watch` gets the complete value and `follow` the earlier items. If a host in the same
- * process refuses a subscription, `watch` and `follow` throw. If the host is in another process, they call `onRefused`
- * and deliver nothing.
+ * loopback socket.
+ *
+ * `call` runs a command, and rejects with a JetlabError. `watch` subscribes to a topic and `follow` to a feed, until
+ * the returned function is called. After a reconnect, `watch` gets the complete value again, and `follow` the earlier
+ * items.
+ *
+ * If a host in the same process refuses a subscription, `watch` and `follow` throw. If the host is in another process,
+ * they call `onRefused` and deliver nothing.
  */
 export interface Host {
   call<K extends CommandName>(name: K, input: InputOf<K>): Promise<OutputOf<K>>;

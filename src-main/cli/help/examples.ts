@@ -1,6 +1,6 @@
 import type { Command } from 'commander';
 
-/** How many examples the help of a command with subcommands shows. */
+/** The most examples that the help shows for a command that has subcommands. */
 const MAX_OF_GROUP = 4;
 
 /**
@@ -206,7 +206,8 @@ completion zsh
   .split('\n');
 
 /**
- * The examples of a command. A command with subcommands gets the first example of each of its most common subcommands.
+ * Returns the examples for a command's help. For a command with subcommands, takes the first example of each
+ * subcommand, and keeps the `MAX_OF_GROUP` that come earliest in `EXAMPLES`.
  */
 export function examplesOf(command: Command): string[] {
   if (command.commands.length === 0) return EXAMPLES.filter((line) => `${line} `.startsWith(`${pathOf(command)} `));

@@ -46,9 +46,9 @@ const USES: readonly Use[] = [
 const COLUMN = 22;
 
 /**
- * The text of `jetlab --help`: the everyday commands. It fits 60 lines of 80 columns.
+ * Returns the text of `jetlab --help`, which lists the everyday commands. It fits 60 lines of 80 columns.
  *
- * @param hasCommand leaves out the commands of optional features that this build does not have
+ * @param hasCommand whether this build has a command. A build can lack the commands of optional features
  */
 export function overview(description: string, hasCommand: (name: string) => boolean): string {
   const exists = (words: string): boolean => words === 'open' || hasCommand(words.split(/[ ,]/, 1)[0] ?? '');

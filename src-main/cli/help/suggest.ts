@@ -25,7 +25,7 @@ const SYNONYMS: readonly (readonly string[])[] = [
   ['--version', 'version'],
 ];
 
-/** For each command on one node, the command that does the same for the whole lab. */
+/** Maps a command that acts on one node to the command that does the same for the whole lab. */
 const WHOLE_LAB = new Map([
   ['start', 'jetlab up'],
   ['stop', 'jetlab down'],

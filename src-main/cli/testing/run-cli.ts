@@ -9,7 +9,7 @@ import { findTestBlock, testServerProgram, until } from '#broker/testing/index.t
 /** The entry file of the built command line, which starts three times faster than the source. */
 const ENTRY = fileURLToPath(new URL('../../../out/main/cli.js', import.meta.url));
 
-/** How often to run a command while waiting. Each one is a process, so a shorter time would keep a core busy. */
+/** How often a waiting test repeats a command. Each run is a process, so a shorter interval would keep a core busy. */
 export const ASKED = { everyMs: 500 };
 
 export interface Answer {
@@ -120,7 +120,7 @@ export class RunningCommand {
     return this.#written.out;
   }
 
-  /** The output as NDJSON, without an incomplete last line. */
+  /** Parses each line of the output so far as JSON. Skips an incomplete last line. */
   items<T>(): T[] {
     const whole = this.out.slice(0, this.out.lastIndexOf('\n') + 1);
     return whole

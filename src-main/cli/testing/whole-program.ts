@@ -13,8 +13,9 @@ async function programFor(args: string[], writeErr = (_text: string): void => un
 }
 
 /**
- * Parses a command line, quoted as in a shell, and returns the error that it throws. A valid command throws too, but
- * only Commander's own errors have a `code`.
+ * Parses a command line, quoted as in a shell, and returns the resulting error. For an invalid line, that is
+ * Commander's error, which has a `code`. For a valid line, it is a plain error that is thrown instead of running the
+ * command.
  */
 export function parseError(line: string, writeErr?: (text: string) => void): Promise<unknown> {
   const words = [...line.matchAll(/"([^"]*)"|'([^']*)'|([^\s"']+)/g)].map(([, a, b, c]) => a ?? b ?? c ?? '');
@@ -30,7 +31,7 @@ export async function usageError(line: string): Promise<string> {
   return printed;
 }
 
-/** The command line with the modules of all commands loaded. */
+/** Builds the Commander program with the modules of all commands loaded. */
 export async function wholeProgram(): Promise<Command> {
   const whole = await programFor([]);
   await Promise.all(whole.commands.map((command) => complete(command as Command, understood)));

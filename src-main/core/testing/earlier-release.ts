@@ -39,7 +39,10 @@ export class EarlierRelease {
     return join(into, 'workspace');
   }
 
-  /** Like `unpack`, with a copy of the project `shop`, as if the release had run it in this folder. */
+  /**
+   * Like `unpack`, but also copies the sample project `shop` into the folder `into`. Rewrites the paths in the
+   * project's workspace, as if the earlier release had run the project there.
+   */
   unpackProject(into: string): { userData: string; workspace: string; folder: string; project: string } {
     const { folder: was, projectWorkspace } = this.manifest() as { folder: string; projectWorkspace: string };
     const userData = this.unpack(into);
@@ -76,8 +79,8 @@ export async function describeStreams<T>(
 ): Promise<Record<string, T>> {
   const client = await lab.connect();
   const manager = await jetstreamManager(client);
-  // Retries until the list is complete. Right after a start it leaves out streams whose leader does not respond yet,
-  // and names others twice.
+  // Retries until the stream list is complete. Right after a start, the list leaves out streams whose leader does not
+  // respond yet, and has other streams twice.
   const streams = await until('every stream answers', async () => {
     const listed = new Map<string, StreamInfo>();
     for await (const info of manager.streams.list()) listed.set(info.config.name, info);

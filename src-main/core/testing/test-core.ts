@@ -33,7 +33,10 @@ export function testWorkspace(): { path: string; remove(): void } {
   };
 }
 
-/** A core with its own real cluster on free ports. Checks everything that it reports against the contract. */
+/**
+ * A test fixture: a core that runs its own cluster on free ports. The topic values and feed items that a test reads
+ * through it are validated against the contract.
+ */
 export class TestCore implements AsyncDisposable {
   readonly core: Core;
   readonly host: Host;
@@ -90,7 +93,7 @@ export class TestCore implements AsyncDisposable {
     }
   }
 
-  /** An application's connection to one or several nodes. Closes with the lab. */
+  /** Connects to the given nodes as an application would. The connection is closed when this core is disposed. */
   async connect(nodes: readonly string[] = ['n1'], options: ConnectionOptions = {}): Promise<NatsConnection> {
     // Reads the ports from the snapshot and not from `firstPort`, because a lab moves to other ports if one of its
     // ports is in use.
@@ -101,7 +104,7 @@ export class TestCore implements AsyncDisposable {
     return connection;
   }
 
-  /** The newest value of a topic, parsed. */
+  /** Subscribes to a topic. The `value` of the returned object is always the topic's newest value. */
   topic<K extends TopicName>(name: K, params: ParamsOf<K>): { value: ValueOf<K> } {
     const seen: { value: ValueOf<K> } = { value: undefined as never };
     const stop = this.host.watch(name, params, (value) => {
@@ -118,7 +121,7 @@ export class TestCore implements AsyncDisposable {
     return seen;
   }
 
-  /** All items of a feed up to now, parsed. */
+  /** Subscribes to a feed. The `items` of the returned object are always the feed's items so far. */
   feed<K extends FeedName>(name: K, params: ParamsOf<K>): { items: ItemOf<K>[] } {
     const seen: { items: ItemOf<K>[] } = { items: [] };
     const stop = this.host.follow(name, params, (batch, restarted) => {

@@ -226,7 +226,7 @@ function without(access: Access, user: string): Access {
  * @throws JetlabError `keyboard-missing`
  */
 async function newPassword(user: string, { interrupt }: Cli): Promise<string | null> {
-  // Refuse the null device as stdin: it gives no input, and empty input would make the user's name the password.
+  // Refuse `/dev/null` as stdin. It gives empty input, and an empty password defaults to the user name.
   if (!process.stdin.isTTY && fstatSync(0).isCharacterDevice()) throw accessError('keyboard-missing', { user });
   const text = process.stdin.isTTY
     ? await readSecret(`The password of ${user}: `, interrupt)

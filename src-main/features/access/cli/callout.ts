@@ -67,7 +67,7 @@ export function addCalloutCommand(access: Command, cli: () => Cli): void {
         const text = calloutSample(help);
         if (file === undefined) return cli().out.answer({ text }, () => text.trimEnd());
         const path = resolve(file);
-        // Replaces a file only if it is the unchanged sample, because the user may have edited it.
+        // Overwrites an existing file only if it equals the sample, so that the user's edits are never lost.
         requireReplaceable(path, 'this sample', (old) => old === text);
         writeTextFile(path, text);
         cli().out.answer({ file: path }, () => `Wrote ${path}. Its first lines say how to run it.`);

@@ -78,8 +78,10 @@ function describeLogin({ login, expires }: AccessUser, mode: AccessState['mode']
 }
 
 /**
- * @param mayReply whether the user has `allow_responses`. The server then allows only replies, unless a list allows
- * more
+ * Formats a user's allow and deny lists.
+ *
+ * @param mayReply whether the user has `allow_responses`. Such a user may publish only replies, and the subjects in the
+ * allow list
  */
 function formatList(lists: AccessUser['publish'], mayReply = false): string {
   const { allow = [], deny = [] } = lists ?? {};

@@ -8,21 +8,24 @@ export const CalloutHelp = z.object({
   /** How the service logs in. Outside operator mode, its password is in `passwordFile`. */
   login: LoginHelp,
   passwordFile: z.string().nullable(),
-  /** The public key whose signature the servers accept. */
+  /** The public key of the issuer. The servers accept only answers of the service that this issuer has signed. */
   issuer: z.string(),
   /** The path of the file with the issuer's seed; `null` if the user has supplied their own issuer key. */
   issuerFile: z.string().nullable(),
   xkey: z.string().nullable(),
   /** The accounts into which the service can put a client. `id` is the name, or the public key in operator mode. */
   accounts: z.array(z.object({ name: z.string(), id: z.string() })),
-  /** In operator mode: the key of the service's account, and the credentials file that clients add to their login. */
+  /**
+   * Set only in operator mode. `account` is the public key of the callout service's account. `sentinelFile` is the
+   * credentials file that clients must add to their login.
+   */
   operator: z.object({ account: z.string(), sentinelFile: z.string() }).nullable(),
   /** Whether a callout service is subscribed to the servers' auth requests now; `null` if no server answers. */
   isServed: z.boolean().nullable(),
 });
 export type CalloutHelp = z.infer<typeof CalloutHelp>;
 
-/** A login that a server refused. Repeats by the same client for the same reason are counted. */
+/** A login that a server refused. Repeats by the same client for the same reason increase `count`. */
 export const RefusedLogin = z.object({
   id: z.number().int(),
   /** The time of the last attempt, in milliseconds since the epoch. */
@@ -72,7 +75,7 @@ export function calloutFacts(help: CalloutHelp): [term: string, value: string][]
   return rows.flatMap(([term, value]) => (value ? [[term, value] as [string, string]] : []));
 }
 
-/** Says whether a service is connected. */
+/** Returns a sentence that says whether an auth callout service is connected. */
 export function describeServed(isServed: boolean | null): string {
   if (isServed === null) return 'No server runs, so Jetlab cannot see the service.';
   return isServed ? 'A service is connected.' : 'No service is connected, so every login that needs it is refused.';

@@ -11,7 +11,9 @@ export interface AccessProblem {
   reason: string;
 }
 
-/** The first mistake in accounts, users, permissions, mappings and shared subjects; `null` if there is none. */
+/**
+ * Returns the first mistake in the accounts, users, permissions, mappings and shared subjects; `null` if there is none.
+ */
 export function checkAccess({ accounts, shares }: Access): AccessProblem | null {
   const names = accounts.map(({ name }) => name);
   const users = accounts.flatMap((account) => account.users.map(({ name }) => name));

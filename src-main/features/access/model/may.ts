@@ -15,7 +15,10 @@ export const AccessAnswer = z.object({
   subject: z.string(),
   /** `publish` is `null` for a subject with wildcards, which no client can publish to. */
   rules: z.object({ publish: Verdict.nullable(), subscribe: Verdict }),
-  /** The result from a running server, or the reason why it could not be tested; `null` if no server runs. */
+  /**
+   * What a running server allowed when Jetlab tried the subject. `problem` says why that test could not be made. `null`
+   * if no server runs.
+   */
   server: z
     .object({ node: z.string(), publish: z.boolean().nullable(), subscribe: z.boolean() })
     .or(z.object({ problem: z.string() }))
@@ -34,7 +37,7 @@ export function rulesFor(role: PlannedRole, subject: string): AccessAnswer['rule
 }
 
 /**
- * Returns a sentence that names the permissions this user lacks to run the sample programs of the connection help;
+ * Returns a sentence that names the permissions that this user lacks for running Jetlab's sample client programs;
  * `null` if the user has them all.
  */
 export function lacksForPrograms(role: PlannedRole): string | null {

@@ -7,14 +7,14 @@ export interface RefusalFacts {
    * `null` if there was no such event.
    */
   calloutReason: string | null;
-  /** Whether a service is subscribed to the requests; `null` if unknown. */
+  /** Whether a callout service is subscribed to the servers' auth requests; `null` if unknown. */
   isServed: boolean | null;
   /** Whether the client was already logged in to an account of the lab when the server rejected it. */
   wasLoggedIn: boolean;
   isOperator: boolean;
   /** Whether the server is an edge. */
   isEdge: boolean;
-  /** Masks the client's secrets in a text that can come from the service. */
+  /** Masks the client's secrets in a text, such as the error text of the callout service. */
   mask(text: string): string;
 }
 

@@ -122,7 +122,8 @@ export class AccessService {
   }
 
   /**
-   * Applies changes that servers cannot reload. If the servers then fail to start, the previous logins are restored.
+   * Restarts the lab with the login settings `next`, for changes that the servers cannot reload. If the servers fail to
+   * start, restarts the lab with the settings `before`.
    */
   async #restart(before: KeptAccess, next: KeptAccess, by: Actor): Promise<void> {
     await this.#options.lab.atRest(by, async (life) => {
@@ -162,7 +163,7 @@ export class AccessService {
     return askPermission({ node, port: ports.directClient, login }, subject);
   }
 
-  /** How a program logs in as the lab's default user. The password is left out. */
+  /** Returns how a client logs in as the lab's default user, without the password. */
   get help(): LoginHelp {
     return { ...this.helpFor(null), password: null };
   }
@@ -227,8 +228,9 @@ export class AccessService {
 }
 
 /**
- * A server that loads a new account and its imports in one reload does not forward that account's requests (2.15.1). So
- * this adds new accounts first, and their imports and exports afterwards.
+ * Makes the running servers reload the login settings. New accounts are added in a first reload, and their imports and
+ * exports in a second. A server that loads a new account and its imports in one reload does not forward that account's
+ * requests (nats-server 2.15.1).
  */
 async function reloadAccess(lab: LabService, next: KeptAccess): Promise<void> {
   const { account, access } = lab.run.cluster;

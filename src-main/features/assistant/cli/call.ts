@@ -37,7 +37,8 @@ export class Call implements AsyncDisposable {
 
   /**
    * Connects to the lab, and starts it if it is not running. With `--context`, connects to the servers of that
-   * connection instead. Cancelling the call ends every wait for the returned lab.
+   * connection instead. If the tool call is cancelled, the promise `lost` of the returned `Lab` rejects, which ends all
+   * waits.
    */
   lab(): Promise<Lab> {
     return (this.#lab ??= this.#open());
@@ -69,8 +70,8 @@ export class Call implements AsyncDisposable {
   }
 
   /**
-   * Runs an action for which the host may demand a typed name as confirmation. If the host does, this asks the user for
-   * consent and runs the action again with that name.
+   * Runs an action that the host may refuse unless it is confirmed with a name, such as a stream's name. After such a
+   * refusal, asks the user for consent and runs the action again with the name that the host expects.
    */
   async confirmed<T>(request: Request, action: (confirm: string | undefined) => Promise<T>): Promise<T> {
     try {

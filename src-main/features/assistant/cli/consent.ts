@@ -14,7 +14,7 @@ import type { ConsentKind } from '../model/consent-kind.ts';
 /** A request for the user's consent. */
 export interface Request {
   kind: ConsentKind;
-  /** The words after "The assistant wants to": "delete the stream ORDERS with 12 messages". */
+  /** The action, worded to follow "The assistant wants to". Example: "delete the stream ORDERS with 12 messages". */
   act: string;
   /** The consequences of the action, as sentences that are shown to the user with the question. */
   effect?: string;
@@ -56,8 +56,8 @@ export function consentTo(request: Request, server: McpServer, { mcpReq }: Serve
     });
   }
   const envelope = mcpReq.envelope as Record<string, ClientCapabilities | undefined> | undefined;
-  // Fall back to the capabilities that the client sent when it connected: before the MCP version of 2026, a request
-  // does not carry them.
+  // Since the 2026 version of MCP, each request carries the client's capabilities. For an older client, use the
+  // capabilities that it sent when it connected.
   const { elicitation } = envelope?.[CLIENT_CAPABILITIES_META_KEY] ?? server.server.getClientCapabilities() ?? {};
   if (elicitation !== undefined && (elicitation.form !== undefined || elicitation.url === undefined))
     throw new Question(request);

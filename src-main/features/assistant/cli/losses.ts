@@ -5,7 +5,9 @@ import { arrivalsOf, type Entry } from '#features/stream/model/arrivals.ts';
 import type { Call } from './call.ts';
 import { addedByOthers } from './own-writes.ts';
 
-/** Which servers a call stops: the listed nodes, any nodes but only one at a time, or all at once. */
+/**
+ * Which servers a tool call stops. A list names the nodes. `any-one`: any node, but one at a time. `all`: all at once.
+ */
 export type EndedServers = readonly string[] | 'any-one' | 'all';
 
 /**
@@ -47,8 +49,8 @@ interface Sent {
 export const UNLIMITED = { count: Infinity, bytes: Infinity };
 
 /**
- * Returns a warning for each of the user's streams that would delete stored messages to make room for the new messages,
- * whether these reach the stream directly or indirectly.
+ * Returns a warning for each of the user's streams that would delete stored messages to make room for the messages in
+ * `sent`. This includes streams that get those messages indirectly, for example through a source.
  */
 export async function lossesByLimits(call: Call, sent: Sent): Promise<string[]> {
   if (sent.entries.length === 0) return [];

@@ -96,7 +96,7 @@ describe('jetlab mcp', () => {
       expect(allowed.asked).toEqual([expect.stringContaining(`delete ${name} with 3 messages`)]);
       expect(await allowed.call('undo', { id: undo })).toEqual({ restored: name, messages: 3 });
 
-      // The id as `jetlab undo` lists it.
+      // The tool also accepts an id without the prefix `snapshot:`, which is how `jetlab undo` lists it.
       const again = await allowed.call<{ undo: string }>('delete', { name });
       const id = again.undo.replace('snapshot:', '');
       expect(await allowed.call('undo', { id })).toEqual({ restored: name, messages: 3 });

@@ -16,7 +16,10 @@ export async function loadSubjectOf(lab: Lab, stream: string): Promise<string> {
   return literalSubjectOf({ subjects: config.subjects ?? [] }) ?? stream;
 }
 
-/** Publishes to a stream like an application, to measure what a fault does. Returns when acks come steadily. */
+/**
+ * Starts the load generator on a stream, to measure how a fault affects a publisher. Resolves after the first
+ * `STEADY_ACKS` acks.
+ */
 export async function startLoad(lab: Lab, stream: string) {
   const subject = await loadSubjectOf(lab, stream);
   const { runId } = await lab.host.call('load.start', { stream, subjects: [subject], ...LOAD });

@@ -8,12 +8,12 @@ import type { Call } from './call.ts';
 const UNACKED = { timeoutMs: 2_000, everyMs: 20 };
 
 /**
- * Until the returned object is disposed, attributes to the assistant every message that arrives in a stream that the
- * assistant has created. This is an estimate, because a stored message does not say who sent it.
+ * Counts the messages that arrive in the assistant's own streams as written by the assistant, until the returned object
+ * is disposed. This is an estimate, because a stored message does not say who sent it.
  *
- * @param maxMessages how many messages the call sends at most
- * @param options.hasProgram the call runs a program, so new consumers are the assistant's too
- * @param options.unackedOn the call publishes on this subject or pattern without waiting for acks
+ * @param maxMessages how many messages the tool call sends at most
+ * @param options.hasProgram whether the tool call runs a program. New consumers then count as the assistant's too
+ * @param options.unackedOn the subject or pattern on which the tool call publishes without waiting for acks
  */
 export async function trackWrites(
   call: Call,

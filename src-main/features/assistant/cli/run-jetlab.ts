@@ -12,8 +12,8 @@ interface RunOptions {
   /** Stops the command. */
   signal?: AbortSignal;
   /**
-   * Cancel the command by closing its input, which it treats as Ctrl C, so that it can clean up. Cannot be combined
-   * with `input`.
+   * If set, the command is cancelled by closing its standard input. The command treats that as Ctrl C, and cleans up.
+   * Cannot be combined with `input`.
    */
   cancelsByInput?: true;
   onProgress?: (progress: { done: number; total: number; doing: string }) => void;

@@ -5,10 +5,12 @@ import { unwritable, writeWhole } from '#broker/files/index.ts';
 import type { Call } from './call.ts';
 
 /**
- * Saves an SVG chart, links it in the tool's result, and returns the file's path for clients that show no pictures. It
- * is linked as a resource, because models refuse SVG images, and some clients then lose the conversation. A later chart
- * of this name replaces the file. If the file cannot be written, this returns the reason instead of throwing, so that
- * the tool's result is not lost.
+ * Saves an SVG chart, and adds a link to it to the tool's result. Returns the file's path, for MCP clients that show no
+ * pictures. A later chart of this name replaces the file. If the file cannot be written, returns the reason instead of
+ * throwing, so that the tool's result is not lost.
+ *
+ * The chart is linked and not embedded, because language models refuse SVG images, and some clients then lose the
+ * conversation.
  */
 export async function saveChart(call: Call, name: string, svg: string): Promise<string> {
   const folder = join(call.session.cli.workspaceDir, 'pictures');

@@ -69,10 +69,10 @@ export class Session implements AsyncDisposable {
   }
 
   /**
-   * Starts the lab with `jetlab up --detach`, so it keeps running after the session. Calls that arrive meanwhile wait
-   * for the same start.
+   * Starts the lab with `jetlab up --detach`, so that the lab keeps running after the session. Tool calls that arrive
+   * meanwhile wait for the same start.
    *
-   * @returns the notices of the start, and sentences about what the set-up of the project did not create
+   * @returns sentences for the assistant: the lab's notices, and the parts of the project that could not be set up
    */
   startLab(): Promise<string[]> {
     // Collect the errors of the project's set-up. The lab runs in spite of them, so the assistant gets them as notes.
@@ -107,9 +107,9 @@ export class Session implements AsyncDisposable {
   }
 
   /**
-   * Injects a fault, and clears it after `clearAfterMs` or at the end of the session. The host's own time limit is not
-   * enough, because it leaves a killed node down. The fault can outlast the tool call, so it has its own connection to
-   * the host, by which the host notices if the session is killed.
+   * Injects a fault, and clears it after `clearAfterMs` or at the end of the session. The host's own time limit for
+   * faults is not enough, because the host does not restart a killed node. The fault can outlast the tool call, so it
+   * gets its own connection to the host. If the session is killed, that connection closes and the host ends the fault.
    */
   setFault(input: InputOf<'fault.inject'> & { boundMs: number }, clearAfterMs: number): Promise<Injection> {
     return new Promise((resolve, reject) => {

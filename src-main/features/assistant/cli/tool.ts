@@ -17,9 +17,9 @@ export interface Tool<Input extends z.ZodObject = z.ZodObject> {
   does: 'reads' | 'changes';
   /** The tool can make the user's programs act, so its effects may reach beyond the NATS servers. */
   reachesPrograms?: true;
-  /** The tool is not offered on other clusters. */
+  /** Set if the tool works only on the lab. It is then not offered with `--context`. */
   isLabOnly?: true;
-  /** The command of another feature that the tool needs. Without that feature, the tool is not offered. */
+  /** The name of a `jetlab` command that the tool needs. If this build lacks that command, the tool is not offered. */
   needs?: string;
   /**
    * Runs the tool. The MCP server truncates the result to its size limit, and reports a thrown JetlabError with its

@@ -70,7 +70,7 @@ export function fittingRows<Row>(rows: readonly Row[]): Row[] {
   );
 }
 
-/** One page of a list, and how to get the next one. */
+/** Returns one page of a list, with a hint on how to request the next page. */
 export function pageOf<Row>(all: readonly Row[], { offset, limit }: { offset: number; limit: number }) {
   const rows = fittingRows(all.slice(offset, offset + limit));
   const next = offset + rows.length;

@@ -62,7 +62,7 @@ export function plainValues(values: Values, fields: readonly Field[]): Values {
   );
 }
 
-/** Returns the values without the switches that are off, the limits that are not set, and the empty values. */
+/** Returns the configuration without the fields that mean "not set": `false`, 0, -1 and empty values. */
 export function withoutUnset(values: Values): Values {
   return Object.fromEntries(
     Object.entries(values).filter(

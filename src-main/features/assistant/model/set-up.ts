@@ -1,6 +1,6 @@
 import { shellWord } from '#domain/text/shell-word.ts';
 
-/** How to register `jetlab mcp` in one client program. */
+/** How to register `jetlab mcp` in one MCP client, such as an editor. */
 interface SetUp {
   id: string;
   label: string;

@@ -46,8 +46,8 @@ export function bucketChanges<Draft extends BucketDraft>(
 }
 
 /**
- * Builds the configuration for an update of the bucket's stream. An update replaces the whole configuration, so the
- * result keeps every stream field that belongs to an unchanged option or to no bucket option.
+ * Builds the configuration for an update of the bucket's stream. An update replaces the whole configuration, so this
+ * starts from the current one, `stream`, and overwrites only the fields of the options that have changed.
  */
 export function updatedStream<Draft extends BucketDraft>(
   kind: BucketKind<Draft>,

@@ -29,7 +29,7 @@ export type OptionName<Draft> = keyof Draft & string;
 
 export interface BucketOption<Draft> {
   label: string;
-  /** The stream field that holds the option's value, then the fields that change with it. */
+  /** The stream fields that this option sets. The first holds the option's value, and the others change with it. */
   fields: readonly [StreamFieldName, ...StreamFieldName[]];
   /** Formats the option's value for display. Only for options whose value cannot be formatted from its unit alone. */
   words?: (draft: Draft) => string;
@@ -38,7 +38,7 @@ export interface BucketOption<Draft> {
    * which is worded for streams.
    */
   loses?: (next: Draft) => string;
-  /** The effect of any change to this option that the server accepts. */
+  /** A warning that is shown for every change to this option, unless the server would refuse the change. */
   effect?: string;
 }
 

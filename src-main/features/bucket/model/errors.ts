@@ -11,7 +11,7 @@ const catalogue = {
   }),
 };
 
-/** Creates an error about key-value buckets and object stores alike. */
+/** Creates an error that applies to both key-value buckets and object stores. */
 export const bucketError = defineErrors(catalogue);
 
 declare module '#domain/errors.ts' {

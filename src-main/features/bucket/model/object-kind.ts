@@ -5,7 +5,7 @@ import {
 } from '#features/object/model/object-bucket.ts';
 import { advice, type BucketKind } from './bucket-kind.ts';
 
-/** Object stores (ADR-20). Their options have the names of the stream's fields. */
+/** Describes object stores (ADR-20). Except for `bucket`, each option is named after the stream field that it sets. */
 export const objectKind: BucketKind<ObjectBucketDraft> = {
   prefix: 'OBJ_',
   fresh: newObjectBucketDraft(),

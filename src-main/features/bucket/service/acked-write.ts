@@ -21,11 +21,12 @@ export interface Write {
 const ACK_MS = 5_000;
 
 /**
- * Stores one message and returns its sequence after a quorum has stored it. `isRepeat`: the stream had already stored a
- * message with the same `Nats-Msg-Id` within its duplicate window, and the sequence is that of the first one.
+ * Publishes one message to a stream, and returns its sequence once a quorum has stored it. `isRepeat` is true if the
+ * stream already had a message with the same `Nats-Msg-Id` within its duplicate window. The sequence is then that of
+ * the earlier message.
  *
- * @throws JetlabError a refusal (10071 and 10164 as `revision-conflict`); `server-timeout` or `server-disconnected` if
- *   the message may be stored or not; `no-leader` or `no-server` if it is not stored
+ * @throws JetlabError the server's refusal (the codes 10071 and 10164 become `revision-conflict`); `server-timeout` or
+ * `server-disconnected` if it is unknown whether the message was stored; `no-leader` or `no-server` if it was not
  */
 export async function storeAcked(account: AccountSession, write: Write): Promise<{ seq: number; isRepeat: boolean }> {
   const timeoutMs = write.timeoutMs ?? ACK_MS;

@@ -10,12 +10,12 @@ import type { BucketNodes } from './bucket-figures.ts';
 type Summary = BucketNodes & { config: { bucket: string } };
 type ListOf<T> = (groups: readonly RaftGroup[], answers: readonly NodeAnswer[], known: readonly T[]) => T[];
 
-/** Time limit for a change to appear on the list. Usually it takes 100 ms. */
+/** How long to wait for a change of a bucket to appear in the list of buckets. It usually takes 100 ms. */
 const LISTED_WITHIN_MS = 2_000;
 
 /**
- * Tracks the buckets of one kind, as the nodes report them. Subscribers get changes at once, and new figures a few
- * times per second.
+ * Tracks the buckets of one kind, as the nodes report them. Subscribers get a change of a bucket's configuration,
+ * leader or nodes at once. They get new counts and sizes a few times per second.
  */
 export class BucketTracker<T extends Summary> {
   readonly cell: Cell<T[]>;

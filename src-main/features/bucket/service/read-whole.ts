@@ -1,9 +1,10 @@
 import { OrderedReader, type ReaderOptions, type ReadMessage } from '#features/message/service/ordered-reader.ts';
 
 /**
- * Reads all current messages of a stream in order. Continues if the node of its consumer fails.
+ * Reads all current messages of a stream in order. The read continues even if the node that hosts the reading consumer
+ * fails.
  *
- * @throws JetlabError the last error, if it could not continue for `giveUpMs`
+ * @throws JetlabError the last error, if reading has been failing for `giveUpMs`
  */
 export function readWhole(
   options: Pick<ReaderOptions, 'account' | 'stream' | 'filter' | 'from' | 'headersOnly'>,

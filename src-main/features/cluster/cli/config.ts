@@ -9,8 +9,8 @@ import { fileTooLarge, type FileLimit } from '#domain/text/file-limit.ts';
 import { nodeOf } from './node-of.ts';
 
 /**
- * The size limit for a file of extra configuration lines. It matches the limit of `lab.writeOwnConfig`, which counts
- * characters.
+ * The size limit for a file with the user's extra server configuration. It equals the 100,000 characters that
+ * `lab.writeOwnConfig` accepts.
  */
 const OWN_LINES: FileLimit = {
   maxBytes: 100_000,

@@ -20,7 +20,7 @@ export function describeState(state: NodeState, style: Style): string {
   }
 }
 
-/** Details of the state; empty if there are none. */
+/** Returns the details to print after a node's state; empty if there are none. */
 export function stateNote(state: NodeState, now: number): string {
   switch (state.at) {
     case 'joining':

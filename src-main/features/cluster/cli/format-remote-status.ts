@@ -6,8 +6,8 @@ import { formatCount } from '#domain/text/count.ts';
 import type { TargetServers } from '#features/connection/model/servers.ts';
 
 /**
- * `jetlab status --context --json`: the same fields as for the lab, as far as the remote servers report them. The
- * others are `null`, and `unknown` gives the reason.
+ * Builds the output of `jetlab status --context --json`. It has the same fields as the lab's status. A field that the
+ * remote servers do not report is `null`, and the field `unknown` gives the reason.
  */
 export function remoteStatus(connection: string, reported: TargetServers) {
   const { at, groups, problem, servers } = reported;
@@ -53,8 +53,8 @@ function formatMeta(meta: TargetServers['groups'][number] | undefined, style: St
 }
 
 /**
- * Returns all servers of the cluster. Servers that are down are added from the meta group's members, because only the
- * meta leader reports them.
+ * Returns all servers of the cluster. A server that is down is missing from `servers`, so it is taken from the meta
+ * group's members, which the meta leader reports.
  */
 function allServers({ servers, groups }: TargetServers): TargetServers['servers'] {
   const known = new Set(servers.map(({ name }) => name));
@@ -64,7 +64,7 @@ function allServers({ servers, groups }: TargetServers): TargetServers['servers'
   return all.toSorted((a, b) => a.name.localeCompare(b.name, 'en'));
 }
 
-/** `jetlab status --context`: what the remote servers report, and why the rest is unknown. */
+/** Formats the output of `jetlab status --context`: what the remote servers report, and why the rest is unknown. */
 export function remoteStatusLines(connection: string, reported: TargetServers, style: Style): string[] {
   const { servers, groups, problem } = reported;
   const meta = groups.find(({ id }) => id === META_GROUP);

@@ -17,7 +17,7 @@ const PHASES: Record<LabPhase, string> = {
   failed: 'failed',
 };
 
-/** `jetlab status`: some facts about the lab, then a line for each node. */
+/** Formats the output of `jetlab status`: facts about the lab, then a line for each node. */
 export function statusLines(
   lab: LabSnapshot,
   workspace: string,

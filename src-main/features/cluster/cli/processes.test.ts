@@ -6,7 +6,7 @@ import { isAlive } from './processes.ts';
 test.runIf(process.platform === 'linux')(
   'a process that has ended is not alive, even if nobody collects it',
   async () => {
-    // `sleep` becomes the parent, and never reaps its child.
+    // The shell starts a child, then replaces itself with `sleep`. As a parent, `sleep` never reaps that child.
     const parent = spawn('sh', ['-c', 'sleep 600 & echo $!; exec sleep 600']);
     onTestFinished(() => void parent.kill());
     const child = Number(String(await once(parent.stdout, 'data')));

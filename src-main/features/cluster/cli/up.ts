@@ -78,7 +78,10 @@ async function upProject(cli: Cli, options: UpOptions): Promise<void> {
   }
 }
 
-/** Starts the lab of a project once more, if a feature has removed a possible cause of the failed start. */
+/**
+ * Handles a failed start of a project's lab. If a server exited at its start, tries the repairs in `AFTER_FAILED_UP`,
+ * and starts the lab again if one of them applied. Otherwise rethrows `error`.
+ */
 async function upAgain(cli: Cli, options: UpOptions, error: unknown): Promise<void> {
   if (!isJetlabError(error, 'node-exited-at-start')) throw error;
   for (const mend of (await import('#features/after-up.ts')).AFTER_FAILED_UP) {

@@ -34,8 +34,8 @@ export const lab = {
     output: z.object({
       how: z.enum(['reloaded', 'restarted']),
       /**
-       * A warning about the ports that the lines open to other machines, and the environment variables and files that
-       * they read; `null` if there are none.
+       * A warning about the ports that the user's configuration opens to other machines, and about the environment
+       * variables and files that it reads; `null` if there are none.
        */
       exposed: z.string().nullable(),
     }),

@@ -14,7 +14,7 @@ export const node = {
    */
   'node.stop': command({ effect: 'write', input: oneNode, output: nothing }),
   'node.kill': command({ effect: 'write', input: oneNode, output: nothing }),
-  /** The node resumes by itself after `boundMs`, by default 60 s. */
+  /** Pauses a node. It resumes by itself after `boundMs`, by default 60 s. */
   'node.pause': command({
     effect: 'write',
     input: oneNode.extend({ boundMs: z.number().int().min(1_000).max(LONGEST_BOUND_MS).optional() }),

@@ -7,7 +7,10 @@ export const raft = {
   'raft.groups': topic({ past: 'recorded', params: z.null(), value: z.array(RaftGroup) }),
   /** The logs of a group's peers; `null` while the group is unknown. */
   'raft.log': topic({ past: 'none', params: z.object({ group: z.string().max(600) }), value: RaftLog.nullable() }),
-  /** The Raft logs of at most 12 groups, the meta group and streams first. Recordings of the lab store this topic. */
+  /**
+   * The Raft logs of at most 12 groups. The meta group and the groups of streams are chosen first. Recordings of the
+   * lab store this topic.
+   */
   'raft.logs': topic({ past: 'recorded', params: z.null(), value: z.array(RaftLog) }),
   /** Asks the leader to step down, in favour of `preferred` if given. Returns the new leader. */
   'raft.stepDown': command({

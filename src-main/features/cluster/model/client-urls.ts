@@ -13,7 +13,10 @@ export function clientUrls(lab: LabSnapshot, site: LabSite | undefined = lab.sit
     .map((port) => `nats://127.0.0.1:${port}`);
 }
 
-/** The URL of the first node that runs, else of the first node. A client learns the others from the one that it reaches. */
+/**
+ * Returns the URL of the first running node, or of the first node if none runs. One URL is enough, because a client
+ * discovers the other nodes after it has connected.
+ */
 export function reachableUrl(lab: LabSnapshot): string {
   const running = clientUrls({ ...lab, nodes: lab.nodes.filter(({ state }) => state.at === 'ready') });
   return running[0] ?? clientUrls(lab)[0] ?? '';

@@ -31,7 +31,7 @@ export const NODE_ROLES = {
 } as const;
 export type NodeRole = keyof typeof NODE_ROLES;
 
-/** The parts of a node card, and their names. */
+/** The elements of a node's card on the screen, each with its label. */
 const NODE_PARTS = {
   kill: 'Kill −9',
   stop: 'Stop',

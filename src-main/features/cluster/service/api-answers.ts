@@ -12,8 +12,8 @@ const TIMEOUT_GROWS = 1.4;
 const LONGEST_TRY_MS = 2_000;
 const PAUSE_MS = 25;
 /**
- * The timeout for all attempts together, longer than any measured delay. If a node exits in the meantime, there may
- * never be a response.
+ * The timeout for all attempts together. It is longer than any delay that was measured. A limit is needed, because the
+ * API may never respond if a node exits in the meantime.
  */
 const TIMEOUT_MS = 20_000;
 

@@ -29,7 +29,10 @@ export function withFailure(steps: readonly BootStep[], evidence: string, now: n
   });
 }
 
-/** Keeps the last boot step running while Jetlab still waits for a response from the JetStream API. */
+/**
+ * Turns the finished boot step `jetstream` back to running, for the time in which Jetlab waits for a response from the
+ * JetStream API. Returns any other step unchanged.
+ */
 export function beforeAnswer(step: BootStep): BootStep {
   if (step.id !== 'jetstream' || step.state !== 'done') return step;
   return { ...step, state: 'running', evidence: `${step.evidence}. Asking the JetStream API.`, tookMs: null };

@@ -1,7 +1,7 @@
 import type { BrokerHost } from '#broker/index.ts';
 import type { AppLog } from '#platform/workspace/app-log.ts';
 
-/** Keeps applications away from the lab while Jetlab moves its streams. */
+/** Blocks the connections of applications to the lab while Jetlab moves the lab's streams. */
 export class ClientBlock {
   readonly #host: () => BrokerHost | undefined;
   readonly #log: AppLog;
@@ -19,7 +19,10 @@ export class ClientBlock {
     return this.#isOn;
   }
 
-  /** Registers a step that runs before the work of `during`, to end Jetlab's own traffic, which bypasses the links. */
+  /**
+   * Registers a step that `during` runs before its work. Use it to stop Jetlab's own traffic, which is not blocked
+   * because it bypasses the links.
+   */
   before(step: () => Promise<void>): void {
     this.#before.push(step);
   }

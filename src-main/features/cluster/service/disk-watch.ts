@@ -7,8 +7,8 @@ const POLL_MS = 1_000;
 const NOTICE = 'disk';
 
 /**
- * Watches for failed writes to the workspace: retries postponed ones, and shows a notice while the disk is full or the
- * database fails.
+ * Retries the failed writes to the workspace once per second. Shows a notice while the disk is full or the database
+ * fails.
  */
 export function watchDisk(workspace: Workspace, status: Pick<LabStatus, 'notices' | 'publish'>): Disposable {
   const { writes, files } = workspace;

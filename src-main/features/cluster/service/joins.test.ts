@@ -10,8 +10,8 @@ const sites = sitesOf(shape);
 const block = portBlock(4222, nodesOf(shape), sites);
 
 /**
- * Runs `describeJoins` on made-up reports. `dialled` maps each responding node to the link over which it reaches
- * another site, or to `null` if it has no such connection.
+ * Runs `describeJoins` on made-up reports. `dialled` has an entry for each responding node: the id of the link over
+ * which the node reaches another site, or `null` if it reaches none.
  */
 function look(dialled: Record<string, string | null>, modes: Record<string, LinkMode> = {}): JoinSnapshot[] {
   const word = (link: string | null) =>

@@ -83,7 +83,9 @@ export class LabPoller {
     return this.#raft.logOf(group);
   }
 
-  /** Polls at the fast interval also while `isWatched` returns true. */
+  /**
+   * Registers a further condition for polling at the fast interval. The lab counts as watched while it returns true.
+   */
   alsoWatchedBy(isWatched: () => boolean): void {
     this.#alsoWatched.push(isWatched);
   }
@@ -251,9 +253,10 @@ export class LabPoller {
   }
 
   /**
-   * Sets the order in which Jetlab tries the nodes for its requests: the meta leader, then the other ready nodes. If
-   * the leader is outside the first region, the first region's nodes that can reach the leader are tried first, because
-   * a new stream is placed in the region of the node that receives the request.
+   * Sets the order in which Jetlab tries the nodes for its requests: the meta leader, then the other ready nodes.
+   *
+   * A new stream is placed in the region of the node that receives the request, and should be in the first region. So
+   * if the meta leader is in another region, the first region's nodes that can reach it are tried before it.
    */
   #preferNodes(): void {
     const ready = this.#status.nodes.filter((node) => this.#status.state(node).at === 'ready');
@@ -286,7 +289,7 @@ export class LabPoller {
   }
 
   async #findStranded(): Promise<void> {
-    // During a start, the nodes report only the streams that they have recovered so far.
+    // Skip this while the lab starts: the nodes then report only the streams that they have recovered so far.
     if (this.#status.intent !== 'starting') await this.#stranded?.update(this.#raft.groups, this.#status.nodes);
   }
 
@@ -312,8 +315,9 @@ export class LabPoller {
     const { leader, term, since } = this.#status.meta;
     const next = { leader: meta?.leader ?? null, term: meta?.term ?? null };
     if (next.leader !== leader || next.term !== term) {
-      // Keep the leader's start time (`since`) if the leader is unchanged and the old or new term is unknown. A node
-      // reports the term a moment after the leader, so that change is not a new election.
+      // Keep the time at which the leader took over (`since`) if the leader is the same, and the old or new term is
+      // unknown. A node reports a new term a moment later than the new leader, which must not count as a second
+      // election.
       const isSameReign = next.leader === leader && (term === null || next.term === null);
       this.#status.meta = { ...next, since: isSameReign ? since : next.leader === null ? null : at };
       this.#status.publish();

@@ -141,7 +141,7 @@ export class LabRun implements TargetSession {
     await this.host.close();
   }
 
-  /** Keeps one poller for each node of the layout. */
+  /** Starts a poller for each node in the layout that has none, and closes the pollers of nodes that have left. */
   #poll({ nodes, sites, block }: ClusterLayout, poll: Polling): void {
     for (const [node, poller] of this.pollers) {
       if (nodes.includes(node)) continue;
@@ -168,7 +168,9 @@ function serversOf(nodes: readonly NodeName[], { block }: ClusterLayout): Server
   return nodes.map((node) => ({ node, address: `127.0.0.1:${portsIn(block, node).directClient}` }));
 }
 
-/** Whether a node reaches the lab's other sites through gateways or through leaf connections. */
+/**
+ * Returns how a node reaches the lab's other sites: by gateways or leaf connections. `null` if there is only one site.
+ */
 function neighboursOf(node: NodeName, sites: readonly LabSite[]): NodePollerOptions['neighbours'] {
   if (sites.length === 1) return null;
   return sites.some(({ kind, nodes }) => kind === 'edge' && nodes.includes(node)) ? 'leafs' : 'gateways';

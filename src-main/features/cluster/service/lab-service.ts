@@ -29,7 +29,7 @@ import { requireFittingStores } from './require-fitting-stores.ts';
 import { requireMemory } from './require-memory.ts';
 import { requireReadable } from './require-readable.ts';
 
-/** How often to try again if another program takes a port just before the start. */
+/** How many times to try starting the servers if another program takes a port just before the start. */
 const PORT_TRIES = 3;
 /** Time limit for a graceful stop when Jetlab quits. After it, the broker host kills the servers. */
 const QUIT_GRACE_MS = 3_000;
@@ -124,7 +124,9 @@ export class LabService {
     this.#ends.unshift(end);
   }
 
-  /** Starts the nodes that are down. Resolves when all nodes are ready; a second call joins the first. */
+  /**
+   * Starts the nodes that are down, and resolves when all are ready. A call during a start waits for that same start.
+   */
   start(by: Actor | null): Promise<void> {
     this.#starting ??= this.#next(() => this.#start(by)).finally(() => (this.#starting = null));
     return this.#starting;
@@ -155,12 +157,17 @@ export class LabService {
     await this.start(by);
   }
 
-  /** Registers a step that runs at each start, when the stores are in place and before the settings are read. */
+  /**
+   * Registers a step that runs at each start of the lab: after the nodes' data folders are in place, and before the
+   * settings for the servers are read.
+   */
   beforeServers(step: () => void | Promise<void>): void {
     this.#beforeServers.push(step);
   }
 
-  /** Registers a step that runs at each start, when the servers answer and before the lab counts as ready. */
+  /**
+   * Registers a step that runs at each start of the lab: after the servers respond, and before the lab counts as ready.
+   */
   beforeReady(step: () => Promise<void>): void {
     this.#beforeReady.push(step);
   }
@@ -254,8 +261,8 @@ export class LabService {
   }
 
   /**
-   * Throws if a start of the lab would fail. It is also called before the lab is stopped for a change, so that a lab
-   * that could not start again is left running.
+   * Throws if a start of the lab would fail. Also called before a change that needs a restart, so that Jetlab does not
+   * stop a lab that it could not start again.
    */
   #requireStartable(effect?: string): void {
     const { setup, files } = this.#options.workspace;

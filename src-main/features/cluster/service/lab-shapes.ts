@@ -35,14 +35,14 @@ export class LabShapes {
    * Sets the shape for the next start. Call it only while the lab is off, and only if the data that the nodes have
    * stored fits the new shape.
    *
-   * @param setAside a saved value of the getter `setAside`, to restore together with the shape
+   * @param setAside the shape that the lab gets when it returns to persistent storage; see the getter `setAside`
    */
   use(shape: LabShape, setAside?: LabShape): void {
     this.#store(shape, setAside);
     if (!isDeepStrictEqual(shape, this.#status.shape)) this.#status.useShape(shape);
   }
 
-  /** Stores the members of the running lab. */
+  /** Saves the lab's new shape after nodes have joined or left the running lab. */
   keepMembers(members: LabMembers): void {
     this.#store(members);
     this.#status.shape = members;

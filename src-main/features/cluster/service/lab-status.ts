@@ -33,7 +33,7 @@ export class LabStatus {
   intent: Intent = 'off';
   startedAt: number | null = null;
   failure: ErrorData | null = null;
-  /** The oldest nats-server in the lab, which determines the cluster's features. */
+  /** The oldest nats-server binary that a node runs. Its version determines the cluster's features. */
   program: ServerProgram | null = null;
   boot: BootStep[] = freshSteps();
   persistence: Persistence;
@@ -135,7 +135,7 @@ export class LabStatus {
     this.#statsAt = 0;
   }
 
-  /** Call this once per second. Adds the current figures to the history. */
+  /** Adds each node's current CPU use, memory and message rate to its history. Call this once per second. */
   sample(): void {
     const before = this.history.value;
     const next = Object.fromEntries(

@@ -11,8 +11,9 @@ import { linkId, routeLinksOf, siteLinksBetween, type PortBlock } from '#domain/
 export type RouteReport = ReadonlyMap<NodeName, number | null> | null;
 
 /**
- * Describes the current links. Mode and bytes come from the proxy. Whether a route exists comes from the two servers,
- * because a proxy can have a connection that carries no data.
+ * Describes the links that carry the routes between nodes. The mode and the byte counts come from the link's proxy.
+ * Whether the route is up comes from the servers at its two ends, because a proxy can hold a connection that carries no
+ * data.
  */
 export function describeLinks(options: {
   sites: readonly LabSite[];
@@ -48,7 +49,10 @@ export function describeLinks(options: {
   });
 }
 
-/** The connections to other sites that a node reports; `null` while it does not answer. `port` is that of the proxy. */
+/**
+ * The connections to other sites that a node reports; `null` while the node does not respond. `port` is the port of the
+ * link (the proxy) that the connection goes through.
+ */
 export type SiteConnectionReport = ReadonlyMap<string, { rttMs: number | null; port: number }> | null;
 
 /**

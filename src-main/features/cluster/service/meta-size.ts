@@ -3,8 +3,8 @@ import { pollUntil } from '#broker/wait/index.ts';
 import type { NodeName } from '#domain/lab/node.ts';
 
 /**
- * How long to wait for the correct size. A new meta leader counts only the members that have contacted it, and on a
- * busy machine it took up to 6 s to count all.
+ * How long to wait for a node to report the correct size of the meta group. A new meta leader counts only the members
+ * that have contacted it. On a busy machine, it took up to 6 s to count them all.
  */
 const RETRY = { forMs: 15_000, pauseMs: 250 };
 

@@ -2,7 +2,7 @@ import type { NodeHistory, NodeName } from '#domain/lab/node.ts';
 
 export const HISTORY_LENGTH = 60;
 
-/** One second of a node's figures; `null` while it did not answer. */
+/** One sample of a node's resource use and message rate. A sample is taken every second. */
 export interface HistorySample {
   cpuPercent: number;
   memoryBytes: number;

@@ -73,7 +73,9 @@ export class NodePoller {
     this.#wake();
   }
 
-  /** Polls the assets at once, in addition to the regular polls. Resolves when the response has been passed on. */
+  /**
+   * Polls the assets at once, in addition to the regular polls. Resolves after `onAssets` has received the response.
+   */
   async refresh(): Promise<void> {
     if (this.#options.isAnswering()) await this.#pollAssets(performance.now());
   }
@@ -82,7 +84,7 @@ export class NodePoller {
     return this.#monitor;
   }
 
-  /** The node's monitor; `null` while the node has no process that can respond. */
+  /** The client for the node's monitor port; `null` while the node has no process that can respond. */
   get answering(): NodeMonitor | null {
     return this.#options.isAnswering() ? this.#monitor : null;
   }
@@ -182,7 +184,7 @@ export class NodePoller {
 }
 
 /**
- * Parses the round-trip time of a connection. A new connection reports 0 until the first ping, which becomes `null`.
+ * Parses the round-trip time of a connection. A new connection reports 0 until its first ping; `rttMs` is then `null`.
  */
 function reachedBy({ rtt, port }: { rtt: string | null; port: number }): { rttMs: number | null; port: number } {
   return { rttMs: goDurationMs(rtt) || null, port };

@@ -44,7 +44,7 @@ export class NodePrograms {
     else this.#lent.delete(node);
   }
 
-  /** Gives a new node the version of another one. */
+  /** Makes the new node `node` run the same nats-server version as the node `from`. */
   inherit(node: NodeName, from: NodeName): void {
     const [chosen, lent] = [this.chosen.nodes[from], this.#lent.get(from)];
     if (chosen !== undefined) this.choose(node, chosen);

@@ -6,8 +6,9 @@ import { formatListeners, type Listener } from '#features/monitor/model/listener
 import type { Notices } from '#platform/workspace/notices.ts';
 
 /**
- * Shows a notice about the processes that an earlier, interrupted start of the lab left running. `because` is a
- * sentence without its full stop.
+ * Shows notices about the processes that an earlier, interrupted run of the lab left behind.
+ *
+ * @param because the first sentence of each notice, without its full stop. It says why processes were left behind
  */
 export function notifyLeftovers(notices: Notices, { ended, spared }: Leftovers, because: string): void {
   if (ended.length > 0) {
@@ -45,7 +46,7 @@ export function notifyExposed(notices: Notices, exposed: readonly Listener[], is
   return text;
 }
 
-/** Tells the user which variables and files the servers read because of the user's lines. */
+/** Tells the user which environment variables and files the user's own configuration lines make the servers read. */
 export function notifyOutsideReads(notices: Notices, { variables, files }: OutsideReads): string | null {
   notices.dismiss('outside-reads');
   const read = [

@@ -16,7 +16,7 @@ export interface OpenRunOptions {
   /** The path of the script that is started as the broker host process. */
   entry: string;
   firstPort?: number | undefined;
-  /** Whether to stay on the ports that were used last, even if the first block is free again. */
+  /** Whether to reuse the ports of the last run, even if the default ports are free again. */
   keepsPorts: boolean;
   timings?: Partial<ClusterTimings> | undefined;
   storeDir(node: NodeName): string;
@@ -66,9 +66,9 @@ export async function openRun(options: OpenRunOptions): Promise<FreeBlock & { ru
 }
 
 /**
- * Chooses the block of ports for a start of the lab. If the settings have a fixed base, it uses that block, or throws
- * `port-in-use`. With the setting Automatic, it tries the first block, then the block that was used last, then the next
- * free one. So the ports usually stay the same, even while another program uses the first block.
+ * Chooses the block of ports for a start of the lab. If the settings fix the first port, uses the block that begins
+ * there, or throws `port-in-use`. With the setting Automatic, tries the default block, then the block that was used
+ * last, then the next free one. So the ports usually stay the same, even while another program uses the default block.
  */
 async function choosePorts(options: {
   sites: readonly LabSite[];

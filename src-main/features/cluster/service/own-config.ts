@@ -60,7 +60,10 @@ export class OwnConfig {
     });
   }
 
-  /** The problem with the text; `null` if every server version in the lab accepts it. */
+  /**
+   * Checks the user's configuration lines with each nats-server version in the lab. Returns the first problem, or
+   * `null`.
+   */
   async #check(text: string): Promise<AdditionProblem | null> {
     const { run, status, programs } = this.#lab;
     const nodes = Map.groupBy(status.allNodes, (node) => programs.of(node).path);

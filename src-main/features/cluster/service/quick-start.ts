@@ -9,8 +9,8 @@ export class StartElections {
   #start: QuickStart | null = null;
 
   /**
-   * Turns quick elections off whenever `isAtWork` returns true. A feature uses this while users watch or measure
-   * elections.
+   * Registers a condition that turns early elections off while it returns true. Features use this to keep elections at
+   * their normal speed while users watch or measure them.
    */
   keepWhile(isAtWork: () => boolean): void {
     this.#conditions.push(isAtWork);
@@ -40,9 +40,9 @@ interface QuickStart {
 }
 
 /**
- * Triggers early elections in the Raft groups of a starting lab. Stops when every group has a leader, when the run
- * ends, or when `areElectionsKept` returns true. It also stops at the first change of a node after the start, because a
- * user who kills a leader wants to see how long an election takes.
+ * Triggers early elections in the Raft groups of a starting lab. Stops when every group has a leader, when the lab
+ * stops, or when `areElectionsKept` returns true. Once the lab is ready, it also stops as soon as a node changes its
+ * state, because a user who kills a leader wants to see how long an election takes.
  */
 function quickStart(run: LabRun, areElectionsKept: () => boolean): QuickStart {
   const elections = run.cluster.quickElections(() => !areElectionsKept());

@@ -11,8 +11,8 @@ export class RaftLogs {
   readonly #lab: LabService;
   readonly #cells = new Map<string, Cell<RaftLog | null>>();
   /**
-   * The Raft logs that recordings store. The recorder is always subscribed, so subscribers of this cell do not speed up
-   * polling.
+   * The Raft logs that are saved in recordings of the lab. Subscribing to this cell does not speed up polling, because
+   * the recorder is always subscribed.
    */
   readonly #all = new Cell<RaftLog[]>([], { measureEveryMs: 1_000 });
 

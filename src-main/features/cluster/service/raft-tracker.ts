@@ -17,8 +17,8 @@ interface Elected {
 }
 
 /**
- * The time after a node joins during which a missing route does not count as cut. Servers need this time, because they
- * retry a missing route after a second.
+ * For this long after a node becomes ready, the routes that nodes report are ignored, so that a missing route does not
+ * count as cut. The servers need this time, because they retry a missing route only after a second.
  */
 const ROUTES_SETTLE_MS = 2_000;
 
@@ -122,7 +122,10 @@ export class RaftTracker {
     return { ...group, leader, term: null, members: group.members.map(follow(leader)) };
   }
 
-  /** Whether the nodes' reports are newer than the election, by their term or by the time of the request. */
+  /**
+   * Whether the polled state of the group is newer than the election advisory. Compares the terms if both are known,
+   * and otherwise the time of the poll with the time of the election.
+   */
   #isNewer(group: RaftGroup, elected: Elected): boolean {
     if (group.leader === null) return false;
     if (group.term !== null && elected.termBefore !== null) return group.term > elected.termBefore;

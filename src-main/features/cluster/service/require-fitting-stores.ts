@@ -9,9 +9,9 @@ import type { Workspace } from '#platform/workspace/workspace.ts';
 const ACCOUNT_KEY = /^A[A-Z2-7]{55}$/;
 
 /**
- * Refuses to start on persistent stores that do not fit the lab: they were written with other nodes or sites, or
- * operator mode has been switched on or off since. The meta group would not know their streams, and a cluster deletes
- * such streams 30 s after the start.
+ * Refuses to start the lab if the nodes' persistent data was written by a different kind of lab: one with other nodes
+ * or sites, or with operator mode set the other way. The meta group would not know the streams in that data, and a
+ * cluster deletes such streams 30 s after the start.
  *
  * @throws JetlabError `lab-stores-mismatch`
  */

@@ -8,7 +8,7 @@ const NODE_BYTES = 48 * 1024 ** 2;
 /**
  * Refuses a lab that does not fit into the free memory. The operating system would kill one of its servers later.
  *
- * @param more how many nodes start in addition to those that run
+ * @param more how many of the lab's `nodes` are not running yet, and so need memory
  * @throws JetlabError `lab-too-large`
  */
 export function requireMemory(nodes: number, more = nodes): void {

@@ -40,7 +40,7 @@ export interface ServeLabOptions {
   summary: ValueSource<LabSummary>;
 }
 
-/** Implements the lab, node and raft parts of the contract for one lab. Calls the listener before every action. */
+/** Implements the lab, node and raft parts of the contract. Reports actions to `listener`, for the timeline. */
 export function serveLab({
   lab,
   ownConfig,
@@ -127,7 +127,8 @@ export function serveLab({
         const { sites, program } = lab.status;
         const { account, access, additions } = lab.run.cluster;
         const shape = { sites, account, access, version: program?.version ?? 'latest' };
-        // Number the nodes by position, so that `{node}` in the user's lines is one digit even for a node such as n12.
+        // Number the nodes by their position in the lab. The placeholder `{node}` in the user's configuration lines
+        // then becomes one digit, even for a node named n12.
         const linesOf = (node: NodeName) => additionsFor(additions, `n${lab.status.allNodes.indexOf(node) + 1}`);
         return { files: productionFiles({ ...shape, additions: linesOf }, target) };
       },

@@ -65,7 +65,10 @@ export class ServerVersions {
     return release;
   }
 
-  /** Restarts the nodes that run another version than the user chose, one after the other. */
+  /**
+   * Ends the temporary version overrides. Restarts, one after the other, the nodes that do not run the version that the
+   * user chose.
+   */
   async giveBack(by: Actor): Promise<void> {
     const { programs, status, runOrNull: run } = this.#lab;
     const nodes = programs.takeBack();

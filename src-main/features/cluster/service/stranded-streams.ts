@@ -26,12 +26,15 @@ export class StrandedStreams {
     this.#onChange = onChange;
   }
 
-  /** The stranded streams, without figures. */
+  /** The stranded streams. They have no message counts, because no server holds them. */
   get streams(): StreamDetail[] {
     return this.#streams.filter(({ name }) => !this.#reported.has(name));
   }
 
-  /** Takes the groups of the latest poll, and asks the meta leader if that is due. Never rejects. */
+  /**
+   * Updates the stranded streams from the Raft groups of the latest poll. Asks the meta leader for its streams if one
+   * may be stranded. Never rejects.
+   */
   async update(groups: readonly RaftGroup[], nodes: readonly NodeName[]): Promise<void> {
     const before = this.#reported;
     this.#reported = new Map(
@@ -52,7 +55,10 @@ export class StrandedStreams {
     await this.#reading;
   }
 
-  /** Reads the names first, because STREAM.LIST is large, and waits 4 s for a stream that does not answer. */
+  /**
+   * Asks the meta leader for the streams that no node reports. Requests only the names first, because a STREAM.LIST
+   * response is large, and takes 4 s if a stream does not answer.
+   */
   async #read(meta: RaftGroup, nodes: readonly NodeName[]): Promise<void> {
     const unreported = (await streamNames(this.#account)).filter((name) => !this.#reported.has(name));
     this.#isDue ||= unreported.length > 0;

@@ -41,8 +41,8 @@ export function uniqueNames(plain: (text: string) => string, dash: string): (tex
 }
 
 /**
- * Formats as JSON, and escapes characters that end a line or change its direction, because names and texts can be
- * untrusted.
+ * Formats a value as JSON. Also escapes the Unicode characters that end a line or change the direction of text, because
+ * names and descriptions can be untrusted.
  */
 export function jsonText(value: unknown, indent = 0): string {
   return JSON.stringify(value, null, indent).replaceAll(

@@ -13,7 +13,7 @@ type Read<C> = { ok: true; config: C } | { ok: false; problems: ReadProblem[] };
  * Reads a configuration from a file: a bare configuration, the `info` output of Jetlab or of the nats CLI, or a NACK
  * resource.
  *
- * @returns also the stream that the file names for a consumer
+ * @returns the configuration and, for a consumer, the name of its stream if the file has it
  * @throws JetlabError `file-unreadable`, `file-not-text`, `invalid-config`
  */
 export async function readConfigFile<C>(

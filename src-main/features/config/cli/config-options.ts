@@ -104,7 +104,8 @@ function optionOf(field: Field, argument: string, preset: unknown): Option {
   if (field.unit === 'switch') {
     return preset === true ? new Option(`--no-${flag}`, `turn this off: ${doc}`) : new Option(`--${flag}`, doc);
   }
-  // Allow 0 replicas only if there is no preset, as for a consumer, where 0 means as many as its stream has.
+  // Accept 0 replicas only if the command has no default for this field. That is so for a consumer, where 0 means as
+  // many replicas as its stream has.
   const replicas = field.name === 'num_replicas' ? integer(preset === undefined ? 0 : 1, 5) : null;
   const option = new Option(`--${flag} ${argument}`, doc).argParser(replicas ?? parserOf(field));
   if (field.choices) option.choices(field.choices.map(({ value }) => value));

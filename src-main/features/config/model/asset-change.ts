@@ -15,13 +15,15 @@ export const AssetChange = z.object({
   fields: z.array(z.object({ field: z.string(), from: z.string(), to: z.string() })),
   /** The reasons why the server would refuse the change. */
   refused: z.array(z.string()),
-  /** Set if the server would also refuse to create the asset as the file describes it. */
+  /**
+   * Set if the asset's configuration in the file is itself invalid, so that deleting and recreating it would fail too.
+   */
   isInvalid: z.boolean().optional(),
   /** The stored data that the change deletes. */
   loses: z.array(z.string()),
   /**
-   * A sentence that explains why the user must confirm the change by typing its name; `null` if no confirmation is
-   * needed.
+   * A sentence that explains why the user must confirm the change by typing the asset's name; `null` if no confirmation
+   * is needed.
    */
   question: z.string().nullable(),
   /**
@@ -32,9 +34,9 @@ export const AssetChange = z.object({
 export type AssetChange = z.infer<typeof AssetChange>;
 
 /**
- * The names of the fields that the files set for each asset, keyed by `KIND:NAME`. By comparing this with an earlier
- * version, Jetlab detects what was removed from a file, and does not touch assets or fields that programs have created
- * or set.
+ * The names of the fields that the files set for each asset, keyed by `KIND:NAME`. Jetlab compares this with an earlier
+ * version to detect what was removed from a file. That way it can leave alone the assets and fields that applications
+ * have created or set.
  *
  * @public for optional features
  */
@@ -42,7 +44,7 @@ export const Declared = z.record(z.string(), z.array(z.string()));
 export type Declared = z.infer<typeof Declared>;
 
 /**
- * Returns the assets and fields that any of the versions declares.
+ * Merges several `Declared` records into one that has all their assets and fields.
  *
  * @public for optional features
  */
@@ -54,7 +56,8 @@ export function mergeDeclared(...versions: Declared[]): Declared {
 }
 
 /**
- * Returns the id of a consumer's stream. Any other id is returned as it is.
+ * Converts a consumer's id to that of its stream: `consumer:ORDERS/billing` becomes `stream:ORDERS`. Returns any other
+ * id unchanged.
  *
  * @public for optional features
  */
@@ -63,7 +66,7 @@ export function streamOf(id: string): string {
 }
 
 /**
- * The input of a sync: the design file and the further streams that the lab must match.
+ * The input of a sync, which changes the lab to match a design file and a list of further streams.
  *
  * @public for optional features
  */
@@ -75,7 +78,7 @@ export const SyncSource = z.object({
   /** The assets and fields that earlier versions of the design declared. */
   earlier: Declared,
   /**
-   * The time up to which `earlier` already includes the assets of undone syncs. Pass `undone.until` of the last
+   * Syncs that were undone up to this time are already accounted for in `earlier`. Pass `undone.until` of the last
    * `SyncPlan`.
    */
   undoneUntil: z.number().default(0),
@@ -96,8 +99,8 @@ export const SyncPlan = z.object({
   changes: z.array(AssetChange),
   declared: Declared,
   /**
-   * The assets and fields declared by the syncs that were undone after `SyncSource.undoneUntil`, and the time of the
-   * newest undo.
+   * Describes the syncs that were undone after `SyncSource.undoneUntil`. `declared` has the assets and fields that the
+   * design had declared before those syncs. `until` is the time of the newest undo.
    */
   undone: z.object({ declared: Declared, until: z.number() }),
   /** The streams of the design that did not answer, so that Jetlab could not compare them. */

@@ -18,8 +18,8 @@ export function connectionLines(list: readonly Connection[], style: Style): stri
 }
 
 /**
- * `jetlab connection test`: the steps that succeeded. If no server works, the command fails with the first server's
- * problem.
+ * Formats the output of `jetlab connection test`: for each server, the steps that succeeded and its problem. If no
+ * server works, the first server's problem is left out here, because the command fails with that error.
  */
 export function diagnosisLines({ works, servers }: Diagnosis, style: Style): string[] {
   return servers.flatMap(({ url, steps, problem }, index) => [

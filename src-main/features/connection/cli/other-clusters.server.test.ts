@@ -27,7 +27,7 @@ test('reading commands on another cluster print what is true, and the reason for
   const whole = { name: 'WHOLE', subjects: ['whole'], num_replicas: 3 };
   await until('a stream with three replicas', () => manager.streams.add(whole).catch(() => null));
   await manager.consumers.add('WHOLE', { durable_name: 'billing', ack_policy: 'explicit' });
-  // Find a stream that is not on the first server, to which Jetlab sends its requests.
+  // Jetlab sends its requests to the first server. Create streams until one is placed on another server.
   const placed = await until('a stream on another server', async () => {
     for (const name of ['S1', 'S2', 'S3', 'S4', 'S5', 'S6']) {
       const leader = (await manager.streams.add({ name, subjects: [name] }).catch(() => null))?.cluster?.leader;

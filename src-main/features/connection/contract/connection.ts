@@ -31,12 +31,14 @@ export const connection = {
       id: ConnectionId,
       mayChange: z.boolean(),
       confirm: z.string(),
-      /** How long changes stay allowed, in milliseconds. Without it, until the user forbids them. */
+      /** How long changes stay allowed, in milliseconds. If omitted, they stay allowed until the user forbids them. */
       forMs: z.number().positive().optional(),
     }),
     output: z.null(),
   }),
-  /** Turns watching on or off. Jetlab stays connected to watched servers while it runs, and records their history. */
+  /**
+   * Turns watching on or off. As long as Jetlab runs, it stays connected to watched servers and records their history.
+   */
   'connection.setWatched': command({
     effect: 'write',
     input: z.object({ id: ConnectionId, isWatched: z.boolean() }),

@@ -4,7 +4,9 @@ import { CopyJob, CopyPlan } from '../model/copy.ts';
 
 const id = CopyJob.shape.id;
 
-/** Copies from remote servers into the lab. Any window can start a copy, whatever its target. */
+/**
+ * The contract for copying streams from remote servers into the lab. Any window can start a copy, whatever its target.
+ */
 export const copy = {
   /**
    * Creates the stream in the lab, then copies in the background. For a whole account, both happen in the background.

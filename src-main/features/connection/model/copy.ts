@@ -25,7 +25,7 @@ export const CopyPlan = z.object({
   masks: z.array(z.string().min(1).max(500)).max(50),
   /** Also copies the durable consumers. Each continues after the messages that its original has acked. */
   consumers: z.boolean(),
-  /** Lets the consumers begin with the first copied message instead. */
+  /** If true, the copied consumers begin with the first copied message, and not where their originals are. */
   fromStart: z.boolean().optional(),
 });
 export type CopyPlan = z.infer<typeof CopyPlan>;
@@ -88,7 +88,7 @@ export function describeCopied({
   return `${came}${also}.${out.length === 0 ? '' : ` Left out: ${out.join(', ')}.`}`;
 }
 
-/** The figures of all streams together. */
+/** Adds up the counts of all copied streams. */
 export function copiedSum(streams: readonly CopiedStream[]): Omit<CopiedStream, 'stream' | 'at'> {
   const sum = { messages: 0, copied: 0, bytes: 0, consumers: 0, left: {} as CopiedStream['left'], problems: [] };
   for (const { left, ...one } of streams) {

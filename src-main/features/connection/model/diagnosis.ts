@@ -15,7 +15,7 @@ export const DIAGNOSIS_STEPS = [
 
 const DiagnosisStep = z.object({
   step: z.enum(DIAGNOSIS_STEPS),
-  /** `skipped`: it was not tested, because an earlier step failed or the connection does not need it. */
+  /** `skipped` means that the step did not run, because an earlier step failed or the connection does not need it. */
   result: z.enum(['good', 'failed', 'skipped']),
   /** What was found, in one sentence; empty if nothing was tested. */
   text: z.string(),

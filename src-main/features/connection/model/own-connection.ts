@@ -1,7 +1,10 @@
 import { z } from 'zod';
 import { ConnectionColour, ConnectionId } from '#domain/connection/connection.ts';
 
-/** How a connection made in Jetlab logs in. `seed` and `jwt` are typed or pasted text; `nkey` and `creds` are files. */
+/**
+ * The login methods of a connection made in Jetlab. `seed` and `jwt` take typed or pasted text; `nkey` and `creds` take
+ * a file.
+ */
 export const AUTH_METHODS = ['none', 'password', 'token', 'nkey', 'seed', 'creds', 'jwt'] as const;
 export type AuthMethod = (typeof AUTH_METHODS)[number];
 
@@ -14,8 +17,8 @@ export const SECRET_WORDS: Partial<Record<AuthMethod, string>> = {
 };
 
 /**
- * A file path. The schema refuses file content, which a `nats` CLI context can hold in a path field and a user can
- * paste.
+ * The schema of a file path. It refuses a value that looks like the content of a key or certificate file. A user can
+ * paste such content, and a `nats` CLI context can hold it in place of a path.
  */
 const path = z
   .string()

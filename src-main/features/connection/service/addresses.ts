@@ -10,13 +10,15 @@ export interface Addresses {
   urls: string[];
   /** At least one address begins with `tls://`. */
   wantsTls: boolean;
-  /** The user in the address. A user without a password is returned as `token` instead. */
+  /**
+   * The user name in the address. If the address has a name but no password, the name is returned as `token` instead.
+   */
   user?: string;
   password?: string;
   token?: string;
 }
 
-/** The address of a context that specifies none. */
+/** The address to use if a `nats` CLI context has none. */
 const DEFAULT = 'nats://127.0.0.1:4222';
 const PORTS: Record<string, number> = { nats: 4222, tls: 4222, ws: 80, wss: 443 };
 

@@ -37,7 +37,7 @@ export interface LabEdge {
   logins: { account: Login; system: Login };
 }
 
-/** The suffix of an edge's id that selects its system account login. */
+/** Appended to the connection id of an edge, this suffix selects the edge's system account login. */
 const SYSTEM = '@system';
 
 /**
@@ -187,7 +187,10 @@ export class ConnectionRegistry {
     return { ...destinationOf(fields), context: name, ...second };
   }
 
-  /** The connection with the login for the system account; `null` if the user has chosen none. */
+  /**
+   * Returns the connection that provides the system account login for the connection `id`. That is the user's choice,
+   * or for an edge its own system login; otherwise `null`.
+   */
   systemOf(id: ConnectionId): ConnectionId | null {
     return this.#file.read().get(id)?.system ?? (id.startsWith('edge/') ? `${id}${SYSTEM}` : null);
   }

@@ -4,8 +4,8 @@ import type { ContextFields } from './nats-contexts.ts';
 import { pathIn } from './references.ts';
 
 /**
- * What a program needs to connect like this context or connection. It has no secret: programs take passwords and tokens
- * from variables, and all else from files.
+ * Returns what a program needs to connect with the settings of this context or connection. The result has no secrets:
+ * programs read passwords and tokens from environment variables, and all other secrets from files.
  *
  * @throws JetlabError `address-invalid`
  */
@@ -26,8 +26,8 @@ export function destinationOf(fields: ContextFields): Destination {
 }
 
 /**
- * Selects the login file with the same precedence as the `nats` CLI. Secrets that are not in a file yet get placeholder
- * file names.
+ * Selects the login file with the same precedence as the `nats` CLI. If the secret is not stored in a file, returns a
+ * placeholder name such as `user.creds`.
  */
 function fileOf({ creds, nkey, user_jwt, user_seed }: ContextFields): Partial<LoginHelp> {
   if (creds) return { creds: pathIn(creds) ?? 'user.creds' };

@@ -24,7 +24,8 @@ export async function readLogin(fields: ContextFields): Promise<{ addresses: str
 }
 
 /**
- * Parses pasted addresses, a context file or a credentials file into fields for the form.
+ * Parses pasted text into the fields of a context. The text can be addresses, or the content of a context file or of a
+ * credentials file.
  *
  * @throws JetlabError `paste-unknown`, `address-invalid`
  */

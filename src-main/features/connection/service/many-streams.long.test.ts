@@ -29,7 +29,7 @@ test('5,000 streams: the first rows come before the rest, other requests do not 
 
   expect(first.length).toBeLessThan(STREAMS);
   expect(knownAtAnswer).toBeLessThan(STREAMS);
-  // The allowed requests: one per page of the stream list, plus those for the single stream, for the account info, and
-  // from the client as it connects.
+  // Allow one request per page of 256 streams, plus four: for the `stream.get` above, for the account info, and those
+  // that the client library sends when it connects.
   expect(after - before).toBeLessThanOrEqual(Math.ceil(STREAMS / 256) + 4);
 }, 300_000);

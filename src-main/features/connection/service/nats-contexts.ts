@@ -20,7 +20,7 @@ const exact = z
   .nullish()
   .transform((value) => value || undefined);
 
-/** What a context of the `nats` command line can contain. Names and meaning are those of the tool. */
+/** The fields of a `nats` CLI context. They have the same names and meanings as in the CLI's context files. */
 export const ContextFields = z.object({
   description: text,
   /** One or more addresses, with commas between them. */

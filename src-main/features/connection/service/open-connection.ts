@@ -11,9 +11,9 @@ import { RemoteTargets } from './remote-targets.ts';
 /**
  * Creates a host that serves only the servers of one connection. It starts no lab and opens no database.
  *
- * @returns `refused` is a promise that rejects if the servers refuse to list their streams or consumers; the topic of
- * that list then never gets a value. `notices` report operations that killed commands have left unfinished on these
- * servers
+ * In the result, `refused` rejects if the servers refuse to list their streams or consumers. A subscriber to such a
+ * list then never gets a value. `notices` describe the operations on these servers that killed commands left
+ * unfinished.
  */
 export async function openConnection(options: {
   id: ConnectionId;

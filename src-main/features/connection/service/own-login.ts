@@ -19,7 +19,7 @@ const KINDS: Partial<Record<AuthMethod, Connection['login']>> = {
   jwt: 'credentials',
 };
 
-/** Converts a connection made in Jetlab to the fields of a context. */
+/** Converts a connection made in Jetlab to the fields of a `nats` CLI context. */
 export function fieldsOf(own: OwnConnection, secret: string | null): ContextFields {
   const { way, user, file } = own;
   return {

@@ -15,7 +15,7 @@ export interface Source {
 }
 
 /**
- * Returns the secret from a field that holds the secret itself or a reference to it.
+ * Returns the secret in a field. The field holds the secret itself, or a reference to it such as `env://NAME`.
  *
  * @throws JetlabError
  */
@@ -24,7 +24,7 @@ export function secretOf(value: string): string {
 }
 
 /**
- * Returns the text that a field points to with a file path or a reference.
+ * Returns the text that a field points to, with a file path or with a reference such as `env://NAME`.
  *
  * @throws JetlabError
  */
@@ -49,7 +49,10 @@ export function bytesAt(typed: string): { bytes: Buffer; name: string } {
   }
 }
 
-/** The path in a file field; `null` if the field holds the content itself, or another kind of reference. */
+/**
+ * Returns the file path in a field such as `creds`. `null` if the field holds the file's content, or a reference that
+ * is not a file, such as `env://NAME`.
+ */
 export function pathIn(value: string): string | null {
   const [, scheme, rest = ''] = REFERENCE.exec(value) ?? [];
   if (rest === '') return pathOf(value);
@@ -64,7 +67,7 @@ function pathOf(typed: string): string {
 
 const REFERENCE = /^(?:(file|env|op|nsc):\/\/|data:)(.*)$/is;
 
-/** Resolves a reference to its text; `null` if the value is not a reference. */
+/** Returns the text that a reference such as `file://PATH` or `env://NAME` points to; `null` for any other value. */
 function referenced(value: string): Source | null {
   const [, scheme, rest = ''] = REFERENCE.exec(value) ?? [];
   if (rest === '') return null;

@@ -6,8 +6,8 @@ import { connectionError } from '../model/errors.ts';
 import type { RemoteTarget } from './remote-target.ts';
 
 /**
- * For each lab-only part of the contract, a phrase for what other servers lack, such as "a timeline". The phrase
- * appears in the error that refuses the request. The key is a command's name or its first word.
+ * Phrases for the error that refuses a lab-only request on remote servers. Each names what only the lab has, such as "a
+ * timeline". The key is the request's name in the contract, or the part of that name before the dot.
  */
 const LAB_LABELS: Record<string, string> = {
   'app.diagnostics': 'a text for a bug report',
@@ -46,8 +46,8 @@ const still = (value: unknown): ValueSource<unknown> => ({
 /**
  * Implements the whole contract for servers outside the lab. Lab-only commands are refused with a reason.
  *
- * @param options.isCommandLine if set, lists wait until they are complete, which can take minutes, and
- * lab-only topics are refused. Without it, as for a window, lists fill gradually and lab-only topics stay empty
+ * @param options.isCommandLine true for the command line: a list is sent only when it is complete, which can take
+ * minutes, and lab-only topics are refused. False for a window: lists fill gradually, and lab-only topics stay empty
  */
 export function remoteContract(
   target: RemoteTarget,
@@ -120,7 +120,7 @@ function afterFirstPoll(
   return Object.fromEntries(lists) as Partial<Served<Contract>>;
 }
 
-/** The remote servers as a `LabSnapshot`, for the screens that work on both kinds of target. */
+/** Describes the remote servers as a `LabSnapshot`, for the screens that work on both the lab and remote servers. */
 function snapshotOf(target: RemoteTarget): ValueSource<LabSnapshot> {
   const now = (): LabSnapshot => {
     const { at, server, since, problem } = target.state.value;

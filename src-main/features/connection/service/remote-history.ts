@@ -22,15 +22,16 @@ interface RemoteHistoryOptions {
 }
 
 /**
- * Records the history of a remote cluster's streams and their changes, while a window is open on the cluster. Jetlab
- * then polls the list of streams every 30 s, and more often only while a screen shows the list.
+ * Records the history of a remote cluster's streams and their changes, while a window is open on the cluster or the
+ * user has marked it as watched. Jetlab then polls the list of streams every 30 s, and more often only while a screen
+ * shows the list.
  */
 export class RemoteHistory implements Disposable {
   readonly served: Served<typeof historyPart>;
   readonly #options: RemoteHistoryOptions;
   #opened: { service: HistoryService; close(): void } | null = null;
 
-  /** @param keeps `false` in a process that only reads the history that a window has recorded */
+  /** @param keeps whether this process records history. If not, it only reads what another process has recorded */
   constructor(options: RemoteHistoryOptions, keeps: boolean) {
     const { target } = options;
     this.#options = options;
@@ -45,7 +46,7 @@ export class RemoteHistory implements Disposable {
     });
   }
 
-  /** Whether a window has recorded anything of these servers. */
+  /** Whether any history of these servers has been recorded. */
   get exists(): boolean {
     return existsSync(this.#options.file);
   }
@@ -73,8 +74,8 @@ export class RemoteHistory implements Disposable {
 }
 
 /**
- * Adapts remote servers to the interface through which the history samples the lab. It has no real nodes, and merges
- * the reports of all stream leaders into one.
+ * Presents remote servers as a `SampleSource`, the interface through which the history reads the lab. This source lists
+ * no nodes, and merges the reports of all stream leaders into one report.
  */
 function sampleSourceOf({ state, watch, status }: RemoteTarget): SampleSource {
   return {

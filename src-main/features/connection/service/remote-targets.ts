@@ -235,8 +235,8 @@ export class RemoteTargets {
 }
 
 /**
- * The store in which services keep their data about remote servers. Templates go to the lab's store, because all
- * targets share them. All other values are kept in memory only.
+ * The store in which services keep their data about remote servers. Templates are saved in the lab's store, because all
+ * targets share the same templates. All other values are kept in memory only.
  */
 class TargetMemory implements TargetStore {
   readonly #lab: TargetStore;

@@ -20,8 +20,8 @@ import { REMOTE_PACE, type Access, type Insight, type RemoteTarget } from './rem
 
 const POLL_MS = 5_000;
 /**
- * The poll interval is at least this long per Raft group, because a server's report grows by about 2 kB for each
- * stream.
+ * The poll interval is at least this many milliseconds times the number of Raft groups. Large clusters are polled less
+ * often, because a server's report grows by about 2 kB for each stream.
  */
 const PER_GROUP_MS = 30;
 /** The minimum time between two polls, because the events that trigger them arrive in bursts. */
@@ -49,7 +49,10 @@ export class SystemView implements Insight {
   readonly servers: Cell<TargetServers | null>;
   readonly #options: SystemViewOptions;
   #second: { id: ConnectionId; session: Promise<SystemSession> } | null = null;
-  /** The session whose login turned out not to be in the system account, so that it is not tried again. */
+  /**
+   * The session whose login was found to have no access to the system account. It is remembered so that the system
+   * requests are not sent on it again.
+   */
   #refused: TargetSession | null = null;
   /** Caches the server ids and the target's account between requests. */
   #found: Promise<Found> | null = null;
@@ -103,9 +106,11 @@ export class SystemView implements Insight {
   }
 
   /**
-   * Returns a `NodeMonitor` that fetches a server's reports about the target's account through the system account,
-   * instead of from a monitor port. Returns `null` without a separate system account login: the target's own login
-   * either lacks the permission, or is in the system account, which has no streams.
+   * Returns a `NodeMonitor` that fetches a server's reports through the system account instead of a monitor port. The
+   * reports are about the target's account.
+   *
+   * Returns `null` unless the target has a separate system account login. The target's own login is of no use here:
+   * either it may not request the reports, or its account is the system account, which has no streams.
    */
   monitorOf(node: NodeName): NodeMonitor | null {
     const system = this.#options.system();
@@ -145,7 +150,7 @@ export class SystemView implements Insight {
     return this.servers.value?.problem !== null;
   }
 
-  /** Whether the account has a stream without a quorum that no server reported. */
+  /** Whether a stream of the account has lost its quorum and is missing from all servers' reports. */
   get #lacksGroups(): boolean {
     return this.#untold(this.servers.value?.groups ?? []).length > 0;
   }

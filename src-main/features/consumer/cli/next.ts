@@ -70,8 +70,9 @@ async function takeNext(lab: Lab, cli: Cli, id: string, config: ConsumerConfig, 
   const needsAck = config.ack_policy !== 'none';
   const answer = needsAck ? answerOf(options) : null;
   const maxExpiresMs = limitOf(config.max_expires) / 1e6;
-  // Limit each batch to max_ack_pending only if the messages are acked or terminated, which frees their slots for the
-  // next batch. After a nak, the next batch would get the same messages again.
+  // If the command acks or terminates the messages, pull them in batches of at most max_ack_pending: each answered
+  // batch makes room for the next. Do not split the pull otherwise. After a nak, the next batch would get the same
+  // messages again.
   const window = answer === null || answer.how === 'nak' ? Infinity : limitOf(config.max_ack_pending);
   let taken = 0;
   let state: PlaygroundState;
@@ -83,8 +84,8 @@ async function takeNext(lab: Lab, cli: Cli, id: string, config: ConsumerConfig, 
     const expiresMs = Math.max(EXPIRES_MS.min, Math.floor(Math.min(maxExpiresMs, leftMs)));
     await lab.host.call('playground.pull', { id, count: batch, expiresMs, group });
     state = await until(({ deliveries, lastEnd }) => deliveries.length >= wanted || lastEnd !== null);
-    // Pull again only if the request was filled or has expired. If it ended for another reason, the server would refuse
-    // the next one too.
+    // Pull again only if this pull request got all its messages or has expired. If it ended for another reason, the
+    // server would refuse the next one too.
     isOpen = state.deliveries.length >= wanted || state.lastStatus === EXPIRED;
     const fresh = state.deliveries.slice(0, state.deliveries.length - taken).toReversed();
     taken += fresh.length;

@@ -31,7 +31,8 @@ export function consumerTrouble(consumerState: ConsumerState): { rank: number; t
   if (!consumerState.led) return { rank: 0, text: 'No leader' };
   if (figures.paused) return { rank: 4, text: 'Paused' };
   if (next.gets === 'nothing' && next.because === 'window') return { rank: 1, text: 'Full: waits for acks' };
-  // Show only the counts instead of "Full", because some unacked messages may be redelivered at the next pull.
+  // It is unknown whether the next pull gets a message, because an unacked message may be due for redelivery. So show
+  // the number of unacked messages and the limit, and not "Full".
   if (next.gets === 'unknown' && pending > 0) return { rank: 1, text: `${inFlight} of ${maxInFlight} without an ack` };
   const isAlone = isPush ? figures.push_bound === false : figures.num_waiting === 0 && inFlight === 0;
   if (next.gets === 'messages' && isAlone) {

@@ -58,7 +58,10 @@ export const ConsumerSummary = z.object({
   trouble: ConsumerTrouble,
   /** `true` if the figures do not come from the leader. */
   stale: z.boolean(),
-  /** Set if no server reports the consumer. Only its names and nodes are known then; the other fields are placeholders. */
+  /**
+   * Set if no server reports the consumer. Only its name, stream and nodes are then known; the other fields are
+   * placeholders.
+   */
   untold: z.literal(true).optional(),
 });
 export type ConsumerSummary = z.infer<typeof ConsumerSummary>;

@@ -55,8 +55,9 @@ test('the figures of a consumer never accuse it of more messages than it gave up
           const stored = await storedIn(stream);
           const manager = await jetstreamManager(connection, TIMEOUT);
           const figures = await manager.consumers.info(stream, 'c');
-          // Leave out deleted messages, because the server's counters drop them too. With max_deliver 1 they stay in,
-          // because no counter shows how many given-up messages are still stored.
+          // Do not count given-up messages that were deleted from the stream, because the server's counters drop them
+          // too. With max_deliver 1, count them anyway: no counter then shows how many given-up messages are still
+          // stored.
           const isThere = (seq: number) => situation.max_deliver === 1 || stored.has(seq);
           const gone = [...(advised.get(stream) ?? [])].filter((seq) => isThere(seq) && !acked.has(seq));
           const judged = givenUp(situation, figures);

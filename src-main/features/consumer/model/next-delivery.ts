@@ -20,9 +20,9 @@ export type HeldMessage = z.infer<typeof HeldMessage>;
 
 const REASONS = [
   ...(['no-stream', 'no-consumer', 'silent', 'paused', 'pinned'] as const),
-  /** `max_ack_pending` is reached. */
+  /** The consumer delivers nothing, because it has reached `max_ack_pending`. */
   'window',
-  /** All other messages have been delivered, and some await an ack. */
+  /** No new message is left to deliver, and some delivered messages await an ack. */
   'held',
   /** The consumer begins after the last message. */
   'future-start',
@@ -36,8 +36,8 @@ export const NextDelivery = z.discriminatedUnion('gets', [
   z.object({
     gets: z.literal('messages'),
     /**
-     * The minimum number of messages that the client gets. It is 0 if messages are replayed at their original pace,
-     * because the time of the next one is then unknown, and also 0 with `mayStall`.
+     * The minimum number of messages that the client gets. It is 0 if `mayStall` is set. It is also 0 if the consumer
+     * has a rate limit or replays at the original pace, because the time of the next delivery is then unknown.
      */
     least: z.number(),
     /** The server may answer one request with nothing, and the next one with messages. */
@@ -50,7 +50,9 @@ export const NextDelivery = z.discriminatedUnion('gets', [
   z.object({
     gets: z.literal('nothing'),
     because: z.enum(REASONS),
-    /** When this state ends by itself, in milliseconds since the epoch; `null` if never or unknown. */
+    /**
+     * When the reason for getting nothing ends by itself, in milliseconds since the epoch; `null` if never or unknown.
+     */
     until: z.number().nullable(),
     /** Why `until` is unknown; `null` if it is known, or if the state does not end by itself. */
     unknown: z.string().nullable(),
@@ -72,8 +74,8 @@ export interface AskFacts {
   last: number | null;
   stored: number | null;
   /**
-   * Whether no message between the stream's first and last one is deleted. With such gaps, the server's `num_pending`
-   * can be too high.
+   * Whether the stream has every sequence from its first to its last. If messages in between were deleted, the server's
+   * `num_pending` can be too high.
    */
   isWhole: boolean;
   /** Whether a new message can match the filter. */
@@ -145,8 +147,8 @@ function unpaused(facts: AskFacts): NextDelivery {
   const isOver = ({ deliveries, isGone }: HeldMessage): boolean =>
     isGone === true || isLastDelivery(deliveries, config.max_deliver);
   const held = facts.held ?? [];
-  // If the probe request found no message, treat none as due, whatever the consumer's record says: a purge drops the
-  // pending redeliveries.
+  // If the probe request found no message, count no redelivery as due, even if the consumer's state file lists some. A
+  // purge drops the pending redeliveries.
   const due = isOffered === false ? [] : held.filter((item) => item.due <= now);
   const again = due.filter((item) => !isOver(item)).length;
   const window = config.ack_policy === 'none' || config.max_ack_pending <= 0 ? Infinity : config.max_ack_pending;

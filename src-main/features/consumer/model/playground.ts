@@ -25,7 +25,7 @@ export const Delivery = z.object({
   deadline: z.number().nullable(),
   state: z.discriminatedUnion('at', [
     z.object({ at: z.literal('open') }),
-    /** The ack or nak was sent. Only `double-ack` confirms that the server received it. */
+    /** The user's ack, nak or term was sent. Only in the state `double-acked` has the server confirmed it. */
     z.object({
       at: z.enum(['acked', 'double-acked', 'naked', 'termed']),
       when: z.number(),
@@ -47,7 +47,10 @@ export const PlaygroundState = z.object({
   config: z.object({
     ackPolicy: z.string(),
     ackWaitMs: z.number().nullable(),
-    /** The ack wait of each delivery, in milliseconds; the last value repeats. */
+    /**
+     * The consumer's backoff in milliseconds: the ack wait of the first delivery, the second, and so on. The last value
+     * repeats.
+     */
     backoffMs: z.array(z.number()),
     /** -1 means no limit. */
     maxDeliver: z.number(),

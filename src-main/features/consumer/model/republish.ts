@@ -46,7 +46,7 @@ export interface Letter {
   stream: string;
   seq: number;
   notices: readonly [Notice, ...Notice[]];
-  /** The subject of the new message; `null` if the stream no longer has the old one. */
+  /** The subject on which the message would be republished; `null` if the stream no longer has the message. */
   subject: string | null;
 }
 type Notice = { advisorySeq: number; consumer: string };
@@ -160,7 +160,10 @@ function destinationIn(config: StreamConfig, subject: string): Destination {
   return { config, subject: (config.subject_transform && renamed(config.subject_transform, subject)) ?? subject };
 }
 
-/** The subject that a mirror or source gives a message of its origin; `null` if it does not copy it. */
+/**
+ * Returns the subject under which a mirror or source stores a message that has `subject` in the origin stream; `null`
+ * if the message is not copied.
+ */
 export function copiedAs({ filter_subject, subject_transforms }: StreamSource, subject: string): string | null {
   const transforms = subject_transforms?.length ? subject_transforms : [{ src: filter_subject ?? '', dest: '' }];
   return transforms.map((transform) => renamed(transform, subject)).find((item) => item !== null) ?? null;

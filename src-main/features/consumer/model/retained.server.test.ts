@@ -86,7 +86,8 @@ async function play(stream: string, options: Situation) {
       continue;
     }
     const consumer = await client.consumers.get(stream, `c${step.who % consumers.length}`);
-    // To give a message up, fetch three times: max_deliver is 2, and the server gives up only at the next pull.
+    // To make the server give up on a message, fetch three times. max_deliver is 2, and the server gives up only at the
+    // pull after the last delivery.
     for (let times = step.does === 'give up' ? 3 : 1; times > 0; times -= 1) {
       for await (const message of await consumer.fetch({ max_messages: step.count, expires: 1_000 })) {
         if (step.does === 'ack') await message.ackAck();

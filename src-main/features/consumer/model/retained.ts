@@ -3,11 +3,13 @@ import { subjectMatches } from '#domain/subject/subject.ts';
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
 
 /*
- * Predicts which waiting messages a change of a consumer deletes. A work queue keeps a message until its consumer has
- * acked it, and an interest stream until all matching consumers have. The rules are from nats-server,
- * `server/consumer.go`: needAck, cleanupNoInterestMessages, checkStateForInterestStream. The server runs
- * checkStateForInterestStream after an election, when it starts, and otherwise within three minutes. That function
- * deletes the messages that a consumer has passed, even if the consumer's filter did not match them at that time.
+ * Predicts which stored messages a stream deletes when one of its consumers changes. A work queue keeps a message until
+ * its consumer has acked it, and an interest stream until all matching consumers have.
+ *
+ * The rules are from nats-server, `server/consumer.go`: needAck, cleanupNoInterestMessages,
+ * checkStateForInterestStream. The last of these deletes the messages that a consumer has moved past, even if the
+ * consumer's filter did not match them at that time. The server runs it at its start, after an election, and otherwise
+ * within three minutes.
  */
 
 /** The fields of a consumer that decide which messages its stream keeps. */
@@ -25,7 +27,7 @@ export interface InterestedConsumer {
    * as with `max_deliver` 1.
    */
   redelivered: number | null;
-  /** The next message that waits for its first delivery; `null` if none does. */
+  /** The sequence of the next message that waits for its first delivery; `null` if there is none. */
   next: number | null;
 }
 
@@ -65,14 +67,14 @@ export interface StoredMessage {
 }
 
 /**
- * What a change does to a message. It is `unknown` where the servers do not report which messages are in flight or
- * given up, or how far a consumer has scanned.
+ * Whether a change of a consumer keeps or deletes a message. It is `unknown` if that depends on facts that the servers
+ * do not report: which messages are in flight or given up, or how far the consumer has read through the stream.
  */
 export type Fate = 'kept' | 'deleted' | 'unknown';
 
 type Answer = 'yes' | 'no' | 'unknown';
 
-/** A record of the messages that were deleted because a consumer was changed through Jetlab. Later diagnoses use it. */
+/** A record of the messages that a stream deleted because one of its consumers was changed. Later diagnoses use it. */
 export const KeptLoss = InterestLosses.extend({
   stream: z.string(),
   consumer: z.string(),
@@ -142,8 +144,8 @@ function fateInQueue(interested: InterestedConsumer, change: InterestChange): (m
       return ({ seq, subject }) => (seq < change.to && isFor(interested.filters, subject) ? 'deleted' : 'kept');
     case 'filter': {
       const done = interested.inFlight > 0 ? interested.delivered : interested.ackFloor;
-      // The consumer may have scanned up to its next message. It does not deliver messages that it has skipped, and the
-      // server deletes them as soon as the consumer acks a later message.
+      // While looking for its next match, the consumer may have skipped any message before `next`. The new filter does
+      // not bring skipped messages back, and the server deletes them as soon as the consumer acks a later message.
       const scannedUpTo = interested.next ?? Infinity;
       return ({ seq, subject }) => {
         if (!isFor(change.filters, subject) || isFor(interested.filters, subject)) return 'kept';

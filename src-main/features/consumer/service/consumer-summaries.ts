@@ -81,8 +81,8 @@ function summaryOf(group: RaftGroup | undefined, held: readonly Held[], observed
       isUnused:
         stream.messages > 0 && filters.length > 0 && deliver_policy === 'all' && figures.delivered.consumer_seq === 0,
     }),
-    // The figures are stale if the leader sent no report, or if its report is from before its election and does not
-    // name it as the leader.
+    // The figures are stale if the leader sent no report, or if its report predates its election and so does not name
+    // it as the leader.
     stale: leading === undefined || (detail.cluster !== null && detail.cluster.leader !== leader),
   };
 }

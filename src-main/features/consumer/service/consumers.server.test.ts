@@ -45,8 +45,8 @@ test('lists the consumers of all streams with lag and trouble, worst first', asy
 
 describe('messages that a stream deletes because a consumer changes', () => {
   /**
-   * Creates a work queue with a consumer of `<name>.a`, and returns a wider configuration that also matches messages 2,
-   * 3, 5 and 7 on `<name>.b`. The consumer has skipped 2 and 3; whether it has skipped 5 is unknown.
+   * Creates a work queue with a consumer of `<name>.a`. The messages 2, 3, 5 and 7 are on `<name>.b`. The consumer has
+   * skipped 2 and 3; whether it has skipped 5 is unknown. Returns a consumer configuration that matches both subjects.
    */
   async function queue(name: string, allow_direct: boolean) {
     const [a, b] = [`${name}.a`, `${name}.b`];

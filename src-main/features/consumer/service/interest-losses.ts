@@ -70,7 +70,8 @@ export async function interestLosses(
     }
     const isCounted = counted < MAX_SUBJECTS && performance.now() < until;
     counted += 1;
-    // Count the subject's messages up to each turning point. `before` is the count up to the previous point.
+    // `points` splits the stream into ranges in which the subject's messages all have the same fate. Count the
+    // subject's messages in each range. `before` is the count up to the end of the previous range.
     let before = 0;
     for (const [i, seq] of points.entries()) {
       const after =
@@ -102,7 +103,10 @@ function isSame(some: readonly string[], others: readonly string[]): boolean {
   return some.length === others.length && some.every((item) => others.includes(item));
 }
 
-/** @param account used to look up the next message, which only matters for the changed consumer */
+/**
+ * @param account the session for looking up the consumer's next message. Pass `null` to skip that lookup, which only
+ * the changed consumer needs
+ */
 async function toInterestedConsumer(
   { stream, name, config, figures }: ConsumerDetail,
   account: AccountSession | null,

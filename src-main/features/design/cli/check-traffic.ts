@@ -47,7 +47,7 @@ async function listen({ out, interrupt }: Cli, lab: Lab, only: JsonSchemas | nul
       );
     else if (state === 'failed')
       refuse(`Jetlab cannot listen: ${problem}`, 'Check the servers and the rights of the user.');
-    // Resolve with the first report that arrives after the listening time, because it includes all earlier messages.
+    // Once the listening time is over, resolve with the next update, because it covers all messages up to then.
     else if (at === 'over') done.resolve(subjects);
     else if (at === 'connecting' && state === 'listening') {
       at = 'listening';

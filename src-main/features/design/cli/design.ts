@@ -130,8 +130,8 @@ export function designCommand(design: Command, cli: () => Cli): void {
 }
 
 /**
- * Returns the design's environment whose values apply: `wanted`, or else the environment that names the target cluster.
- * If the design has environments and `wanted` is not given, tells the user which one was chosen.
+ * Returns the name of the design's environment to use: `wanted`, or else the environment that the design assigns to the
+ * target cluster. If the design has environments and `wanted` is not given, tells the user which one was chosen.
  */
 function environmentFor(cli: Cli, design: Design, wanted: string | undefined): string | null {
   const name = wanted ?? environmentOn(design, cli.context);

@@ -47,7 +47,7 @@ export function holderLines(trial: PartitionTrial): string[] {
   });
 }
 
-/** Shows whether each key kept its order, and the verdict. */
+/** Formats the result of a partition trial: whether the messages of each key stayed in order, then the verdict. */
 export function trialLines(trial: PartitionTrial, style: Style): string[] {
   const figures = ['Partition', 'Published', 'Done', 'Twice'].map((title) => ({ title, align: 'right' as const }));
   const rows = trial.keys.map((key) => [

@@ -5,8 +5,8 @@ import { DESIGN_FILE } from '#domain/text/file-limit.ts';
 import { isOwnFile, MAX_BYTES, MAX_TOTAL_BYTES, MAX_FILES, type GivenFile } from '../model/import/given-file.ts';
 
 /**
- * Reads the file or folder at `path`; `-` is standard input. If the folder has too many files, returns one more than
- * the limit, so that the caller can tell.
+ * Reads the file or folder at `path`; `-` is standard input. If the folder has more than `MAX_FILES` files, returns
+ * `MAX_FILES + 1` of them, so that the caller can detect that there are too many.
  *
  * @throws JetlabError `file-unreadable`
  */

@@ -20,7 +20,7 @@ interface Result {
   column: number;
 }
 
-/** The rule id for errors in the text of a design. The linter has no rule for them. */
+/** The rule id to report for errors in reading a design's text, because no lint rule covers such errors. */
 const TEXT = 'text';
 
 function resultsOf({ parsed, violations }: LintedFile): Result[] {

@@ -26,9 +26,9 @@ interface Linted extends LintedFile {
 
 interface LintOptions {
   strict?: boolean;
-  /** `false` for --no-rules. */
+  /** The path of the house rules file; `false` with --no-rules. */
   rules?: string | false;
-  /** `false` for --no-limits. */
+  /** Whether to check the design against the lab's limits; `false` with --no-limits. */
   limits: boolean;
   fix?: boolean;
   as?: Format;

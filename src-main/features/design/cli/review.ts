@@ -59,7 +59,8 @@ export function addReviewCommand(design: Command, cli: () => Cli): void {
 
 /** @throws JetlabError `design-revision-unreadable`, or an error of `readDesignFile` */
 function versionOf(cli: Cli, name: string): Design {
-  // A revision needs at least two characters, so that a Windows drive such as `C:` is not taken for one.
+  // `name` is a file, or a Git revision with a path, such as `main:shop.yaml`. The revision needs at least two
+  // characters, so that a Windows drive such as `C:` is not taken for one.
   const revision = existsSync(name) ? undefined : /^([^-:][^:]+):./.exec(name)?.[1];
   let text: string | undefined;
   if (revision !== undefined) {

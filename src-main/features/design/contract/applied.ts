@@ -6,12 +6,14 @@ import { ApplyReport } from '../model/design.ts';
 const id = Applied.shape.id;
 
 /**
- * The contract for the history of applies (each time that a design was applied to these servers), and for undoing them.
+ * The contract for the history of applies, and for undoing one. An apply is one application of a design to the target.
  */
 export const applied = {
   /** The last 100 applies, newest first. */
   'applied.list': topic({ past: 'none', params: z.null(), value: z.array(Applied) }),
-  /** The text of the applied design; `null` for a phase of a rename, and for an undo. */
+  /**
+   * The text of the design that was applied. `null` if the history entry is an undo, or one phase of a subject rename.
+   */
   'applied.text': command({
     effect: 'read',
     input: z.object({ id }),

@@ -20,8 +20,8 @@ import { FollowedRename } from '../model/rename/rename.ts';
 const removals = z.array(z.string()).max(10_000).default([]);
 
 /**
- * The environment whose values apply; `null` for the common values. If it is omitted and the target is the lab, the
- * environment that the design assigns to the lab applies.
+ * The design's environment whose values to use; `null` uses only the values that all environments share. If omitted
+ * while the target is the lab, the environment that the design assigns to the lab is used.
  */
 const environment = z.string().nullable().optional();
 
@@ -62,7 +62,9 @@ export const design = {
     input: z.object({ id: DesignId, gestures: z.array(NamedGesture).max(100) }),
     output: z.null(),
   }),
-  /** The lines that the canvas shows for a saved design, and its loss-critical subjects. */
+  /**
+   * The lines that the canvas shows for a saved design, and the subjects on which the design allows no message loss.
+   */
   'design.drawing': command({
     effect: 'local',
     input: z.object({ id: DesignId }),
@@ -79,7 +81,10 @@ export const design = {
        * names that the cluster needs in the rename's current phase.
        */
       renames: z.array(FollowedRename),
-      /** The stream subjects that, after an apply, a mapping would redirect to subjects that no stream stores. */
+      /**
+       * The stream subjects that would no longer be stored after an apply, because a subject mapping redirects their
+       * messages to subjects that no stream captures.
+       */
       mappedAway: z.array(MappedAway),
     }),
   }),
@@ -111,7 +116,7 @@ export const design = {
   }),
   /**
    * The message rate of each planned subject, measured with a subscription to all subjects. Above 20,000 messages per
-   * second, only a share of the messages is examined, and that share is reported.
+   * second, only a sample of the messages is examined; the field `sampled` gives its share.
    */
   'design.traffic': topic({ past: 'none', params: z.object({ id: DesignId }), value: DesignTraffic }),
   /** The streams and consumers of a design as server configurations, for use as templates. */
@@ -134,7 +139,7 @@ export const design = {
     input: z.object({ subject: z.string().min(1).max(4_000) }),
     output: ServerAnswer,
   }),
-  /** Publishes messages as planned, with generated values, for the given time. */
+  /** Publishes generated messages on the design's subjects at their planned rates, for the given time. */
   'design.simulate': command({
     effect: 'write',
     input: z.object({

@@ -9,8 +9,8 @@ export const houseRules = {
     value: z.object({ path: z.string(), text: z.string().nullable() }),
   }),
   /**
-   * Saves the house rules. `before` is the text that the user started from; it keeps the save from overwriting a newer
-   * text.
+   * Saves the house rules. `before` is the text that the user started from. If the file no longer has that text, the
+   * save is refused with `rules-changed`.
    */
   'rules.save': command({
     effect: 'write',

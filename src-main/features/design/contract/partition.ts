@@ -13,7 +13,9 @@ export const partition = {
   'partition.start': command({ effect: 'write', input: TrialInput, output: z.null() }),
   /** The running trial, or the most recent trial if none is running. */
   'partition.trial': topic({ past: 'none', params: z.null(), value: PartitionTrial.nullable() }),
-  /** Sends SIGKILL while the member processes its next message, or after two seconds if no message arrives. */
+  /**
+   * Kills a worker of the trial with SIGKILL while it processes its next message, or after two seconds if it gets none.
+   */
   'partition.kill': command({ effect: 'write', input: OneMember, output: z.null() }),
   'partition.revive': command({ effect: 'write', input: OneMember, output: z.null() }),
   /**

@@ -15,17 +15,17 @@ import { tooOldForCallout } from './check-callout.ts';
 import { isServed, RefusalWatch, type Refusal } from './refusal-watch.ts';
 
 const MAX_REFUSALS = 50;
-/** A refusal with the same user, client and reason as an earlier one counts as a repeat within this time. */
+/** Within this time, a refused login with the same user, client and reason as an earlier one counts as a repeat. */
 const REPEAT_MS = 60_000;
 
 interface CalloutServiceOptions {
   lab: LabService;
   workspace: Workspace;
-  /** Called for each refused login. A repeat has the id of the first. */
+  /** Called for each refused login. A repeated refusal has the same `id` as the first one. */
   onRefused(refused: RefusedLogin): void;
 }
 
-/** Tells the user what their auth callout service needs, and reports the logins that are refused while it is on. */
+/** Tells the user what their auth callout service needs, and reports refused logins while the auth callout is on. */
 export class CalloutService {
   readonly served: Served<typeof calloutPart>;
   readonly #options: CalloutServiceOptions;

@@ -26,7 +26,7 @@ async function helpOf(lab: TestCore): Promise<CalloutHelp> {
   return help;
 }
 
-/** Runs the sample as a user would, until it is disposed. */
+/** Runs the sample auth callout service as a user would. Disposing of the result stops the service. */
 async function runSample(lab: TestCore, env: object = {}, edit = (code: string) => code) {
   const code = edit(calloutSample(await helpOf(lab)));
   const options = { cwd: import.meta.dirname, env: { ...process.env, ...env } };
@@ -137,7 +137,7 @@ test('a service has its own keys; a wrong key and a silent service are told apar
   silent.subscribe(help.subject);
   await silent.flush();
   expect(await refusalOf(lab, 'slow', ALICE)).toMatchObject({ cause: 'no-answer' });
-  // The lab is open, so a client without a login is not sent to the service.
+  // This lab requires no login, so the servers accept a client without one and do not ask the callout service.
   await lab.connect();
 });
 

@@ -26,7 +26,7 @@ export function requireUsableCallout(access: LabAccess, version: string | undefi
   if (tooOld !== null) throw tooOld;
 }
 
-/** The error for a server that is too old for the lab's callout; `null` if it is not, or if there is no callout. */
+/** Returns an error if this nats-server version is too old for the lab's auth callout; otherwise `null`. */
 export function tooOldForCallout({ callout, mode }: LabAccess, version: string | undefined): JetlabError | null {
   if (!callout || mode === 'operator' || version === undefined || compareVersions(version, SINCE) >= 0) return null;
   return natsError('server-too-old', { what: 'an auth callout that leaves out some users', since: '2.11', version });

@@ -20,7 +20,7 @@ interface LoginSecrets {
   secrets: string[];
 }
 
-/** Reads a server's request to the callout service; `null` if it is encrypted. */
+/** Extracts the client's secrets from a server's request to the callout service; `null` if the request is encrypted. */
 export function readSecrets(request: string): LoginSecrets | null {
   const claims = parseJson(AuthRequest, Buffer.from(request.split('.')[1] ?? '', 'base64url').toString());
   if (!claims) return null;
@@ -28,7 +28,7 @@ export function readSecrets(request: string): LoginSecrets | null {
   return { serverId: server.id, clientId: client.id, secrets: Object.values(login).flatMap((text) => text || []) };
 }
 
-/** Masks these secrets in a text, also where they are quoted as JSON, in a URL or in Base64. */
+/** Masks these secrets in a text, including their JSON-escaped, URL-encoded and Base64 forms. */
 export function maskQuoted(text: string, secrets: readonly string[]): string {
   const patterns = secrets
     .flatMap((plain) => [

@@ -21,9 +21,12 @@ const PAIR_MS = 400;
 /** The first server version that hides tokens in its events. Older servers report a client's token as its user name. */
 const HIDES_TOKENS_SINCE = '2.11.4';
 const MAX_TEXT = 300;
-/** Matches the requests to the service. The wildcard distinguishes Jetlab's subscription from that of a service. */
+/**
+ * The subject on which Jetlab reads the servers' requests to the callout service. It has a wildcard, so that `isServed`
+ * can tell Jetlab's own subscription from that of a callout service.
+ */
 const OWN_SUBJECT = '$SYS.*.USER.AUTH';
-/** How long the secrets of a login are kept: longer than a server waits for the service. */
+/** How long Jetlab remembers a login's secrets to mask them. Longer than a server waits for the callout service. */
 const SECRETS_MS = 15_000;
 
 const optionalText = z.string().optional();
@@ -93,7 +96,7 @@ export class RefusalWatch {
     connection.subscribe(subject, {
       callback: (error, message) => {
         const event = error ? null : parseJson(AuthError, message.string());
-        // Skips the events of other nodes, which each connection also gets.
+        // Each connection gets the events of all nodes. Keep only the events of the node that it is connected to.
         if (event?.server.name !== node) return;
         const key = `${event.server.id} ${event.client.id}`;
         const earlier = this.#pending.get(key);
@@ -123,8 +126,8 @@ export class RefusalWatch {
     if (this.#run.over.signal.aborted) return;
     const { server, client } = event;
     const mayBeToken = !client.jwt && compareVersions(server.ver, HIDES_TOKENS_SINCE) < 0;
-    // In operator mode, all clients of the service share one credentials file. The servers report that file's key as
-    // the user, which identifies nobody, so leave it out.
+    // In operator mode, all clients that log in through the callout service share one credentials file. The servers
+    // report that file's key as the user. The key identifies nobody, so leave it out.
     const isShared = isOperator && client.user === userId(access, SENTINEL_USER);
     const user = mayBeToken || isShared || client.user === '[REDACTED]' ? null : safeText(client.user);
     this.#onRefusal({

@@ -42,9 +42,9 @@ export async function runGeneratedPrograms(lab: TestCore, language: ProgramLangu
 }
 
 /**
- * Runs the code in a temporary folder that is set up like an application's.
+ * Runs the code in a temporary folder in which it can import the installed packages. Returns its output.
  *
- * @param until the program is asked to stop when it has printed this text
+ * @param until a text to wait for. Once the program has printed it, the program is asked to stop
  */
 async function run(language: ProgramLanguage, code: string, password: string | null, until?: string): Promise<string> {
   const dir = await mkdtemp(join(tmpdir(), 'jetlab-logins-'));

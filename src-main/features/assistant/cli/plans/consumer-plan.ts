@@ -57,8 +57,8 @@ export async function consumerPlan({ stream, name, pause_for: pauseMs, ...fields
   if (!isOwnConsumer && limit > 0 && (limitBefore <= 0 || limit < limitBefore) && now.figures.num_ack_pending > 0)
     harm.push('The consumer gives up its unacked messages that have reached the lower max_deliver.');
   if (config.deliver_subject && config.deliver_subject !== now?.config.deliver_subject) {
-    // This needs consent, because the server pushes messages at once if anything subscribes to the deliver subject,
-    // even a stream.
+    // A new deliver subject needs the user's consent. The server pushes the consumer's messages as soon as a client or
+    // even a stream listens on that subject.
     if (!isOwnConsumer) harm.push(`Its messages go to ${config.deliver_subject}, and no longer to its clients.`);
     if (retention !== 'limits')
       harm.push(`${stream} has ${retention} retention, and can delete the messages that ${name} pushes.`);

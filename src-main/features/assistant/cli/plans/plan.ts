@@ -17,8 +17,8 @@ export interface Plan {
   /** Sentences about data that the plan deletes, and changes that cannot be undone. */
   harm: string[];
   /**
-   * Returns the tool's result for the plan, before or after it is applied. It offers only fixes that the server accepts
-   * at that moment.
+   * Returns the tool's result for the plan, before or after the plan is applied. The result suggests only fixes that
+   * the server would accept at that `moment`.
    */
   review(moment: 'planned' | 'applied'): object;
   /** Applies the plan. Resolves with the creation time of the asset, by the server's clock. */
@@ -54,7 +54,7 @@ export function acceptsFix<Config extends object>(
   return (patch) => refusalsOf({ ...config, ...patch }).every((text) => known.includes(text));
 }
 
-/** How many servers there are, and their version. */
+/** Returns the number of servers in the target, and their nats-server version. */
 export async function serversOf(lab: Lab, { session }: Call): Promise<{ servers: number; version: string | null }> {
   const { version } = await lab.host.call('publish.place', { bytes: 0 });
   const reported = { version: version && `${version.join('.')}.0` };
@@ -65,10 +65,10 @@ export async function serversOf(lab: Lab, { session }: Call): Promise<{ servers:
 }
 
 /**
- * Builds a tool's report on a configuration from its problems and changes. Values are in the assistant's form, with
- * durations as text.
+ * Builds a tool's report on a configuration from its problems and changes. Durations are written as text, such as
+ * "30s".
  *
- * @param accepts whether the server takes the configuration with a fix
+ * @param accepts tests whether the server would accept the configuration with a suggested fix applied
  */
 export function reviewOf(
   problems: readonly ConfigProblem<string, object>[],

@@ -42,8 +42,8 @@ export const checkConfig = tool({
   title: 'What a configuration will do',
   description:
     'Says what configure would do with the same input, and changes nothing: what the server would refuse, what surprises later, what a change deletes, when unacked messages come again, and with traffic how large a stream grows.',
-  // Only the input schema of the tool `configure` lists the configuration fields. Repeating them here would use up the
-  // assistant's context window.
+  // This schema does not list the configuration fields. The tool `configure` already lists them, and a second list
+  // would use up the assistant's context window.
   input: z.strictObject({
     stream: z
       .looseObject({ name: z.string() })

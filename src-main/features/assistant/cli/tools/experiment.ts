@@ -10,7 +10,7 @@ import { badInput, tool } from '../tool.ts';
 
 const RUN_MS = 3_600_000;
 
-/** The fields that this tool needs from a run of the feature `experiment`. */
+/** The fields of an experiment's run that this tool needs. The feature `experiment` defines the full type. */
 interface Run {
   runId: string;
   at: string;

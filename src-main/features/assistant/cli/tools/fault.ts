@@ -81,9 +81,8 @@ export const fault = tool({
     await agreeTo(recipe, input, lab, call);
     await using _ = input.measure === undefined ? null : await trackWrites(call, Infinity);
     await using load = input.measure === undefined ? null : await startLoad(lab, input.measure);
-    // The host itself ends most faults after `input.for`, but never restarts a killed node, so this session clears the
-    // fault too. Unless the fault runs in the background, allow extra time, so that it is not cleared before its proof
-    // arrives.
+    // The host ends most faults after `input.for`, but never restarts a killed node. So this session also clears the
+    // fault. A foreground fault is cleared later than `input.for`, so that its proof has time to arrive.
     const clearAfterMs = input.background ? input.for : Math.min(input.for + TIMEOUT_MS, LONGEST_BOUND_MS);
     const set = await call.session.setFault(
       { recipe, boundMs: input.for, confirm: await confirmOf(recipe, lab) },

@@ -88,8 +88,8 @@ async function page(lab: Lab, { stream, subject, from, before, limit }: Input) {
   const isInside = (seq: number) => state.messages > 0 && (isUp ? seq <= state.last_seq : seq >= state.first_seq);
   const found: MessageRow[] = [];
   let seq = from ?? Math.min(state.last_seq, (before ?? Infinity) - 1);
-  // Keeps reading after a short page, which is not the end: the host stops searching after a long stretch without a
-  // match.
+  // A page with fewer rows than requested is not the end of the stream: the host also ends a page after it has searched
+  // many messages without a match. So keep reading.
   while (found.length < limit && isInside(seq)) {
     const input = { stream, seq, filter: subject ?? null, limit: limit - found.length, columns: [], withPreview: true };
     const read = await Promise.race([

@@ -157,7 +157,10 @@ function verdictOf({ outcome, programs, fed, notes, notProved, situations: all }
   };
 }
 
-/** Leaves out figures that do not apply, and does not report 0 for figures that Jetlab cannot observe. */
+/**
+ * Returns the counts to report for one program. Leaves out the publishing counts if it published nothing, and the
+ * delivery counts if it received nothing. If Jetlab cannot observe `handledTwice`, that field says so instead of 0.
+ */
 function figuresOf({
   published,
   taken,

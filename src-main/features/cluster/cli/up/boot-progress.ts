@@ -10,7 +10,7 @@ import { BootReport, runningLine, stepLine } from '../format-boot.ts';
 import { formatMoved } from '../format-status.ts';
 
 const REMIND_MS = 5_000;
-/** Time limit for a start. The first one downloads nats-server. */
+/** Time limit for a start of the lab. It is long, because the first start downloads nats-server. */
 const READY_MS = 600_000;
 
 /** Prints each boot step when it ends, and from time to time what the running step is waiting for. */
@@ -34,10 +34,10 @@ export class BootProgress {
 }
 
 /**
- * Prints the address of the lab when it is ready, and the notices of its start.
+ * Prints that the lab is ready, with its addresses and the notices of its start.
  *
- * @param isRepeated the lab was already running, so the notices about moved ports and interrupted operations are not
- * repeated
+ * @param isRepeated whether the lab was already running. The notices about moved ports and interrupted operations are
+ * then left out
  */
 export function printReady(cli: Cli, lab: LabSnapshot, host: { pid: number }, isRepeated = false): void {
   const urls = clientUrls(lab);

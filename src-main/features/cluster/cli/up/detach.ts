@@ -15,10 +15,7 @@ import type { UpOptions } from './up-options.ts';
 
 const POLL_MS = 50;
 
-/**
- * Starts this command line again in the background, waits through its control socket until the lab is ready, and
- * returns.
- */
+/** Runs `jetlab up` in a background process. Connects to that process's host, and returns once the lab is ready. */
 export async function upDetached(cli: Cli, options: UpOptions): Promise<void> {
   const interrupted = cli.interrupt.requested();
   const child = spawnSelf(cli, options);
@@ -31,8 +28,8 @@ export async function upDetached(cli: Cli, options: UpOptions): Promise<void> {
         for (const hook of AFTER_UP) await Promise.race([hook(cli, lab.host, options), failed]);
       }),
     )
-    // A failing process closes its socket before its last output arrives, so on a lost connection wait for the
-    // process's own error.
+    // A failing child process closes its socket before its error message arrives. So if the connection is lost, wait
+    // for the child's own error.
     .catch((error: unknown) => (isNoContact(error) ? failed : Promise.reject(error)))
     .then(() => 'ready' as const);
   ready.catch(() => undefined);

@@ -11,8 +11,8 @@ import { BootProgress, printReady } from './boot-progress.ts';
 import { applyOptions, type UpOptions } from './up-options.ts';
 
 /**
- * Runs the lab in this process. Prints the progress, then the events, until Ctrl C or `jetlab down`. A temporary lab also
- * ends when `inputClosed` resolves, and prints only that it is ready.
+ * Runs the lab in this process until Ctrl C or `jetlab down`. Prints the progress of the start, then the timeline
+ * events. A temporary lab prints only that it is ready, and also stops when `inputClosed` resolves.
  */
 export async function upInForeground(
   cli: Cli,
@@ -71,7 +71,8 @@ async function bringUp(cli: Cli, host: Host, options: UpOptions): Promise<'ready
     stop();
   }
   if (latest) printReady(cli, latest, process);
-  // For a background lab, `up --detach` runs these hooks itself, so that it exits only when the setup is complete.
+  // Skip the `AFTER_UP` hooks in a background lab. The parent, `up --detach`, runs them itself, so that it exits only
+  // when they have finished.
   if (printsSteps && process.send === undefined) for (const hook of AFTER_UP) await hook(cli, host, options);
   if (!cli.out.isJson && process.send === undefined) cli.out.remark('\nPress Ctrl C to stop the lab.\n');
   return 'ready';

@@ -7,7 +7,9 @@ import type { Cli } from '#cli/cli.ts';
 import { upInForeground } from './foreground.ts';
 import type { UpOptions } from './up-options.ts';
 
-/** Runs a temporary lab for the tests of a program in any language. It never touches the user's own lab. */
+/**
+ * Runs a temporary lab for the tests of the user's application, in any language. The user's usual lab is not touched.
+ */
 export async function upTemporary(cli: Cli, options: UpOptions): Promise<void> {
   const workspaceDir = await mkdtemp(join(tmpdir(), 'jetlab-up-'));
   const ports = typeof options.portBase === 'number' ? null : await claimFreeBlock(['n1', 'n2', 'n3']);
@@ -23,8 +25,8 @@ export async function upTemporary(cli: Cli, options: UpOptions): Promise<void> {
 }
 
 /**
- * Detects that the parent program has exited, because its end of the stdin pipe closes. Other kinds of stdin do not
- * show that: a shell gives `/dev/null` to a background program.
+ * Watches stdin to detect that the parent process has exited: `closed` resolves when the pipe closes. If stdin is not a
+ * pipe, `closed` never resolves, because a shell gives a background process `/dev/null`, which ends at once.
  */
 function watchInput(): { closed: Promise<void>; stop(): void } {
   const kind = fstatSync(0);

@@ -1,6 +1,9 @@
 import type { Host } from '#features/contracts.ts';
 
-/** Options of `up`. The workspace keeps the ports and the kind of storage, so a missing option means no change. */
+/**
+ * The options of `jetlab up`. The workspace remembers the ports and the kind of storage, so leaving out such an option
+ * keeps the earlier choice.
+ */
 export interface UpOptions {
   detach?: boolean;
   /** The first port of the lab. `null` selects the setting Automatic. */

@@ -3,7 +3,7 @@ import { SERVER_OPTIONS, type ServerOption } from './options.ts';
 const TOKENS = /"(?:[^"\\\n]|\\.)*"?|'[^'\n]*'?|(?:#|\/\/).*|[{}[\],;:=\n]|[^\s{}[\],;:="'#]+/g;
 
 interface Open {
-  /** The name before the bracket; empty for a map in a list. */
+  /** The option name before the opening `{` or `[`; empty for a `{` inside a list. */
   name: string;
   isList: boolean;
 }
@@ -31,7 +31,9 @@ function blocksAt(text: string): string[] | null {
   return name !== '' || isComment || open.at(-1)?.isList ? null : open.flatMap((open) => open.name || []);
 }
 
-/** The options that are valid at this position, and the start of the word that the user is typing. */
+/**
+ * Returns the server options that are valid at the position `at`, and where the word that the user is typing starts.
+ */
 export function completeServerOptions(
   text: string,
   at: number,

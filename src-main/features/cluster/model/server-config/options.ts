@@ -1,7 +1,7 @@
 /** An option of `nats-server.conf` that a user can add to the configuration that Jetlab generates. */
 export interface ServerOption {
   name: string;
-  /** A valid value. For a block, its options are in `inside`. */
+  /** An example of a valid value. If the option is a block, `inside` lists the options within it. */
   sample: string;
   doc: string;
   inside?: readonly ServerOption[];

@@ -9,9 +9,9 @@ import type { Language } from './dialect.ts';
 import { json } from './json.ts';
 
 /**
- * Generates commands for the `nats` CLI (https://github.com/nats-io/natscli). If its options cannot express a
- * configuration exactly, the command uses a file. Several commands form a script that stops at the first error and
- * deletes its files.
+ * Generates commands for the `nats` CLI (https://github.com/nats-io/natscli). If the CLI's options cannot express a
+ * configuration exactly, the command reads the configuration from a JSON file. For several assets, generates a shell
+ * script that stops at the first error and deletes its JSON files when it exits.
  */
 export const cli: Language = (inputs, code, to) => {
   const login = to === undefined ? [] : cliLogin(to.login);

@@ -14,8 +14,9 @@ export type CodeInput =
 export type ConsumerLimits = NonNullable<StreamConfig['consumer_limits']>;
 
 /**
- * One configuration value that the generated code must set. `field` is the field's name in the JetStream API. `path`
- * also names the part of a nested field (`placement.tags`), and is empty if the value is not valid for the field.
+ * One configuration value that the generated code must set. `field` is the top-level field's name in the JetStream API,
+ * such as `placement`. `path` is the same name, or the path of a nested field, such as `placement.tags`. `path` is
+ * empty if the value is not valid for the field.
  */
 export interface Value {
   field: string;
@@ -23,7 +24,7 @@ export interface Value {
   value: unknown;
 }
 
-/** The fields that generated code always sets, even to their default value, because readers look for them first. */
+/** The fields that generated code always sets, even to their default value, because people look for them first. */
 const ALWAYS = new Set(['name', 'subjects', 'retention', 'storage', 'num_replicas', 'ack_policy']);
 /** The server's default `priority_timeout` in nanoseconds (`server/consumer.go`, JsDefaultPinnedTTL). */
 const PINNED_TTL = 120_000_000_000;

@@ -33,7 +33,10 @@ export interface Dialect {
    * @param members the results of `assign`
    */
   object(type: string, members: string[]): string;
-  /** Maps a field to the name of its type in the library. Lists only the types that do not have the default name. */
+  /**
+   * Maps a field to the name of its type in the library. For a field that is not listed, the type's name is its kind of
+   * nested object in PascalCase, such as `Placement`.
+   */
   types?: Readonly<Record<string, string>>;
   /**
    * Combines the object literals of a field, for example into one list. The generated code has one assignment to the

@@ -2,7 +2,7 @@ import type { FieldUnit } from '#domain/config/config-field.ts';
 import { consumerFields } from '#features/consumer/model/config/fields/all.ts';
 import { streamFields } from '#features/stream/model/config/fields/all.ts';
 
-/** The owner of a field: a stream, a consumer, or an object nested in its configuration. */
+/** The kind of object that a field belongs to: a stream, a consumer, or an object nested in their configuration. */
 export type Owner = 'stream' | 'consumer' | Part;
 type Part = keyof typeof PARTS;
 

@@ -31,7 +31,7 @@ export const codeLanguages = [
 ] as const;
 export type CodeLanguage = (typeof codeLanguages)[number]['id'];
 
-/** Tools that can read many streams and consumers from one file. */
+/** The generators for command lines and configuration files, as opposed to programs. */
 const FILES = { cli, json, nack, terraform } satisfies Partial<Record<CodeLanguage, Language>>;
 const PROGRAMS = { typescript, go, python, java, csharp, rust } satisfies Partial<Record<CodeLanguage, Program>>;
 

@@ -69,7 +69,8 @@ export const nack: Language = (inputs, code) => {
   for (const input of inputs) {
     const isStream = input.kind === 'stream';
     if (!isStream && input.config['ack_policy'] === 'flow_control') {
-      // Write only a comment. Leaving out the policy would make the controller create a consumer that needs no acks.
+      // Write a comment instead of the resource. A resource without the ack policy would make the controller create a
+      // consumer that needs no acks.
       code.add(
         `# NACK does not know the ack policy flow_control. Create ${input.name} of ${input.stream} in another way.`,
       );

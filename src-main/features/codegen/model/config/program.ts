@@ -10,9 +10,9 @@ import type { CodeText } from './code-text.ts';
 export type Program = (input: CodeInput, to: Destination, code: CodeText) => void;
 
 /**
- * Returns the pull options for a generated worker. A consumer refuses pulls that are larger or longer than it allows,
- * and pulls without a group if it has priority groups. Pulls expire quickly, because a client notices a lost leader
- * only after 1.5 times the expiry.
+ * Returns the pull options for a generated worker. The batch size and the expiry are fitted to the consumer's
+ * `max_batch` and `max_expires`, because the server refuses larger values. A consumer with priority groups also
+ * requires a group. The expiry is short, because a client notices a lost leader only after 1.5 times the expiry.
  */
 export function pullsOf(config: ConsumerConfig): { batch: number; millis: number; group: string | null } {
   const longest = (config.max_expires || 2e9) / 1e6;

@@ -34,7 +34,7 @@ const words = fc.dictionary(
   word,
   { minKeys: 1, maxKeys: 3 },
 );
-/** Generators that each change one field. */
+/** Returns one fast-check generator per field. Each generates an object that sets only that field. */
 const changes = (context: Record<string, fc.Arbitrary<unknown>>): fc.Arbitrary<object>[] =>
   Object.entries(context).map(([field, value]) => value.map((item) => ({ [field]: item })));
 

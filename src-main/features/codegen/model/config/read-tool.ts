@@ -7,7 +7,7 @@ import terraform from './tools/terraform.json' with { type: 'json' };
 type Values = Record<string, unknown>;
 type Kind = 'stream' | 'consumer';
 
-/** A configuration in wire format, read from a tool's own syntax. */
+/** A configuration in wire format, read from the syntax of a tool such as Terraform or the `nats` CLI. */
 export interface ToolConfig {
   config: Values;
   /** A short text for each value that the tool would refuse or that Jetlab does not know. */
@@ -190,7 +190,10 @@ function wireOf(name: string, value: unknown, field: ToolField, problems: string
   }
 }
 
-/** The `nats` command reads all units of size as powers of 1,024, so its KB is written as KiB. */
+/**
+ * Rewrites a size of the `nats` CLI with a binary unit: `5KB` becomes `5KiB`. The CLI reads all units as powers of
+ * 1,024.
+ */
 export function sizeOfNats(text: string): string {
   return text.replace(/([KMGT])i?B?$/i, (_, unit: string) => `${unit}iB`);
 }

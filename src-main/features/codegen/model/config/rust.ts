@@ -94,7 +94,7 @@ function republishOf({ src = '>', dest, headers_only }: NonNullable<StreamConfig
   return `Some(Republish { source: ${owned(src)}, destination: ${owned(dest)}, headers_only: ${headers_only === true} })`;
 }
 
-/** Pull and push consumers have types of their own, each without the fields of the other. */
+/** async-nats has separate configuration types for pull and push consumers. Each lacks the fields of the other kind. */
 const pullDialect = without('push');
 const pushDialect = without('pull');
 

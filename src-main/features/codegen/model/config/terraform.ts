@@ -107,8 +107,8 @@ export const terraform: Language = (inputs, code) => {
 };
 
 /**
- * Returns the provider's id for a stream, which is not its plain name: a reference if the file defines the stream,
- * otherwise a literal.
+ * Returns the Terraform expression for a stream's id, which is not the plain stream name. If the file defines the
+ * stream, this is a reference to that resource. Otherwise it is a string such as "JETSTREAM_STREAM_ORDERS".
  */
 function idOf(stream: string, known: ReadonlyMap<string, string>): string {
   const name = known.get(stream);
@@ -134,7 +134,7 @@ function explicitValues(input: CodeInput): Value[] {
   });
 }
 
-/** Like `terraform fmt`: the equal signs of neighbouring lines are aligned. */
+/** Aligns the equal signs of neighbouring lines, as `terraform fmt` does. */
 function aligned(lines: readonly string[]): string[] {
   const parts = lines.map((line) => /^( *)(\w+) = (.*)$/s.exec(line));
   const indentOf = (at: number): number => parts[at]?.[1]?.length ?? -1;

@@ -1,7 +1,7 @@
 import { posixWord } from '#domain/text/shell-word.ts';
 import type { LoginHelp } from './login-help.ts';
 
-/** Returns the login options that every `nats` command accepts, including the one that saves a context. */
+/** Returns the `nats` CLI's options for this login. Every `nats` command accepts them, including `nats context`. */
 export function cliLogin({ user, hasToken, creds, nkey, ca, cert, key }: LoginHelp): string[] {
   const files = { creds, nkey, tlsca: ca, tlscert: cert, tlskey: key };
   return [

@@ -39,7 +39,10 @@ export const Destination = z.object({
   login: LoginHelp,
   /** The `nats` CLI context that has these servers and this login. */
   context: z.string().optional(),
-  /** The `nats` CLI context that logs in to the system account; `null` if that login is a connection made in Jetlab. */
+  /**
+   * The `nats` CLI context that logs in to the system account. `null` if the system account login is a connection made
+   * in Jetlab, for which the CLI has no context.
+   */
   systemContext: z.string().nullable().optional(),
   domain: z.string().optional(),
   apiPrefix: z.string().optional(),

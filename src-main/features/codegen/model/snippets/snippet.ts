@@ -2,7 +2,7 @@ import { jsonText } from '../spelling.ts';
 
 export interface Snippet {
   language: 'CLI' | 'TypeScript' | 'Go' | 'Python' | 'Java' | 'C#' | 'Rust';
-  /** The file name that the tools of the language expect. */
+  /** The name for the sample's file, as the language's compiler or runtime expects it. */
   fileName: string;
   /** The whole file, with a final line break. */
   code: string;

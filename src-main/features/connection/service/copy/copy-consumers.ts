@@ -5,18 +5,21 @@ import { createConsumer, listConsumers, nameOf } from '#features/stream/service/
 import type { AccountSession } from '#platform/nats/account-session.ts';
 import { addProblem, type Copying } from './copy-stream.ts';
 
-/** A consumer in the lab, and the position of its original. */
+/** A consumer that was copied into the lab, with the position of the remote consumer that it was copied from. */
 export interface CopiedConsumer {
   config: ConsumerConfig;
   /** The ack floor of the original consumer, as a sequence of the original stream. */
   ackFloor: number;
-  /** The same position in the lab's stream, whose sequences differ. Grows while the messages are copied. */
+  /**
+   * The same ack floor as a sequence of the lab's stream, which numbers the messages differently. It is updated while
+   * the messages are copied.
+   */
   floorInLab: number;
 }
 
 /**
- * Creates the durable consumers in the lab. They must exist before the messages, which an interest stream would
- * otherwise drop. A refused consumer is recorded as a problem of the stream.
+ * Copies the stream's durable consumers into the lab. Call it before copying the messages, because an interest stream
+ * drops messages that no consumer matches. If the lab refuses a consumer, that is recorded as a problem of the stream.
  */
 export async function copyConsumers(
   { source, config: { name }, state }: Copying,

@@ -29,7 +29,7 @@ interface CopyRunOptions {
 /** Copies the streams of a plan, one after the other. */
 export class CopyRun {
   readonly #options: CopyRunOptions;
-  /** The copied streams, as the lab has them. */
+  /** The configurations of the streams that were created in the lab, by stream name. */
   readonly #made = new Map<string, StreamConfig>();
 
   constructor(options: CopyRunOptions) {
@@ -50,7 +50,10 @@ export class CopyRun {
     return config;
   }
 
-  /** Copies all streams. A stream that fails is recorded as a problem of the job, unless it is the only stream. */
+  /**
+   * Copies all streams of the plan. When a whole account is copied, a stream's failure is recorded as a problem of that
+   * stream. When a single stream is copied, its failure is thrown.
+   */
   async copyAll(job: CopyJob, notify: () => void): Promise<void> {
     const { plan, streams, signal } = this.#options;
     let left = plan.most;

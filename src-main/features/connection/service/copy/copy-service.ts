@@ -25,7 +25,9 @@ interface CopyOptions {
   journal: Journal;
 }
 
-/** Copies streams of other servers into the lab, or a whole account: configuration, consumers and messages. */
+/**
+ * Copies one stream or a whole account from remote servers into the lab, with configuration, consumers and messages.
+ */
 export class CopyService {
   readonly served;
   readonly #options: CopyOptions;

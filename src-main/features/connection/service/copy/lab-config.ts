@@ -5,10 +5,11 @@ import type { StreamConfig, StreamSource } from '#domain/stream/config/schema.ts
 const DEPLOYMENT_FIELDS = ['placement', 'republish', 'sealed', 'first_seq', 'mirror_direct'] as const;
 
 /**
- * The configuration of a copied stream, fitted to the lab. Mirrors and sources stay if the lab has a copy of their origin.
+ * Adapts a remote stream's configuration for its copy in the lab. A mirror or source is kept only if its origin was
+ * copied too.
  *
- * @param copied the streams that were copied before
- * @throws JetlabError `invalid-config` for a stream that gets its messages only from others
+ * @param copied the names of the streams that were copied before
+ * @throws JetlabError `invalid-config` if the stream has no subjects, and none of its origins was copied
  */
 export function labConfig(config: StreamConfig, nodes: number, copied: ReadonlySet<string>): StreamConfig {
   const { mirror, sources, ...own } = config;
@@ -31,9 +32,11 @@ export function labConfig(config: StreamConfig, nodes: number, copied: ReadonlyS
 
 /**
  * Returns the temporary configuration that a stream with a subject transform needs while its messages are copied;
- * `null` if it needs none. The subjects of the messages are already transformed, so the stream would not capture them,
- * or would transform them again. With this configuration it captures them under `prefix`, and only strips that prefix.
- * The stream's sources are added later, because their messages need the real transform.
+ * `null` if it needs none.
+ *
+ * The copied messages already have transformed subjects. With its normal configuration, the stream would not capture
+ * them, or would transform them again. So they are published under `prefix`, and the temporary transform only strips
+ * that prefix. The stream's sources are added later, because their messages need the normal transform.
  */
 export function whileCopied(config: StreamConfig): { config: StreamConfig; prefix: string } | null {
   const { sources: _sources, subjects, ...rest } = config;

@@ -5,7 +5,7 @@ import { parseExactJson } from '#domain/text/exact-json.ts';
 type Path = ReturnType<typeof jsonpath.compile>;
 type Root = Parameters<Path['query']>[0];
 
-/** Replaces values in messages, so that they never reach the lab. */
+/** Replaces chosen values in payloads and headers, so that the original values never reach the lab. */
 export interface Mask {
   /** Returns the masked payload; `null` if the payload is not JSON, so it cannot be masked. */
   payload(data: Uint8Array): Uint8Array | null;

@@ -8,8 +8,8 @@ import type { AccountSession } from '#platform/nats/account-session.ts';
 import type { CopyPlan } from '../../model/copy.ts';
 
 /**
- * The range of sequences that a plan selects in a stream. Works with every server version, and needs about 20 requests
- * for each bound that differs from the stream's own.
+ * Returns the range of sequences that a copy plan selects in a stream. Works with every server version. Each end of the
+ * range takes about 20 requests to find, unless it is the stream's first or last sequence.
  *
  * @param max the maximum number of messages; `null` is no limit
  */
@@ -63,7 +63,10 @@ async function readNewestFrom(account: AccountSession, range: Range, max: number
   return range.from;
 }
 
-/** Binary search for the first sequence from which `isThere` holds; `after` if there is none. */
+/**
+ * Returns the first sequence from `from` on for which `isThere` is true, by binary search. `after` is the exclusive end
+ * of the search, and is returned if there is no such sequence.
+ */
 async function firstSequence(from: number, after: number, isThere: (seq: number) => Promise<boolean>): Promise<number> {
   let [low, high] = [from, after];
   while (low < high) {

@@ -28,7 +28,7 @@ export interface JetStreamAnswers {
 }
 
 /**
- * Connects with the real client, and sends three requests.
+ * Connects with the NATS client library, and requests the JetStream account info, the stream names and the user info.
  *
  * @throws JetlabError `connection-refused`
  */

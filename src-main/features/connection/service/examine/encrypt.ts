@@ -66,7 +66,7 @@ export function checkCertificate(secure: TLSSocket, host: string): string {
  */
 export function ownCertificateProblem(error: Error | null, { address: { host }, login }: Probe): JetlabError | null {
   const code = error && 'code' in error ? String(error.code) : '';
-  // "ALERT" is optional, because Electron uses another TLS library, which leaves it out of some codes.
+  // The pattern accepts a code without "ALERT", because Electron's TLS library leaves that word out of some codes.
   if (!/(ALERT|TLSV1).*(CERT|UNKNOWN_CA|HANDSHAKE_FAILURE|ACCESS_DENIED)/.test(code)) return null;
   const own = login.tls?.cert;
   if (own === undefined) return connectionError('own-certificate-needed', { host }, { cause: error });

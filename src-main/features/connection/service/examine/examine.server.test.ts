@@ -266,7 +266,8 @@ describe('another port than the one for clients', () => {
     await using ssh = await TcpTarget.listen(0, ({ socket }) => socket.write('SSH-2.0-OpenSSH_9.9\r\n'));
     await using silent = await TcpTarget.listen();
     await using closing = await TcpTarget.listen(0, ({ socket }) => socket.end());
-    // Use the local port of a client socket as a port on which nothing listens. No other program can take it meanwhile.
+    // The test needs a port on which nothing listens. The local port of a client socket is one, and no other program
+    // can take it while the socket is open.
     using client = await dial(silent.port);
 
     expect(await look(ssh.port)).toMatchObject({ code: 'port-not-nats', message: expect.stringContaining('“SSH-2.0') });

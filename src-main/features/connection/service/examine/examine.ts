@@ -142,8 +142,8 @@ async function readInfo(connection: RawConnection, probe: Probe): Promise<Server
 }
 
 /**
- * Returns the error that explains why a port does not accept the kind of connection that the address or the login
- * requires.
+ * Finds out why a port refused a WebSocket or a TLS-first handshake, and returns the matching error. It connects again
+ * without encryption to see which protocol the port speaks.
  */
 async function misfit(probe: Probe, error: Error | null): Promise<JetlabError> {
   const { isWeb, scheme, host, port } = probe.address;

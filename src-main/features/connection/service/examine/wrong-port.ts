@@ -17,7 +17,8 @@ export async function wrongPort(silent: RawConnection, probe: Probe): Promise<Je
   const [said] = silent.received.split(/\r?\n/);
   if (said) return connectionError('port-not-nats', { host, port, said: visibleText(said.slice(0, 60)) });
   if (silent.hasEnded) return connectionError('host-hung-up', { host, port });
-  // Ignore attempts that fail, because some programs accept only one connection.
+  // Try each protocol on a new connection. Ignore attempts that fail, because some listeners accept only one
+  // connection.
   const answers = await Promise.all([asTls, asHttp, asMqtt].map((tryProtocol) => tryProtocol(probe).catch(() => null)));
   return answers.find((answer) => answer !== null) ?? connectionError('port-not-nats', { host, port, said: null });
 }

@@ -27,9 +27,10 @@ const limits = {
 };
 
 /**
- * An operator with one account: the configuration of a server, and credentials for its users.
+ * Creates a NATS operator with one account for tests. Returns a server configuration for it, and a function that
+ * creates credentials for the account's users.
  *
- * @param own limits of the account, in the form of its JWT
+ * @param own the account's limits, with the field names of an account JWT
  */
 export function makeOperator(own: object = {}) {
   const [operator, system, account] = [nkeys.createOperator(), nkeys.createAccount(), nkeys.createAccount()];

@@ -56,9 +56,9 @@ export function filtersOf({ filter_subject = '', filter_subjects }: ConsumerConf
 }
 
 /**
- * Returns the filter `>` for an update that would remove the consumer's last filter, to work around a server bug: after
- * such an update the server does not signal new messages to the consumer until the next election, and clients get
- * nothing (2.15.1, `swapSigSubs` in server/stream.go).
+ * Returns the filter `>` if an update would remove all of a consumer's filters, and otherwise no change. This works
+ * around a bug in nats-server 2.15.1 (`swapSigSubs` in server/stream.go). After such an update, the server does not
+ * signal new messages to the consumer until the next election, so clients get nothing.
  */
 export function everyInsteadOfNone(next: readonly string[], now: readonly string[]): { filter_subject?: string } {
   return next.length === 0 && now.length > 0 ? { filter_subject: '>' } : {};

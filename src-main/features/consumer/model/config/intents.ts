@@ -22,7 +22,7 @@ export const consumerIntents = [
     config: {
       ack_policy: 'explicit',
       deliver_policy: 'all',
-      // No backoff, because its first step would replace ack_wait.
+      // This preset sets no backoff, because the server would replace ack_wait with the first backoff step.
       ack_wait: nanos({ seconds: 30 }),
       max_deliver: 5,
     },

@@ -14,8 +14,8 @@ export interface Delivery {
 export interface Redeliveries {
   deliveries: Delivery[];
   /**
-   * What happens after the last listed delivery. `gives-up`: the server sends its advisory at the time `at`. `goes-on`:
-   * the last wait repeats for ever.
+   * What happens after the last listed delivery. `gives-up`: the server sends the max-deliveries advisory at the time
+   * `at`. `goes-on`: the server keeps redelivering, each time after the last listed `wait`.
    */
   end: { at: number; what: 'gives-up' | 'goes-on' };
 }

@@ -100,7 +100,7 @@ export function isGone(error: unknown): boolean {
   return isJetlabError(error, 'message-not-found') || isJetlabError(error, 'stream-not-found');
 }
 
-/** The advisory with its message, if that still exists. */
+/** Reads the message that an advisory is about, and returns both as a `DeadLetter`. The message may be gone. */
 export async function resolveLetter(account: AccountSession, letter: Advisory): Promise<DeadLetter> {
   try {
     const { subject, data, headers, time } = await messageOf(account, letter);

@@ -108,7 +108,8 @@ export class PlaygroundSession {
       );
     } else {
       connection.publish(reply, body);
-      // The server sends no confirmation for this kind of answer, so flush to know at least that it arrived.
+      // The server confirms only a double ack. For the other answers, a flush at least shows that the answer reached
+      // the server.
       await connection.flush();
       this.#sent(delivery, answer);
     }

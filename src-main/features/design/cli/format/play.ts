@@ -12,7 +12,10 @@ const COLUMNS: Column[] = [
   ...FIGURES.map((title): Column => ({ title, align: 'right' })),
 ];
 
-/** The balance as a table, then each loss with its cause and fix, and the verdict. */
+/**
+ * Formats the result of `jetlab design play`: the balance as a table, each loss with its cause and fix, and the
+ * verdict.
+ */
 export function balanceLines(
   { balance, scaledDown }: PlayStatus,
   { verdict, text }: PlayVerdict,

@@ -1,7 +1,7 @@
 import { readNatsOptions, readTerraform, readTool, type ToolConfig, type ToolFields } from '../read-tool.ts';
 import nack from '../tools/nack.json' with { type: 'json' };
 
-/** The result of reading generated text the way its tool would: the configuration in wire format. */
+/** The configuration in wire format that a tool, such as Terraform, would read from the generated text. */
 export interface ReadBack {
   config: Record<string, unknown>;
   /** Fields that the text cannot set. */
@@ -41,7 +41,7 @@ export function fromNats(text: string, kind: Kind): ReadBack {
   return { config: accepted(readNatsOptions(kind, words.slice(3))), unset: [] };
 }
 
-/** Throws if the tool would refuse something. */
+/** Returns the configuration, or throws if the tool would refuse one of its values. */
 function accepted({ config, problems }: ToolConfig): Values {
   if (problems.length > 0) throw new Error(problems.join(', '));
   return config;

@@ -9,7 +9,9 @@ export interface ExistingConsumer {
   filters: readonly string[];
 }
 
-/** The context of a consumer: its stream and servers. Checks skip what is unknown. */
+/**
+ * What the checks know about a consumer's stream and servers. A check is skipped if a fact that it needs is missing.
+ */
 export interface ConsumerCheckContext {
   stream: StreamConfig;
   existing: readonly ExistingConsumer[];
@@ -27,7 +29,7 @@ export interface ConsumerCheckContext {
 }
 
 export type ConsumerProblem = ConfigProblem<ConsumerFieldName, ConsumerConfig> & {
-  /** A remedy outside the form: creating the stream for dead letters. */
+  /** Set if the form should offer to create the stream that stores dead letters, as a remedy for this problem. */
   offers?: 'dead-letter-stream';
 };
 

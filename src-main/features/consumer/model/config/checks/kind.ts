@@ -193,7 +193,7 @@ function checkQueue(
   return conflictsWithOthers(config, others);
 }
 
-/** Checks that a consumer of a work queue shares no subject with the others. */
+/** Checks that the filters of a work queue's consumer do not overlap with those of the stream's other consumers. */
 export function conflictsWithOthers(
   config: ConsumerConfig,
   others: ConsumerCheckContext['existing'],
