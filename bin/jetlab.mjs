@@ -1,12 +1,13 @@
 #!/usr/bin/env node
-// The launcher. It is plain JavaScript without newer syntax, so that even a Node that is too old can parse it and
-// report that.
+// The launcher: the entry point of the `jetlab` command. It is plain JavaScript without newer syntax, so that an
+// outdated Node can still parse it and tell the user to upgrade.
 //
-// A command that only queries a running lab takes the fast path: this process runs the command line at once. Any other
-// command takes the slow path, start.mjs, which first ensures the packages, a new enough Node and a build.
+// A command that only queries a running lab takes the fast path: this process loads the built CLI at once. Any other
+// command takes the slow path, start.mjs, which first makes sure that the npm packages, a new enough Node and a build
+// exist.
 //
-// A command on the fast path may find that it must start a lab or open a database. On an old Node it then starts over
-// on the slow path.
+// A command on the fast path may find that it must start a lab or open a database. If Node is too old for that, the
+// command starts over on the slow path.
 const args = process.argv.slice(2);
 
 // `process.getBuiltinModule` does not exist before Node 20.16.
@@ -29,8 +30,8 @@ async function launch() {
  * source files have not changed since the build.
  */
 function isClient() {
-  // Take the slow path if a launcher on an old Node started this process. Only the slow path makes this process exit
-  // when that launcher dies.
+  // Take the slow path if `jetlab` was started on an old Node and has restarted itself as this child process. The child
+  // must exit when its parent dies, and only the slow path watches the parent.
   if (process.env.JETLAB_LAUNCHER_PID) return false;
   if (process.env.JETLAB_CONTEXT || args.some((arg) => /^--context\b/.test(arg))) return false;
   const { existsSync, readFileSync, statSync } = builtin('fs');

@@ -6,7 +6,10 @@ import { createRequire } from 'node:module';
 import { dirname, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
-/** The first Node release that runs TypeScript files directly. Besides, better-sqlite3 crashes on Node 20. */
+/**
+ * The first Node release that runs TypeScript files directly. Another reason for this minimum is that better-sqlite3
+ * crashes on Node 20.
+ */
 export const MINIMUM_NODE = '22.18.0';
 
 /** The environment variable that holds the pid of the old Node process that started this process. */
@@ -75,8 +78,8 @@ export async function findNewerNode(root) {
 }
 
 /**
- * Gets a newer Node for an installed copy of Jetlab, and keeps it in Jetlab's cache. The code that does this is loaded
- * from the build, which Node 20.19 can run.
+ * Fetches a newer Node into Jetlab's cache and returns its path. This is for a copy of Jetlab that was installed from
+ * the package. The fetching code is imported from the build, because Node 20.19 can run the build but not the sources.
  */
 async function fetchNode(root) {
   const build = join(root, 'out', 'main', 'launch.js');
@@ -108,8 +111,8 @@ function restartWith(node, args) {
 }
 
 /**
- * Exits when the launcher dies. Users know only the launcher's pid, and it cannot forward SIGKILL. Windows ends child
- * processes by itself.
+ * Kills this process when its parent dies, if the parent is the launcher that was started on an old Node. Users know
+ * only the launcher's pid, and the launcher cannot forward SIGKILL. Windows ends child processes by itself.
  */
 function endWithLauncher() {
   const launcher = Number(process.env[LAUNCHER]);

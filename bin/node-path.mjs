@@ -1,5 +1,6 @@
-// Prints the path of a Node that can run Jetlab's services: this one, or else a newer one, which is fetched if needed.
-// `jetlab/cluster` runs on the Node of the user's tests, and needs such a Node to set up a project.
+// Prints the path of a Node that is new enough for Jetlab's services: the running Node, or else a newer one, which is
+// fetched if needed. The module `jetlab/cluster` needs this path to set up a project, because that module runs inside
+// the user's tests, whose Node may be too old.
 import { fileURLToPath } from 'node:url';
 import { findNewerNode, isNewEnough } from './node-gate.mjs';
 

@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 
-/** How often the progress line is written: on a terminal in place, elsewhere as a new line. */
+/** How often the progress line is written. On a terminal it replaces the previous line; elsewhere it is appended. */
 const PROGRESS_MS = process.stderr.isTTY ? 1000 : 15000;
 const CLEAR_LINE = process.stderr.isTTY ? '\r\x1b[2K' : '';
 

@@ -13,8 +13,8 @@ if (!(await ensurePackages(root, ['jetlab-node', 'jetlab-tools']))) {
   process.exitCode = 1;
 } else if (await isRightNode(root, self, [script, ...args])) {
   const file = resolve(root, script);
-  // Put this Node on the PATH. The tools that the script starts need it too, and npm 10 does not link it into
-  // node_modules/.bin.
+  // Put the running Node on the PATH. The tools that the script starts need a new enough Node too, and npm 10 does not
+  // link the Node that it installed into node_modules/.bin.
   process.env.PATH = dirname(process.execPath) + delimiter + process.env.PATH;
   process.argv = [process.execPath, file, ...args];
   await import(pathToFileURL(file).href);

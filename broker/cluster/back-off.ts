@@ -1,4 +1,4 @@
-/** When Jetlab restarts a crashed node, and when it gives up. All times in milliseconds. */
+/** The rules for restarting a crashed node: how long to wait, and when to give up. All times are in milliseconds. */
 export interface BackOffPolicy {
   /** Wait before the first, second, … restart. The last value is used for all later ones. */
   delaysMs: readonly number[];
@@ -18,7 +18,7 @@ export const DEFAULT_BACK_OFF: BackOffPolicy = {
 
 /**
  * Returns the times of the crashes that still count towards `policy.limit` at `now`. `readyForMs` is how long the node
- * had been ready, or `null`.
+ * had been ready before its latest crash, or `null` if it was not ready.
  */
 export function countingCrashes(
   crashes: readonly number[],

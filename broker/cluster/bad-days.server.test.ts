@@ -40,8 +40,8 @@ test('fails to start with the FTL message when the store cannot be written', asy
   await expect(lab.cluster.start('app')).rejects.toMatchObject({ code: 'node-exited-at-start' });
   const fatal = "Can't start JetStream: storage directory is not a directory";
   expect(lab.state('n1')).toMatchObject({ at: 'crashed', exitCode: 1, fatal });
-  // The node may answer on its monitor port before it stops, so the boot step that fails varies. Its id is not
-  // compared.
+  // Ignore the id of the boot step that failed. The id varies, because the node may or may not answer on its monitor
+  // port before it stops.
   expect(steps.at(-1)?.replace(/^[\w-]+ /, '')).toBe(`failed n1 stopped while it was starting: ${fatal}`);
 });
 

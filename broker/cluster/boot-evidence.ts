@@ -51,8 +51,9 @@ export function agreedLeader(leaders: readonly (string | null)[]): NodeName | nu
 }
 
 /**
- * Returns the nodes that the meta leader does not list as peers; all if there is no leader. In a new cluster a node can
- * be healthy before the leader has added it, and until then a stream with a replica on each node is refused.
+ * Returns the nodes that the meta leader does not list as peers, or all nodes if there is no meta leader. In a new
+ * cluster, a node can be healthy before the leader has added it. Until it is added, the leader refuses a stream that
+ * needs a replica on every node.
  */
 export async function unlistedNodes(monitors: readonly NodeMonitor[]): Promise<NodeName[]> {
   if (monitors.length === 1) return [];

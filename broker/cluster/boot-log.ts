@@ -2,8 +2,8 @@ import type { BootStep, BootStepId } from '#domain/lab/lab.ts';
 import type { NodeName } from '#domain/lab/node.ts';
 
 /**
- * The boot steps that the cluster reports: all except the first step, finding the server program, which the cluster's
- * caller reports.
+ * The ids of the boot steps that `Cluster` reports. The first step, which finds the nats-server binary, is left out
+ * because the caller of `Cluster` reports it.
  */
 export type ClusterStepId = Exclude<BootStepId, 'server-program'>;
 
@@ -19,8 +19,8 @@ export class BootLog {
   readonly #startedAt: number;
 
   /**
-   * `startedAt` in milliseconds since the epoch. All steps have the same start time, because Jetlab checks them all
-   * from the beginning.
+   * `startedAt` is in milliseconds since the epoch. It is the start time of every step, because Jetlab checks all steps
+   * in parallel from the beginning.
    */
   constructor(startedAt: number, notify: (step: BootStep) => void) {
     this.#startedAt = startedAt;

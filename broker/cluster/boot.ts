@@ -23,9 +23,9 @@ interface BootOptions {
   sites: readonly LabSite[];
   ports(node: NodeName): NodePorts;
   stateOf(node: NodeName): NodeState;
-  /** The meta leader that a node reported last. */
+  /** Returns the meta leader that this node named in its latest answer. */
   metaLeaderSeenBy(node: NodeName): string | null;
-  /** Restarts a node that the meta leader does not add. */
+  /** Restarts a node. Called for a node that the meta leader has failed to add as a peer. */
   restart(node: NodeName): Promise<void>;
   /** Resolves when the state of a node changes, so that the next check can run at once. */
   nextChange(): Promise<void>;
@@ -125,9 +125,9 @@ function checkRoutes(routes: RouteCount, log: BootLog): void {
 }
 
 /**
- * Returns the meta leader that all nodes agree on. Jetlab stops polling a node once it is ready, so after a second
- * election during the start the earlier nodes' answers are stale. Only the node that became ready last then knows the
- * right leader.
+ * Returns the meta leader that all nodes agree on. If all nodes are ready but disagree, returns the leader named by the
+ * node that became ready last. Jetlab stops polling a node once it is ready, so after a second election the answers of
+ * the other nodes may be stale.
  */
 function leaderSeen(options: BootOptions): NodeName | null {
   const nodes = regionNodes(options.sites);
@@ -154,8 +154,8 @@ function checkLeader(options: BootOptions, leader: NodeName | null, log: BootLog
 }
 
 /**
- * Updates the boot step "jetstream", and returns the nodes that the meta leader does not list. Returns none until all
- * nodes are ready. A single node that stays unlisted is restarted once.
+ * Updates the boot step "jetstream", and returns the nodes that the meta leader does not list as peers. The result is
+ * empty until all nodes are ready. If exactly one node stays unlisted, it is restarted once.
  */
 async function checkJetStream(
   options: BootOptions,

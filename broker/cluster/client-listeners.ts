@@ -10,8 +10,8 @@ interface Logins {
 }
 
 /**
- * Adds `NETWORK_USER`, as which clients from the network log in, while the lab is open to the network. Operator mode
- * does not need this user.
+ * Returns the logins with `NETWORK_USER` added, if the lab is open to the network. Clients on other machines log in as
+ * this user. Operator mode does not need the user.
  */
 export function withNetworkUser({ account, access }: Logins, { network, password }: LabListeners): Logins {
   const isTaken = accountsOf(account, access).some(({ roles }) => roles.some(({ name }) => name === NETWORK_USER));

@@ -83,8 +83,8 @@ export class ClusterConfig {
    * Writes the certificates, credentials files and seeds, which must exist before the servers read their configuration.
    */
   async writeAccess(): Promise<void> {
-    // Take only the certificates from `guests`, the temporary users and certificate of an experiment. The temporary
-    // users need no files.
+    // `guests` holds the temporary users and the temporary certificate of an experiment. Use only the certificate,
+    // because those users need no files.
     const { certificates } = withGuests(this, this.guests).access;
     const access = withPlayAccount({ ...this.access, certificates }, this.play);
     await writeAccessFiles(this.#accessDir, this.account, access);

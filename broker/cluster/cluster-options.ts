@@ -10,7 +10,10 @@ import type { BrokerHost } from '../host/client.ts';
 import type { ClusterTimings } from './timings.ts';
 
 export interface ClusterOptions {
-  /** The nodes of all sites at the start: one node, or three or five in ring order. */
+  /**
+   * The initial nodes of all sites. A lab of one cluster has one, three or five, and their order decides which node
+   * opens a route to which (see `port-block.ts`).
+   */
   nodes: readonly NodeName[];
   /** The lab's sites. Needed only if it has several sites, or if nodes were added or removed. */
   sites?: readonly LabSite[];
@@ -19,7 +22,7 @@ export interface ClusterOptions {
   /** Where a node stores its data, below `dir`. Called at each start. */
   storeDir(node: NodeName): string;
   block: PortBlock;
-  /** The server program for all nodes, or a function that is called at each start of a node. */
+  /** The nats-server binary for all nodes, or a function that returns the binary each time a node starts. */
   program: Pick<ServerProgram, 'path'> | ((node: NodeName) => Pick<ServerProgram, 'path'>);
   host: BrokerHost;
   secrets: LabSecrets;
@@ -47,8 +50,8 @@ export interface ConfigChange {
   play?: AccountExtras | null;
   additions?: string;
   /**
-   * The client links follow a change of the listeners at once, but a server opens or closes its WebSocket and MQTT
-   * ports only when it starts.
+   * The new WebSocket, MQTT and network settings. The client links apply them at once, but a server opens or closes its
+   * WebSocket and MQTT ports only when it starts.
    */
   listeners?: LabListeners;
 }

@@ -31,8 +31,8 @@ type StateListener = (node: NodeName, state: NodeState, previous: NodeState, by:
 
 /**
  * Starts, stops and configures all servers of the lab. A start opens the links first and then spawns all servers at
- * once, each under its own supervisor. The servers run in one broker host: if that process exits, every node becomes
- * `crashed`, and the caller needs a new broker host and a new `Cluster`.
+ * once, each under its own supervisor. All servers are children of one broker host. If the broker host exits, every
+ * node becomes `crashed`, and the caller needs a new broker host and a new `Cluster`.
  */
 export class Cluster {
   readonly #options: ClusterOptions;
@@ -101,7 +101,10 @@ export class Cluster {
     }
   }
 
-  /** Stops every node and closes the links, which frees all ports. A running start rejects with `node-wrong-state`. */
+  /**
+   * Stops every node and closes the links, which frees all ports. A call of `start` that is still in progress rejects
+   * with `node-wrong-state`.
+   */
   async stop(by: Actor | null): Promise<void> {
     this.#boot?.abort(wrongState('start', 'stopping'));
     const stops = [...this.#supervisors.values()].map((node) => node.ensureStopped(by));
@@ -110,7 +113,7 @@ export class Cluster {
     await this.#links.close();
   }
 
-  /** The present nodes, with their sites and ports. */
+  /** The cluster's current nodes, with their sites and ports. */
   get layout(): ClusterLayout {
     return this.#layout;
   }
@@ -131,7 +134,7 @@ export class Cluster {
     for (const [node] of leaving) this.#supervisors.delete(node);
     for (const node of nodes) if (!this.#supervisors.has(node)) this.#supervisors.set(node, this.#supervise(node));
     this.#layoutListeners.emit(next);
-    // Writes the marker file of Play's account into every store, so that a new node has it too.
+    // Setting `play` again writes the marker file of `play-marker.ts` into every store, including those of new nodes.
     if (this.#config.play) await this.#config.change({ play: this.#config.play });
     for (const store of leaving.map(([node]) => this.#storeOf(node)))
       await Promise.all([store.dropCopy(), store.wipe()]);
@@ -156,7 +159,7 @@ export class Cluster {
     await this.#node(node).start(by);
   }
 
-  /** Resolves when the process has exited. Tries the gentlest signal first. */
+  /** Stops the node and resolves when its process has exited. Tries SIGTERM first, then SIGINT, then SIGKILL. */
   async stopNode(node: NodeName, by: Actor | null): Promise<void> {
     await this.#node(node).stop(by);
   }
@@ -227,7 +230,7 @@ export class Cluster {
     return this.#config.play;
   }
 
-  /** Jetlab's own logins. */
+  /** The logins with which Jetlab itself connects to the lab's accounts. */
   get logins(): OwnLogins {
     return ownLogins(this.#config.access, this.#options.secrets);
   }
@@ -267,8 +270,9 @@ export class Cluster {
   }
 
   /**
-   * Writes the configuration of every node again. Running servers read it when they get a RELOAD request of the system
-   * account, which also works on Windows. Stopped servers read it when they start.
+   * Applies the change and rewrites the configuration file of every node. A running server reads its file when it gets
+   * a RELOAD request on the system account; unlike a signal, that also works on Windows. A stopped server reads its
+   * file when it starts.
    */
   async rewrite(change: ConfigChange): Promise<void> {
     await this.#config.change(change);
@@ -302,7 +306,7 @@ export class Cluster {
     await this.#options.host.setLinkMode(id, mode);
   }
 
-  /** The configuration of the node, with passwords. Mask it before you show it. */
+  /** Returns the text of the node's configuration file. It contains passwords, so mask them before you show it. */
   configText(node: NodeName, additions = this.#config.additions): string {
     return this.#config.text(node, additions);
   }

@@ -5,9 +5,11 @@ import { waitUntil } from '../wait/index.ts';
 const ANSWER_MS = 2_000;
 
 /**
- * Makes all servers publish their STATSZ event now, by sending a PING without a reply subject. Returns whether the
- * server on `port` has received the event from at least `servers` servers. A meta leader places no replica on a new or
- * reconnected peer until that peer's next STATSZ event, which can take 10 s, and no monitor page shows this wait.
+ * Makes all servers publish their STATSZ event now, by publishing to `$SYS.REQ.SERVER.PING` without a reply subject.
+ * Returns whether the server on `port` has received such events from at least the number of servers given in `servers`.
+ *
+ * This avoids a wait of up to 10 s that no monitoring endpoint shows: a meta leader places no replica on a new or
+ * reconnected peer until that peer's next STATSZ event.
  */
 export function exchangeStats(port: number, system: Login, servers: number): Promise<boolean> {
   return onServer(port, system, (connection) => {

@@ -21,7 +21,7 @@ export async function writeNodeFiles(
   return path;
 }
 
-/** Whether `path` is below `folder`. `folder` itself is not. Both are absolute. */
+/** Whether `path` is below `folder`; false if they are equal. Both paths must be absolute. */
 export function isInside(folder: string, path: string): boolean {
   const relativePath = relative(folder, path);
   return (

@@ -47,7 +47,7 @@ describe('every event in every state', () => {
     'host-gone': { type: 'host-gone', at: 8_000, reason: 'killed' },
   };
   const columns = Object.keys(events);
-  /** `-` means no change. The columns are the events above, in the same order. */
+  /** For each state, the next state after each event of `events`, in that order. `-` means no change. */
   const table: Record<NodeState['at'], string> = {
     stopped: 'starting - - - - - - - - - crashed -',
     starting: '- joining ready paused - lame-duck stopping stopping crashed - - crashed',

@@ -30,7 +30,10 @@ export interface ExitFacts {
 }
 
 export type NodeEvent =
-  /** `fresh` is `true` if the start was requested, not automatic: earlier crashes then no longer count. */
+  /**
+   * The process was spawned. `fresh` is true for a requested start, as opposed to an automatic restart. A requested
+   * start resets the count of crashes.
+   */
   | { type: 'spawned'; at: number; pid: number; fresh: boolean }
   /** The server answers and reports what it is waiting for. */
   | { type: 'waiting'; at: number; pid: number; reason: string }

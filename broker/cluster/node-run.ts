@@ -32,7 +32,7 @@ export class NodeRun {
     return this.#gone.promise;
   }
 
-  /** Polls the server until the node is ready or `unwatch` is called. Replaces an earlier watch. */
+  /** Polls the server until the node is ready or `unwatch` is called. Cancels the polling of an earlier call. */
   watch(watching: Watching): void {
     this.#watch.abort();
     this.#watch = new AbortController();

@@ -25,7 +25,10 @@ beforeEach(() => {
 });
 afterEach(() => rmSync(lab, { recursive: true, force: true }));
 
-/** Writes files below the store. `1.blk` means `msgs/1.blk` of ORDERS; other names are full paths. */
+/**
+ * Writes files into the store. A name without a slash, such as `1.blk`, goes into the `msgs` folder of the stream
+ * ORDERS. Other names are paths relative to the store.
+ */
 function put(files: Record<string, string>): void {
   for (const [name, text] of Object.entries(files)) {
     const path = name.includes('/') ? join(dir, name) : join(messages(), name);

@@ -55,8 +55,8 @@ export class NodeSupervisor {
   #retry: NodeJS.Timeout | null = null;
   #isRetired = false;
   /**
-   * Process exits that the broker host reported before it replied to the spawn request, so before the pid was known
-   * here.
+   * Process exits that the broker host reported before it replied to the spawn request. Their pid was not yet known to
+   * this supervisor.
    */
   #earlyExits: ExitFacts[] = [];
 
@@ -74,7 +74,9 @@ export class NodeSupervisor {
     return this.#metaLeaderSeen;
   }
 
-  /** Resolves when the process answers. `onChange` reports when it is ready. */
+  /**
+   * Starts the node and resolves when its server answers. The node may become ready later, which `onChange` reports.
+   */
   async start(by: Actor | null): Promise<void> {
     await this.#options.openLinks();
     const run = await this.#queue.run(() => {
@@ -177,8 +179,8 @@ export class NodeSupervisor {
   }
 
   /**
-   * Changes the node's stored data while no process uses it: Jetlab runs none, and nothing answers on the node's ports.
-   * The node cannot start during this time.
+   * Runs `work`, which changes the node's stored data. Rejects unless the data is unused: Jetlab runs no process for
+   * the node, and the node's ports are free. The node cannot start until `work` has finished.
    */
   async whileDead<T>(action: 'wipe' | 'change', work: () => Promise<T>): Promise<T> {
     return this.#queue.run(async () => {
@@ -204,7 +206,7 @@ export class NodeSupervisor {
     });
   }
 
-  /** Call this for each exit of this node that the broker host reports. */
+  /** Handles the exit of a process of this node. Call it for each such exit that the broker host reports. */
   exited(exit: ExitFacts): void {
     if (this.#run?.pid === exit.pid) this.#ended(exit);
     else this.#earlyExits = [...this.#earlyExits.slice(-4), exit];

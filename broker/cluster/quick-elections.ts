@@ -11,8 +11,8 @@ import { NodeMonitor, nodesAcross } from '../monitor/index.ts';
 const POLL_MS = 30;
 const SLOW_POLL_MS = 90;
 /**
- * How long to wait before a vote request is repeated. A member begins its election within 0.8 s of a request, and
- * another request would restart that timer.
+ * How long to wait before repeating a vote request. A member of the Raft group begins an election within 0.8 s of such
+ * a request, and a second request in that time would restart the member's timer.
  */
 const BEGINS_WITHIN_MS = 1_000;
 /**
@@ -21,7 +21,10 @@ const BEGINS_WITHIN_MS = 1_000;
  */
 const MIN_WATCH_MS = 1_000;
 const MAX_WATCH_MS = 15_000;
-/** The fraction of time that may be spent on parsing poll responses, which grow with the number of streams. */
+/**
+ * The largest fraction of time that may be spent on parsing poll responses. The responses grow with the number of
+ * streams.
+ */
 const SHARE = 0.1;
 
 export interface QuickElectionsOptions {
@@ -59,7 +62,7 @@ export class QuickElections {
     this.#options = options;
   }
 
-  /** The Raft groups that were sent a vote request, by the names that the servers use. */
+  /** The names of the Raft groups that were sent a vote request, as the servers report them. */
   get asked(): ReadonlySet<string> {
     return new Set(this.#asked.keys());
   }
@@ -97,8 +100,9 @@ export class QuickElections {
       seen = new Set(votes.map((vote) => vote.group + vote.seen));
       const allHaveLeaders = nodes !== null && leaderless.length === 0;
       if (startedAt - this.#requestedAt > (allHaveLeaders ? MIN_WATCH_MS : MAX_WATCH_MS)) return;
-      // The pause between polls grows with the time spent on parsing, to limit CPU use. It ignores the response time: a
-      // server responds slowly while it loads its Raft groups, and that is just when the next poll must come soon.
+      // The pause between polls grows with the time spent on parsing, to limit CPU use. The servers' response time does
+      // not lengthen the pause: a server responds slowly while it loads its Raft groups, which is just when polls must
+      // be frequent.
       const pauseMs = Math.max(allHaveLeaders ? SLOW_POLL_MS : POLL_MS, (this.#spentMs - spentBefore) / SHARE);
       await delay(pauseMs, undefined, { signal }).catch(() => undefined);
     }

@@ -17,7 +17,7 @@ interface EvidenceOptions {
   previousServerId: string | null;
   /** Server id of this process; `null` until it has answered. */
   ownServerId: string | null;
-  /** `false` for a single server. */
+  /** True if the server is part of a cluster, and so must know a meta leader to be ready. */
   isClustered: boolean;
 }
 
@@ -25,9 +25,9 @@ interface EvidenceOptions {
 const NO_META_LEADER = 'JetStream has not established contact with a meta leader';
 
 /**
- * Checks once how far the server has started. Rejects only if the response does not come from a monitor port. Makes few
- * requests, because it is called often during a start. /healthz is requested last: a server that is not healthy logs a
- * warning for each such request.
+ * Checks once which stage a starting server has reached. Rejects only if something other than a NATS monitoring
+ * endpoint responds on the monitor port. Makes few requests, because it is called often during a start. /healthz is
+ * requested last, because an unhealthy server logs a warning for each such request.
  */
 export async function gatherEvidence(options: EvidenceOptions): Promise<Evidence> {
   let serverId = options.ownServerId;

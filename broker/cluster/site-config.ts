@@ -47,8 +47,8 @@ function configOfMember(
 ): Pick<ServerConfig, 'cluster' | 'member'> {
   const { slot = 0, replaces = [] } = lab.members.find(({ name }) => name === node) ?? {};
   const dials = dialsOfSlot(base, lab.founded, slot);
-  // After a reset, all members start with empty stores, as at a very first start. So these routes need padding too; see
-  // `padded`.
+  // Pad the list of routes, for the reason given at `padded`. That reason applies here too, because after a reset all
+  // members start with empty stores, as at their very first start.
   const padding = [...NOWHERE, nodes[node]?.route ?? 0].slice(0, Math.max(0, lab.members.length - dials.length));
   // A replacement node advertises the client port that it will take over, so that no client learns its temporary port.
   const announced = nodes[predecessorOf(lab, node)?.name ?? node]?.client ?? 0;

@@ -7,7 +7,7 @@ const quick: StopAttempt[] = [
   { step: 'kill', patienceMs: 20 },
 ];
 
-/** Fakes a process that exits at the stop step `wanted`, or never if that is `null`. */
+/** Fakes a process that exits when it is sent the signal `wanted`. With `null` it never exits. */
 function heeds(wanted: string | null) {
   const gone = Promise.withResolvers<void>();
   const sent: string[] = [];

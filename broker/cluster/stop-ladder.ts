@@ -8,8 +8,8 @@ export interface StopAttempt {
 }
 
 /**
- * The signals that stop a server, gentlest first. After SIGTERM the server first transfers its Raft leaderships, in 10
- * to 50 ms. The rest of the timeout allows for a busy disk.
+ * The signals that stop a server, gentlest first, each with the time to wait for the exit. After SIGTERM a server needs
+ * only 10 to 50 ms to transfer its Raft leaderships. The much longer wait allows for a busy disk.
  */
 export const STOP_LADDER: readonly StopAttempt[] = [
   { step: 'term', patienceMs: 10_000 },
@@ -26,8 +26,8 @@ export function stopAttemptsFor(state: NodeState, ladder: readonly StopAttempt[]
 }
 
 /**
- * Tries each step until the process has ended. Returns the step that worked, or `null`. Calls `send` once for each
- * step, before it waits.
+ * Sends the signal of each attempt in turn with `send`, and waits for the process to exit. Returns the signal that
+ * ended the process, or `null` if none did.
  */
 export async function escalate(
   attempts: readonly StopAttempt[],

@@ -19,8 +19,8 @@ interface StoredConfig {
 }
 
 /**
- * Lists the streams and durable consumers in a node's store, without a server. Those with memory storage are missing,
- * because they have no files.
+ * Lists the streams and durable consumers in a node's store by reading its files, so no server has to run. Streams and
+ * consumers with memory storage are not listed, because they have no files.
  */
 export async function storedAssets(storeDir: string): Promise<StoredAsset[]> {
   const assets: StoredAsset[] = [];

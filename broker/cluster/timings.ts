@@ -3,9 +3,15 @@ import { STOP_LADDER, type StopAttempt } from './stop-ladder.ts';
 
 /** All time limits of the cluster, so that tests can make them short. Milliseconds. */
 export interface ClusterTimings {
-  /** From spawn to the first answer of /varz. After this time Jetlab kills the process and counts a crash. */
+  /**
+   * The limit from spawning a process to its first answer on /varz. After that, Jetlab kills the process and counts a
+   * crash.
+   */
   answerMs: number;
-  /** From the start of the cluster until all nodes are ready. A restart with data needs 4 to 9 s for the election. */
+  /**
+   * The limit from starting the cluster until all nodes are ready. In a restart with existing data, the election alone
+   * takes 4 to 9 s.
+   */
   bootMs: number;
   backOff: BackOffPolicy;
   stopLadder: readonly StopAttempt[];

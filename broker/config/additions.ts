@@ -1,7 +1,10 @@
 import { parseConf } from '#domain/server-config/parse-conf.ts';
 import { findHiddenHost } from './loopback.ts';
 
-/** The fields that Jetlab sets itself and that must not be overridden. Field names are not case-sensitive. */
+/**
+ * The top-level fields of a server's configuration that the user's added lines must not set, because Jetlab controls
+ * them. The server ignores the case of field names.
+ */
 const OWN = new Set([
   'server_name',
   'listen',
@@ -37,7 +40,7 @@ const OWN = new Set([
 
 /** A mistake in the lines that a user adds to the configuration of the servers. */
 export interface AdditionProblem {
-  /** The line in the user's own text, from 1; `null` if the server does not report it. */
+  /** The line number within the user's added lines, starting at 1; `null` if the server reports no line. */
   line: number | null;
   reason: string;
 }

@@ -7,10 +7,11 @@ import { readCheck, type AdditionProblem } from './additions.ts';
 const CHECK_MS = 10_000;
 
 /**
- * The error that this nats-server finds in a configuration; `null` if it is valid.
+ * Checks a configuration with `nats-server -t`. Returns the error, or `null` if the configuration is valid.
  *
- * @param whole the file with the user's lines at its end
- * @param own the user's lines, to which the error's line number refers
+ * @param program the path of the nats-server binary
+ * @param whole the complete configuration text, which ends with the lines that the user has added
+ * @param own only the user's lines. The line number in the result refers to this text.
  */
 export async function checkConfig(program: string, whole: string, own: string): Promise<AdditionProblem | null> {
   const before = whole.split('\n').length - own.split('\n').length;

@@ -7,14 +7,14 @@ export interface ConfMap {
   [key: string]: ConfValue;
 }
 
-/** The text of a whole file: one key per line, nested maps indented by two spaces. */
+/** Renders a map as the text of a configuration file: one key per line, nested maps indented by two spaces. */
 export function confText(map: ConfMap): string {
   return entries(map, '');
 }
 
 /**
- * A double-quoted string. The lexer accepts the escapes \\ \" \t \n \r and \xHH only. UTF-8 needs no escape. In quotes,
- * `$name` is not a variable and `1k` is not a number.
+ * Returns the text as a double-quoted string. The lexer of nats-server accepts only the escapes \\ \" \t \n \r and
+ * \xHH. UTF-8 needs no escape. In quotes, `$name` is not a variable and `1k` is not a number.
  */
 export function quote(text: string): string {
   return `"${Array.from(text, escape).join('')}"`;

@@ -3,11 +3,12 @@ import type { ConfMap } from './conf-text.ts';
 import type { ServerConfig } from './server-config.ts';
 
 /**
- * Returns the JetStream limits of the account LAB for one server's configuration. A leaf node gets none, because it has
- * its own JetStream.
+ * Returns the JetStream limits of the account LAB for one server's configuration. An edge gets no limits, because it
+ * has its own JetStream.
  *
- * A lab of one node omits a storage or memory limit that is more than half of what the server has. A standalone server
- * reserves both the account's limit and the size of its streams, and refuses the account if the sum is too large.
+ * In a lab of one node, the account's storage or memory limit is left out if it exceeds half of the server's own limit.
+ * A standalone server reserves both the account's limit and the size of the account's streams, and refuses the account
+ * if the sum exceeds the server's limit.
  */
 export function accountLimitsOn({ access, cluster, joined, limits: store }: ServerConfig): Limits {
   if (joined?.leafDials !== undefined) return {};
@@ -17,7 +18,10 @@ export function accountLimitsOn({ access, cluster, joined, limits: store }: Serv
   return limits;
 }
 
-/** The value of `jetstream` in an account of the configuration. */
+/**
+ * Returns the value of an account's `jetstream` field in the server configuration: the limits, or `enabled` if none is
+ * set.
+ */
 export function accountJetStream(limits: Limits): ConfMap | 'enabled' {
   const map = withoutUnset({
     max_bytes_required: limits.max_bytes_required,
@@ -47,8 +51,8 @@ export function jwtJetStream(limits: Limits): ConfMap {
 }
 
 /**
- * The limits of the server, split by where they stand in its configuration: at the top level, or in the `jetstream`
- * block.
+ * Returns the server-wide limits, grouped by where they go in the configuration: at the top level, or in the
+ * `jetstream` block.
  */
 export function serverLimits({ access }: ServerConfig): { top: ConfMap; jetstream: ConfMap } {
   const { max_payload, sync_interval: sync } = access?.limits?.values ?? {};

@@ -39,7 +39,10 @@ export function listenersMap(ports: NodePorts, { websocket, mqtt, clusterSize }:
   };
 }
 
-/** Finds a block in the user's configuration lines that would replace one of the lab's listeners. */
+/**
+ * Finds a `websocket` or `mqtt` block in the user's added configuration lines that would replace a listener that Jetlab
+ * has turned on. Returns `null` if there is none.
+ */
 export function findOwnListener(
   additions: string,
   listeners: Listeners,

@@ -8,8 +8,8 @@ import { checkAdditions } from './additions.ts';
 import { bindToLoopback } from './loopback.ts';
 
 /**
- * Ways to write a listener without a host, as pairs of variable definitions and listener fields. With port -1, the
- * system chooses a free port.
+ * Different ways to write a listener's port without a public host. Each entry is a pair: the variable definitions, then
+ * the fields of the listener block. With port -1, the system chooses a free port.
  */
 const addresses = fc.constantFrom(
   ['', 'port: -1'],
@@ -38,7 +38,7 @@ const layouts = fc.constantFrom(
   (name: string, inside: string) => `BLOCK = { ${inside} }\n${name}: $BLOCK`,
 );
 
-/** Whether the port answers on 127.0.0.2. On Linux, that shows that it is open on every interface. */
+/** Whether the port answers on 127.0.0.2. On Linux, an answer there shows that the port is open on every interface. */
 async function answersElsewhere(port: number): Promise<boolean> {
   const socket = connect(port, '127.0.0.2');
   const isOpen = await once(socket, 'connect').then(

@@ -52,7 +52,7 @@ export function findHiddenHost(file: ConfBlock): { offset: number; reason: strin
 }
 
 /**
- * The hosts that the user's configuration lines name for their listeners.
+ * Returns the hosts that the user's added configuration lines give to their listener blocks.
  *
  * @public for optional features
  */
@@ -74,8 +74,8 @@ function listenersIn(file: ConfBlock): ConfBlock[] {
 }
 
 /**
- * Returns the edits that set the host of a listener block. The server applies the fields of a block in a random order,
- * so all fields that set the host must set the same one.
+ * Returns the text edits that give a listener block a host where it lacks one. `host`, `net` and `listen` can each set
+ * the host, and the server applies them in a random order, so they must all name the same host.
  */
 function editsOf(block: ConfBlock): Edit[] {
   const hosts = fields(block, 'host', 'net');

@@ -7,8 +7,8 @@ const URL_PASSWORD = /(\b[a-z][a-z0-9+.-]*:\/\/[^\s/:@"']*:)([^\s/@"']+)(@)/gi;
 const KEYS = /\bS[ACNOUX][A-Z2-7]{56}\b|\beyJ[\w-]+\.[\w-]+\.[\w-]+/g;
 
 /**
- * The text with its secrets masked: passwords of fields (`password: "…"`) and of URLs (`nats-route://user:…@`), seeds
- * of NKeys and JWTs.
+ * Returns the text with these secrets masked: passwords in fields (`password: "…"`), passwords in URLs
+ * (`nats-route://user:…@`), NKey seeds, and JWTs.
  */
 export function maskSecrets(text: string): string {
   return text.replace(PASSWORD_FIELD, `$1"${MASK}"`).replace(URL_PASSWORD, `$1${MASK}$3`).replace(KEYS, MASK);

@@ -1,7 +1,9 @@
 import { parseConf, type ConfNode } from '#domain/server-config/parse-conf.ts';
 import { additionsFor } from './additions.ts';
 
-/** What nats-server reads from outside its configuration because of the user's lines. */
+/**
+ * The environment variables and files that nats-server reads because the user's added configuration lines name them.
+ */
 export interface OutsideReads {
   /** The names of environment variables. */
   variables: string[];
@@ -9,7 +11,10 @@ export interface OutsideReads {
   files: string[];
 }
 
-/** The fields whose value is a path: certificates and keys of `tls`, and the login of a leaf node's remote. */
+/**
+ * Matches the names of the fields whose value is a path: the certificates and keys in a `tls` block, and the
+ * credentials file of a leaf node remote.
+ */
 const FILE_FIELD = /(?:_file|^creds|^credentials)$/i;
 
 /** Finds the environment variables and files that the user's configuration lines name. */

@@ -11,10 +11,12 @@ import { LAB_PASSWORD, ROUTE_USER, type ClusterConfig, type JoinedConfig, type S
 const HOST = '127.0.0.1';
 
 /**
- * nats-server.conf of one node, for nats-server 2.10 and later. With this configuration the servers can reach each
- * other only through the link proxies. A server test proves it: it cuts a node off and reads every /routez.
+ * Renders the nats-server.conf of one node, for nats-server 2.10 and later. With this configuration the servers can
+ * reach each other only through the link proxies. A test with real servers checks that: it cuts a node off and reads
+ * /routez on every node.
  *
- * There is no `log_file`: the broker host reads stderr, which also has the fatal lines of a failed start.
+ * The file sets no `log_file`. The broker host reads the log from stderr, which also has the fatal lines of a failed
+ * start.
  */
 export function renderServerConfig(c: ServerConfig): string {
   const limits = serverLimits(c);
@@ -55,8 +57,8 @@ function clusterMap(c: ServerConfig, cluster: ClusterConfig): ConfMap {
   return {
     name: cluster.name,
     listen: `${HOST}:${c.ports.route}`,
-    // Servers advertise this address to each other, and nothing listens on it. Without this line they advertise their
-    // real route ports and bypass the proxies.
+    // Advertise an address on which nothing listens. Otherwise the servers would learn each other's real route ports
+    // and bypass the link proxies.
     advertise: `${HOST}:1`,
     // `no_advertise` affects only client addresses. It is `false`, so that clients learn the addresses of all proxies.
     no_advertise: false,
@@ -86,8 +88,8 @@ function leafRemote(dials: readonly number[], access: ServerConfig['access']): C
 
 function joinedMap(c: ServerConfig, { gateway, leafPort, leafDials }: JoinedConfig): ConfMap {
   const password = c.secrets.routePassword;
-  // Gateways and leaf connections have no ping interval of their own. With this value a server notices a silent
-  // connection after 6 s.
+  // Set the server-wide ping interval, because gateways and leaf connections have no such setting of their own. With
+  // this value a server notices a silent connection after 6 s.
   const map: ConfMap = { ping_interval: '2s', ping_max: 2 };
   if (gateway !== undefined) {
     // The server requires the gateway to have the name of its cluster.
@@ -99,9 +101,9 @@ function joinedMap(c: ServerConfig, { gateway, leafPort, leafDials }: JoinedConf
       // proxies when a link is cut.
       advertise: `${HOST}:1`,
       reject_unknown_cluster: true,
-      // The user name differs per region, which keeps a node from using another node's proxies to the other region.
-      // Servers of a region pass these proxy addresses on to each other, but without the login. A node that dials such
-      // an address sends its own region's login, which the other region refuses.
+      // Each region has its own gateway user name, so that a node cannot use the link proxies of another node. The
+      // servers of a region tell each other their proxy addresses, but without the login. A node that dials such an
+      // address therefore logs in with its own region's name, which the remote region refuses.
       authorization: { user: name, password, timeout: 2 },
       gateways: gateway.remotes.map((remote) => ({
         name: remote.name,

@@ -3,7 +3,9 @@ import type { AccountExtras, LabAccess } from '#domain/access/lab-access.ts';
 import type { NodeName, NodePorts } from '#domain/lab/node.ts';
 import type { ServerListeners } from './listeners.ts';
 
-/** The input for the configuration of one server. Paths are absolute, in the form of the platform. */
+/**
+ * The input for rendering the configuration of one server. Paths are absolute and use the separators of the platform.
+ */
 export interface ServerConfig {
   node: NodeName;
   ports: NodePorts;
@@ -20,10 +22,10 @@ export interface ServerConfig {
   cluster: ClusterConfig | null;
   /** How this server reaches the other sites. Set only in a lab of several sites. */
   joined?: JoinedConfig;
-  /** Set only in a lab with changed members. */
+  /** Set only if nodes were added to the lab or removed from it. */
   member?: MemberConfig;
   secrets: LabSecrets;
-  /** Subject mappings and more users of the account for applications. */
+  /** The subject mappings and the additional users of the account LAB. */
   account?: AccountExtras;
   /** How clients log in. By default, they need no credentials. `dir` is the folder with the certificates. */
   access?: LabAccess & { dir: string };
@@ -34,7 +36,7 @@ export interface ServerConfig {
 
 export interface ClusterConfig {
   name: string;
-  /** Listening ports of the link proxies that this node connects to. JetStream needs at least one. */
+  /** The listening ports of the link proxies to which this node opens routes. JetStream needs at least one route. */
   dials: number[];
 }
 

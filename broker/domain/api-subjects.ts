@@ -56,13 +56,17 @@ export function withPrefix(subject: string, prefix: string): string {
   return subject.startsWith(`${API_PREFIX}.`) ? prefix + subject.slice(API_PREFIX.length) : subject;
 }
 
-/** Whether only the meta leader answers the request. If there is none, the request is lost and no answer ever comes. */
+/**
+ * Whether only the meta leader answers requests on this subject. While there is no meta leader, such a request is lost
+ * and never answered.
+ */
 export function isForMetaLeader(subject: string): boolean {
   return /^\$JS\.API\.(STREAM|CONSUMER)\.(CREATE|UPDATE|DELETE|RESTORE)\./.test(subject);
 }
 
 /**
- * Returns the stream that a permission for this API subject lets a user read: ORDERS for `$JS.API.STREAM.INFO.ORDERS`.
+ * Returns the stream that a user can read if allowed to publish to this API subject: ORDERS for
+ * `$JS.API.STREAM.INFO.ORDERS`. Returns `undefined` for other subjects.
  */
 export function streamReadBy(subject: string): string | undefined {
   return /^\$JS\.API\.(?:STREAM\.(?:INFO|\*)|DIRECT\.GET)\.([^.*>]+)(?:\.>)?$/.exec(subject)?.[1];

@@ -4,7 +4,9 @@ import { z } from 'zod';
 export const Figure = z.object({ label: z.string(), value: z.string() });
 export type Figure = z.infer<typeof Figure>;
 
-/** The check was made, and the problem is absent. `evidence` has at least one figure that shows this. */
+/**
+ * The result of a check that has shown its problem to be absent. `evidence` has at least one figure that shows this.
+ */
 export const RuledOut = z.object({
   result: z.literal('ruled-out'),
   /** What the figures show, as a sentence: "It is not paused." */
@@ -18,7 +20,7 @@ export const NotChecked = z.object({
   result: z.literal('not-checked'),
   /** What is unknown, as a phrase: "Whether a permission is missing". */
   text: z.string(),
-  /** Why, as a clause: "Jetlab cannot read the logs of these servers". */
+  /** Why the check could not be made, as a clause: "Jetlab cannot read the logs of these servers". */
   because: z.string(),
 });
 export type NotChecked = z.infer<typeof NotChecked>;
@@ -28,8 +30,9 @@ export const Found = z.object({ result: z.literal('found'), text: z.string(), ev
 export type Found = z.infer<typeof Found>;
 
 /**
- * The result of any check: in `jetlab why`, the audit, a request or a trial. Only `ruled-out` may be shown as "ok" or
- * "passed". A check that did not find its problem, and has no figures that exclude it, is `not-checked`.
+ * The result of one check for a problem, for example in `jetlab why` or in the audit. Only `ruled-out` may be shown as
+ * "ok" or "passed". If a check did not find its problem but has no figures that exclude it, the result is
+ * `not-checked`.
  */
 export const CheckResult = z.discriminatedUnion('result', [Found, RuledOut, NotChecked]);
 export type CheckResult = z.infer<typeof CheckResult>;

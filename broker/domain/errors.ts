@@ -11,7 +11,10 @@ export interface Explanation {
   help: string;
 }
 
-/** Each catalogue adds itself with `declare module`, so that the compiler knows every code and its facts. */
+/**
+ * The registry of error catalogues. Each catalogue adds itself to this interface with `declare module`, so that the
+ * compiler knows every error code and the type of its details.
+ */
 export interface Catalogues {}
 
 type Explain<C> = {

@@ -42,8 +42,8 @@ z.config({
 });
 
 /**
- * Describes a value of the wrong type. Where text is expected, the value is not repeated: it can be a password that
- * looks like a number.
+ * Describes a value of the wrong type. If text was expected, the description names only the value's type, because the
+ * value may be a password that was parsed as a number.
  */
 function wrongType(wanted: string, found: unknown): string {
   if (found === undefined) return `it is missing, and must be ${wanted}`;

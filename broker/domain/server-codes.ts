@@ -277,7 +277,7 @@ export const SERVER_ADVICE: Record<number, string> = {
   10227: 'Only the server sets the header Nats-Stream-Source. Remove it.',
 };
 
-/** The server's error code for a stream that none of its servers runs. */
+/** The server's error code for an offline stream: none of the servers that hold its replicas is running it. */
 export const STREAM_OFFLINE = 10118;
-/** The server's error code for a consumer that none of its servers runs. */
+/** The server's error code for an offline consumer: none of the servers that hold its replicas is running it. */
 export const CONSUMER_OFFLINE = 10119;

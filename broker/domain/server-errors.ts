@@ -4,7 +4,7 @@ import { natsError } from './nats-errors.ts';
 import { FIELD_LABELS, INVALID_CONFIG, PLACEMENT_ADVICE, SERVER_ADVICE } from './server-codes.ts';
 import { isBucketStream } from './stream/bucket-stream.ts';
 
-/** A refusal in a JetStream API answer. */
+/** The `error` object in a response of the JetStream API. */
 export interface ServerError {
   /** Like an HTTP status. */
   code: number;
@@ -20,9 +20,9 @@ export interface RequestContext {
   consumer?: string;
   /** The Raft group of a stepdown request. */
   group?: string;
-  /** The stream with overlapping subjects, if known. */
+  /** For an error about overlapping subjects: the name of the other stream, if known. */
   other?: string | null;
-  /** The field to blame if the client library refuses the request before sending it. */
+  /** The configuration field that the error names if the client library refuses the request before sending it. */
   field?: string;
   /** How long Jetlab waited for the answer. */
   timeoutMs?: number;
@@ -31,8 +31,8 @@ export interface RequestContext {
 }
 
 /**
- * Turns a server's refusal into a JetlabError. Keeps the numeric code and the server's own text, as details and as
- * cause. Codes: `server/errors.json` of nats-server 2.15.
+ * Turns the error in a JetStream API response into a JetlabError. The numeric code and the server's own text are kept
+ * in its details and cause. The codes are those of `server/errors.json` in nats-server 2.15.
  */
 export function translateServerError(error: ServerError, context: RequestContext): JetlabError {
   const { err_code: serverCode, description } = error;
@@ -100,8 +100,9 @@ const EXHAUSTED = new Set([10002, 10023, 10026, 10027, 10028, 10047, 10077]);
 const NO_STORAGE = new Set([10002, 10028, 10047]);
 
 /**
- * Returns specific advice for a reached limit, or `null` if the error's general help applies. Buckets get their own
- * advice, because the general help says to delete something, which is bad advice for their data.
+ * Returns specific advice for an error about a reached limit, or `null` if the error's general help applies. KV buckets
+ * and object stores get their own advice, because the general help tells the user to delete something, which is bad
+ * advice for their data.
  */
 function exhaustedAdvice({ err_code: serverCode, description }: ServerError, stream: string): string | null {
   if (description === 'message too large') return TOO_LARGE_FOR_A_FILE;
@@ -114,8 +115,8 @@ function exhaustedAdvice({ err_code: serverCode, description }: ServerError, str
 }
 
 /**
- * The field that the server complains about. Nearly every error of a stream's configuration has the code 10052, so this
- * looks for known words in the description, the most specific first.
+ * Returns the configuration field that a server error is about. Nearly every error in a stream's configuration has the
+ * code 10052, so this looks for known words in the description, the most specific first.
  */
 function fieldOf(serverCode: number, description: string): string | null {
   const unknownField = /unknown field "([^"]+)"/.exec(description)?.[1];

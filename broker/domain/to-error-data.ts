@@ -3,7 +3,7 @@ import { JetlabError, type ErrorData } from './errors.ts';
 import { fileError } from './text/file-errors.ts';
 import { failedPath, isDatabaseDamage, isDiskFull, workspaceError } from './workspace-errors.ts';
 
-/** The system's error codes that a wrong path causes. */
+/** The operating system's error codes for an unusable path, each with its explanation for the user. */
 const PATH_PROBLEMS = new Map<unknown, string>([
   ['ENOENT', 'there is no such file or folder'],
   ['ENOTDIR', 'a file is where the path needs a folder'],
@@ -17,8 +17,8 @@ const PATH_PROBLEMS = new Map<unknown, string>([
 ]);
 
 /**
- * Converts any thrown value to `ErrorData`. An error that is not from the catalogue gets the code `unexpected`, unless
- * the disk or a path is its cause.
+ * Converts any thrown value to `ErrorData`. A full disk, a damaged database and an unusable path get their own error
+ * codes. Any other value that is not a `JetlabError` gets the code `unexpected`.
  */
 export function toErrorData(error: unknown, name: string): ErrorData {
   if (error instanceof JetlabError) return error.toData();

@@ -53,8 +53,8 @@ declare module './errors.ts' {
 }
 
 /**
- * Returns instructions for recovering the lab's data by hand. `line` is the text of a setup.json that describes the
- * shape that the lab last had. `accounts` are the accounts with streams, besides the lab's own.
+ * Returns instructions for recovering the lab's data by hand. `line` is the content for a new setup.json, describing
+ * the lab's last shape; `null` if that is unknown. `accounts` are the accounts other than LAB that have streams.
  */
 function recoveryByHand({ line, accounts }: { line: string | null; accounts: string[] }): string {
   if (accounts.length > 0) {
@@ -76,7 +76,7 @@ export function isDiskFull(error: unknown): boolean {
   return DISK_FULL.test(field(error, 'code') ?? '') && field(error, 'syscall') !== 'watch';
 }
 
-/** Whether SQLite cannot read its file. */
+/** Whether the error means that the SQLite database file is damaged. */
 export function isDatabaseDamage(error: unknown): boolean {
   return DAMAGED.test(field(error, 'code') ?? '');
 }

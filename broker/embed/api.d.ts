@@ -2,7 +2,7 @@
 
 /**
  * The public API of `jetlab/cluster`: real NATS clusters for the tests of any project. All names are stable: they keep
- * their meaning in later versions. This file imports nothing, because it is installed as it is.
+ * their meaning in later versions. This file imports nothing, because it is copied into the npm package unchanged.
  */
 
 /** Options of `startCluster`. Unknown options are ignored, with a warning on standard error. */
@@ -10,8 +10,8 @@ export interface ClusterOptions {
   /** The number of servers: 3 by default. One server has no elections; five survive the loss of two. */
   nodes?: 1 | 3 | 5 | undefined;
   /**
-   * Path of the nats-server program, 2.10 or later. By default Jetlab uses `JETLAB_NATS_SERVER`, its cache or `PATH`,
-   * and downloads the official release if there is none.
+   * The path of the nats-server binary, 2.10 or later. By default Jetlab looks in `JETLAB_NATS_SERVER`, in its own
+   * cache and on `PATH`, and downloads the official release if it finds none.
    */
   server?: string | undefined;
   /**
@@ -23,7 +23,7 @@ export interface ClusterOptions {
   /**
    * How long a Raft group stays without a leader after its leader was killed, paused or cut off. `'server'`, the
    * default, waits for the servers' election timeout: 4 to 9 s, as in production. `'quick'` starts a normal election at
-   * once. Use it for tests that need a new leader and do not measure how long the election takes.
+   * once. Use `'quick'` for tests that need a new leader and do not measure how long the election takes.
    */
   elections?: 'server' | 'quick' | undefined;
   /**
@@ -32,19 +32,22 @@ export interface ClusterOptions {
    */
   keepLogs?: string | undefined;
   /**
-   * Lines for the configuration of every server, such as `max_payload: 8MB`. `{node}` is the number of the node. Ports,
-   * accounts, JetStream and the cluster are Jetlab's own, and cannot be set.
+   * Lines to add to the configuration of every server, such as `max_payload: 8MB`. `{node}` is replaced with the number
+   * of the node. Jetlab sets the ports, accounts, JetStream and cluster settings itself, so these lines cannot set
+   * them.
    */
   config?: string | undefined;
   /**
-   * The folder of a `jetlab.yaml`. The cluster starts with the project's nodes, server settings, users, streams,
+   * A folder with a `jetlab.yaml`. The cluster starts with that project's nodes, server settings, users, streams,
    * consumers, mappings, buckets, object stores and first messages, and `reset` returns to that state. The options
-   * `nodes`, `server` and `websocket` replace the project's, and the lines of `config` come after the project's.
+   * `nodes`, `server` and `websocket` override the project's settings. The lines of `config` are appended to the
+   * project's configuration lines.
    */
   project?: string | undefined;
   /**
-   * Opens a WebSocket listener on every node, at `websocketUrls`. With `true`, pages on localhost and programs may
-   * connect. `origins` names the allowed pages instead: `https://app.example.com`, or the word `localhost`.
+   * Opens a WebSocket listener on every node, at `websocketUrls`. With `true`, web pages on localhost and clients
+   * outside a browser may connect. Use `origins` to list the allowed pages instead: `https://app.example.com`, or the
+   * word `localhost`.
    */
   websocket?: boolean | { origins: string[] } | undefined;
 }
@@ -111,13 +114,14 @@ export interface HitMessage {
 
 /** A fault that waits for matching messages. `heal` removes it. */
 export interface Trip {
-  /** Waits until the fault has hit all of its messages, and resolves with the first. */
+  /** Waits until the fault has hit as many messages as its `count` asks for, and resolves with the first of them. */
   hit(patience?: Patience): Promise<HitMessage>;
 }
 
 /**
- * Injects faults for single messages into all connections with one name: `connect({ servers, name: 'orders-api' })`. At
- * least one of them must already have connected. Each call resolves as soon as the fault is armed.
+ * Injects faults that hit single messages of one client. A client is all connections with the same name, as in
+ * `connect({ servers, name: 'orders-api' })`. At least one such connection must already have been made. Each call
+ * resolves as soon as the fault is armed.
  */
 export interface Client {
   /** The publish never reaches the server. */
@@ -126,13 +130,16 @@ export interface Client {
   loseNextAck(options?: Next): Promise<Trip>;
   /** The ack of a stored publish comes late: after 6,000 ms by default. */
   delayNextAck(options?: Next & { delayMs?: number | undefined }): Promise<Trip>;
-  /** A message of a consumer never reaches the client. */
+  /** A delivery from a consumer never reaches the client. */
   loseNextDelivery(options?: NextDelivery): Promise<Trip>;
   /** The client's ack never reaches the server, so the server redelivers the message after `ack_wait`. */
   loseNextDeliveryAck(options?: NextDelivery): Promise<Trip>;
   /** The next delivery, and all data behind it on the connection, arrives late: after 1,000 ms by default. */
   slowNextDelivery(options?: NextDelivery & { delayMs?: number | undefined }): Promise<Trip>;
-  /** Resets the connection instead of passing on the next ack: a stream's ack, or the client's. */
+  /**
+   * Resets the connection instead of passing on the next ack. By default that is a stream's ack of a publish. With
+   * `consumer`, it is the client's ack of a delivery.
+   */
   cutBeforeNextAck(options?: NextDelivery): Promise<Trip>;
   /** The publish is not stored, and the client gets the refusal that a server would send: `no-responders` by default. */
   refuseNextPublish(
@@ -140,7 +147,7 @@ export interface Client {
   ): Promise<Trip>;
 }
 
-/** The traffic of a client that the links have observed since the watch began. */
+/** The traffic of a client that Jetlab's proxies have observed since the watch began. */
 export interface ClientFigures {
   /** Published messages. Each attempt counts. */
   published: number;
@@ -161,21 +168,24 @@ export interface ClientFigures {
 }
 
 /**
- * What happened to the messages of a client: the traffic that its links observed, compared with what the streams
- * contain.
+ * What happened to the messages of a client. Jetlab compares the traffic that its proxies observed with the contents of
+ * the streams.
  */
 export interface ClientVerdict {
   /** Distinct messages that were published to streams. Attempts to send the same message count once. */
   published: number;
   stored: number;
-  /** Distinct messages that consumers delivered, and those among them that arrived more than once. */
+  /**
+   * How many distinct messages consumers delivered to the client. `takenAgain` counts those that arrived more than
+   * once.
+   */
   taken: number;
   takenAgain: number;
   lost: number;
   storedTwice: number;
   /** Messages that were redelivered and processed again, so that the client's result was stored twice. */
   handledTwice: number;
-  /** Messages that a later message on the same subject overtook. */
+  /** How many messages were stored or handled after a later message on the same subject. */
   outOfOrder: number;
   /** Messages that still waited for a retry or a redelivery when `verdict` reached its timeout. */
   open: number;
@@ -233,7 +243,7 @@ export interface Members {
     replicas: number;
     members: string[];
     leader: string | null;
-    /** Whether its only copy was on the removed node. */
+    /** Whether the only copy of this stream or consumer was on the removed node. */
     isLost: boolean;
   }[];
 }
@@ -244,9 +254,9 @@ export interface Loss {
 }
 
 /**
- * A cluster of real servers. Each call that breaks something resolves when the servers, the operating system or a
- * measurement confirm the effect. Otherwise it rejects with a `ClusterError` that says what to do. Faults last until
- * `heal`, `resume` or `start`.
+ * A running cluster of nats-server processes. Each call that injects a fault resolves once the servers, the operating
+ * system or a measurement confirm the effect. Otherwise it rejects with a `ClusterError` that says what to do. Faults
+ * last until `heal`, `resume` or `start`.
  */
 export interface Cluster extends AsyncDisposable {
   /** The addresses of all nodes: `connect({ servers: cluster.urls })`. No user or password is needed. */
@@ -257,7 +267,7 @@ export interface Cluster extends AsyncDisposable {
   readonly nodes: readonly ClusterNode[];
   /**
    * A sentence for each part of the project that this cluster leaves out, and for each file that was read from outside
-   * the project's folder. They are also printed to standard error. Empty without the option `project`.
+   * the project's folder. These notes are also printed to standard error. Empty without the option `project`.
    */
   readonly projectNotes: readonly string[];
 
@@ -308,7 +318,7 @@ export interface Cluster extends AsyncDisposable {
   /** Removes a node from the cluster permanently. Clients that use its address then reach another node. */
   removeNode(node: string, options?: Loss): Promise<Members>;
   /**
-   * Puts a new node in the place of a dead or running one. It takes over the replicas and the address.
+   * Replaces a dead or running node with a new one. The new node takes over the old node's replicas and address.
    *
    *     await cluster.kill('n3');
    *     const { newNode } = await cluster.replaceNode('n3');
@@ -334,13 +344,13 @@ export interface Cluster extends AsyncDisposable {
   reset(): Promise<void>;
 
   /**
-   * Faults for single messages of one client.
+   * Returns an object that injects faults into single messages of the client with this connection name.
    *
    *     await cluster.client('orders-api').loseNextAck();
    */
   client(name: string): Client;
   /**
-   * Starts to observe the messages of a client. It may connect later.
+   * Starts to observe the messages of the client with this connection name. The client need not be connected yet.
    *
    *     const watch = await cluster.watch('orders-api');
    *     …
@@ -372,7 +382,10 @@ export interface Cluster extends AsyncDisposable {
   close(): Promise<void>;
 }
 
-/** A call that was refused, or whose effect could not be proved. The message says what happened and what to do. */
+/**
+ * The error of a call that was refused, or whose effect could not be confirmed. The message says what happened and what
+ * to do.
+ */
 export declare class ClusterError extends Error {
   override readonly name: 'ClusterError';
   /** The error code, for programs to check: `node-unknown`, `stream-not-found`, `no-leader`, … */
@@ -381,8 +394,8 @@ export declare class ClusterError extends Error {
 }
 
 /**
- * Starts a cluster of real nats-server processes with JetStream. It has its own ports and its own folder, and it ends
- * with this process, even if this process is killed.
+ * Starts a cluster of real nats-server processes with JetStream. The cluster has its own ports and its own folder. It
+ * ends when the calling process ends, even if that process is killed.
  *
  *     await using cluster = await startCluster();
  *     const nc = await connect({ servers: cluster.urls });

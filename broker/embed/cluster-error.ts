@@ -20,7 +20,10 @@ const HELP: Partial<Record<ErrorCode, string>> = {
   'unsupported-here': 'Skip this test on this system.',
 };
 
-/** An error with its advice in the message, since a test runner shows little else. */
+/**
+ * The error that `jetlab/cluster` throws. Its message includes the advice on what to do, because a test runner shows
+ * little besides the message.
+ */
 export class ClusterError extends Error implements api.ClusterError {
   override readonly name = 'ClusterError';
   readonly code: string;

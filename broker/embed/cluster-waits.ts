@@ -10,7 +10,7 @@ import { waitOrThrow } from './wait-or-throw.ts';
 
 /** How long to wait for a leader. After a crash an election takes up to 9 s. */
 const ELECTION_MS = 20_000;
-/** How long a stream that was just created can take to appear on every monitor port. */
+/** The longest time that a newly created stream may take to appear in the monitoring data of every node. */
 const NEW_STREAM_MS = 1_000;
 
 /** Waits for leaders and replicas. After a timeout, the error says what was missing. */
@@ -86,7 +86,10 @@ export class ClusterWaits {
     return new ClusterError(`${kind}-not-found`, words.join(' '));
   }
 
-  /** Returns why the group is not ready yet, in a few words for each member. */
+  /**
+   * Returns the reasons why the group is not ready yet: that it has no leader, or one phrase for each replica that is
+   * not up to date.
+   */
   #unready({ label, leader, members, quorum }: RaftGroup): string[] {
     if (leader === null || !quorum.held) return [`${label} has no leader with a majority`];
     const isBroken = this.#options.injector.set.length > 0;
@@ -96,8 +99,8 @@ export class ClusterWaits {
   }
 
   /**
-   * Reports the replicas that the leader itself considers behind. After a restart, the leader can still report a
-   * replica as behind for a moment after the replica has caught up.
+   * Returns a phrase for each follower that the stream's leader does not report as current. After a restart, the leader
+   * can still report a replica as behind for a moment after the replica has caught up.
    */
   async #behind({ label, leader, members }: RaftGroup): Promise<string[]> {
     if (leader === null || members.length < 2) return [];

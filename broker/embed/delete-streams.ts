@@ -7,7 +7,8 @@ const DELETED_AT_ONCE = 16;
 /** Deletes all streams of one account. */
 export async function deleteStreams(jetStream: ReturnType<typeof jetStreamOn>): Promise<void> {
   const context = { request: 'the streams' };
-  // Asks again until the list is empty: it comes in pages, and a deletion can fail during an election after a fault.
+  // Repeat until no stream is listed. The list comes in pages, and a deletion can fail during an election after a
+  // fault.
   const deleteAll = async (): Promise<boolean> => {
     const streams = (await jetStream.streamNames(context)).streams ?? [];
     for (let at = 0; at < streams.length; at += DELETED_AT_ONCE)

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { forAllTests } from '../testing/for-all-tests.ts';
 import { UserProject } from './testing/open-user-project.ts';
 
-/** The examples of the manual, copied into another project and run as its users run them. */
+/** A simulated user's project with a copy of docs/examples, so that the tests run the examples the way users do. */
 const project = forAllTests(async () => {
   const opened = await UserProject.open();
   await cp(join(import.meta.dirname, '../../docs/examples'), opened.dir, { recursive: true });

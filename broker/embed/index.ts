@@ -61,8 +61,8 @@ export const startCluster: typeof api.startCluster = (options = {}) =>
   });
 
 /**
- * Prints a warning about unknown options. They are no error, because programs may pass an object that also holds
- * options of their own.
+ * Prints a warning about unknown options. They are not an error, because a caller may pass an object that also holds
+ * its own options.
  */
 function warnOfUnknown(options: api.ClusterOptions): void {
   const unknown = Object.keys(options).filter((name) => !OPTIONS.includes(name));

@@ -1,6 +1,6 @@
 /**
- * Replacements for functions that Node 20 lacks. The build substitutes them for `Promise.withResolvers`, `Map.groupBy`
- * and `AsyncDisposableStack` in the code, so that no global is changed.
+ * Replacements for functions that Node 20 lacks. The build rewrites each use of `Promise.withResolvers`, `Map.groupBy`
+ * and `AsyncDisposableStack` to use this file, so no global has to be patched.
  */
 export function withResolvers<T>(): PromiseWithResolvers<T> {
   let resolve!: PromiseWithResolvers<T>['resolve'];

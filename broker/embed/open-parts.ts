@@ -37,7 +37,10 @@ export interface RunOptions {
   entries: { brokerHost: string; faultClient: string };
 }
 
-/** Everything that has to be closed with the cluster. */
+/**
+ * The resources of one test cluster, such as its folder, ports and processes. They are released when the cluster
+ * closes.
+ */
 export interface Parts {
   dir: string;
   runFile: string;
@@ -47,7 +50,7 @@ export interface Parts {
   cluster: Cluster;
   context: ClusterContext;
   injector: FaultInjector;
-  /** `null` if elections wait for the servers' own timeout. */
+  /** Speeds up leader elections. `null` unless the option `elections` is `quick`. */
   elections: QuickElections | null;
   project: OpenedProject | null;
   systemPassword: string;

@@ -11,7 +11,7 @@ const TIMEOUT_MS = 60_000;
 /**
  * Resolves when all nodes follow one meta leader, and that leader can place replicas on each of them.
  *
- * @param isWhole ends the wait when it returns false, because a node is down or a fault is set on purpose
+ * @param isWhole returns false while a node is deliberately down or a fault is active. The wait then ends at once.
  */
 export async function waitForPeers({ layout, logins }: Cluster, isWhole = () => true): Promise<void> {
   const { nodes, block } = layout;

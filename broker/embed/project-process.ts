@@ -12,7 +12,10 @@ const MAX_OUTPUT = 2_000;
 /** A project whose settings have been read. */
 export type OpenedProject = ProjectProcess & { settings: ProjectSettings };
 
-/** The process that reads a project and sets it up in a test cluster. It ends with `close`, or with this process. */
+/**
+ * A child process that reads a project and sets it up in a test cluster. It ends when `close` is called or its parent
+ * process ends.
+ */
 export class ProjectProcess {
   readonly #child: ChildProcess;
   readonly #closed: Promise<void>;
@@ -56,7 +59,10 @@ export class ProjectProcess {
     }
   }
 
-  /** What was left out of the project, and what was read from outside its folder. */
+  /**
+   * Sentences on the parts of the project that the test cluster leaves out, and on the files that were read from
+   * outside the project's folder.
+   */
   get notes(): string[] {
     return [...this.#notes];
   }
@@ -85,7 +91,7 @@ export class ProjectProcess {
     await this.#closed;
   }
 
-  /** Sends a message, unless it is `null`, and waits for the next one from the process. */
+  /** Sends `message` to the child process, unless it is `null`, and waits for the child's next message. */
   async #exchange(message: ToSetUp | null): Promise<FromSetUp> {
     this.#hold(true);
     const next = new Promise<FromSetUp>((done) => this.#child.once('message', (own) => done(own as FromSetUp)));
@@ -102,8 +108,8 @@ export class ProjectProcess {
   }
 
   /**
-   * Sets whether the child keeps this process alive. An idle child must not, or a test that has not closed its cluster
-   * would never exit.
+   * Sets whether the child process keeps this process from exiting. An idle child must not, or a test that has not
+   * closed its cluster would never exit.
    */
   #hold(isHeld: boolean): void {
     const { channel, stderr } = this.#child;
@@ -120,8 +126,8 @@ export class ProjectProcess {
 }
 
 /**
- * Returns the Node executable for the set-up process, which needs Node 22 or later. On an older Node, the launcher's
- * `script` finds or downloads one.
+ * Returns the Node executable for the set-up process, which needs Node 22 or later. If the running Node is older, this
+ * runs `script` (bin/node-path.mjs), which finds or downloads a newer one.
  */
 async function nodeForSetUp(script: string): Promise<string> {
   if (Number.parseInt(process.versions.node) >= 22) return process.execPath;

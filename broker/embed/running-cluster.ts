@@ -31,7 +31,7 @@ export class RunningCluster implements api.Cluster {
   readonly #waits: ClusterWaits;
   readonly #members: RunningMembers;
   /**
-   * Runs `heal`, `reset` and changes of the members one after the other, because the `Cluster` cannot run two starts at
+   * Runs `heal`, `reset` and changes of nodes or replicas one at a time, because `Cluster` cannot run two starts at
    * once.
    */
   readonly #repairs = new SerialQueue();
@@ -50,8 +50,8 @@ export class RunningCluster implements api.Cluster {
     try {
       await requireValidConfig(running.#parts.cluster, options);
       const { unlisted } = await running.#parts.cluster.start();
-      // Waits for nodes that the meta leader does not list yet. Otherwise a test would fail when it creates a stream
-      // with a replica on each node.
+      // Wait for the nodes that the meta leader does not list as peers yet. Otherwise a test would fail when it creates
+      // a stream with a replica on each node.
       if (unlisted.length > 0) await waitForPeers(running.#parts.cluster);
       await running.#setUpProject();
       return running;
@@ -258,7 +258,7 @@ export class RunningCluster implements api.Cluster {
     context.close();
     cluster.close();
     await host.close();
-    // Stops servers that are still running, which happens only if the broker host was killed.
+    // Stop any servers that are still running. There are some only if the broker host was killed.
     await endLeftovers(runFile);
     // The logs are complete now, because the broker host has written their last lines.
     this.#lastLogs = readLogs(this.#parts.dir);

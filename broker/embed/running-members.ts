@@ -7,7 +7,7 @@ import { MemberChanges, restoreSize } from '../member/index.ts';
 import type * as api from './api.d.ts';
 import { ClusterError } from './cluster-error.ts';
 
-/** Implements the methods of `jetlab/cluster` that change the members. */
+/** Implements the methods of `jetlab/cluster` that add, remove or replace nodes, or move replicas or leaders. */
 export class RunningMembers {
   readonly #cluster: Cluster;
   readonly #changes: MemberChanges;

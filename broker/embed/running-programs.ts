@@ -65,8 +65,8 @@ export async function watchOf(program: string, { programs, directPort, call }: P
   const from = Date.now();
   const figures = async () => {
     const found = (await programs.list()).find(({ name }) => name === program);
-    // Throws if the client's traffic cannot be read. Otherwise its figures would be 0 and its verdict would show no
-    // mistakes, whatever the client did.
+    // Throw if Jetlab cannot observe the client's traffic. Without this error, the client's figures would be 0 and its
+    // verdict would show no mistakes, whatever it did.
     if (found?.notWatched)
       throw new ClusterError('program-not-watched', `${program} cannot be watched. ${found.notWatched}`);
     if (found) return found;
@@ -97,8 +97,8 @@ export async function watchOf(program: string, { programs, directPort, call }: P
 }
 
 /**
- * Reads the verdict over a new connection, which it closes again. An earlier connection's node may be gone, and an open
- * connection would keep the test process alive.
+ * Computes the verdict, using a new connection that it closes afterwards. A connection is not kept, because its node
+ * may go away, and because an open connection would keep the test process alive.
  */
 async function readVerdict(question: Question, { programs, directPort }: Pick<Parts, 'programs' | 'directPort'>) {
   const connection = await connect({ servers: `127.0.0.1:${directPort()}`, reconnect: false });

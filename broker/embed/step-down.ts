@@ -6,7 +6,10 @@ import { pollUntil } from '../wait/index.ts';
 
 const ELECTION_MS = 10_000;
 
-/** Asks the leader of a stream or consumer to step down. `to` is `null` if no other node was elected. */
+/**
+ * Asks the leader of a stream or consumer to step down, and returns the old leader (`from`) and the new one (`to`).
+ * `to` is `null` if no other node was elected.
+ */
 export async function stepDown(
   group: RaftGroup,
   options: { portOf(node: NodeName): number; groups(): Promise<RaftGroup[]> },

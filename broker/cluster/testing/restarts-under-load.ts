@@ -16,8 +16,8 @@ interface Restarts {
 }
 
 /**
- * Restarts a cluster `rounds` times while three publishers work, with quick elections turned on. Every second round
- * kills all nodes at once instead of stopping them. Then compares the acked messages with the stored ones.
+ * Restarts a cluster `rounds` times, with quick elections turned on, while three clients publish. In alternate rounds,
+ * all nodes are killed at once instead of being stopped. At the end, compares the acked messages with the stored ones.
  */
 export async function restartsUnderLoad(rounds: number): Promise<Restarts> {
   await using lab = await startTestCluster({ elections: 'quick' });

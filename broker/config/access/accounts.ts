@@ -14,13 +14,13 @@ const NOTHING: AccountExtras = { mappings: [], roles: [] };
 /** The handshake timeout of the servers. The default of 2 s is too short for a slow link. */
 const HANDSHAKE_SECONDS = 10;
 
-/** Returns the name of the user as which Jetlab logs in to an account. */
+/** Returns the user name that Jetlab itself uses to log in to this account. */
 export function ownUser(account: string): string {
   return account === LAB_ACCOUNT ? LAB_USER : `jetlab@${account}`;
 }
 
 /**
- * The access settings of a server: encryption, accounts and users.
+ * Builds the part of a server's configuration that covers encryption, accounts and users.
  *
  * @param limits the JetStream limits of the account LAB
  */

@@ -5,10 +5,10 @@ import { makeCertificate, type Issuer } from './certificate.ts';
 const DAY_MS = 86_400_000;
 const AUTHORITY_DAYS = 3_650;
 const CERTIFICATE_DAYS = 365;
-/** Certificates that expire within this many days are renewed at a start. */
+/** When the lab starts, certificates that expire within this many days are renewed. */
 const RENEW_DAYS = 30;
 
-/** A new local authority with certificates for the servers and for clients. */
+/** Creates a local certificate authority, and issues a server certificate and a client certificate from it. */
 export function makeAuthority(now: number): Certificates {
   const name = 'Jetlab local authority';
   const until = new Date(now + AUTHORITY_DAYS * DAY_MS);

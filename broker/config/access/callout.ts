@@ -5,7 +5,10 @@ import type { LabAccess } from '#domain/access/lab-access.ts';
 import type { ConfMap } from '../conf-text.ts';
 import { keyOf, type KeyPair } from './keys.ts';
 
-/** The names of the callout service's files in the access folder. The `@` keeps them apart from the files of users. */
+/**
+ * The names of the auth callout service's files in the access folder. The `@` prevents a clash with the credentials
+ * file of a user.
+ */
 export const CALLOUT_FILES = {
   password: 'callout@service.password',
   creds: 'callout@service.creds',
@@ -13,7 +16,10 @@ export const CALLOUT_FILES = {
   sentinel: 'callout@client.creds',
 };
 
-/** The key pair with which the callout service signs its answers, unless the user has named another issuer. */
+/**
+ * Returns the default key pair with which the auth callout service signs its responses. It is not used if the user has
+ * configured another issuer.
+ */
 export function ownIssuer(access: LabAccess): KeyPair {
   return keyOf(access.root, 'account', 'callout/issuer');
 }
@@ -38,12 +44,12 @@ export function calloutMaps(access: LabAccess): { accounts: ConfMap; top: ConfMa
   const callout = {
     issuer: calloutIssuer(access),
     account: CALLOUT_ACCOUNT,
-    // "lab" is exempt because edges log in with it: the servers send every leaf connection to the callout unless its
-    // user is listed here.
+    // These users bypass the callout. The user "lab" is among them because edges log in as "lab", and the servers send
+    // every leaf connection to the callout unless its user is listed here.
     auth_users: [CALLOUT_USER, LAB_USER],
-    // Only the callout service's own account is listed, so the servers call the service only for logins that the
-    // configuration does not accept. Jetlab can then log in while the service is down, and users can change without a
-    // restart.
+    // List only the callout service's own account, so that the servers call the service only for logins that their
+    // configuration does not accept. Jetlab can then log in while the service is down, and users can be added or
+    // removed without a server restart.
     allowed_accounts: [CALLOUT_ACCOUNT],
     ...(xkey !== undefined && { xkey }),
   };

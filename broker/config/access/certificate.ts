@@ -9,7 +9,7 @@ export interface Issuer {
 
 interface CertificateOptions {
   name: string;
-  /** `null` makes a self-signed certificate, which may sign others. */
+  /** The authority that signs the certificate. With `null`, the certificate is self-signed and can sign others. */
   issuer: Issuer | null;
   from: Date;
   until: Date;

@@ -19,7 +19,7 @@ export function fileIn(dir: string, name: string): string {
   return dir.endsWith(separator) ? dir + name : dir + separator + name;
 }
 
-/** The name of the file with which a user logs in; `null` for a password. */
+/** Returns the name of the user's credentials file or NKey seed file, or `null` if the user logs in with a password. */
 export function loginFile(access: LabAccess, user: string): string | null {
   const safe = encodeURIComponent(user).replaceAll(/[!'()*~]/g, (letter) => `%${letter.charCodeAt(0).toString(16)}`);
   if (access.mode === 'operator') return `${safe}.creds`;

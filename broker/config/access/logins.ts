@@ -9,7 +9,7 @@ import { calloutPassword } from './callout.ts';
 import { keyOf, seedOf } from './keys.ts';
 import { accountKey, credentialsOf, systemCredentials } from './operator.ts';
 
-/** How a user of the lab logs in. */
+/** Returns the credentials and TLS settings with which a client connects as this user of the lab. */
 export function userLogin(access: LabAccess, account: string, user: string): Login {
   const tls = tlsOf(access);
   if (access.mode === 'operator') return { ...credentialsOf(access, account, user, user === LAB_USER), ...tls };
@@ -26,7 +26,7 @@ export interface OwnLogins {
   tenant(name: string): Login;
 }
 
-/** How Jetlab itself logs in. */
+/** Returns the credentials and TLS settings with which Jetlab itself connects to each account. */
 export function ownLogins(access: LabAccess, secrets: LabSecrets): OwnLogins {
   const tls = tlsOf(access);
   if (access.mode === 'operator') {
@@ -56,12 +56,15 @@ export function accountId(access: LabAccess, name: string): string {
   return access.mode === 'operator' ? accountKey(access, name).getPublicKey() : name;
 }
 
-/** The id by which the servers know a user with a password or a credentials file: its name, or its public key. */
+/**
+ * Returns the id by which the servers know a user: the public key in operator mode, else the user name. Not for a user
+ * who logs in with a bare NKey.
+ */
 export function userId(access: LabAccess, name: string): string {
   return access.mode === 'operator' ? keyOf(access.root, 'user', name).getPublicKey() : name;
 }
 
-/** The name of the account whose id a server reports. */
+/** Returns the account name for an account id that a server reports. An unknown id is returned unchanged. */
 export function accountName(access: LabAccess, id: string): string {
   const names = [SYSTEM_ACCOUNT, LAB_ACCOUNT, ...access.tenants.map(({ name }) => name), PLAY_ACCOUNT, CALLOUT_ACCOUNT];
   return names.find((name) => accountId(access, name) === id) ?? id;

@@ -91,8 +91,8 @@ export function systemCredentials(access: LabAccess) {
 }
 
 /**
- * The credentials with which a client reaches the auth callout in operator mode. They allow nothing themselves; the
- * client sends its password or token beside them.
+ * Returns the credentials with which a client triggers the auth callout in operator mode. They grant no permissions.
+ * The client sends its password or token along with them, for the callout service to check.
  */
 export function sentinelCredentials(access: LabAccess) {
   const key = keyOf(access.root, 'user', SENTINEL_USER);

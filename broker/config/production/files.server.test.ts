@@ -174,8 +174,8 @@ test('regions get gateways, and an edge connects to the first region, for every 
     const file = join(root, `${dirname(path)}-joined.conf`);
     await writeFile(file, text);
     execFileSync(testServerProgram().path, ['-t', '-c', file], { env: place, stdio: 'pipe' });
-    // Each server of a region needs four route and gateway addresses, because it takes their number as the size of the
-    // meta group. n5 is the edge.
+    // Each server of a region must list four route and gateway addresses in total, because it takes that count as the
+    // size of the meta group. n5 is an edge, so it lists none.
     expect(addresses(text), path).toHaveLength(path.startsWith('n5/') ? 0 : 4);
   }
   const files = productionFiles(joined, 'helm');

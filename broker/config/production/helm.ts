@@ -12,8 +12,8 @@ const variable = (name: string): string => `<< $${name} >>`;
 const when = (isSo: boolean, ...lines: string[]): string[] => (isSo ? lines : []);
 
 /**
- * Values for the chart `nats/nats` of the NATS project, one release for each site. The chart writes nats.conf itself, and
- * `merge` adds to it.
+ * Returns the values file of one site for the official Helm chart `nats/nats`. Each site is a separate Helm release.
+ * The chart generates nats.conf itself, and the `merge` keys in the values add settings to that file.
  */
 export function helmValues(shape: Shape, site: LabSite): string {
   const { sites, version, additions } = shape;
@@ -130,7 +130,10 @@ export function helmValues(shape: Shape, site: LabSite): string {
   ].join('\n');
 }
 
-/** Writes strings as JSON strings, which are valid YAML, so that no text is read as another type. */
+/**
+ * Renders a map as YAML lines. Strings are written as JSON strings, which are valid YAML, so that none is read as a
+ * number or a boolean.
+ */
 function yamlLines(map: ConfMap, indent: number): string[] {
   const space = ' '.repeat(indent);
   return Object.entries(map).flatMap(([key, value]) => {

@@ -6,7 +6,7 @@ import { accountsElsewhere, passwordUsers } from '../access/index.ts';
 import type { ConfMap } from '../conf-text.ts';
 import { SYSTEM_USER } from '../server-config.ts';
 
-/** The settings that the lab's servers share with the exported production servers. */
+/** The settings of the lab that are carried over into the exported production files. */
 export interface Shape {
   /** The lab's regions (clusters) and edges (leaf nodes). */
   sites: readonly LabSite[];
@@ -35,7 +35,10 @@ export function passwordVariables({ account, access }: Pick<Shape, 'account' | '
   return [...new Set([SYSTEM_USER, ...passwordUsers(account, access)].map(passwordVariable))];
 }
 
-/** Comment lines that list what the exported files omit: certificates and keys are made only for the lab. */
+/**
+ * Returns comment lines that tell the reader of an exported file what it omits: the lab's certificates and JWTs, which
+ * work only in the lab.
+ */
 export function leftOut({ access }: Pick<Shape, 'access'>): string[] {
   return [
     ...(access.encryption === 'none'
@@ -60,8 +63,8 @@ export function accountsOf({ account, access }: Shape, reference: (variable: str
 }
 
 /**
- * The name of the environment variable from which an edge reads the URL of the first region, including the edge's
- * login. URL and login share one variable, because the server expands a variable only if it is the whole value.
+ * The name of the environment variable that gives an edge the URL of the region that it connects to, including the user
+ * name and password. They share one variable, because the server expands a variable only if it is the whole value.
  */
 export const UPSTREAM = 'UPSTREAM_URL';
 

@@ -5,14 +5,14 @@ import { PlannedMapping, PlannedRole } from './roles.ts';
 /**
  * How applications log in to the lab.
  *
- * - `open`: without credentials. The users below can log in too.
+ * - `open`: without credentials. A client can still log in as one of the configured users.
  * - `users`: with a password or an NKey.
  * - `operator`: with a credentials file, which has a JWT. The accounts are signed by an operator.
  */
 export const LoginMode = z.enum(['open', 'users', 'operator']);
 export type LoginMode = z.infer<typeof LoginMode>;
 
-/** `mutual`: clients also need a certificate. */
+/** Whether client connections use TLS. With `mutual`, clients must also present a certificate. */
 export const Encryption = z.enum(['none', 'tls', 'mutual']);
 export type Encryption = z.infer<typeof Encryption>;
 
@@ -42,7 +42,8 @@ export type AccessAccount = z.infer<typeof AccessAccount>;
 /** A subject that one account shares with another: an export and the matching import. */
 export const Share = z.object({
   /**
-   * `stream`: messages go to the other account. `service`: requests come from the other account, and replies go back.
+   * `stream`: messages go from the exporting account to the importing one. `service`: the importing account sends
+   * requests, and the exporting account replies.
    */
   kind: z.enum(['stream', 'service']),
   subject: z.string(),

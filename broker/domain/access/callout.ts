@@ -16,10 +16,11 @@ export const Callout = z.strictObject({
 export type Callout = z.infer<typeof Callout>;
 
 /**
- * The account in which the servers send their requests to the callout service. A user cannot give an account this name.
+ * The account in which the servers send their requests to the auth callout service. The name is reserved: no other
+ * account can have it.
  */
 export const CALLOUT_ACCOUNT = 'jetlab@auth';
-/** The user as which the callout service logs in. Jetlab logs in as this user too, to listen for refused logins. */
+/** The user name of the auth callout service. Jetlab also logs in with this name, to listen for refused logins. */
 export const CALLOUT_USER = 'jetlab@callout';
 /**
  * In operator mode, a client connects with this user's credentials file to have its login checked by the callout

@@ -26,7 +26,7 @@ export type Certificates = z.infer<typeof Certificates>;
 export const LabAccess = z.object({
   mode: LoginMode,
   encryption: Encryption,
-  /** The secret from which every key of the lab is derived, so that no key can get lost. */
+  /** The secret from which every NKey of the lab is derived. The keys need not be stored, so none can get lost. */
   root: z.string(),
   /** The login settings of users who do not use the default login, in which the password equals the user name. */
   logins: z.array(
@@ -44,8 +44,8 @@ export const LabAccess = z.object({
   /** Set if the lab has an auth callout: the servers then pass unknown logins to the user's callout service. */
   callout: Callout.optional(),
   /**
-   * The limits are stored with the access settings, so that restoring a saved state also restores the limits under
-   * which its streams were created.
+   * The limits of the servers and of the account LAB. They are stored with the access settings, so that restoring a
+   * saved state also restores the limits under which its streams were created.
    */
   limits: LabLimits.optional(),
 });
@@ -68,7 +68,7 @@ export function accountsOf(account: AccountExtras, access: LabAccess): LabAccess
   return [{ name: LAB_ACCOUNT, mappings: account.mappings, roles }, ...access.tenants];
 }
 
-/** How a user logs in. */
+/** Returns the user's login settings. The default is a password that equals the user name. */
 export function loginOf(access: LabAccess, user: string): LabAccess['logins'][number] {
   return (
     access.logins.find((login) => login.user === user) ?? { user, login: 'password', password: null, expires: null }
@@ -94,7 +94,10 @@ export function shownAccess(account: AccountExtras, access: LabAccess): Access {
   };
 }
 
-/** Converts edited access settings to the form that the lab stores. Users without a new password keep theirs. */
+/**
+ * Converts edited access settings to the form that the lab stores. A user whose password was not edited keeps the old
+ * password.
+ */
 export function keptAccess(edited: Access, before: LabAccess): { account: AccountExtras; access: LabAccess } {
   const users = edited.accounts.flatMap((account) => account.users);
   const [lab, ...tenants] = edited.accounts.map(({ name, mappings, users: own }) => ({

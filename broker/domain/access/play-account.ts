@@ -1,6 +1,6 @@
 import type { AccountExtras, LabAccess } from './lab-access.ts';
 
-/** The name of the account in which Play runs a design. A user cannot give an account this name. */
+/** The name of the account in which Play runs a design. The name is reserved: no other account can have it. */
 export const PLAY_ACCOUNT = 'jetlab@play';
 
 /** The prefix of the connection names of stand-ins, the clients that simulate a design's services. */

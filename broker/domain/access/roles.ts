@@ -26,8 +26,8 @@ export const PermissionList = z.looseObject({ allow: names.optional(), deny: nam
 export type PermissionList = z.infer<typeof PermissionList>;
 
 /**
- * A role: the permissions of one user. If a design assigns no role to a service, the service uses the role that has the
- * same name as the service.
+ * A role: the permissions of one NATS user. In a design, a service without an assigned role uses the role that is named
+ * like the service.
  */
 export const PlannedRole = z.looseObject({
   name: z.string().min(1),

@@ -38,7 +38,8 @@ export function unpackBlock(block: Uint8Array, maxBytes: number, format: 'snappy
     const isRepeat = format === 's2' && kind === 1 && stated === 0;
     if (!isRepeat) offset = stated;
     else if (size > 8) {
-      // The length of a long repeat follows in one to three bytes.
+      // An S2 repeat is a copy that reuses the previous offset. A long one stores its length in the next one to three
+      // bytes.
       const width = size - 8;
       size = 4 + read(width) + (width === 1 ? 4 : 256 ** (width - 1));
     }

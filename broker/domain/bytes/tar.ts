@@ -12,10 +12,11 @@ export interface TarEntry {
 }
 
 /**
- * The entries of a tar archive, with the long names of PAX headers. The caller decides which damage it accepts.
+ * Yields the entries of a tar archive. An entry gets its name from the preceding PAX header, if there is one. A damaged
+ * entry is yielded too, and the caller decides whether to accept it.
  *
- * The package nanotar is not used: it does not expose the header and its checksum, and it cuts a PAX name at the
- * first `=`.
+ * The package nanotar is not used: it does not expose the header and its checksum, and it cuts a PAX name at the first
+ * `=`.
  */
 export function* tarEntries(tar: Uint8Array, decoder: { decode(bytes: Uint8Array): string }): Generator<TarEntry> {
   let longName: string | undefined;

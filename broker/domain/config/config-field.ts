@@ -43,8 +43,8 @@ export interface ConfigField<Name extends string, Group extends string> {
 }
 
 /**
- * The properties that the definition of a config field must give besides its name, label and unit. The properties in
- * `Common` are optional, because most fields use a default for them.
+ * The properties that the definition of a config field gives besides its name, label, unit and group. `default`,
+ * `since`, `editable` and the keys in `Common` are optional, because most fields have the same values for them.
  */
 export type FieldFacts<F extends ConfigField<string, string>, Common extends keyof F = never> = Omit<
   F,
@@ -53,8 +53,8 @@ export type FieldFacts<F extends ConfigField<string, string>, Common extends key
   Partial<Pick<F, 'default' | 'since' | 'editable' | Common>>;
 
 /**
- * Returns the default properties of a config field: it exists since the first release of JetStream, an update can
- * change it, and a boolean field is off by default.
+ * Returns the properties that a config field has unless its definition says otherwise: it has existed since the first
+ * release of JetStream, an update can change it, and its default is `false` for a boolean and `null` otherwise.
  */
 export function commonFacts(unit: FieldUnit) {
   return { default: unit === 'switch' ? false : null, since: '2.2.0', editable: 'yes' as const };

@@ -24,8 +24,8 @@ export const Connection = z.object({
   /** Whether this is the selected context of the `nats` command line. */
   isSelected: z.boolean(),
   /**
-   * Whether Jetlab may change streams, messages and stores. For servers on another machine, the user must allow that
-   * first.
+   * Whether Jetlab may change streams, messages and stores through this connection. If the servers are on another
+   * machine, this is false until the user allows changes.
    */
   mayChange: z.boolean(),
   /** Set while the user allows changes on servers that are not on this machine. */
@@ -38,7 +38,7 @@ export const Connection = z.object({
       until: z.number().nullable(),
     })
     .optional(),
-  /** Jetlab stays connected and records the history, even while no window uses this connection. */
+  /** If true, Jetlab stays connected and records the history even while no window uses this connection. */
   isWatched: z.boolean().optional(),
   /** Why the connection cannot be used, for example a missing file. */
   problem: z.string().nullable(),
@@ -46,8 +46,8 @@ export const Connection = z.object({
 export type Connection = z.infer<typeof Connection>;
 
 /**
- * The window's workspace, set only if it belongs to a project. A `jetlab` command that runs outside the project's
- * folder must pass it with `--workspace`.
+ * The path of the window's workspace, set only if that workspace belongs to a project. A `jetlab` command that runs
+ * outside the project's folder needs this path as `--workspace`.
  */
 const ProjectWorkspace = z.string().optional();
 

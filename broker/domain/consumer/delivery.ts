@@ -8,8 +8,8 @@ export interface Delivery {
 
 /**
  * Parses the stream sequence and the delivery count from an ack subject:
- * `$JS.ACK.<stream>.<consumer>.<deliveries>.<stream seq>.…`. The longer form has domain and account hash before the
- * stream (server/consumer.go, ackReplyTokens).
+ * `$JS.ACK.<stream>.<consumer>.<deliveries>.<stream seq>.…`. Also accepts the longer form of the subject, which has a
+ * domain and an account hash before the stream (server/consumer.go, ackReplyTokens).
  */
 export function readDelivery(ackSubject: string): Delivery | null {
   if (!ackSubject.startsWith('$JS.ACK.')) return null;

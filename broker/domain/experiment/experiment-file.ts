@@ -62,7 +62,7 @@ export const PublisherSpec = z.strictObject({
   node: NodeAim.optional(),
   /** `true`: the client reconnects only to `node`, even while that node is down. */
   stays: z.boolean().default(false),
-  /** Subjects without wildcards, used in turn. */
+  /** The subjects to publish to, in rotation. They have no wildcards. */
   subjects: z.array(Subject).min(1).max(16),
   /** Messages per second, as long as fewer than `window` messages wait for their ack. */
   rate: z.number().int().min(1).max(20_000),
@@ -70,10 +70,10 @@ export const PublisherSpec = z.strictObject({
   size: z.number().int().min(48).max(100_000).default(128),
   /** How many messages may wait for their ack. 1 is a synchronous publisher. */
   window: z.number().int().min(1).max(10_000).default(100),
-  /** Whether each message carries a Nats-Msg-Id. */
+  /** `own` gives each message a Nats-Msg-Id of its own. `none` sends no such header. */
   ids: z.enum(['own', 'none']).default('own'),
   retries: z.enum(['until-acked', 'never']).default('until-acked'),
-  /** How long one attempt waits for its answer. */
+  /** How long one publish attempt waits for the server's reply. */
   attempt: Duration.default(1_000),
   /** How long to retry a message. After that, it counts as indeterminate: it may or may not be stored. */
   patience: Duration.default(30_000),
@@ -98,7 +98,7 @@ export const ConsumerSpec = z.strictObject({
 });
 export type ConsumerSpec = z.infer<typeof ConsumerSpec>;
 
-/** A deliberate fault of a client, until it is cleared. */
+/** A deliberate misbehaviour of one of the experiment's clients. It lasts until it is cleared. */
 export const ClientFault = z.discriminatedUnion('kind', [
   /** The client fetches messages and never acks or naks them. */
   z.strictObject({ kind: z.literal('consumer.silent'), consumer: Name }),
@@ -130,11 +130,11 @@ export type LoginChange = z.infer<typeof LoginChange>;
  * The conditions that a step of an experiment can wait for or assert.
  *
  * - `steady`: for 2 s every publisher has had acks without interruption, and every replica is up to date.
- * - `publishing`: every publisher has had an ack for a message since the step began. `silent`: none has had one for 2
- *   s.
- * - `leader`, `no-leader`: the stream's nodes report a leader, or none. `new-leader`: they report another leader than
- *   when the load became steady.
- * - `whole`: every replica has what the leader had a moment ago, according to the replica's own node.
+ * - `publishing`: every publisher has had an ack for a message since the step began.
+ * - `silent`: no publisher has had an ack for 2 s.
+ * - `leader`, `no-leader`: the stream's nodes report a leader, or none.
+ * - `new-leader`: the stream's leader is no longer the one from when the load became steady.
+ * - `whole`: every replica has the messages that the leader had a moment ago, according to the replica's own node.
  */
 export const Condition = z.union(
   [
@@ -173,8 +173,8 @@ const MemberAim = z.union([NodeAim, z.strictObject({ fault: Name })]);
 export type MemberAim = z.infer<typeof MemberAim>;
 
 /**
- * A step that changes the lab's members, like `jetlab node`, and waits for the end of the change. It is refused if a
- * stream other than the experiment's would lose data or replicas.
+ * A step that adds, removes or replaces nodes, or moves replicas or leaders, like `jetlab node`. The step waits until
+ * the change is complete. It is refused if a stream other than the experiment's would lose data or replicas.
  */
 const MemberStep = z.discriminatedUnion('do', [
   z.strictObject({ do: z.enum(['node.add', 'leaders.balance']) }),
@@ -246,8 +246,8 @@ export const ExperimentFile = z.strictObject({
   consumers: z.array(ConsumerSpec).max(8).default([]),
   steps: z.array(ExperimentStep).min(1).max(60),
   /**
-   * The longest acceptable durations, such as the time without an ack. A duration without a limit here does not affect
-   * the verdict.
+   * The longest acceptable durations, such as the time without an ack. If a limit is left out, that duration does not
+   * affect the verdict.
    */
   limits: z
     .strictObject({ publishGap: Duration.optional(), recovery: Duration.optional(), whole: Duration.optional() })

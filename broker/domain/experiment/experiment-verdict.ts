@@ -1,10 +1,12 @@
 import { z } from 'zod';
 
 /**
+ * The outcome of an experiment's run.
+ *
  * - `pass`: every invariant holds, and at least one fault was proved.
  * - `fail`: an invariant is violated.
- * - `invalid`: the run cannot answer the question: a fault without proof, a sleeping machine, an operation without
- *   outcome.
+ * - `invalid`: the run cannot be trusted, for example because a fault has no proof, the machine slept, or an operation
+ *   has no outcome.
  * - `inconclusive`: there is no violation, but Jetlab could not read everything.
  */
 export const VerdictWord = z.enum(['pass', 'fail', 'invalid', 'inconclusive']);

@@ -19,7 +19,7 @@ export const StepStatus = z.object({
   kind: z.enum(['wait', 'pause', 'inject', 'misbehave', 'change', 'heal', 'assert', 'finish']),
   startedAt: inRun.nullable(),
   tookMs: z.number().nullable(),
-  /** Evidence such as "n3 leads" or "n1 is 5,214 behind". */
+  /** What Jetlab observed in this step, such as "n3 leads" or "n1 is 5,214 behind". */
   evidence: z.string(),
 });
 export type StepStatus = z.infer<typeof StepStatus>;
@@ -28,7 +28,10 @@ export type StepStatus = z.infer<typeof StepStatus>;
 export const LiveResult = InvariantResult.extend({ state: z.enum([...InvariantResult.shape.state.options, 'open']) });
 export type LiveResult = z.infer<typeof LiveResult>;
 
-/** A period on the time axis: a fault, or no leader. `until` is null while it lasts. */
+/**
+ * A period on the run's timeline in which a fault was active or there was no leader. `until` is null while the period
+ * lasts.
+ */
 export const Band = z.object({
   kind: z.enum(['fault', 'no-leader']),
   title: z.string(),
@@ -50,8 +53,8 @@ const MarkNow = z.object({
 type MarkNow = z.infer<typeof MarkNow>;
 
 /**
- * A marked moment on the time axis. Reports of version 0.1.0 have no `group` and `leader` fields, so those are parsed
- * from the title.
+ * An event on the run's timeline, such as an election. In reports that Jetlab 0.1.0 wrote, marks have no `group` and
+ * `leader` fields, so these are parsed from the title.
  */
 export const Mark = z.union([MarkNow, MarkNow.omit({ group: true, leader: true }).transform(withFactsOfTitle)]);
 export type Mark = z.infer<typeof Mark>;
@@ -97,7 +100,10 @@ export const ExperimentRun = z.object({
   expected: VerdictWord,
   stream: z.object({ name: z.string(), replicas: z.number().int(), storage: z.string() }),
   startedAt: sinceEpoch,
-  /** `healing`: clears the faults and waits for the replicas. `reading`: reads the stream. */
+  /**
+   * The phase of the run. In `healing`, Jetlab clears the faults and waits for the replicas. In `reading`, it reads the
+   * stream back.
+   */
   at: z.enum(['preparing', 'running', 'healing', 'reading', 'ended']),
   lengthMs: z.number(),
   steps: z.array(StepStatus),
@@ -112,7 +118,7 @@ export const ExperimentRun = z.object({
   verdict: z.object({ word: VerdictWord, because: z.string() }).nullable(),
   cannotSay: z.array(z.string()),
   why: GapStory.nullable(),
-  /** Path of the report; `null` until it is written. */
+  /** The paths of the JSON and HTML reports; `null` until they are written. */
   report: z.object({ json: z.string(), html: z.string() }).nullable(),
   /** Why the run failed. */
   failure: ErrorValue.nullable(),

@@ -2,9 +2,9 @@
 export const STOPS_REPLICAS = 'The experiment can stop every replica of a stream';
 
 /**
- * Returns `all` if an experiment can stop all replicas of a stream, `in-turn` if it stops one node at a time, and
- * `null` if it stops no node. Looks only at the kinds of faults in the experiment's text, because the nodes that they
- * hit are known only during the run.
+ * Returns `all` if an experiment might have all replicas of a stream down at once, `in-turn` if it stops one node at a
+ * time, and `null` if it stops no node. Looks only at the fault kinds in the experiment's YAML text, because which
+ * nodes a fault hits is known only during the run.
  */
 export function nodesStoppedBy(text: string): 'all' | 'in-turn' | null {
   const kinds = text.match(

@@ -25,7 +25,7 @@ export type AdvisoryKind =
 
 export type FactValue = string | number | boolean | null;
 
-/** One advisory or system event of the servers, with Jetlab's names. */
+/** One advisory or system event that a server published, converted to Jetlab's field names. */
 export interface Advisory {
   /** The server's id of the event. It is the same on every connection that receives the event. */
   id: string;
@@ -40,11 +40,14 @@ export interface Advisory {
   leader: NodeName | null;
   /** The server that shuts down or enters lame duck mode. */
   node: NodeName | null;
-  /** All other fields, without nesting. */
+  /** All other fields of the event, as a flat map. */
   facts: Record<string, FactValue>;
 }
 
-/** The reasons with which the server itself terminates a delivery, because the message is no longer in the stream. */
+/**
+ * The values of `reason` in a `message-terminated` advisory which mean that the server ended the delivery itself,
+ * because the message is no longer in the stream.
+ */
 const DELETED = new Set<FactValue | undefined>([
   'Unacknowledged message was deleted',
   'Message deleted by stream limits',

@@ -1,6 +1,6 @@
 /**
- * After how many milliseconds a fault ends by itself, unless the user sets another time. Applies only to faults that
- * can be cleared.
+ * The default duration of a fault, in milliseconds, after which Jetlab clears it. Faults that cannot be cleared have no
+ * duration.
  */
 export const DEFAULT_BOUND_MS = 60_000;
 export const LONGEST_BOUND_MS = 600_000;

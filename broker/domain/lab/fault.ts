@@ -20,9 +20,13 @@ export const NodeAim = z.discriminatedUnion('by', [
 export type NodeAim = z.infer<typeof NodeAim>;
 
 /**
- * Selects the connections that a fault hits: between two nodes, between applications and a node, all routes of a node,
- * between one site and all other sites, or between one node and another site. Depending on the form, the direction
- * `forward` leads from `from` to `to`, from the application to the node, or away from the named node or site.
+ * Selects the connections that a fault hits. Each form also defines which direction is `forward`:
+ *
+ * - `from`, `to`: between two nodes; forward is from `from` to `to`.
+ * - `client`: between applications and a node; forward is towards the node.
+ * - `around`: all routes of a node; forward is away from the node.
+ * - `site`: between a site and all other sites; forward is away from the site.
+ * - `from`, `site`: between a node and another site; forward is away from the node.
  */
 export const LinkAim = z.union([
   z.strictObject({ from: NodeAim, to: NodeAim }),
@@ -45,17 +49,20 @@ const aims = z.array(NodeAim).min(1).max(9);
 const version = ServerVersion.optional();
 
 /**
- * The faults that break the lab's nodes, links and disks. Fields ending in `Ms` are milliseconds; for a link they apply
- * to one direction, not to the round trip. Fields ending in `Bytes` are bytes.
+ * The faults that break the lab's nodes, links and disks. Fields ending in `Ms` are milliseconds; a delay on a link
+ * applies to one direction, not to the round trip. Fields ending in `Bytes` are bytes.
  */
 export const LabFault = z.discriminatedUnion('kind', [
   /** SIGKILL. */
   z.object({ kind: z.literal('node.kill'), aim }),
-  /** A graceful stop: the server hands over its leaders. Not on Windows. */
+  /** A graceful stop: the server first transfers its Raft leaderships to other nodes. Not available on Windows. */
   z.object({ kind: z.literal('node.stop'), aim }),
   /** SIGSTOP: the process keeps its sockets and does nothing. Not on Windows. */
   z.object({ kind: z.literal('node.pause'), aim }),
-  /** Moves clients and leaders away, then the server exits. Not on Windows. */
+  /**
+   * Lame duck mode: the server moves its clients and Raft leaderships to other nodes, then exits. Not available on
+   * Windows.
+   */
   z.object({ kind: z.literal('node.lame-duck'), aim }),
   z.object({ kind: z.literal('node.restart'), aim, version }),
   /** SIGKILL of every node at once. */
@@ -100,13 +107,16 @@ export const LabFault = z.discriminatedUnion('kind', [
     delayMs: z.number().int().min(1).max(1_000),
   }),
 
-  /** Groups of nodes that cannot reach each other. Other nodes form one more group. `[[n1]]` isolates n1. */
+  /**
+   * Splits the cluster into groups of nodes, so that no group can reach another. The nodes that are not listed form one
+   * more group, so `[[n1]]` isolates n1.
+   */
   z.object({
     kind: z.literal('split'),
     groups: z.array(aims).min(1).max(9),
     how: z.enum(['cut', 'black-hole']).default('cut'),
   }),
-  /** Every node can reach only the hub. All other pairs are cut. */
+  /** Every node can reach only the node `hub`. The links between all other pairs of nodes are broken. */
   z.object({ kind: z.literal('split.hub'), hub: aim, how: z.enum(['cut', 'black-hole']).default('cut') }),
 
   /**
@@ -172,7 +182,10 @@ export const ConsumerFault = z.discriminatedUnion('kind', [
     /** How long the client works on each message. By default, 1.5 times ack_wait. */
     workMs: z.number().int().min(1).max(3_600_000).optional(),
   }),
-  /** Publishes one marked message, always naks it, and acks all others. Jetlab deletes the message at the end. */
+  /**
+   * Publishes one message that is marked as poison. The added client always naks that message and acks all others.
+   * Jetlab deletes the message when the fault ends.
+   */
   z.object({
     kind: z.literal('consumer.poison'),
     ...consumer,
@@ -215,17 +228,20 @@ export const Injection = z.object({
   nodes: z.array(NodeName),
   by: Actor,
   startedAt: z.number(),
-  /** The fault ends by itself after this time; `null` if there is nothing to clear. */
+  /** The fault ends by itself this many milliseconds after its start; `null` for a fault that cannot be cleared. */
   boundMs: z.number().nullable(),
   proof: FaultProof,
   /** When the fault ended; `null` while it is active. */
   endedAt: z.number().nullable(),
-  /** `lab`: the fault ended because the node is running again, or because the lab has stopped. */
+  /**
+   * What ended the fault. `bound`: `boundMs` has elapsed. `lab`: the affected node is running again, or the lab has
+   * stopped.
+   */
   endedBy: z.enum(['you', 'bound', 'clear-all', 'replaced', 'lab']).nullable(),
   /**
-   * Whether the lab has recovered from the fault, as servers and links report. `null` while the fault is active, and if
-   * there is nothing to recover from. Jetlab keeps checking while other faults are active, because they can delay the
-   * recovery.
+   * The proof that the lab has recovered from the fault, based on what servers and links report. `null` while the fault
+   * is active, or if there is nothing to recover from. Jetlab keeps checking while other faults are active, because
+   * they can delay the recovery.
    */
   healed: FaultProof.nullable().default(null),
   /**

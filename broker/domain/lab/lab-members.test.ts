@@ -17,7 +17,7 @@ const blockOf = (shape: LabShape) => portBlock(BASE, nodesOf(shape), sitesOf(sha
 const addresses = (lab: LabMembers) =>
   Object.values(blockOf(lab).nodes).flatMap((ports) => clientPortsOf(ports).map(({ client }) => client));
 
-/** Generates random sequences of member changes, each as the list of the lab's states after every change. */
+/** Generates random sequences of adding and removing nodes. Each value lists the lab's members after every change. */
 const histories = fc
   .tuple(
     fc.constantFrom(3, 5),

@@ -21,8 +21,8 @@ export const LabMember = z.strictObject({
    */
   clientSlots: z.array(z.number().int().min(0).max(8)).min(1),
   /**
-   * The nodes that this node replaces or has replaced, oldest first. It has their server tags, so that placements keep
-   * working.
+   * The nodes that this node replaces or has replaced, oldest first. This node also gets their server tags, so that
+   * stream placements that name them keep working.
    */
   replaces: z.array(NodeName),
 });
@@ -35,7 +35,10 @@ export const LabMembers = z
     founded: z.union([z.literal(3), z.literal(5)]),
     /** Sorted by node number. */
     members: z.array(LabMember).min(2).max(MAX_NODES),
-    /** The highest number that a node has had. The servers remember removed names, so none is used twice. */
+    /**
+     * The highest number in any node name so far: 4 for n4. A name is never reused, because the servers remember the
+     * names of removed nodes.
+     */
     lastNumber: z.number().int(),
     /**
      * A node whose removal has begun. If Jetlab exits before the removal is confirmed, the next start finishes the
@@ -49,7 +52,7 @@ export const LabMembers = z
   }, 'two members have the same name or the same ports');
 export type LabMembers = z.infer<typeof LabMembers>;
 
-/** The members of a lab that has not been changed. */
+/** Returns the original members of a lab with `founded` nodes, before any node was added or removed. */
 export function foundingMembers(founded: LabMembers['founded']): LabMembers {
   const members = Array.from({ length: founded }, (_, slot) => ({
     name: `n${slot + 1}`,
@@ -70,18 +73,21 @@ export function successorOf({ members }: LabMembers, node: NodeName): LabMember 
   return members.findLast(({ replaces }) => replaces.includes(node));
 }
 
-/** The member that `node` is about to replace. Until then, the client port of `node` is a temporary one. */
+/**
+ * Returns the member that `node` is about to replace, if any. Until that member is removed, `node` has a temporary
+ * client port.
+ */
 export function predecessorOf({ members }: LabMembers, node: NodeName): LabMember | undefined {
   const replaces = members.find(({ name }) => name === node)?.replaces ?? [];
   return members.find(({ name }) => replaces.includes(name));
 }
 
 /**
- * Adds the next node to the members. Unless the new node replaces a member, it takes over a client port that another
- * node has inherited, if there is one.
+ * Returns the members with one new node added. If some member holds a client port inherited from a removed node, the
+ * new node takes that port over. A replacement node does not: it gets a free port.
  *
  * @param replacing the member that the new node will replace. When this member is removed, its client ports pass to the
- * new node. The member must have neither a successor nor a predecessor
+ *   new node. The member must not already be part of another replacement.
  */
 export function withNewMember(lab: LabMembers, replacing?: NodeName): LabMembers {
   const old = lab.members.find(({ name }) => name === replacing);

@@ -24,7 +24,10 @@ export const HUB_DOMAIN = 'hub';
 /** The name of the cluster in a lab that has only one. */
 const ONLY_CLUSTER = 'lab';
 
-/** Several sites: clusters joined by gateways, which share one JetStream, and edges, which have a JetStream of their own. */
+/**
+ * The topology of a lab with several sites. Its regions are clusters that are joined by gateways and share one
+ * JetStream. Each of its edges has a JetStream of its own.
+ */
 export const JoinedShape = z
   .strictObject({
     regions: z
@@ -49,7 +52,7 @@ export type JoinedShape = z.infer<typeof JoinedShape>;
 export const PlainShape = z.union([LabSize, JoinedShape]);
 export type PlainShape = z.infer<typeof PlainShape>;
 
-/** The lab's topology: the one that it was given, or its members after nodes were added or removed. */
+/** The lab's topology: the one that the user chose or, once nodes were added or removed, the list of its members. */
 export const LabShape = z.union([LabSize, JoinedShape, LabMembers]);
 export type LabShape = z.infer<typeof LabShape>;
 
@@ -58,7 +61,10 @@ export function isChanged(shape: LabShape): shape is LabMembers {
   return typeof shape === 'object' && 'members' in shape;
 }
 
-/** The members of a lab; `null` for a single server and for several sites, whose members cannot change. */
+/**
+ * Returns the members of a lab. Returns `null` for a lab of one server or of several sites, because nodes cannot be
+ * added to such a lab or removed from it.
+ */
 export function membersOf(shape: LabShape): LabMembers | null {
   if (shape === 3 || shape === 5) return foundingMembers(shape);
   return isChanged(shape) ? shape : null;
@@ -126,7 +132,8 @@ export function maxReplicas(shape: LabShape): number {
 /**
  * Returns the placement and replica count that a stream gets when the lab changes to another topology. The stream moves
  * to the new region that has the name of its old region, else to the region at the same position in the list, else to
- * the first region. The placement names the region only if the servers would otherwise choose another one.
+ * the first region. The placement names that region unless it is the first one. The first region is named only if the
+ * new lab has several regions and the old placement named a cluster.
  *
  * @param holders the nodes that have a replica now
  */

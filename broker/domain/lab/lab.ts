@@ -8,7 +8,7 @@ const since = z.number().describe('milliseconds since the epoch');
 export const Persistence = z.enum(['persistent', 'ephemeral']);
 export type Persistence = z.infer<typeof Persistence>;
 
-/** The five steps of a start, in order. */
+/** The five steps of starting the lab, in order. */
 export const BootStepId = z.enum(['server-program', 'processes', 'routes', 'meta-leader', 'jetstream']);
 export type BootStepId = z.infer<typeof BootStepId>;
 
@@ -33,7 +33,7 @@ export const LinkSnapshot = z.object({
   to: NodeName,
   proxyPort: z.number().int(),
   targetPort: z.number().int(),
-  /** The state of Jetlab's proxy. `shape`: data passes, but later or slower. */
+  /** What Jetlab's proxy does with the data. With `shape`, the data passes but is delayed or throttled. */
   mode: z.enum(['pass', 'reset', 'hold', 'shape']),
   /** The state of the route, from /routez of both servers. `unknown` while neither responds. */
   route: z.enum(['connected', 'half', 'none', 'unknown']),
@@ -46,13 +46,14 @@ export type LinkSnapshot = z.infer<typeof LinkSnapshot>;
 
 /**
  * The state of all connections between a site and the first region: gateways or a leaf connection. Like routes, they
- * pass through Jetlab's proxies. Two values have an extra meaning here: `mode` is `shape` while a fault affects only
- * some of the connections, and `route` is `half` while a server has no connection.
+ * pass through Jetlab's proxies. `mode` is also `shape` while a fault affects only some of these connections. `route`
+ * is `half` while one of the servers has no such connection.
  */
 export const JoinSnapshot = LinkSnapshot.omit({ proxyPort: true, targetPort: true }).extend({
   kind: z.enum(['gateway', 'leaf']),
   /**
-   * The open gateway or leaf connections. Each server keeps one, to a node that it chooses. Missing in old recordings.
+   * The open gateway or leaf connections. Each server opens one, to a node of its choice in the other site. Missing in
+   * old recordings.
    */
   connections: z
     .array(z.object({ from: NodeName, to: NodeName, rttMs: z.number().nullable() }))
@@ -68,7 +69,9 @@ export const ServerProgram = z.object({
   version: z.string(),
   source: z.enum(['bundled', 'environment', 'cache', 'path', 'fetched']),
   sha256: z.string(),
-  /** How the file was checked: "signature of the package archive", "published SHA-256", "version only". */
+  /**
+   * How the nats-server binary was verified: "signature of the package archive", "published SHA-256", "version only".
+   */
   verification: z.string(),
 });
 export type ServerProgram = z.infer<typeof ServerProgram>;
@@ -83,7 +86,10 @@ export const LabSummary = z.object({
   nodes: z.number().int(),
   /** How many faults are active. */
   faults: z.number().int(),
-  /** The names of the running load, experiment and lesson; `null` for each that is not running. */
+  /**
+   * What is running: the stream that the load generator publishes to, and the names of the experiment and the lesson.
+   * Each is `null` if that activity is not running.
+   */
   load: z.string().nullable().describe('the stream'),
   experiment: z.string().nullable(),
   lesson: z.string().nullable(),
@@ -99,7 +105,7 @@ export const LabSnapshot = z.object({
   phase: LabPhase,
   failure: ErrorValue.nullable(),
   persistence: Persistence,
-  /** The server program of the node with the oldest version, which decides what the cluster can do. */
+  /** The nats-server binary of the node with the oldest version. That version limits which features the cluster has. */
   program: ServerProgram.nullable(),
   boot: z.array(BootStep),
   nodes: z.array(NodeSnapshot),

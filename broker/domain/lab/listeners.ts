@@ -32,18 +32,24 @@ export const NetworkAddress = z
 export const Listeners = z.object({
   websocket: z.object({ origins: z.array(Origin).min(1).max(100) }).nullable(),
   mqtt: z.boolean(),
-  /** Opens every listener on this address too. */
+  /** If set, every listener is also opened on this address, so that other machines can connect. */
   network: z.object({ address: NetworkAddress }).nullable(),
 });
 export type Listeners = z.infer<typeof Listeners>;
 
-/** The listeners as a lab stores them. The password of `NETWORK_USER` is empty until the network is first opened. */
+/**
+ * The listeners as a lab stores them. `password` is the password of `NETWORK_USER`. It is empty until the lab is first
+ * opened to the network.
+ */
 export const LabListeners = Listeners.extend({ password: z.string() });
 export type LabListeners = z.infer<typeof LabListeners>;
 
 export const NO_LISTENERS: LabListeners = { websocket: null, mqtt: false, network: null, password: '' };
 
-/** A connection that a client link refused, or that the server will refuse because it speaks the wrong protocol. */
+/**
+ * A client's connection that was refused by a client link, or that the server will refuse because the client speaks the
+ * wrong protocol for the port.
+ */
 export const Refusal = z.object({
   /** The protocol of the port that the client connected to. */
   protocol: ClientProtocol,

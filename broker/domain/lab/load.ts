@@ -3,7 +3,7 @@ import { NodeName } from './node.ts';
 
 export const LoadPlan = z.object({
   stream: z.string().min(1),
-  /** Subjects without wildcards, used in turn. */
+  /** The subjects to publish to, in rotation. They have no wildcards. */
   subjects: z.array(z.string().min(1)).min(1).max(64),
   /** Messages per second, 1 to 50,000. */
   rate: z.number().int().min(1).max(50_000),
@@ -21,8 +21,8 @@ export const AckGap = z.object({ startedAt: z.number(), endedAt: z.number().null
 export type AckGap = z.infer<typeof AckGap>;
 
 /**
- * The load generator's figures. Each message counts in one of `acked` (stored), `failed` (refused, so not stored),
- * `indeterminate` (no answer in time, so it may be stored or not) and `inFlight` (not finished).
+ * The load generator's figures. Each message is counted in exactly one of `acked` (stored), `failed` (refused, so not
+ * stored), `indeterminate` (no answer in time, so it may or may not be stored) and `inFlight` (no outcome yet).
  */
 export const LoadFigures = z.object({
   acked: z.number().int(),

@@ -2,8 +2,8 @@ import { labError } from './errors.ts';
 import type { NodeState } from './node.ts';
 
 /**
- * One row of the table of actions on a node, with all texts and rules of that action. The window, the host and the
- * command line all use this table.
+ * The texts and rules of one action on a node, such as kill or pause. The window, the host and the command line all
+ * read them from `NODE_OPERATIONS`.
  */
 export interface NodeOperation {
   /** Name of the host's command and of the event on the timeline. */
@@ -146,7 +146,7 @@ export type NodeOperationKind =
 const BY_EVENT = new Map(
   Object.entries(NODE_OPERATIONS).flatMap(([action, act]): [string, NodeOperation][] => [
     [act.kind, act],
-    // Also registers the name of the matching fault, such as `node.lame-duck`, which replays of experiments use.
+    // Replays of experiments name their events after the fault, such as `fault.node.lame-duck`, so map that name too.
     [`fault.node.${action}`, act],
   ]),
 );

@@ -57,7 +57,7 @@ export type NodeState = z.infer<typeof NodeState>;
 export const NodePorts = z.object({
   /** The port for applications: Jetlab's client link for the node. */
   client: z.number().int(),
-  /** More ports for applications: those of nodes that were removed. */
+  /** Additional ports for applications, which this node has taken over from removed nodes. */
   inherited: z.array(z.number().int()).optional(),
   /** The server's own client port, which only Jetlab uses. */
   directClient: z.number().int(),
@@ -76,7 +76,10 @@ export const NodeSnapshot = z.object({
   name: NodeName,
   state: NodeState,
   ports: NodePorts,
-  /** The last answer of /varz; `null` while the node does not answer. Rates are per second since the sample before. */
+  /**
+   * Figures from the latest answer of /varz; `null` while the node does not answer. Rates are per second, measured
+   * since the previous answer.
+   */
   vitals: z
     .object({
       serverId: z.string(),

@@ -4,12 +4,12 @@ import { listenerPorts, type ClientProtocol } from './listeners.ts';
 import type { NodeName, NodePorts } from './node.ts';
 
 /**
- * Every port of one lab, for the first port b. A block has some ports in each of five rows, a thousand apart:
+ * All ports of one lab. They lie in ranges, called rows, that begin a thousand apart. b is the lab's first port:
  *
  *     b        client links        for applications (4222, 4223, 4224)
  *     b+1000   client              the server itself, only for Jetlab
  *     b+2000   route               the server itself, unknown to other servers
- *     b+3000   link proxies        one per link of the ring, in the order n1-n2, n2-n3, n3-n1
+ *     b+3000   link proxies        one per pair of nodes, in the order n1-n2, n2-n3, n3-n1
  *     b+4000   monitor             /varz and others
  *
  * A lab of several sites has five more rows:
@@ -29,7 +29,7 @@ import type { NodeName, NodePorts } from './node.ts';
  *     b+12000  MQTT links          for applications
  *     b+13000  MQTT                the server itself
  *
- * Blocks are ten ports apart, so 78 of them fit before the first row reaches the second.
+ * The blocks of different labs begin ten ports apart. Jetlab tries at most 78 blocks, so rows never overlap.
  */
 export interface PortBlock {
   base: number;
@@ -54,7 +54,7 @@ export interface SiteLink extends RingLink {
 }
 
 export const DEFAULT_PORT_BASE = 4222;
-/** Distance between neighbouring blocks. */
+/** The difference between the first ports of two neighbouring port blocks. */
 export const BLOCK_STEP = 10;
 /** Number of blocks to choose from, counted from the first one. */
 export const BLOCK_COUNT = 78;
@@ -73,8 +73,8 @@ const ROW = {
 };
 
 /**
- * Returns the ports of a lab whose first port is `base`. `nodeNames` has at most nine names, in ring order. Pass
- * `sites` if the lab has several.
+ * Returns the ports of a lab whose first port is `base`. `nodeNames` has at most nine names, and their order decides
+ * which node dials which (see `ringLinks`). Pass `sites` if the lab has several sites.
  */
 export function portBlock(
   base: number,
@@ -113,9 +113,9 @@ export function portBlock(
 }
 
 /**
- * The links of the ring: each node connects to the next one, and with five nodes also to the one after it. So every
- * server has a configured route, without which JetStream does not start, and each pair of three or five nodes has exactly
- * one connection.
+ * Returns the route links of a cluster whose nodes are arranged in a ring: each node dials the next one, and in a
+ * cluster of five also the one after that. So every server has a configured route, without which JetStream does not
+ * start. With three or five nodes, each pair of nodes gets exactly one link.
  */
 export function ringLinks(nodeNames: readonly NodeName[]): RingLink[] {
   const count = nodeNames.length;
@@ -134,15 +134,18 @@ export function routeLinksOf(sites: readonly LabSite[]): RingLink[] {
 }
 
 /**
- * Returns the route ports that the node in a slot dials, in a lab with changed members. The list includes the links to
- * empty slots and never changes. So running nodes need no new configuration when a node joins or leaves, and a node
- * that keeps dialing an old route still goes through the link for that pair of slots.
+ * Returns the ports of the link proxies that the node in `slot` dials, in a lab where nodes were added or removed. The
+ * list includes the links to empty slots, so it never changes. Running nodes therefore need no new configuration when a
+ * node joins or leaves. A node that keeps dialing an old route still goes through the link for that pair of slots.
  */
 export function dialsOfSlot(base: number, founded: number, slot: number): number[] {
   return slotLinks(founded).flatMap(({ from, offset }) => (from === slot ? [base + offset] : []));
 }
 
-/** A link for each pair of slots: the ring of the founding nodes, then from each later slot to every earlier one. */
+/**
+ * Returns one link for each pair of slots. The slots of the lab's original nodes are linked as in `ringLinks`. Each
+ * later slot dials every earlier one.
+ */
 function slotLinks(founded: number): { from: number; to: number; offset: number }[] {
   const slots = Array.from({ length: MAX_NODES }, (_, slot) => slot);
   const ring = ringLinks(slots.slice(0, founded).map(String)).map(({ from, to }) => ({ from: +from, to: +to }));
@@ -172,7 +175,10 @@ function changedBlock(base: number, lab: LabMembers): PortBlock {
   return { base, nodes: Object.fromEntries(nodes), links: Object.fromEntries(links) };
 }
 
-/** All ports on which applications reach a node, each with the server's own client port. */
+/**
+ * Returns all ports on which applications reach a node. Each is paired with the server's own client port, to which the
+ * client link forwards.
+ */
 export function clientPortsOf({ client, inherited = [], directClient }: NodePorts) {
   return [client, ...inherited].map((port) => ({ client: port, directClient }));
 }

@@ -17,18 +17,19 @@ export interface RaftMemory {
 export const NO_RAFT_MEMORY: RaftMemory = { groups: [], marks: {} };
 
 /**
- * The current Raft groups of the cluster: meta, then streams by name, each followed by its consumers.
+ * Derives the cluster's Raft groups from the nodes' answers: the meta group, then the streams by name, each followed by
+ * its consumers.
  *
  * - The leader is the node that calls itself leader. What followers report about others can be seconds old after a
  *   crash. If two nodes call themselves leader, the newest term wins.
- * - A member that is down stays in the group, because it cannot answer. A group disappears when a ready member no
- *   longer has it.
+ * - A member that is down stays in the group, although it cannot report the group. A group disappears when a ready
+ *   member no longer has it.
  * - A running member counts as online only if it has a route to the leader, because routes have only one hop
  *   (`server/route.go`).
- * - A node can call itself leader although it is cut off from a majority of connected nodes. It does not count as
- *   leader: the others elect a new one.
- * - How far a member is behind comes from its own answer; see raft-progress.ts. R1 assets have no Raft group and no
- *   term.
+ * - A node that calls itself leader does not count as leader if it is cut off from a majority of connected nodes. That
+ *   majority will elect a new leader.
+ * - How far a member is behind comes from its own answer; see raft-progress.ts.
+ * - R1 assets have no Raft group on the server, and so no term.
  */
 export function deriveRaftGroups(
   views: readonly NodeView[],
@@ -157,8 +158,8 @@ function connectedTo(node: NodeName, nodes: readonly NodeName[], views: readonly
 }
 
 /**
- * Returns the groups from the previous poll that no node reports now because all their members are down or recovering.
- * Such groups still exist.
+ * Returns the groups from the previous poll that still exist although no node reports them now, because all their
+ * members are down or recovering.
  */
 function remembered(
   views: readonly NodeView[],

@@ -39,11 +39,11 @@ export function marksAfter(marks: readonly ProgressSample[], leader: GroupReport
 }
 
 /**
- * How far a member is behind its leader. Uses the member's own figures, because the leader's `current` is not reliable:
- * it was also true for a damaged replica with half of the messages.
+ * Returns how far a member is behind its leader. Uses the member's own figures, because the `current` flag that the
+ * leader reports is not reliable: it has been seen to be true for a damaged replica with half of the messages.
  *
- * The answers come from slightly different times, so under load a healthy follower seems to be behind. A member counts
- * as up to date if it has what the leader had a moment before the member answered.
+ * The leader and the member answer at slightly different times, so under load a healthy follower seems to be behind. A
+ * member therefore counts as up to date if it has what the leader had a moment before the member answered.
  *
  * @param own the member's own answer; `null` if a ready member does not have the asset
  */
@@ -88,9 +88,10 @@ function storedProgress(
 }
 
 /**
- * Returns the position that a member must have reached to count as up to date: the position in `due`, an earlier sample
- * of the leader's progress. `now` is the leader's present position. The leader's `current` flag for the member is used
- * only if there is no sample, because a busy leader reports healthy followers as not current.
+ * Returns the sequence or Raft index that a member must have reached to count as up to date. That is the leader's
+ * position in `due`, an earlier sample, but at most `now`, the leader's position at this poll. `isCalledCurrent` is the
+ * leader's `current` flag for the member. It is used only if there is no sample, because a busy leader reports healthy
+ * followers as not current.
  */
 function needed(due: ProgressSample | null, now: number, isCalledCurrent: boolean): number {
   if (due === null) return isCalledCurrent ? 0 : now;

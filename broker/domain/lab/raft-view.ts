@@ -31,7 +31,7 @@ export interface RaftStateView {
   committed: number;
   applied: number;
   quorum_needed: number | null;
-  /** This field and the following ones are used only to show the Raft logs; see raft-log.ts. */
+  /** The node's own peer id. This field and the following ones are used only to show the Raft logs; see raft-log.ts. */
   id?: string;
   pterm?: number;
   pindex?: number;
@@ -84,7 +84,10 @@ export interface GroupReport {
   leaderSince: string;
   /** The names of all known members, including this node. */
   members: NodeName[];
-  /** Whether there are members with unknown names: a server does not know peers that it has not met since its start. */
+  /**
+   * Whether this node does not know the name of some member. A server knows only the id of a peer that it has not been
+   * connected to since its start.
+   */
   hasUnnamed: boolean;
   replicas: readonly ReplicaView[];
   /** The configured number of replicas, if the node reports it. */
@@ -105,7 +108,7 @@ export interface Stored {
 }
 
 export const META_GROUP = 'meta';
-/** The Raft group of the meta leader (`server/jetstream_cluster.go`, defaultMetaGroupName). */
+/** The name of the meta group in Raft messages (`server/jetstream_cluster.go`, defaultMetaGroupName). */
 const META_RAFT = '_meta_';
 
 export function streamGroupId(stream: string): string {
@@ -141,7 +144,10 @@ export function raftNameOf(jsz: JszView, id: string): string | null {
   return reported ?? stream.consumer_raft_groups.find(({ name }) => name === group.consumer)?.raft_group ?? null;
 }
 
-/** Every group that the node reports. Empty for a node that is down, because its last report is no longer valid. */
+/**
+ * Returns the node's report on each of its Raft groups. Returns none for a node that is down, because its last answer
+ * is out of date.
+ */
 export function groupReportsOf(view: NodeView): GroupReport[] {
   const { jsz } = view;
   if (view.state === 'down' || jsz === null || jsz.disabled) return [];

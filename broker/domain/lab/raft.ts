@@ -2,9 +2,9 @@ import { z } from 'zod';
 import { NodeName } from './node.ts';
 
 /**
- * One member of a Raft group. `behind` counts missing messages for a stream, and log entries for other groups; `null`
- * if unknown. It comes from comparing the reports of the leader and the member, because the server's `current` flag
- * alone is not reliable.
+ * One member of a Raft group. `behind` is how many messages (for a stream) or log entries (for other groups) the member
+ * lacks; `null` if unknown. Jetlab computes it from the reports of the leader and the member, because the server's
+ * `current` flag alone is not reliable.
  */
 export const RaftMember = z.object({
   node: NodeName,
@@ -25,7 +25,10 @@ export const RaftGroup = z.object({
   isDurable: z.literal(true).exactOptional(),
   replicas: z.number().int(),
   leader: NodeName.nullable(),
-  /** `null` for R1 groups, which have no Raft group, and while no member answers. */
+  /**
+   * The Raft term. `null` while no member answers, and for a stream or consumer with one replica, which does not use
+   * Raft.
+   */
   term: z.number().nullable(),
   quorum: z.object({ needed: z.number().int(), online: z.number().int(), held: z.boolean() }),
   members: z.array(RaftMember),
@@ -35,7 +38,10 @@ export type RaftGroup = z.infer<typeof RaftGroup>;
 const since = z.number().describe('milliseconds since the epoch');
 const index = z.number().int();
 
-/** The log of one peer from its own `/raftz`. A snapshot has replaced the entries before `first`. */
+/**
+ * The Raft log of one peer, as its own `/raftz` reports it. The entries before `log.first` have been replaced by a
+ * snapshot.
+ */
 export const RaftPeerLog = z.object({
   /** Time of the answer by the server's own clock; `null` if unknown. */
   at: since.nullable(),
@@ -61,8 +67,8 @@ export const RaftPeer = z.object({
   role: RaftMember.shape.role,
   behind: z.number().nullable(),
   /**
-   * What the peer reports, or why it reports nothing. `down`: no process, or a paused one. `silent`: it is running but
-   * did not answer. `absent`: it answers but does not report this group.
+   * What the peer reports, or why it reports nothing. `down`: it has no process, or is paused. `silent`: it is running
+   * but did not answer. `absent`: it answers but does not report this group.
    */
   word: z.discriminatedUnion('at', [
     z.object({ at: z.literal('told'), peer: RaftPeerLog }),

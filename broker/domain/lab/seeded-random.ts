@@ -1,6 +1,6 @@
 /**
- * Random numbers from 0 to below 1. The same seed gives the same numbers on every machine. Uses Mulberry32 with a state
- * of 32 bits: good for schedules and jitter, not for secrets.
+ * Returns a generator of random numbers from 0 (inclusive) to 1 (exclusive). The same seed gives the same numbers on
+ * every machine. Uses Mulberry32 with a state of 32 bits: good for schedules and jitter, not for secrets.
  *
  * @param seed an integer from 0 to 2^32 - 1
  */

@@ -2,8 +2,8 @@ import { z } from 'zod';
 import { compareVersions } from '#domain/config/config-field.ts';
 
 /**
- * A requested nats-server version: a release (`2.12.4`), any release of a line (`2.12`), or `default`, the program that
- * Jetlab runs if no version is requested.
+ * A requested nats-server version: an exact release (`2.12.4`), any release of a minor version (`2.12`), or `default`,
+ * which means the binary that Jetlab runs if no version is requested.
  */
 export const ServerVersion = z
   .string()
@@ -19,7 +19,7 @@ export type LabVersions = z.infer<typeof LabVersions>;
 
 export const DEFAULT_VERSIONS: LabVersions = { all: 'default', nodes: {} };
 
-/** The last release of each line that Jetlab knows, oldest first. There is no 2.13. */
+/** For each minor version of nats-server, the latest release that Jetlab knows, oldest first. There is no 2.13. */
 const LAST_RELEASES = { '2.10': '2.10.29', '2.11': '2.11.17', '2.12': '2.12.15', '2.14': '2.14.5', '2.15': '2.15.1' };
 export const SERVER_LINES = Object.keys(LAST_RELEASES);
 
@@ -27,14 +27,14 @@ export function isOfVersion(release: string, wanted: string): boolean {
   return release === wanted || release.startsWith(`${wanted}.`);
 }
 
-/** Returns the release to download for a line such as `2.12`. A full version is returned unchanged. */
+/** Returns the release to download for a minor version such as `2.12`. A full version is returned unchanged. */
 export function releaseOf(wanted: string): string {
   return (LAST_RELEASES as Record<string, string>)[wanted] ?? wanted;
 }
 
 /**
- * The release that introduced each API level that streams and consumers can require (`server/jetstream_versioning.go`).
- * Servers before 2.11 have no API levels.
+ * The first nats-server release of each JetStream API level. Streams and consumers can require a minimum level
+ * (`server/jetstream_versioning.go`). Servers before 2.11 have no API levels.
  */
 const LEVELS = [
   { level: 1, since: '2.11.0' },

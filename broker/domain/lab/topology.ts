@@ -24,8 +24,8 @@ export function tolerates(replicas: number): number {
 const MAX_REPLICAS = 5;
 
 /**
- * Returns how many servers can hold a replica. Jetlab cannot be sure to know all servers of a remote cluster, so it
- * assumes that such a cluster allows any number of replicas.
+ * Returns how many servers of the target can hold a replica of one stream. Jetlab may not know all servers of a remote
+ * cluster, so it assumes that such a cluster has enough for the maximum number of replicas.
  */
 export function serverCount(target: TargetState, lab: Pick<LabSnapshot, 'sites' | 'nodes'>): number {
   if (target.kind === 'remote' && target.server?.cluster === null) return 1;

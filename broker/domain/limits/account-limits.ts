@@ -6,9 +6,9 @@ import { Limits } from './limits.ts';
 export const AccountLimits = z.object({
   limits: Limits,
   /**
-   * The limits of each tier, such as `R3`; empty unless the account has tiers. The server's storage limits for a tier
-   * count each message once, while `limits` counts every replica. To make them comparable, a tier's storage limits are
-   * multiplied by its number of replicas here.
+   * The limits of each tier, such as `R3`; empty unless the account has tiers. The server reports a tier's storage
+   * limits per replica, whereas those in `limits` cover all replicas together. To make them comparable, a tier's
+   * storage limits are multiplied by its number of replicas here.
    */
   tiers: z.record(z.string(), Limits),
 });
@@ -33,8 +33,8 @@ function read(reported: Record<string, unknown>, replicas: number): Limits {
     const value = reported[name];
     if (value === true && LIMIT_FIELDS[name].unit === 'switch') return [[name, value]];
     if (typeof value !== 'number') return [];
-    // `max_storage` and `max_memory` are scaled to count every replica, and 0 allows nothing. For the other limits, 0
-    // means no limit, so the schema check below drops them.
+    // Scale `max_storage` and `max_memory` to cover all replicas. For these two, 0 is a real limit that allows no
+    // storage. For the others, 0 means no limit, and the schema check below drops it.
     const isTotal = name === 'max_storage' || name === 'max_memory';
     const limit = isTotal ? value * replicas : value;
     return Limits.shape[name].safeParse(limit).success ? [[name, limit]] : [];

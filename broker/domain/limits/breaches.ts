@@ -11,7 +11,7 @@ export interface LimitedStream {
   max_consumers?: number | undefined;
 }
 
-/** A reason for which the server refuses a stream or a consumer under the limits of its account. */
+/** One way in which a stream or consumer exceeds a limit of its account, so that the server would refuse it. */
 export interface Breach<Field extends string = string> {
   limit: LimitName;
   /** The server's error code. */
@@ -48,8 +48,8 @@ export function checkStreamLimits(
 }
 
 /**
- * Checks a consumer against the limits of its account. A consumer without `max_ack_pending` passes that check, because
- * the server sets the field to the account's limit.
+ * Checks a consumer against the limits of its account. A consumer that does not set `max_ack_pending` cannot exceed
+ * that limit, because the server then sets the field to the account's limit.
  *
  * @param others the number of other consumers of its stream
  */

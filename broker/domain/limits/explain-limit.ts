@@ -15,8 +15,8 @@ const CAUSES: Record<number, readonly LimitName[]> = {
 };
 
 /**
- * Extends a server's refusal with the lab limit that can have caused it, and with where that limit was set. Any other
- * error is returned unchanged, and so is one that names the limit already.
+ * If a limit of the lab can have caused this server error, returns the error extended with that limit and where it was
+ * set. Returns other errors unchanged, and also an error that already names the limit.
  */
 export function explainLimit(error: JetlabError, limits: LabLimits | undefined): JetlabError {
   if (limits === undefined) return error;
@@ -29,7 +29,7 @@ export function explainLimit(error: JetlabError, limits: LabLimits | undefined):
   return JetlabError.fromData({ ...data, message: `${data.message} ${sentences}`, help }, error.cause);
 }
 
-/** Like `explainLimit`, for the text of a refusal that ends with the server's code: "… (10002)". */
+/** Like `explainLimit`, but for the text of an error that ends with the server's error code: "… (10002)". */
 export function explainLimitInText(text: string, limits: LabLimits | undefined): string {
   const names = CAUSES[Number(/\((\d{5})\)$/.exec(text)?.[1])] ?? [];
   const sentences = limits === undefined ? [] : names.flatMap((name) => describeLimit(limits, name) ?? []);

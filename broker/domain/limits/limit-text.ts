@@ -52,7 +52,10 @@ export function setLimits(limits: Limits): LimitName[] {
   return LIMIT_NAMES.filter((name) => limits[name] !== undefined);
 }
 
-/** The exact text of a limit for `parseLimits`; `none` if it is not set. */
+/**
+ * Returns a limit's value as text, without rounding, in the form that `parseLimits` reads. Returns `none` if the limit
+ * is not set.
+ */
 export function writeLimit(limits: Limits, name: LimitName): string {
   const value = limits[name];
   if (typeof value !== 'number') return String(value ?? 'none');
@@ -87,8 +90,8 @@ export function describeLimitChange({ origins }: LabLimits, name: LimitName): st
 }
 
 /**
- * Parses written limits. An empty text, `none` and -1 mean that a limit is not set. A value that cannot be parsed is
- * returned as a problem.
+ * Parses limits as people write them, such as `10 GiB`. An empty text, `none` and -1 mean that a limit is not set. A
+ * value that cannot be parsed is listed in `problems`.
  */
 export function parseLimits(written: WrittenLimits): { limits: Limits; problems: { name: LimitName; text: string }[] } {
   const limits: Record<string, unknown> = {};

@@ -7,7 +7,10 @@ const count = z
   .max(2 ** 31 - 1);
 const bytes = z.number().int().min(0);
 
-/** Limits of an account and of its servers, by the names that nats-server reports. A missing limit is not set. */
+/**
+ * The limits of an account and of its servers, under the names that nats-server reports. A limit that is not set has no
+ * key.
+ */
 export const Limits = z
   .object({
     max_bytes_required: z.literal(true),
@@ -16,7 +19,8 @@ export const Limits = z
     max_consumers: count,
     max_ack_pending: count,
     /**
-     * The storage of all streams of the account, counting each replica. 0 allows no stream with this kind of storage.
+     * The bytes of file storage (`max_storage`) and memory (`max_memory`) that all streams of the account may use,
+     * counting each replica. With 0, no stream can use that kind of storage.
      */
     max_storage: bytes,
     max_memory: bytes,

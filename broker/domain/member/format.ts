@@ -9,7 +9,7 @@ import type {
   ResultGroup,
 } from './member-change.ts';
 
-/** A change as an imperative: "Replace n3". */
+/** Formats a change of nodes or replicas as an imperative: "Replace n3". */
 export function formatChange(change: MemberChange): string {
   switch (change.kind) {
     case 'add':
@@ -27,7 +27,9 @@ export function formatChange(change: MemberChange): string {
   }
 }
 
-/** What a change will do to a group, as the words after its label: "moves from n3 to n4". */
+/**
+ * Describes what a change will do to a stream or consumer, as the words that follow its name: "moves from n3 to n4".
+ */
 export function formatOutcome(group: PlannedGroup): string {
   const { from, replicas, members } = group;
   const to = group.candidates.toSorted((a, b) => a.localeCompare(b, 'en', { numeric: true })).join(' or ');
@@ -52,7 +54,7 @@ export function formatOutcome(group: PlannedGroup): string {
   }
 }
 
-/** What a group has after a change, as the words after its label: "n1, n2, n4, led by n2". */
+/** Describes the members and the leader of a stream or consumer after a change: "n1, n2, n4, led by n2". */
 export function formatMembers({ members, absent, leader, replicas, isLost }: ResultGroup): string {
   const lost = isLost ? '; its data is lost' : '';
   if (members.length === 0) return `no running node has it${lost}`;
@@ -60,7 +62,10 @@ export function formatMembers({ members, absent, leader, replicas, isLost }: Res
   return `${members.join(', ')}, ${leader === null ? 'without a leader' : `led by ${leader}`}${few}${formatAbsent(absent)}${lost}`;
 }
 
-/** The words after a list of members: "; n2 is not reachable". Empty if all of them are. */
+/**
+ * Names the unreachable members, for appending to a list of members: "; n2 is not reachable". Returns an empty string
+ * if all members are reachable.
+ */
 export function formatAbsent(absent: readonly string[] = []): string {
   return absent.length === 0 ? '' : `; ${absent.join(' and ')} ${absent.length === 1 ? 'is' : 'are'} not reachable`;
 }
@@ -92,7 +97,10 @@ export function isImpaired({ members, absent = [], leader, replicas, isLost }: R
   return isLost || leader === null || members.length !== replicas || absent.length > 0;
 }
 
-/** The result of a change in a few sentences: the members of the meta group, and every impaired group. */
+/**
+ * Describes the result of a change in a few sentences: the members of the meta group, and the streams and consumers
+ * that need attention (see `isImpaired`).
+ */
 export function formatResult({ meta, groups }: MemberResult): string {
   const impaired = groups.filter(isImpaired);
   const named = impaired.slice(0, 5).map((group) => `${group.label}: ${formatMembers(group)}.`);
@@ -106,7 +114,10 @@ export function formatResult({ meta, groups }: MemberResult): string {
   ].join(' ');
 }
 
-/** Says whether the stream lost messages of the load generator, and how long its longest gap without acks was. */
+/**
+ * Says whether the stream lost messages that the load generator published, and how long the generator went without an
+ * ack at most.
+ */
 export function formatLoadVerdict(verdict: LoadVerdict): string {
   const { stream, acked, missing, unchecked } = verdict;
   const all = `${unchecked === 0 ? '' : 'last '}${acked.toLocaleString('en-US')} messages that were acked to the load`;

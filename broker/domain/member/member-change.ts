@@ -30,15 +30,15 @@ export const GroupName = z.object({
 export type GroupName = z.infer<typeof GroupName>;
 
 /**
- * What a change will do to a group.
+ * What a change will do to a stream or consumer. `from` and `candidates` are fields of `PlannedGroup`.
  *
  * - `moves`: the replica on `from` moves to one of the `candidates`.
- * - `fills`: the group has too few members, and gets one on the new node.
+ * - `fills`: the group has too few members, and gets a replica on the new node.
  * - `leads`: the only candidate becomes the leader in place of `from`.
  * - `too-few`: no node can take the replica, so the group is left with fewer members than it is configured for.
  * - `stays`: no node can take the replica, and it stays on `from`.
  * - `at-risk`: so many other members are down that acked messages may exist only on `from`.
- * - `lost`: `from` has the only copy. A stream comes back empty, and a consumer starts again.
+ * - `lost`: `from` has the only copy. A stream is recreated empty, and a consumer loses its progress.
  */
 export const GroupOutcome = z.enum(['moves', 'fills', 'leads', 'too-few', 'stays', 'at-risk', 'lost']);
 export type GroupOutcome = z.infer<typeof GroupOutcome>;
@@ -52,7 +52,10 @@ export const PlannedGroup = GroupName.extend({
   from: NodeName.nullable(),
   /** The nodes that can get the replica or the leadership. If there are several, the servers choose. */
   candidates: z.array(NodeName),
-  /** The members that the servers have chosen, if they are moving the group off `from` already. */
+  /**
+   * The group's future members, as the servers have chosen them. Set only if the servers are already moving the group
+   * off `from`.
+   */
   chosen: z.array(NodeName).exactOptional(),
   /** The number of messages in the stream; `null` for a consumer, or if no running node knows it. */
   messages: z.number().nullable(),
@@ -75,7 +78,7 @@ export const PlannedStep = z.object({
   kind: z.enum(['start', 'evacuate', 'move', 'catch-up', 'step-down', 'remove', 'stop']),
   title: z.string(),
   request: MemberRequest.nullable(),
-  /** What to type for the same step in a cluster of your own. */
+  /** The shell command that performs this step on a cluster that Jetlab does not run. */
   command: z.string().nullable(),
 });
 export type PlannedStep = z.infer<typeof PlannedStep>;
@@ -93,9 +96,9 @@ export const MemberPlan = z.object({
   steps: z.array(PlannedStep),
   /** Sentences on what else the user should know, such as what an old server does differently. */
   notes: z.array(z.string()),
-  /** What the user has to type because data may be lost: the name of the node. Otherwise `null`. */
+  /** The node name that the user must type to confirm a change that may lose data; `null` if no data is at risk. */
   confirm: z.string().nullable(),
-  /** Why the change is not possible now. Then there are no groups and no steps. */
+  /** Why the change is not possible now; `null` if it is possible. If set, `groups` and `steps` are empty. */
   refusal: ErrorValue.nullable(),
 });
 export type MemberPlan = z.infer<typeof MemberPlan>;
@@ -116,13 +119,15 @@ export type ServerStatus = z.infer<typeof ServerStatus>;
 
 /** A replica that is being moved to another node. */
 export const ReplicaMove = GroupName.extend({
-  /** `null` if the group gains a member and loses none. */
+  /** The node that gives up the replica; `null` if the group gains a member and loses none. */
   from: NodeName.nullable(),
-  /** `null` until the servers have chosen, and if no node takes the replica. */
+  /** The node that gets the replica; `null` until the servers have chosen one, or if no node takes the replica. */
   to: NodeName.nullable(),
   state: z.enum(['waiting', 'moving', 'done']),
   status: ServerStatus.nullable(),
-  /** Every status that Jetlab has seen, oldest first. It polls, so it can miss a short one. */
+  /**
+   * Every status of this move that Jetlab has seen, oldest first. Jetlab polls, so it can miss a short-lived status.
+   */
   statuses: z.array(ServerStatus.extend({ at: since })),
   /** The progress of a stream's move: `messages` is the count on the node `to`, and `of` the count on the leader. */
   copied: z.object({ messages: z.number(), of: z.number() }).nullable(),
@@ -157,18 +162,21 @@ export type MemberResult = z.infer<typeof MemberResult>;
 /** What happened to the messages that the load generator published during a change. */
 export const LoadVerdict = z.object({
   stream: z.string(),
-  /** How many acked messages the verdict covers: all that the load published, except `unchecked`. */
+  /**
+   * How many acked messages the verdict covers: all that were acked to the load generator, except those counted in
+   * `unchecked`.
+   */
   acked: z.number().int(),
   /** How many of the `acked` messages are not in the stream at their sequence; `null` if Jetlab could not check. */
   missing: z.number().int().nullable(),
   /**
-   * How many older acked messages were left out: a limit or a purge may have deleted them, or they were too many to read.
-   * Absent in old recordings, whose verdict is about the newest 10,000.
+   * How many older acked messages were not checked, because a limit or a purge may have deleted them, or because there
+   * were too many to read. Missing in old recordings, whose verdict covers the newest 10,000 messages.
    */
   unchecked: z.number().int().exactOptional(),
   /**
-   * The longest time without an ack that overlaps the change, including any part before the change began; 0 if none was
-   * longer than 250 ms.
+   * The longest period without an ack among those that overlap the change, in milliseconds. A period counts in full
+   * even if it began before the change. 0 if none was longer than 250 ms.
    */
   longestGapMs: z.number(),
   /**
@@ -179,7 +187,7 @@ export const LoadVerdict = z.object({
 });
 export type LoadVerdict = z.infer<typeof LoadVerdict>;
 
-/** A change that runs or has ended. */
+/** The state of a change of nodes or replicas that is in progress or has ended. */
 export const MemberOperation = z.object({
   id: z.string(),
   plan: MemberPlan,
@@ -191,7 +199,7 @@ export const MemberOperation = z.object({
   moves: z.array(ReplicaMove),
   /** `null` while the change runs. */
   result: MemberResult.nullable(),
-  /** `null` while the change runs, and without a load. */
+  /** `null` while the change is in progress, or if the load generator was not running. */
   load: LoadVerdict.nullable(),
   error: ErrorValue.nullable(),
 });

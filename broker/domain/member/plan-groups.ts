@@ -3,7 +3,9 @@ import { quorumOf } from '#domain/lab/topology.ts';
 import type { GroupOutcome, PlannedGroup } from './member-change.ts';
 import { groupName, type Survey, type SurveyedGroup } from './survey.ts';
 
-/** A node that can take replicas. The node has the server tag `node:<name>` for each of `names`. */
+/**
+ * A node that can take replicas. `names` are the node names in its server tags: it has the tag `node:<name>` for each.
+ */
 export interface Recipient {
   node: NodeName;
   names: readonly NodeName[];
@@ -13,9 +15,12 @@ export interface Recipient {
 export interface Departure {
   node: NodeName;
   /**
-   * How the replicas leave the node. `evacuate`: each is copied first; if no node can take it, it is dropped anyway,
-   * unless it is the only one. `move`: each is copied first, and stays if no node can take it. `remove`: nothing is
-   * copied from the node.
+   * How the replicas leave the node.
+   *
+   * - `evacuate`: each replica is first copied to another node. If no node can take it, it is dropped anyway, unless it
+   *   is the group's only replica.
+   * - `move`: each replica is first copied to another node. If no node can take it, it stays.
+   * - `remove`: nothing is copied from the node.
    */
   how: 'evacuate' | 'move' | 'remove';
   recipients: readonly Recipient[];
@@ -36,7 +41,7 @@ export function planDeparture(survey: Survey, departure: Departure): PlannedGrou
     });
 }
 
-/** The groups that have too few members, and so get one on a node that joins. */
+/** Plans which streams and consumers get a replica on a joining node: those that have fewer members than configured. */
 export function planFilling(survey: Survey, recipient: Recipient): PlannedGroup[] {
   const streams = inOrder(survey).filter(
     (group) => group.kind === 'stream' && isShort(group) && fits(group, recipient),
@@ -47,9 +52,9 @@ export function planFilling(survey: Survey, recipient: Recipient): PlannedGroup[
 }
 
 /**
- * Plans leader changes until the leaders are balanced, that is, until no leadership can move to a node that leads at
- * least two groups fewer. Streams and consumers are balanced separately, and only leaders in the lab's own account
- * move.
+ * Plans leader changes that spread the leaders evenly. A leadership moves only to a node that leads at least two groups
+ * fewer than the current leader does. Streams and consumers are balanced separately, and only leaders in the lab's
+ * account for applications move.
  */
 export function planBalance(survey: Survey): PlannedGroup[] {
   return (['stream', 'consumer'] as const).flatMap((kind) => {
@@ -77,8 +82,8 @@ export function planBalance(survey: Survey): PlannedGroup[] {
 
 /**
  * Returns a warning for each unreachable node to which the servers may move a consumer. The servers choose among all
- * members of the consumer's stream, including those that are down. The stream's move then waits for that consumer.
- * `starting` is a node that the change starts first.
+ * members of the consumer's stream, including those that are down, and the stream's move then waits for that consumer.
+ * `starting` is a node that the change starts first, so it needs no warning.
  */
 export function describeAbsentTargets(survey: Survey, groups: readonly PlannedGroup[], starting?: NodeName): string[] {
   const notes = groups
@@ -111,10 +116,12 @@ function outcomeOf(
     if (hasRecipient || others.length >= group.replicas) return 'moves';
     return how === 'move' || others.length === 0 ? 'stays' : 'too-few';
   }
-  // A member that is still catching up in a move does not count as a copy.
+  // Count only the connected members that report a replica. A member that is still waiting for its replica in a move
+  // has no copy.
   const copies = others.filter((member) => group.copies.has(member) && survey.connected.includes(member));
   if (others.length === 0 || (group.replicas === 1 && group.leader === null)) return 'lost';
-  // An acked message is on a majority, so it is safe if every majority includes one of the copies.
+  // Every acked message is stored on a majority of the members. So no acked message is lost if every possible majority
+  // includes a node in `copies`.
   const isSafe = copies.length > group.members.length - quorumOf(group.members.length);
   if (!isSafe || (group.replicas === 1 && group.leader === node)) return 'at-risk';
   return hasRecipient || others.length >= group.replicas ? 'moves' : 'too-few';
@@ -127,8 +134,8 @@ function candidatesFor(group: SurveyedGroup, survey: Survey, departure: Departur
     const fitting = recipients.filter((recipient) => fits(group, recipient)).map((recipient) => recipient.node);
     const chosen = chosenWithout(node, group);
     if (chosen === null) return fitting.filter(isFree);
-    // Two kinds of member are not current: one that is receiving the replica, and an old member that is down. Prefer
-    // the first kind.
+    // The servers are already moving the stream. Among their chosen members, one that is not current is either
+    // receiving the replica or is an old member that is down. Prefer the receiving ones.
     const behind = chosen.filter((name) => name !== group.leader && !group.current.includes(name));
     const arriving = behind.filter((name) => fitting.includes(name));
     return arriving.length > 0 ? arriving : behind;

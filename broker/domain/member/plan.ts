@@ -27,7 +27,10 @@ const PREFERRED_LEADER_SINCE = '2.11.0';
 export interface PlanInput {
   shape: LabShape;
   states: Readonly<Record<NodeName, NodeState>>;
-  /** Includes the groups that exist only on an unresponsive node, as far as Jetlab knows them. */
+  /**
+   * Where all streams and consumers are. Includes those that exist only on an unresponsive node, as far as Jetlab knows
+   * them.
+   */
   survey: Survey;
   /** The oldest nats-server version among the running nodes. */
   version: string;

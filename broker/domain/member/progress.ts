@@ -18,8 +18,9 @@ export function movesOf(groups: readonly PlannedGroup[]): ReplicaMove[] {
 }
 
 /**
- * Updates a move from the newest survey of the nodes. The move is done when the group has a leader and its new members,
- * the servers no longer report a move, and the new member has everything that the leader had at the previous survey.
+ * Updates the state of a replica move from the newest survey of the nodes. The move is done when all of this holds: the
+ * group has a leader and its new members; the servers no longer report a move; and the new member has everything that
+ * the leader had at the previous survey.
  */
 export function advance(
   move: ReplicaMove,
@@ -59,7 +60,10 @@ export function advance(
   };
 }
 
-/** What the servers report about the meta group and the groups of a plan. */
+/**
+ * Builds the result of a change from what the servers now report about the meta group and about the plan's streams and
+ * consumers.
+ */
 export function resultOf(
   groups: readonly PlannedGroup[],
   before: Survey,

@@ -28,7 +28,7 @@ export function moveReplica(account: string, stream: string, from: NodeName, to?
   return asRequest({ subject: apiSubjects.moveStream(account, stream), body, account: 'system' });
 }
 
-/** Asks the meta leader to hand over. */
+/** Asks the meta leader to step down. */
 export function stepDownMeta(): Repeatable {
   return {
     request: { subject: apiSubjects.metaStepDown, body: {}, account: 'system' },
@@ -36,7 +36,7 @@ export function stepDownMeta(): Repeatable {
   };
 }
 
-/** Asks the leader of a stream or consumer to hand over to a node. Needs nats-server 2.11. */
+/** Asks the leader of a stream or consumer to step down in favour of the node `preferred`. Needs nats-server 2.11. */
 export function stepDownTo(
   { stream, consumer }: Pick<GroupName, 'stream' | 'consumer'>,
   preferred: NodeName,
@@ -52,7 +52,10 @@ export function stepDownTo(
   };
 }
 
-/** Pairs a request with a plain `nats request` command, for requests that have no command of their own in that tool. */
+/**
+ * Pairs a request with a generic `nats request` command. For requests that have no dedicated command in the `nats`
+ * tool.
+ */
 function asRequest(request: MemberRequest): Repeatable {
   return { request, command: `nats request ${posixWord(request.subject)} ${posixWord(JSON.stringify(request.body))}` };
 }

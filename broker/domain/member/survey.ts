@@ -9,7 +9,10 @@ import type { GroupName, ServerStatus } from './member-change.ts';
 export interface NodeReport {
   node: NodeName;
   jsz: Jsz;
-  /** The nodes that it has a route to; `null` in a lab of several sites, where routes do not show who is reachable. */
+  /**
+   * The nodes to which this node has a route; `null` in a lab of several sites, where routes do not show which nodes
+   * are reachable.
+   */
   routes: readonly string[] | null;
 }
 
@@ -19,24 +22,26 @@ export interface SurveyedGroup extends GroupName {
   replicas: number;
   /** Whether the group is meant to outlive its clients. `false` only for an ephemeral consumer. */
   isDurable: boolean;
-  /** The tags that its placement demands. */
+  /** The server tags that the group's placement requires. */
   tags: readonly string[];
   /** `null` unless the leader is one of the `connected` nodes of the survey. */
   leader: NodeName | null;
   members: NodeName[];
   /** The followers that the leader reports as current. */
   current: NodeName[];
-  /** The move that the servers are making. Only from nats-server 2.15. */
+  /**
+   * The replica move that is in progress, with the group's future members. Reported only by nats-server 2.15 and later.
+   */
   desired: { members: NodeName[]; status: ServerStatus | null } | null;
   /** The nodes that report the group, each with the state of its replica of the stream; `null` for a consumer. */
   copies: ReadonlyMap<NodeName, StreamDetail['state'] | null>;
 }
 
-/** Where the groups of all accounts are at one moment. */
+/** Which nodes hold the streams and consumers of all accounts at one moment. */
 export interface Survey {
   /** The nodes that answer, have JetStream, and have routes to a majority. */
   connected: NodeName[];
-  /** The nodes that answer and have JetStream, also those that are cut off. */
+  /** The nodes that answer and have JetStream enabled, including those that are cut off from the majority. */
   answering: NodeName[];
   meta: { leader: NodeName | null; members: NodeName[]; current: NodeName[] };
   groups: ReadonlyMap<string, SurveyedGroup>;

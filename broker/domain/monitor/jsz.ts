@@ -12,18 +12,18 @@ const Replica = z.object({
   offline: flag,
   /** Nanoseconds since the leader last had contact with this replica. */
   active: count,
-  /** Log entries that this replica does not have yet, as the leader knows. */
+  /** How many log entries this replica lacks, according to the leader. */
   lag: count,
 });
 
 const Placement = z.object({
-  /** Missing for R1 and if there is no group. */
+  /** The name of the Raft group. Missing if there is none, as with one replica. */
   raft_group: textOrNull,
   /** Missing while the leader is unknown. */
   leader: textOrNull,
   leader_since: textOrNull,
   replicas: listOf(Replica),
-  /** The move or change of scale that is in progress. From nats-server 2.15. */
+  /** The replica move or change of replica count that is in progress. Reported only by nats-server 2.15 and later. */
   desired: z
     .object({ replicas: listOf(Replica), status: orNull(z.object({ type: text, description: text })) })
     .optional()
@@ -128,7 +128,7 @@ export const Jsz = z.object({
       peer: textOrNull,
       cluster_size: count,
       quorum_needed: countOrNull,
-      /** Operations that the group has not applied yet. */
+      /** How many operations the meta group has not applied yet. */
       pending: count,
       replicas: listOf(Replica),
     }),

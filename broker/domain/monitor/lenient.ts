@@ -32,7 +32,7 @@ export function recordOf<T extends z.ZodType>(item: T) {
     );
 }
 
-/** The object, or `null` if it is missing or has another type. */
+/** Wraps a schema so that a missing or mismatching value becomes `null`. */
 export function orNull<T extends z.ZodType>(item: T) {
   return item.nullable().catch(null as z.output<T> | null);
 }

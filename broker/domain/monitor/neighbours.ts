@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { count, listOf, recordOf, text, textOrNull } from './lenient.ts';
 
-/** `port` is the port of the other end. */
+/** A gateway or leaf connection. `port` is the port at the remote end. */
 const Connection = z.object({ name: text, rtt: textOrNull, port: count });
 const Remote = z.object({ connection: Connection.catch({ name: '', rtt: null, port: 0 }) });
 

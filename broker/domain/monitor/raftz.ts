@@ -31,14 +31,14 @@ export const RaftGroupState = z.object({
   quorum_needed: countOrNull,
   catching_up: flag,
   peers: recordOf(Peer),
-  /** The stored log. Sequences are Raft indexes. In an empty log the last sequence is before the first. */
+  /** The stored Raft log. Its sequences are Raft indexes. In an empty log, `last_seq` is lower than `first_seq`. */
   wal: orNull(z.object({ messages: count, bytes: count, first_seq: count, last_seq: count })),
 });
 export type RaftGroupState = z.infer<typeof RaftGroupState>;
 
 /**
- * `/raftz`: account, then Raft group name, then this server's state in the group. Without an account the server answers
- * for the system account, which has the meta group `_meta_`.
+ * `/raftz`: this server's state in each of its Raft groups, by account and then by group name. If the request names no
+ * account, the server answers for the system account, which has the meta group `_meta_`.
  */
 export const Raftz = recordOf(recordOf(RaftGroupState));
 export type Raftz = z.infer<typeof Raftz>;

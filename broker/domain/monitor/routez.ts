@@ -1,7 +1,10 @@
 import { z } from 'zod';
 import { count, flag, listOf, text, textOrNull } from './lenient.ts';
 
-/** `/routez`: the TCP connections to other servers of the cluster. With pooled routes there are several per pair. */
+/**
+ * `/routez`: the TCP connections to other servers of the cluster. With route pooling, two servers have several
+ * connections between them.
+ */
 export const Routez = z.object({
   server_id: text,
   server_name: text,

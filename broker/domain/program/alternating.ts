@@ -3,20 +3,20 @@ import type { Message } from './messages.ts';
 import type { PublishPattern } from './verdict.ts';
 
 /**
- * How often a program must switch to a subject for that subject to count as alternating. This excludes subjects that
- * are used only at startup, which a later fault cannot hit.
+ * How many times a program must switch to a subject from another one before Jetlab counts it among the subjects that
+ * the program alternates between. This excludes subjects that are used only at startup, which a later fault cannot hit.
  */
 const MIN_TURNS = 3;
 /**
- * The smallest share of a program's messages that an alternating subject must have. On a rarer subject, a fault would
- * wait too long for a message to hit.
+ * The smallest share of a program's messages that a subject must have to count among the subjects that the program
+ * alternates between. On a rarer subject, a fault would wait too long for a message to hit.
  */
 const MIN_SHARE = 1 / 8;
 
 /**
- * Finds the kinds of subject that a program publishes on alternately, such as an email and a text message for each
- * order. The program uses different code for each subject, but a fault on "the next publish" would always hit the first
- * subject.
+ * Finds the subject patterns that a program alternates between, as when it publishes an email and a text message for
+ * each order. Each pattern needs its own test: the program uses different code for each, but a fault on "the next
+ * publish" would always hit the first one.
  */
 export function alternatingOf(messages: readonly Message[]): PublishPattern[] {
   const single = messages.filter(({ first }) => first.batch === null && !isKeyWrite(first));

@@ -16,7 +16,7 @@ export const HandlerAnswer = z.object({
 });
 export type HandlerAnswer = z.infer<typeof HandlerAnswer>;
 
-/** The answers to all deliveries that reached a program, oldest delivery first. */
+/** Lists how the program answered each delivery that reached it (ack, nak or term), oldest delivery first. */
 export function answersOf({ taken }: Ledger, program: string): HandlerAnswer[] {
   return taken
     .filter((item) => item.program === program && item.hasArrived)

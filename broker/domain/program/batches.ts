@@ -1,9 +1,9 @@
 import { isSettled, type Sent } from './ledger.ts';
 
 /**
- * Copies the response to a batch's commit (ADR-50) to each publish of that batch, because it applies to all of them.
- * The response does not give their sequences, which are looked up in the stream later. Other publishes are returned
- * unchanged.
+ * Gives each publish of a batch (ADR-50) the server's response to the batch's commit, because that response applies to
+ * the whole batch. It does not include the sequence of each publish, so those are looked up in the stream later.
+ * Publishes outside a batch are returned unchanged.
  */
 export function resolveBatches(sent: readonly Sent[]): Sent[] {
   const commits = new Map<string, Sent>();
@@ -19,7 +19,8 @@ export function resolveBatches(sent: readonly Sent[]): Sent[] {
     // The outcome stays unknown if the batch has no commit. It also stays unknown if a fault dropped this publish,
     // because a fast batch that allows gaps is committed without the dropped publish.
     if (commit === undefined || attempt.trip === 'program.lose-publish') return open;
-    // A fast batch can be stored up to the point of an error, so a failed commit leaves this publish's outcome open.
+    // A fast batch that fails can still be stored in part, so after a failed commit the outcome of this publish is
+    // unknown.
     if (!batch.isAtomic && !isSettled(commit)) return open;
     const { answer, answeredAt, stream, reason } = commit;
     return { ...open, answer, answeredAt, stream, reason };

@@ -16,11 +16,14 @@ import type { Work } from './verdict.ts';
 /** The shortest time that Jetlab waits for the result of an input that is already acked. */
 const MIN_RESULT_WAIT_MS = 2_000;
 /**
- * If results are matched to inputs only by their order, the matches count only if at least this share of the inputs
- * that no fault hit have the same number of results.
+ * When results can be matched to inputs only by their order, the matches are trusted only if the worker is regular: at
+ * least this share of the inputs that no fault hit must have the same number of results.
  */
 const MIN_REGULAR_SHARE = 0.9;
-/** With fewer inputs than this, equal numbers of results may be chance. */
+/**
+ * The fewest inputs from which the usual number of results per subject is learned. With fewer, equal numbers may be
+ * chance.
+ */
 const MIN_SAMPLES = 5;
 
 export interface Entry {
@@ -28,7 +31,7 @@ export interface Entry {
   /** The deliveries that reached the program. There is at least one. */
   arrived: Delivery[];
   last: Delivery;
-  /** Oldest first. */
+  /** The publishes that were matched to this input as its results, oldest first. */
   matches: ResultMatch[];
   /** Whether the consumer will not deliver the input again. */
   isFinished: boolean;
@@ -45,9 +48,9 @@ export interface Output {
   /** Whether every input is expected to have a result in this stream. */
   isDue: boolean;
   /**
-   * Maps a kind of subject to the usual number of results per input. A subject is included only if that number is the
-   * same for all inputs that no fault has hit. Keys and objects are left out, because one result can take several
-   * writes.
+   * The usual number of results per input, by subject pattern (see `shapeOf`). A pattern is included only if that
+   * number is the same for all inputs that no fault has hit. Writes to KV buckets and object stores are left out,
+   * because one result can take several such writes.
    */
   perSubject: ReadonlyMap<string, number>;
 }
@@ -64,7 +67,7 @@ export interface Book {
   resultWaitMs: number;
 }
 
-/** A publish as the result of one input. */
+/** Ties a publish to one input that it is a result of, and to the book of that input. */
 export interface Result {
   book: Book;
   entry: Entry;
@@ -74,7 +77,10 @@ export interface Result {
 /** The inputs and results of all programs. */
 export interface Books {
   all: Book[];
-  /** For each publish that is a result, one item for each of its inputs, oldest first. */
+  /**
+   * Maps each publish that is a result to the inputs that it belongs to, oldest first. One publish can be the result of
+   * several inputs.
+   */
   results: Map<Sent, Result[]>;
 }
 
@@ -98,7 +104,7 @@ export function booksOf(inputs: readonly Deliveries[], messages: readonly Messag
   return { all, results: Map.groupBy(results, ({ match }) => match.attempt) };
 }
 
-/** The publishes that are the common result of several inputs. */
+/** Returns the publishes that are each the result of several inputs, such as the sum of a batch. */
 export function combinedOf(entries: readonly Entry[]): Sent[] {
   const matches = entries.flatMap((entry) => entry.matches);
   return [...Map.groupBy(matches, ({ attempt }) => attempt)].flatMap(([attempt, own]) =>
@@ -149,8 +155,8 @@ function isFinished(last: Delivery, consumer: ConsumerReading | undefined): bool
 }
 
 /**
- * Learns how many results an input usually gets in a stream. Returns `null` if the publishes are probably no results:
- * only their order links them to inputs, and their number varies from input to input.
+ * Learns how many results an input usually gets in a stream. Returns `null` if the publishes to that stream are
+ * probably not results at all: they were matched to inputs only by order, and their number varies from input to input.
  *
  * @param dueBefore an input that was acked after this time may still get its result
  */
@@ -180,7 +186,7 @@ function constantCounts(samples: readonly ReadonlySet<Message>[]): Map<string, n
   return new Map([...first].filter(([subject, count]) => others.every((other) => other.get(subject) === count)));
 }
 
-/** Counts messages by their kind of subject, without writes of keys and objects. */
+/** Counts messages by subject pattern (see `shapeOf`). Writes to KV buckets and object stores are left out. */
 export function countBySubject(messages: ReadonlySet<Message>): Map<string, number> {
   const plain = [...messages].filter(
     ({ first }) => !isKeyWrite(first) && !isObjectWrite(first) && !isObjectChunk(first),

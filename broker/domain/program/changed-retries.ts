@@ -6,16 +6,16 @@ export const MAY_BE_RETRIED =
   'whether it was sent again: it had no ack, and another payload repeats an id of it. Give a retry the Nats-Msg-Id of its first attempt';
 
 /**
- * Returns a function that says whether a message may have been sent again with another payload, as when each attempt
- * gets a new event id. That is so if the program got no ack for the message, and a later message on the same kind of
- * subject contains one of the same ids. This is no proof of a retry, because the later message can also be a new one
- * about the same thing.
+ * Returns a function that says whether a message may have been retried with a changed payload, for example with a new
+ * event id in each attempt. That is suspected if the program got no ack for the message, and a later message with the
+ * same subject pattern shares an id with it, such as an order number. This does not prove a retry: the later message
+ * can also be a new one about the same order.
  */
 export function changedRetryFinder(sent: readonly Sent[]): (message: Message) => boolean {
   let byMark: Map<number, Sent[]> | undefined;
   return ({ first, attempts }) => {
     if (attempts.length > 1 || wasFine(first) || isKeyWrite(first)) return false;
-    // A program that got a late ack had a reason to retry only while it waited for it.
+    // If the ack came late, look for a retry only in the time in which the program was still waiting for that ack.
     const [from, to] = isSettled(first) ? [first.at + TIMELY_MS, first.answeredAt ?? 0] : [first.at, Infinity];
     const index = (byMark ??= indexByMark(sent));
     return (first.marks ?? []).some((mark) => {
@@ -26,9 +26,10 @@ export function changedRetryFinder(sent: readonly Sent[]): (message: Message) =>
 }
 
 /**
- * `uses` are the publishes that contain one word of `first`. Returns those from the same program and on the same kind
- * of subject, except `first` itself. Returns none if two of them succeeded, or if one succeeded before `first`: the
- * word then identifies a run or a customer, not a single message.
+ * Returns the possible retries of `first` among `uses`, which are all publishes that share one particular mark with
+ * `first`. A possible retry comes from the same program and has the same subject pattern. Returns none if two such
+ * publishes succeeded, or if one succeeded before `first`: the mark then stands for something like a customer, not for
+ * a single message.
  */
 function otherUsesOf(first: Sent, uses: readonly Sent[]): Sent[] {
   const others: Sent[] = [];
@@ -41,7 +42,10 @@ function otherUsesOf(first: Sent, uses: readonly Sent[]): Sent[] {
   return others;
 }
 
-/** Groups the publishes by each of their long words. Short words can be equal by chance. */
+/**
+ * Groups the publishes by each of their positive marks, which are the hashes of long words. Short words can be equal by
+ * chance.
+ */
 function indexByMark(sent: readonly Sent[]): Map<number, Sent[]> {
   const index = new Map<number, Sent[]>();
   for (const attempt of sent) {

@@ -15,7 +15,7 @@ export interface StreamReading {
   name: string;
   subjects: string[];
   lastSequence: number;
-  /** The sequence after which reading began. `entries` has all the stream's messages above it. */
+  /** The sequence after which Jetlab began to read the stream. `entries` has every message with a higher sequence. */
   after: number;
   /** Whether the reading goes back far enough to cover every message published in the judged period. */
   reachesBack: boolean;
@@ -31,7 +31,7 @@ export interface ConsumerReading {
   /** -1 for no limit. */
   maxDeliver: number;
   filters: string[];
-  /** The stream sequence up to which the consumer has no more work. */
+  /** The consumer's ack floor: the stream sequence up to which no message awaits delivery or an ack. */
   ackFloor: number;
 }
 
@@ -53,26 +53,30 @@ export const Question = z.object({
   killedAt: z.number().optional(),
   /** The times of all kills, including those before and after `killedAt`. */
   kills: z.array(z.number()).max(1_000).optional(),
-  /** When the programs were started again. A message that equals one of an earlier run is not a retry. */
+  /**
+   * The times at which the programs were restarted. A message that equals one from before a restart does not count as
+   * its retry.
+   */
   starts: z.array(z.number()).max(1_000).optional(),
   /**
-   * When Jetlab stalled one of two instances of the program. Overwritten leases are looked for only after this time.
+   * When Jetlab stalled one of two instances of the program. Only after this time does Jetlab check whether one
+   * instance overwrites the lease (a KV key) of the other.
    */
   stalledAt: z.number().optional(),
   /**
-   * The start and end of each call to the program that failed. A publish that failed during such a call does not count
-   * as lost, because the caller knows of the failure.
+   * The start and end of each failed call that a caller made to the program. A publish that failed during such a call
+   * does not count as lost, because the caller knows of the failure.
    */
   failedCalls: z
     .array(z.object({ from: z.number(), to: z.number() }))
     .max(10_000)
     .optional(),
   /**
-   * Whether the programs get their work from callers, and `failedCalls` lists every call that failed. If so, a killed
-   * publisher must still send the message of each successful call after its restart.
+   * True if the programs get their work from callers and `failedCalls` lists every failed call. A publisher that is
+   * killed must then, after its restart, still send the message of each call that succeeded.
    */
   hasCallers: z.boolean().optional(),
-  /** The start of the traffic from which the programs' usual behaviour is learned. By default 5 s before the period. */
+  /** The time from which traffic is used to learn the programs' usual behaviour. The default is 5 s before `from`. */
   since: z.number().optional(),
 });
 export type Question = z.infer<typeof Question>;
@@ -89,8 +93,8 @@ export function killAfter(at: number, { killedAt, kills = [] }: Pick<Question, '
 }
 
 /**
- * The default time for a program to retry a message. Most clients wait 5 s for an ack, and then a moment before they
- * try again.
+ * How long Jetlab waits by default for a program to retry a message. Most clients wait 5 s for an ack, and then a
+ * moment before they try again.
  */
 export const DEFAULT_PATIENCE_MS = 8_000;
 

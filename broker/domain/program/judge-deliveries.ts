@@ -8,7 +8,9 @@ import type { Tally } from './tally.ts';
 /** All deliveries of one message by one consumer, oldest first. */
 export type Deliveries = [Delivery, ...Delivery[]];
 
-/** The messages that consumers have delivered to the programs, in the order of their first deliveries. */
+/**
+ * Groups the deliveries to the programs by message and consumer. The groups are in the order of their first deliveries.
+ */
 export function deliveriesOf({ ledger, programs }: Pick<Evidence, 'ledger' | 'programs'>): Deliveries[] {
   const own = ledger.taken.filter(({ program }) => programs.includes(program));
   return [
@@ -42,8 +44,8 @@ export function judgeDeliveries(all: Deliveries[], evidence: Evidence, tally: Ta
 
 /**
  * Returns a placeholder for each consumer that no longer exists and never got an ack, so that its deliveries are still
- * judged. These are ordered consumers: a client replaces one when it misses a message, and the new consumer must
- * deliver that message.
+ * judged. Such a consumer is an ordered consumer. Its client replaces it after missing a message, and the new consumer
+ * must then deliver that message.
  */
 function replacedConsumers(all: Deliveries[], { consumers, unread }: Evidence): ConsumerReading[] {
   if (unread.length > 0) return [];
@@ -57,8 +59,8 @@ function replacedConsumers(all: Deliveries[], { consumers, unread }: Evidence): 
 }
 
 /**
- * Returns two look-up keys for a delivery: one identifies the message and its consumer, the other the message and its
- * program. A message counts as having arrived if either key is found.
+ * Returns two look-up keys for a delivery: one for this message from this consumer, and one for this message to this
+ * program. A missed message still counts as delivered if a delivery that did arrive has either key.
  */
 function keysOf({ stream, consumer, program, sequence }: Delivery): string[] {
   return [`${stream} ${sequence} by ${consumer}`, `${stream} ${sequence} to ${program}`];
@@ -90,8 +92,8 @@ function judgeAck(deliveries: Deliveries, e: Evidence & { consumer: ConsumerRead
 }
 
 /**
- * Finds the messages that lie below the consumer's ack floor but may never have reached the program: a fault dropped
- * them on the link, or the link never saw them.
+ * Finds the messages that the consumer will not deliver again but that may never have reached the program. Either a
+ * fault dropped them on the client link, or the link never saw them.
  */
 function missedOf(own: Deliveries[], consumer: ConsumerReading, { streams, from, to }: Evidence): Delivery[] {
   const [oldest] = own[0] ?? [];
@@ -120,8 +122,8 @@ function formatMissed({ name, ackPolicy, maxDeliver }: ConsumerReading): string 
 }
 
 /**
- * Finds messages that were handled out of order. Checks only redeliveries, because a consumer makes all first
- * deliveries in order. A message counts in the period in which its first delivery failed.
+ * Finds messages that the program handled out of order. Checks only redeliveries, because a consumer makes all first
+ * deliveries in order. A message is reported only if its first delivery failed within the judged period.
  */
 function judgeOrder(own: Deliveries[], { from, to }: Evidence, tally: Tally): void {
   const acks = own.flatMap((deliveries) => {

@@ -21,7 +21,7 @@ interface Reuse {
   attempt: Sent;
   /** All attempts with the new message's subject and content, oldest first. */
   tries: Sent[];
-  /** An attempt of the other message. */
+  /** An attempt of the message that had the id first, or that the stream stored under it. */
   other: Sent;
 }
 
@@ -71,7 +71,7 @@ export function judgeIds(messages: readonly Message[], { results }: Books, evide
   return count;
 }
 
-/** Returns the attempts with one id that are new messages, and not retries. */
+/** Among the publishes that share one Nats-Msg-Id, returns those that are really new messages and not retries. */
 function reusesIn({ attempts, copies }: Message, context: Context): Reuse[] {
   const stored = attempts.find(({ answer }) => answer === 'stored');
   const byVariant = Map.groupBy(attempts, variantOf);
@@ -82,8 +82,8 @@ function reusesIn({ attempts, copies }: Message, context: Context): Reuse[] {
     const input = inputOf(attempt, context);
     const tries = byVariant.get(variantOf(attempt)) ?? [];
     const print = `${attempt.subject} ${attempt.print}`;
-    // The first attempt has no predecessor, so it is compared with the stored attempt. If the first attempt failed,
-    // another message can have taken its id before the retry.
+    // Compare each attempt with the previous one. Compare the first attempt with the one that was stored: if the first
+    // attempt failed, another message may have taken its id before the retry.
     const other = attempts[i - 1] ?? stored;
     if (other !== undefined && tries[0] === attempt && !earlierPrints.has(print)) {
       // A different payload alone does not make a message new: a retry, or the result of a redelivery, can contain a
@@ -102,8 +102,8 @@ function reusesIn({ attempts, copies }: Message, context: Context): Reuse[] {
 }
 
 /**
- * The subject and content of a publish. They distinguish messages with the same Nats-Msg-Id, which a stream
- * deduplicates across all its subjects.
+ * Returns a key made of a publish's subject and content. It tells different messages with the same Nats-Msg-Id apart.
+ * The subject is included because a stream deduplicates across all its subjects.
  */
 function variantOf(attempt: Sent): string {
   return `${attempt.subject} ${contentOf(attempt)}`;
@@ -122,7 +122,10 @@ function isFurtherResult(attempt: Sent, other: Sent, context: Context): boolean 
   return wasFine(other) && deliveries.length === (attempt.subject === other.subject ? 1 : consumers.size);
 }
 
-/** Returns the content hash of the input that a publish is the result of, or `null` if its payload does not show it. */
+/**
+ * Returns the content hash of the input for which a publish was made. Returns `null` unless the publish was matched to
+ * an input by its content.
+ */
 function inputOf(attempt: Sent, { results }: Context): number | null {
   const match = results.get(attempt)?.at(-1)?.match;
   return match?.by === 'content' ? match.input[0].gist : null;
@@ -138,7 +141,10 @@ function isOvertaken(first: Sent, stored: Sent, context: Context): boolean {
   return own !== null && other !== null ? own !== other : between(context.redeliveries, first, stored) === null;
 }
 
-/** Whether another delivery of the same input stored the same result as this attempt, or sent it later with a new id. */
+/**
+ * Whether the loss of this attempt does no harm, because the worker produced the same result for another delivery of
+ * the same input. That other result must be stored, or have been sent later with a new id.
+ */
 function isSuperseded(attempt: Sent, { results }: Context): boolean {
   const { entry, match } = results.get(attempt)?.at(-1) ?? {};
   return (entry?.matches ?? []).some(
@@ -151,8 +157,8 @@ function isSuperseded(attempt: Sent, { results }: Context): boolean {
 }
 
 /**
- * Counts the result of a finished input as lost if none of its attempts was acked. The other checks miss this loss,
- * because another message with the same id was acked.
+ * Counts a result as lost if its input will not be delivered again and none of its attempts was acked. The other checks
+ * miss this loss, because another message with the same id was acked.
  */
 function judgeUnanswered({ attempt, tries }: Reuse, context: Context, tally: Tally): void {
   const entry = inputOf(attempt, context) === null ? undefined : context.results.get(attempt)?.at(-1)?.entry;
@@ -162,7 +168,10 @@ function judgeUnanswered({ attempt, tries }: Reuse, context: Context, tally: Tal
   else addLost(entry, `on ${attempt.subject}`, false, tally);
 }
 
-/** Whether an id has several payloads and a failed attempt, so that the next payload can be a retry or a new message. */
+/**
+ * Whether the publishes with one Nats-Msg-Id may hide a lost message: they have different payloads and one of them
+ * failed, so the publish after the failure can be either a retry or a new message.
+ */
 function mayHideReuse({ attempts }: Message, context: Context): boolean {
   const hasFailed = attempts.some((attempt) => !isSettled(attempt) && isInPeriod(attempt.at, context.evidence));
   const isStored = attempts.some(({ answer }) => answer === 'stored');
@@ -171,8 +180,8 @@ function mayHideReuse({ attempts }: Message, context: Context): boolean {
 }
 
 /**
- * Whether an id was used for more distinct messages than `reusesIn` has found. After a fault, an additional result
- * cannot be distinguished from a retry.
+ * Whether one Nats-Msg-Id was used with more different payloads than `reusesIn` can account for. One of them may be a
+ * lost result, because after a fault a further result of an input looks like a retry.
  */
 function mayHideResult(message: Message, context: Context): boolean {
   const variants = [...Map.groupBy(message.attempts, variantOf).values()].flatMap((tries) => tries.slice(0, 1));

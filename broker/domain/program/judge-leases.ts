@@ -7,9 +7,9 @@ import type { Lease } from './verdict.ts';
 const MAX_LEASES = 20;
 
 /**
- * Returns the leases: keys that the programs acquire with a conditional write and then keep writing, not as the result
- * of an input. While one of two instances is stalled, this also reports a write that overwrites the other instance's
- * lease.
+ * Returns the programs' leases. A lease is a KV key that a program acquires with a conditional write and then keeps
+ * rewriting, independently of any input. If one of two instances was stalled, this also adds a mistake to `tally` when
+ * an instance overwrites the lease that the other one holds.
  */
 export function judgeLeases({ results }: Books, evidence: Evidence, tally: Tally): Lease[] {
   const { ledger, programs, stalledAt } = evidence;

@@ -46,8 +46,8 @@ export function judgePublishes(
     if (message.sequences.length > 1 && !evidence.counted.has(message)) judgeCopies(message, tally);
     judgeBackoff(message, tally);
     const results = evidence.books.results.get(message.attempts.at(-1) ?? message.first);
-    // Only publishes that are no results need this check. A worker's results are matched to their inputs, so their
-    // retries are recognised even if the payload has changed.
+    // Look for a retry with a changed payload only if the publish is not a worker's result. Results are matched to
+    // their inputs, so their retries are recognised even if the payload has changed.
     const mayBeRetried = results === undefined && hasChangedRetry(message);
     if (message.attempts.some(isSettled)) {
       if (mayBeRetried) tally.cannotTell(MAY_BE_RETRIED);
@@ -60,8 +60,9 @@ export function judgePublishes(
 }
 
 /**
- * Checks that every acked message is still in its stream, including those from before the judged period. A missing
- * message counts in the period in which its stream began to reuse old sequences.
+ * Returns the acked messages that are no longer in their stream, including those from before the judged period. Such a
+ * message is reported as a mistake only if its stream began to reuse old sequences within that period or, if no such
+ * time is known, the message was published in it.
  */
 function judgeGone(all: readonly Message[], stored: Map<string, Stored>, e: Evidence, tally: Tally): Set<Message> {
   const gone = new Set<Message>();
@@ -81,8 +82,8 @@ function judgeGone(all: readonly Message[], stored: Map<string, Stored>, e: Evid
 }
 
 /**
- * Finds where a stream's sequence went back: the publishes that were stored at or below a sequence that was already
- * acked.
+ * Finds the points at which a stream's sequence went back. Returns the publishes that were stored at or below a
+ * sequence that the stream had already acked.
  */
 function resetsOf(stream: string, sent: readonly Sent[]): Sent[] {
   const resets: Sent[] = [];
@@ -100,8 +101,8 @@ function resetsOf(stream: string, sent: readonly Sent[]): Sent[] {
 type Stored = Map<number, StoredEntry> | undefined;
 
 /**
- * Whether Jetlab knows the message at every sequence of the judged period. Only then does a message that was not found
- * count as never stored.
+ * Whether Jetlab knows which message is at each sequence that the stream assigned in the judged period. Only then can
+ * Jetlab conclude that a message it did not find was never stored.
  */
 function isWhole(reading: StreamReading, stored: Map<string, Stored>, { ledger }: Evidence): boolean {
   const known = new Set(stored.get(reading.name)?.keys());
@@ -177,17 +178,18 @@ function judgeUnsettled(
   // Skip the result of an unfinished input: the input will be redelivered, and `judgeWork` judges what happens then.
   if (work && !work.entry.isFinished) return;
   if (work && !isStored && judgeSetAside(work.entry, message.stream, work.book, tally)) return;
-  // Stop waiting for a retry if the key write is stored and the worker, without getting its ack, has finished the
-  // input.
+  // Do not wait for a retry of a KV write that is stored, if the worker has answered the input without getting the
+  // write's ack.
   if (isStored && isKeyWrite(last) && (work?.entry.last.repliedAt ?? 0) > last.at + TIMELY_MS) return;
   const killedAt = killAfter(last.at, e);
   const wasKilled = killedAt !== null && killedAt - last.at < e.patienceMs;
-  // A killed publisher cannot retry, which is normally no mistake. It is a mistake for a worker that has finished the
-  // input, and for a service that has reported success to its caller.
+  // A killed publisher cannot retry, so the missing message is normally not its mistake. There are two exceptions: a
+  // worker that had already finished the input, and a service that had already reported success to its caller.
   const mustSurviveKill = wasKilled && result === undefined && e.called.has(last.program);
   if (wasKilled && !mustSurviveKill && (isStored || result === undefined)) return;
-  // A publish that failed during a failed call is no mistake. After a kill, the first attempt decides which call it
-  // belongs to, because the retry of an earlier, successful call's message can fall into the failed call by chance.
+  // A publish that failed during a failed call is not a mistake, because the caller knows of the failure. After a kill,
+  // the time of the first attempt decides which call the message belongs to. A retry for an earlier, successful call
+  // could fall into the failed call by chance.
   const calledAt = mustSurviveKill ? message.first.at : last.at;
   if (e.failedCalls?.some((call) => isInPeriod(calledAt, call)) && result === undefined) return;
   if (mustSurviveKill && mayBeSentAgain(message, killedAt, e))
@@ -251,8 +253,8 @@ function isDoneAgain(delivery: Delivery, { at }: Sent, taken: readonly Delivery[
 }
 
 /**
- * Whether the message may have been sent again after the kill: a later publish on the same kind of subject contains an
- * id that only this message had before.
+ * Whether the message may have been sent again after the kill. That is suspected if a later publish with the same
+ * subject pattern contains an id, such as an order number, that only this message had before.
  */
 function mayBeSentAgain({ first, attempts }: Message, killedAt: number, { ledger }: Evidence): boolean {
   const own = new Set(first.marks?.filter((mark) => mark > 0));
@@ -267,8 +269,8 @@ function mayBeSentAgain({ first, attempts }: Message, killedAt: number, { ledger
 }
 
 /**
- * Whether the program has since written the same key or object again and got an answer, so that the later write decides
- * the value. Chunks of an object are compared by content, because each put sends them on a new subject.
+ * Whether the program later wrote the same KV key or object again and got an answer, so that `write` no longer matters.
+ * Chunks of an object are compared by content, because each put sends them on a new subject.
  */
 function isOverwritten(write: Sent, { ledger }: Evidence): boolean {
   const isChunk = isObjectChunk(write);

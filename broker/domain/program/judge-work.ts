@@ -19,8 +19,8 @@ const UNTIED = 'which results are theirs: the program handles several at once, a
 const TOO_MANY_IDS = 'which results are theirs: one result has more ids of inputs than Jetlab reads';
 
 /**
- * Compares each input with its results. Finds work that was done twice, and inputs that were acked without their
- * result. Returns the messages whose stored copies it has judged.
+ * Compares each input with its results. Finds work that was done twice, and inputs that were acked although their
+ * result is not stored. Returns the messages whose duplicates it has counted, so that they are not counted again.
  */
 export function judgeWork({ all }: Books, evidence: Evidence, tally: Tally): Set<Message> {
   const counted = new Set<Message>();
@@ -49,8 +49,8 @@ export function judgeWork({ all }: Books, evidence: Evidence, tally: Tally): Set
         for (const alike of Map.groupBy(matches, ({ attempt }) => shapeOf(attempt.subject)).values()) {
           const copies = surplusOf(alike, output, isShared);
           if (copies === null) continue;
-          // A result that several inputs share counts as one mistake if it is stored twice. But each input that was
-          // handled twice counts as a mistake of its own.
+          // If several inputs share one result and that result is stored twice, count only one mistake. But count a
+          // mistake for each input that was itself handled twice.
           const isCounted = copies.every(
             ({ message, delivery }) => counted.has(message) && delivery === copies[0].delivery,
           );
@@ -84,9 +84,9 @@ function isUnfinishedPut(matches: readonly ResultMatch[]): boolean {
 }
 
 /**
- * Finds a subject on which an input has fewer results than every other input. Returns `undefined` if one of the input's
- * results is not stored, because `judgePublishes` judges that. Also returns `undefined` if the input has a result on
- * another subject in place of the usual subject.
+ * Finds a subject pattern on which an input has fewer results than inputs usually get. Returns `undefined` if one of
+ * the input's results is not stored, because `judgePublishes` judges that. Also returns `undefined` if the input has a
+ * result on an unusual subject, which may replace the missing one.
  */
 function skippedSubject(matches: readonly ResultMatch[], { min, perSubject }: Output): string | undefined {
   const messages = new Set(matches.map(({ message }) => message));
@@ -97,8 +97,8 @@ function skippedSubject(matches: readonly ResultMatch[], { min, perSubject }: Ou
 }
 
 /**
- * Whether the worker terminated an input only because a fault caused its redelivery. `false` if the worker also
- * terminates first deliveries, because it may then have rejected the input for its content.
+ * Whether the worker terminated an input only because a fault caused its redelivery. That is assumed only of a worker
+ * that never terminates a first delivery. Any other worker may have rejected the input for its content.
  */
 function isDropped({ last, input }: Entry, { entries }: Book): boolean {
   if (last.reply !== 'term' || input.every(({ trip }) => trip === null)) return false;
@@ -127,7 +127,7 @@ function judgeMissing(
   addLost(entry, where, killedAt !== null && last.attempt === 1, tally);
 }
 
-/** Counts an input that is finished and whose result is not stored. */
+/** Adds a mistake to `tally` for an input that will not be delivered again although its result is not stored. */
 export function addLost({ last }: Entry, where: string, wasKilled: boolean, tally: Tally): void {
   const end = 'No consumer delivers it again.';
   if (wasKilled && last.reply === null)
@@ -143,14 +143,18 @@ export function addLost({ last }: Entry, where: string, wasKilled: boolean, tall
   tally.addOnce('acked-without-result', last, `It ${how}, but its result ${where} is not stored. ${end}`);
 }
 
-/** Returns the stored results of one input on one kind of subject if there are too many, and otherwise `null`. */
+/**
+ * Takes the results of one input on one subject pattern. Returns the stored ones if there are more than the input
+ * should have, and otherwise `null`.
+ */
 function surplusOf(
   matches: readonly ResultMatch[],
   { max }: Output,
   isShared: (match: ResultMatch) => boolean,
 ): [ResultMatch, ...ResultMatch[]] | null {
-  // Writes of the same key count as one result, because the second replaces the first. For a key that all inputs write,
-  // that holds only if the values are equal too. An object counts by its name, however often its chunks were sent.
+  // Writes of the same KV key count as one result, because the second replaces the first. If other inputs write that
+  // key too, as with a counter, the writes count as one only if their values are equal. An object counts once for its
+  // name, however often its chunks were sent.
   const identity = (match: ResultMatch) => {
     const { attempt } = match;
     if (isObjectWrite(attempt)) return attempt.subject;
@@ -176,7 +180,8 @@ function surplusOf(
 
 function addRepeat(copies: [ResultMatch, ...ResultMatch[]], evidence: Evidence, tally: Tally): void {
   const [{ delivery, attempt, message }] = copies;
-  // A repeat belongs to the period of the fault that caused it: a crash that led to a new consumer, or else a lost ack.
+  // Report repeated work only if its cause lies in the judged period. The cause is a crash that led to a new consumer,
+  // or else a lost ack.
   const replay = copies[1]?.delivery.isFromNewConsumer ? copies[1].delivery : null;
   const causedAt = replay?.at ?? Math.max(attempt.at, wasFine(attempt) ? (delivery.repliedAt ?? 0) : 0);
   if (!isInPeriod(causedAt, evidence)) return;

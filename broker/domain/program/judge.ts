@@ -14,7 +14,7 @@ import { joinRecreatedConsumers } from './recreated-consumers.ts';
 import { Tally } from './tally.ts';
 import type { DoneInput, ProgramVerdict } from './verdict.ts';
 
-/** A publish that gets no response within this time counts as having had a problem. */
+/** A publish that gets no response within this time counts as troubled (see `isTroubled`). */
 export const TROUBLE_MS = 1_000;
 const MAX_UNANSWERED = 5;
 
@@ -73,8 +73,8 @@ export function judge(read: Evidence): ProgramVerdict {
 }
 
 /**
- * Lists the work that was done in the judged period: the messages that the programs acked or, if they ack none, the
- * messages that the streams acked to them.
+ * Lists the work that was done in the judged period: the delivered messages that the programs acked. If the programs
+ * answer no delivery at all, lists instead the published messages that a stream acked.
  */
 export function doneInputsOf(evidence: Pick<Evidence, 'ledger' | 'programs' | 'from' | 'to'>): DoneInput[] {
   const inputs = deliveriesOf(evidence);
@@ -112,8 +112,8 @@ export function isTroubled({ reply, answer, answeredAt, at }: Sent, now: number)
 }
 
 /**
- * Returns the longest time without acks. Measures the acks that the programs received and those that they sent
- * separately, because one can stall while the other continues.
+ * Returns the longest time without acks, in milliseconds. Acks from streams to the programs and acks from the programs
+ * to consumers are measured separately, because one kind can stall while the other continues.
  */
 function longestPause({ ledger, programs, from, to }: Evidence): number | null {
   const isOwn = ({ program }: { program: string }) => programs.includes(program);

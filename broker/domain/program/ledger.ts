@@ -3,7 +3,7 @@ import type { TripKind } from './trip.ts';
 /*
  * The ledger: the record of the programs' publishes and deliveries, as seen by the client links. It has no payloads,
  * only their hashes (`print`), by which repeated messages are recognised. Times are milliseconds since the epoch. No
- * two are equal, so they also give the order.
+ * two times are equal, so they also give the order of events.
  */
 
 /** The fields of every observed message. */
@@ -30,10 +30,12 @@ export interface Observed {
 }
 
 /**
+ * The kind of response that a publish got.
+ *
  * - `stored`, `duplicate`: the ack of a stream.
- * - `conflict`: the stream did not have the expected sequence. This is no failure: the program asked for that check.
- * - `refused`: any other error of a stream or server, also "no responders".
- * - `service`: anything else.
+ * - `conflict`: the stream did not have the expected sequence. This is not a failure: the program asked for that check.
+ * - `refused`: any other error of a stream or server, including "no responders".
+ * - `service`: any other response, such as the reply of a service.
  */
 export type Answer = 'stored' | 'duplicate' | 'conflict' | 'refused' | 'service';
 
@@ -100,12 +102,18 @@ export const MAX_MARKS = 64;
 /** An ack that takes longer than this may have arrived after the program had stopped waiting for it. */
 export const TIMELY_MS = 500;
 
-/** Whether the program had no reason to send this attempt again. */
+/**
+ * Whether the program had no reason to retry this publish: it asked for no response, or got one in time that was not a
+ * failure.
+ */
 export function wasFine(sent: Sent): boolean {
   return sent.reply === null || (isSettled(sent) && (sent.answeredAt ?? 0) - sent.at < TIMELY_MS);
 }
 
-/** A subject without the tokens that look like ids: `invoices.*.paid` for `invoices.4711.paid`. */
+/**
+ * Returns the subject's pattern, in which each token that looks like an id is replaced with `*`: `invoices.*.paid` for
+ * `invoices.4711.paid`.
+ */
 export function shapeOf(subject: string): string {
   return subject.replaceAll(/[^.]+/g, (token) => (/\d/.test(token) || token.length >= 16 ? '*' : token));
 }
@@ -120,7 +128,7 @@ export function isObjectChunk({ subject }: Pick<Observed, 'subject'>): boolean {
   return /^\$O\.[^.]+\.C\./.test(subject);
 }
 
-/** Whether the message ends the put of an object. It replaces the earlier object of that name. */
+/** Whether the message is an object's metadata, which completes a put and replaces any earlier object of that name. */
 export function isObjectWrite({ subject }: Pick<Observed, 'subject'>): boolean {
   return /^\$O\.[^.]+\.M\./.test(subject);
 }

@@ -4,16 +4,16 @@ import { isKeyWrite, isSettled, shapeOf, TIMELY_MS, wasFine, type Sent, type Del
 import type { Message } from './messages.ts';
 
 /**
- * The most comparisons for matching results to inputs by order. If a busy program with many inputs in progress needs
- * more, it gets no matches by order.
+ * The most comparisons that matching results to inputs by order may take. If a busy program with many inputs in
+ * progress needs more, none of its results is matched by order.
  */
 const MAX_COMPARISONS = 500_000;
 /**
- * With more inputs in progress than this, short words are not used for matching, because they are likely to be equal by
- * chance.
+ * Short words, such as small numbers, are used to match a result to its input only while at most this many inputs are
+ * in progress. With more inputs, such words are likely to be equal by chance.
  */
 const MAX_INPUTS_FOR_SHORT_WORDS = 32;
-/** How long after its ack an input without a result can still get one. */
+/** How long after an input was acked a publish can still be matched to it, if it has no result yet. */
 const RESULT_AFTER_ACK_MS = 30_000;
 
 /** Says that a publish is a result of an input. */
@@ -24,9 +24,12 @@ export interface ResultMatch {
   attempt: Sent;
   message: Message;
   /**
+   * How the publish was matched to the input.
+   *
    * - `content`: the publish has a word that only this input has, such as an order id.
    * - `order`: the program had only this input in progress.
-   * - `guess`: it had several, and this one was next. A guess keeps the counts right, but proves no mistake.
+   * - `guess`: the program had several inputs in progress, and this one was next. A guess keeps the counts right, but
+   *   is not enough to prove a mistake.
    */
   by: 'content' | 'order' | 'guess';
 }
@@ -45,7 +48,7 @@ export function matchResults(
     const publishes = all
       .flatMap((message) => message.attempts.map((attempt) => ({ attempt, message })))
       .toSorted((a, b) => a.attempt.at - b.attempt.at);
-    // What a program publishes for its own consumer is an input of that consumer, and not a result.
+    // A publish on the subjects that a consumer of this program reads is a future input of that consumer, not a result.
     const sources = consumers.map((own) => {
       const shapes = new Set(own.flatMap(([taken]) => (taken.stream === stream ? shapeOf(taken.subject) : [])));
       return { own, results: publishes.filter(({ attempt }) => !shapes.has(shapeOf(attempt.subject))) };
@@ -104,9 +107,9 @@ function inputFinder(inputs: readonly Deliveries[]): (publish: Publish) => Resul
 }
 
 /**
- * Decides which inputs a publish belongs to if it contains the ids of several. Usually it is the common result of them
- * all, such as the sum of a batch. But a program may also mention inputs that already have their result, as in a list
- * of the ids that it has seen. In that case each publish belongs only to its likeliest input.
+ * Decides which inputs a publish belongs to if it contains the ids of several inputs. Usually the publish is the result
+ * of all of them, such as the sum of a batch. But a program may also mention inputs that already have their result, for
+ * example in a list of the ids that it has seen. If it does, each publish is matched only to its likeliest input.
  *
  * @param named for each publish, oldest first, the inputs whose ids it contains
  */
@@ -125,9 +128,9 @@ function tiesOf(named: readonly ResultMatch[][]): ResultMatch[] {
 }
 
 /**
- * Keeps only the matches of one consumer for each publish. Several consumers can match, because the same id passes
- * through all stages of a pipeline. Prefers the stream whose deliveries are closest in time to the publishes, and
- * within that stream the consumer whose acks are closest, both by the median.
+ * Keeps, for each publish, only the matches from one consumer. Inputs of several consumers can match, because the same
+ * id passes through all stages of a pipeline. Prefers the stream whose deliveries are closest in time to the publishes.
+ * Within that stream, prefers the consumer whose acks are closest. Both are measured by the median.
  */
 function closestOf(byConsumer: ResultMatch[][]): ResultMatch[] {
   const median = (matches: ResultMatch[], timeOf: (delivery: Delivery) => number) =>
@@ -201,8 +204,8 @@ function tieByOrder(inputs: readonly Deliveries[], publishes: readonly Publish[]
     else if (next === undefined) continue;
     else {
       match = { ...publish, input: next.input, delivery: next.delivery, by: isCertain ? 'order' : 'guess' };
-      // A failed key write is not counted as a result, because the input still waits for the retry, which is a new
-      // message.
+      // A failed KV write does not count as a result, because its input is still waiting for the retry, which is
+      // recorded as a separate message.
       if (before?.delivery !== next.delivery && !isFailedWrite(attempt)) next.results++;
     }
     served.add(match.input);
@@ -217,9 +220,9 @@ function isFailedWrite(sent: Sent): boolean {
 }
 
 /**
- * Whether a write of a key retries the failed write just before it. Comparing the values would not work, because a
- * program that updates a counter reads it again before it retries. So the write counts as a retry if the program has
- * waited for the failed write, and finishes the same input before it does anything else.
+ * Whether a KV write is the retry of the failed write just before it. Comparing the values would not work, because a
+ * program that updates a counter reads it again before it retries. So the write counts as a retry if the program first
+ * waited for the response to the failed write, and then finishes the same input before it does anything else.
  */
 function isRewrite(
   { attempt: failed, delivery }: ResultMatch,
@@ -235,7 +238,7 @@ function isRewrite(
   return hasWaited && isStillOpen && isFirstDone && (!isSettled(write) || next === undefined || next.at > repliedAt);
 }
 
-/** Whether a publish shares a word with this delivery that no other input in progress has. */
+/** Whether the publish and this delivery share a word, such as an id, that no other input in progress has. */
 function sharesOwnMark({ marks }: Sent, delivery: Delivery, inProgress: readonly { delivery: Delivery }[]): boolean {
   const isOwn = (mark: number) =>
     inProgress.every((other) => other.delivery === delivery || !other.delivery.marks?.includes(mark));

@@ -2,10 +2,10 @@ import { subjectMatches } from '#domain/subject/subject.ts';
 import type { Evidence, StoredEntry, StreamReading } from './evidence.ts';
 import { isKeyWrite, isSettled, shapeOf, TIMELY_MS, wasFine, type Sent, type Delivery } from './ledger.ts';
 
-/** A publish that differs from an earlier one only in its time stamps can be a retry of it for this long. */
+/** How long after a publish a later one can count as its retry if their payloads differ only in time stamps. */
 const STAMPED_RETRY_MS = 30_000;
 
-/** A message for a stream, with all attempts of its program to send it. */
+/** One message that a program publishes to a stream, with all its attempts: the first publish and any retries. */
 export interface Message {
   first: Sent;
   /** Oldest first, including `first`. */
@@ -16,8 +16,8 @@ export interface Message {
   /** The attempts that the stream stored, with the sequence of each. */
   copies: Map<Sent, number>;
   /**
-   * Whether the program also sends identical messages without an id on purpose. A new message then cannot be told from
-   * a retry.
+   * True if the message has no Nats-Msg-Id and the program deliberately sends identical messages. A new message then
+   * cannot be told from a retry.
    */
   isOneOfEquals: boolean;
   /** The redelivery that made the program publish this message again, although the stream had already acked it. */
@@ -26,8 +26,8 @@ export interface Message {
 
 /**
  * Groups the recorded publishes into messages, so that a message and its retries count once. Two publishes are one
- * message if they have the same id, or the same subject and payload apart from time stamps. The second rule does not
- * apply to content that the program also repeats after a successful publish, because those repeats are intended.
+ * message if they have the same Nats-Msg-Id. They are also one message if they have the same subject and payload apart
+ * from time stamps, unless the program repeats that content even after a successful publish. Such repeats are intended.
  */
 export function messagesOf(evidence: Evidence): Message[] {
   const { ledger, streams, programs, starts = [] } = evidence;
@@ -41,8 +41,8 @@ export function messagesOf(evidence: Evidence): Message[] {
   const [contentOf, gistOf] = [keyOf('print'), keyOf('gist')];
   const equals = new Set(repeatsIn(forStreams, again, contentOf).map(contentOf));
   const stamped = forStreams.filter((attempt) => attempt.gist !== null && attempt.gist !== attempt.print);
-  // Some streams get messages that differ only in their time stamps, such as sensor readings. There, such messages do
-  // not count as retries.
+  // Find the streams whose messages normally differ only in their time stamps, such as sensor readings. In those
+  // streams, such a message does not count as a retry.
   const withReadings = new Set(repeatsIn(stamped, again, gistOf).map(streamOf));
   const isStamped = new Set(stamped.filter((attempt) => !isKeyWrite(attempt) && !withReadings.has(streamOf(attempt))));
   const messages: Message[] = [];
@@ -110,8 +110,8 @@ export function storedIn(streams: readonly StreamReading[], taken: readonly Deli
 }
 
 /**
- * Finds the stream of a subject. Prefers the stream that an ack names, which is right even if a mapping changed the
- * subject.
+ * Returns a function that finds the stream that a publish went to. It prefers the stream that an ack on the same
+ * subject named, which is right even if a subject mapping changed the subject.
  */
 function streamFinder(sent: readonly Sent[], streams: readonly StreamReading[]): (sent: Sent) => string | null {
   const known = new Map<string, string | null>();
@@ -126,9 +126,10 @@ function streamFinder(sent: readonly Sent[], streams: readonly StreamReading[]):
 }
 
 /**
- * Returns the publishes that repeat a content on purpose: the earlier publish had succeeded, and no redelivery came in
- * between. A program that resends a whole batch after one message failed also repeats successful publishes. So the
- * repeats on a kind of subject are left out if all of them lie between a failed publish and its retry.
+ * Returns the publishes that deliberately repeat the content of an earlier publish: the earlier one had succeeded, and
+ * no redelivery came in between. A program that resends a whole batch after one message failed also repeats successful
+ * publishes, but those are retries. So the repeats on a subject pattern are left out if all of them lie between a
+ * failed publish and its retry.
  */
 function repeatsIn(sent: readonly Sent[], again: readonly Delivery[], contentOf: (sent: Sent) => string): Sent[] {
   const before = new Map<string, Sent>();
@@ -163,14 +164,14 @@ function repeatsIn(sent: readonly Sent[], again: readonly Delivery[], contentOf:
 /** Finds a redelivery that arrived between two identical publishes, and so may have caused the second publish. */
 export function between(again: readonly Delivery[], earlier: Sent, later: Sent): Delivery | null {
   const found = again.filter(({ at }) => at > earlier.at && at < later.at);
-  // Prefers the oldest delivery that was still unacked, because a worker is processing that one. A worker that acks
-  // first and works afterwards has no unacked delivery, so the last delivery is used.
+  // Prefer the oldest redelivery that was still unacked at the second publish, because the worker was processing that
+  // one. A worker that acks before it works has no unacked delivery, so fall back to the last one.
   return found.find(({ repliedAt }) => (repliedAt ?? Infinity) > later.at) ?? found.at(-1) ?? null;
 }
 
 /**
- * Finds the stream sequences of each message, first from its acks. Stored messages that no ack names are then matched
- * with the publishes that got no ack.
+ * Sets the stream sequences of each message. Takes them from the acks where possible. The remaining stored messages,
+ * which no ack names, are then matched with the publishes that got no ack.
  */
 function assignSequences(
   messages: Message[],
@@ -200,8 +201,8 @@ function assignSequences(
       // A publish that the link dropped cannot be in the stream.
       if (!isUnplaced || attempt.trip === 'program.lose-publish') continue;
       const equal = free.get(`${message.stream} ${attempt.print} ${attempt.id}`) ?? [];
-      // The entry must have the attempt's subject, or a subject that no program has published to, which means that the
-      // server has mapped it.
+      // The stored message must have the attempt's subject. A subject that no program has published to is accepted too,
+      // because a subject mapping must have produced it.
       const at = equal.findIndex(
         (entry) =>
           entry.at > attempt.at - TIMELY_MS && (entry.subject === attempt.subject || !subjects.has(entry.subject)),

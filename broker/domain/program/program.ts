@@ -38,7 +38,9 @@ export const Program = z.object({
   nodes: z.array(z.string()),
   /** When the program's newest connection was opened. */
   connectedAt: z.number(),
-  /** Why Jetlab cannot observe the program's traffic. Then all its counts are unknown. */
+  /**
+   * Why Jetlab cannot observe the program's traffic; `null` if it can. If set, all the program's counts are unknown.
+   */
   notWatched: z.string().nullable(),
   /** The counts since Jetlab began to observe the program. */
   total: Counts,
@@ -46,9 +48,9 @@ export const Program = z.object({
   perSecond: Counts.nullable(),
   /** The time from a publish to its response, in the last second. */
   answerMs: z.object({ median: z.number(), worst: z.number() }).nullable(),
-  /** New connections that followed a broken connection, also while the program was not observed. */
+  /** How many times the program reconnected after a broken connection, including while Jetlab was not observing it. */
   reconnects: z.number(),
-  /** Those of the reconnects that happened since Jetlab began to observe the program. */
+  /** How many of the `reconnects` happened since Jetlab began to observe the program. */
   observedReconnects: z.number(),
   /**
    * The subjects and streams that the program publishes to, and the consumers that it reads: the latest 20 of

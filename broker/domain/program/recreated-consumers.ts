@@ -2,9 +2,9 @@ import { killAfter, type Evidence } from './evidence.ts';
 import { shapeOf, type Delivery } from './ledger.ts';
 
 /**
- * Returns the deliveries as if each worker had kept one consumer. A worker with an ephemeral consumer gets a new one
- * after a crash, which begins where its `deliver_policy` says. So the old consumer's deliveries get the name of the new
- * one, and a message that both have delivered counts as a redelivery.
+ * Returns the deliveries, rewritten as if each worker had kept the same consumer across crashes. After a crash, a
+ * worker with an ephemeral consumer creates a new one, which begins where its `deliver_policy` says. The old consumer's
+ * deliveries get the new consumer's name, and a message that both consumers delivered counts as a redelivery.
  */
 export function joinRecreatedConsumers(evidence: Evidence): Delivery[] {
   const { taken } = evidence.ledger;
@@ -32,9 +32,9 @@ interface Span {
 }
 
 /**
- * Maps each consumer whose deliveries a worker answered to the consumer that replaced it after a kill. A replacement
- * has the same program, stream and kind of subject, and begins before the next kill. A consumer with several possible
- * replacements is left out.
+ * Maps each consumer of a worker to the consumer that replaced it after the worker was killed. Only consumers that got
+ * an ack, nak or term are considered. A replacement has the same program, stream and subject pattern, and begins before
+ * the next kill. A consumer with several possible replacements is left out.
  */
 function successorsOf(evidence: Evidence): Map<string, string> {
   const spans = [...Map.groupBy(evidence.ledger.taken, consumerOf).values()].flatMap((own): Span[] => {

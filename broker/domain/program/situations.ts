@@ -16,29 +16,43 @@ export interface SituationAim {
   nodes: readonly string[];
 }
 
-/** A problem that programs meet in production, made of faults. `jetlab try`, experiments and lessons run situations. */
+/**
+ * A problem that programs meet in production, reproduced with one or more faults. `jetlab try`, experiments and lessons
+ * run situations.
+ */
 export interface Situation {
   title: string;
   /**
-   * What the program must do for the situation to apply: publish to a stream (`publishes`), wait for the stream's acks
-   * (`waits`), receive messages (`takes`), ack them (`acks`), either wait for acks or send them (`any-ack`), have
-   * work that must outlast its process (`work`), use a stream in any way (`stream`), only answer requests or watch
-   * (`serves`), or keep renewing a key (`lease`).
+   * What the program must do for the situation to apply.
+   *
+   * - `anything`: there is no requirement.
+   * - `stream`: use a stream in any way.
+   * - `serves`: only answer requests or watch.
+   * - `lease`: keep renewing a KV key.
+   * - `publishes`: publish to a stream.
+   * - `waits`: wait for the stream's acks.
+   * - `takes`: receive messages.
+   * - `acks`: ack the messages that it receives.
+   * - `any-ack`: either wait for acks or send them.
+   * - `work`: have work that must outlast its process.
    */
   needs: 'anything' | 'stream' | 'serves' | 'lease' | 'publishes' | 'waits' | 'takes' | 'acks' | 'any-ack' | 'work';
   /** Whether the situation is in the short list that `jetlab try` runs by default. */
   isShort?: true;
   faults(aim: SituationAim): FaultRecipe[];
   /**
-   * How long the faults last: until they end by themselves (`over`), until the program has continued to work
-   * (`meanwhile`), or a number of milliseconds.
+   * How long the faults last: until they end by themselves (`over`), until the program has shown that it keeps working
+   * despite them (`meanwhile`), or a number of milliseconds.
    */
   lasts: 'over' | 'meanwhile' | number;
   /**
    * Set if the situation kills or stalls a process of the program. Such a situation can run only if Jetlab started that process.
    */
   process?: 'killed' | 'one-of-two-killed' | 'one-of-two-stalled';
-  /** The program should get only one message at a time, because other traffic would make the result unclear. */
+  /**
+   * If set, Jetlab should give the program only one message at a time, because other traffic would make the verdict
+   * unclear.
+   */
   isOneAtATime?: true;
 }
 

@@ -6,7 +6,7 @@ type Placed = Observed & { stream: string | null; sequence: number | null; consu
 
 /** Collects the findings of the `judge…` functions, message by message. */
 export class Tally {
-  /** Messages that are not decided yet. */
+  /** How many messages cannot be judged yet. */
   open = 0;
   readonly #mistakes = new Map<string, Mistake>();
   readonly #counted = new Set<string>();

@@ -1,6 +1,9 @@
 import { z } from 'zod';
 
-/** A program's name can be any text, because the program chooses it. Jetlab truncates names above this length. */
+/**
+ * The name of a program. It can be any text, because the program chooses it. Jetlab truncates longer names to this
+ * maximum length.
+ */
 export const ProgramName = z.string().min(1).max(200);
 
 /** The most messages that one fault can hit. */
@@ -30,9 +33,12 @@ export const Trip = z.discriminatedUnion('kind', [
   z.object({ kind: z.literal('program.lose-publish'), ...aim, count }),
   /** The stream stores the publish, and its ack never reaches the program. */
   z.object({ kind: z.literal('program.lose-ack'), ...aim, count }),
-  /** The ack of a stored publish comes late. By default later than the 5 s that most clients wait. */
+  /**
+   * The stream stores the publish, and its ack reaches the program late. The default delay is longer than the 5 s that
+   * most clients wait.
+   */
   z.object({ kind: z.literal('program.delay-ack'), ...aim, count: fewer, delayMs: delayMs.default(6_000) }),
-  /** A message of a consumer never reaches the program. */
+  /** A delivery from a consumer never reaches the program. */
   z.object({ kind: z.literal('program.lose-delivery'), ...aim, consumer, count }),
   /** The program's ack of a message never reaches the server. */
   z.object({ kind: z.literal('program.lose-delivery-ack'), ...aim, consumer, count }),
@@ -49,7 +55,10 @@ export const Trip = z.discriminatedUnion('kind', [
    * `consumer` is set, it is the program's ack of a delivery.
    */
   z.object({ kind: z.literal('program.cut'), ...aim, consumer, count }),
-  /** The publish never reaches the server, and the program gets the refusal that a server would send. */
+  /**
+   * The publish never reaches the server. Jetlab answers it with the error that `how` selects, in the form that a
+   * server would send.
+   */
   z.object({ kind: z.literal('program.refuse'), ...aim, count, how: Refusal.default('no-responders') }),
 ]);
 export type Trip = z.infer<typeof Trip>;
@@ -73,7 +82,9 @@ export type Hit = z.infer<typeof Hit>;
 
 /** What a trip has done so far. */
 export const TripState = z.object({
-  /** How many messages the trip has hit. A delayed message counts when it has arrived. */
+  /**
+   * How many messages the trip has hit. A delayed message is counted only once its delay is over and it has arrived.
+   */
   count: z.number(),
   /** The first messages that the trip has hit. */
   hits: z.array(Hit),

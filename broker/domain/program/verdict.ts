@@ -57,30 +57,33 @@ export const Mistake = z.object({
 });
 export type Mistake = z.infer<typeof Mistake>;
 
-/** The inputs that one consumer gave a program in a period, and what Jetlab can see of their results. */
+/**
+ * A summary of one program's work for one consumer in the judged period: its inputs, and what Jetlab can see of their
+ * results.
+ */
 export const Work = z.object({
   program: z.string(),
   stream: z.string(),
   consumer: z.string(),
-  /** Whether the consumer waits for acks. The consumer of a watcher does not. */
+  /** Whether the consumer requires acks. The consumer behind a KV watcher does not. */
   needsAcks: z.boolean(),
   inputs: z.number(),
   acked: z.number(),
   /** Inputs whose last reply is a nak or a term. */
   rejected: z.number(),
-  /** Deliveries of inputs that had reached the program before. */
+  /** How many deliveries were redeliveries of an input that had already reached the program. */
   again: z.number(),
-  /** How many of the redeliveries were of an input for which Jetlab saw no result. */
+  /** How many of the redeliveries in `again` were of an input for which Jetlab saw no result. */
   againUnseen: z.number(),
   /** The streams in which the program stores its results. Empty if Jetlab sees no results. */
   resultsIn: z.array(z.string()),
-  /** Whether each input leads to a result, so that a missing result is noticed. */
+  /** Whether the program normally publishes a result for every input. Only then can Jetlab notice a missing result. */
   isResultDue: z.boolean(),
   /** Whether one result can stand for several inputs, as the sum of a batch does. */
   combinesInputs: z.boolean(),
   /** Inputs that were acked before their results were stored. */
   ackedEarly: z.number(),
-  /** The streams of the results that were stored only after the ack. */
+  /** The streams in which results were stored only after their input had been acked. */
   lateIn: z.array(z.string()),
   /** The median time from a delivery to its ack or its result, whichever is later. */
   workMs: z.number().nullable(),
@@ -91,12 +94,15 @@ export type Work = z.infer<typeof Work>;
 export const Lease = z.object({ program: z.string(), subject: z.string(), writes: z.number() });
 export type Lease = z.infer<typeof Lease>;
 
-/** A kind of subject on which a program publishes to a stream. Tokens that look like ids are `*`. */
+/**
+ * A subject pattern on which a program publishes to a stream. Tokens that look like ids are replaced with `*`, as in
+ * `invoices.*.paid`.
+ */
 export const PublishPattern = z.object({
   program: z.string(),
   stream: z.string(),
   subject: z.string(),
-  /** `false` for a core NATS publish. */
+  /** Whether the publishes have a reply subject for the stream's ack. A plain core NATS publish has none. */
   asksForAck: z.boolean(),
 });
 export type PublishPattern = z.infer<typeof PublishPattern>;
@@ -110,7 +116,7 @@ export const DoneInput = z.object({
   sequence: z.number(),
   subject: z.string(),
   id: z.string().nullable(),
-  /** `null` for a message that the program has published. */
+  /** The consumer that delivered the message; `null` if the work is a publish of the program. */
   consumer: z.string().nullable(),
   /** How many times the message was delivered to the program. */
   deliveries: z.number(),
@@ -140,7 +146,7 @@ export const ProgramVerdict = z.object({
   storedTwice: z.number(),
   /** Messages that were redelivered and processed again, so that the program's result was stored twice. */
   handledTwice: z.number(),
-  /** Messages that a later message on the same subject overtook. */
+  /** How many messages were stored or handled after a later message on the same subject. */
   outOfOrder: z.number(),
   /**
    * Messages for which a retry or a redelivery can still come. They are not counted in `lost`, `storedTwice`,
@@ -152,13 +158,16 @@ export const ProgramVerdict = z.object({
   mistakes: z.array(Mistake),
   /** Questions that the evidence leaves open, as sentences. If there are any, the figures are lower bounds. */
   unknown: z.array(z.string()),
-  /** The sentences of `unknown` that name a stream or consumer that could not be read. */
+  /** The sentences in `unknown` that are about a stream or consumer that Jetlab could not read. */
   unread: z.array(z.string()),
   /** Subjects that no stream takes and on which no service answered. Publishes on them are not judged. */
   unanswered: z.array(z.string()),
   work: z.array(Work),
   leases: z.array(Lease),
-  /** The kinds of subject that the programs keep publishing on in turn. */
+  /**
+   * The subject patterns that the programs keep alternating between, such as an email and a text message for each
+   * order.
+   */
   alternating: z.array(PublishPattern),
 });
 export type ProgramVerdict = z.infer<typeof ProgramVerdict>;

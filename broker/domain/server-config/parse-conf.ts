@@ -27,7 +27,10 @@ export interface ConfProblem {
 const MAX_DEPTH = 100;
 const ESCAPES: Readonly<Record<string, string>> = { t: '\t', n: '\n', r: '\r', '"': '"', '\\': '\\' };
 
-/** Parses the language of nats-server.conf (conf/lex.go in nats-server). An `include` is an entry like any other. */
+/**
+ * Parses the text of a nats-server.conf (conf/lex.go in nats-server). An `include` is returned as an ordinary entry,
+ * and the included file is not read.
+ */
 export function parseConf(text: string): ConfBlock | ConfProblem {
   try {
     return new ConfParser(text).map(0, '');

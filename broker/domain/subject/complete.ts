@@ -3,18 +3,21 @@ import { tokensOf, type Token } from './tokens.ts';
 /** Supplies the values that a placeholder such as `{region}` can take, for completing a subject. */
 export interface KnownTokens {
   accepts(name: string, token: string): boolean;
-  /** Returns the known values of a placeholder that start with `begun`; `unknown` if there is no suggestion. */
+  /**
+   * Returns the known values of the placeholder `name` that start with the typed prefix `begun`; `unknown` if there is
+   * no suggestion.
+   */
   goOn(name: string, begun: string): readonly string[] | 'unknown';
 }
 
-/** Placeholders without known values: any token is accepted, and none is suggested. */
+/** The `KnownTokens` to use when no placeholder has known values: it accepts any token and suggests none. */
 const NOTHING_KNOWN: KnownTokens = { accepts: () => true, goOn: (_, begun) => (begun === '' ? 'unknown' : [begun]) };
 
 /**
- * Completes the typed text to the literal subjects that match `subject`, a pattern or a subject with placeholders.
+ * Returns completions of the typed text that match `subject`, which is a pattern or a subject with placeholders.
  * Returns none if nothing matches or the text is already complete. The first placeholder with several known values
- * gives one result per value. Completion stops at a token without a known value: `orders.>` and `orders.*.paid` both
- * give `orders.`.
+ * gives one completion per value. A completion stops before a token without a known value: `orders.>` and
+ * `orders.*.paid` both complete to `orders.`.
  */
 export function completeSubject(typed: string, subject: string, known: KnownTokens = NOTHING_KNOWN): string[] {
   const wanted = tokensOf(subject);
@@ -37,8 +40,8 @@ export function completeSubject(typed: string, subject: string, known: KnownToke
 }
 
 /**
- * Matches a completely typed token against a token of the subject. Returns the text if it fits, an empty list if not,
- * and `unknown` for `>`.
+ * Matches a token that the user has finished typing against the corresponding token of the pattern. Returns `[text]` if
+ * it fits, an empty list if not, and `unknown` if the pattern's token is `>`.
  */
 function whole(token: Token, text: string, known: KnownTokens): readonly string[] | 'unknown' {
   if (token.is === 'tail') return 'unknown';

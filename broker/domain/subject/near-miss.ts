@@ -3,8 +3,8 @@ export interface NearMiss {
   /** Index of the pattern's token, from 0. */
   token: number;
   /**
-   * - `differs`: both have a token there, but no subject matches both.
-   * - `missing`: the subject is too short.
+   * - `differs`: the subject and the pattern both have a token there, and the two tokens cannot match.
+   * - `missing`: the subject is shorter than the pattern.
    * - `more`: the subject is longer than the pattern.
    */
   why: 'differs' | 'missing' | 'more';

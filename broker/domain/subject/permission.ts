@@ -3,11 +3,14 @@ import { hasWildcard, isSubset, subjectMatches, subjectsCollide } from './subjec
 /** Permissions of a user, as in the server's configuration. Without any list, everything is allowed. */
 export interface Permissions {
   publish?: PermissionLists | undefined;
-  /** An entry can name a queue: "orders.> workers". The queue can have wildcards too. */
+  /**
+   * The subscribe permissions. An entry can name a queue group after the subject: "orders.> workers". The queue name
+   * can have wildcards too.
+   */
   subscribe?: PermissionLists | undefined;
   /**
-   * The server's `allow_responses`: the user may publish to the reply subject of a request that it received. Without an
-   * allow list, that is all that it may publish.
+   * The server's `allow_responses`: the user may publish to the reply subject of a request that it received. If there
+   * is no publish allow list, such replies are all that the user may publish.
    */
   allowResponses?: boolean;
 }
@@ -22,13 +25,16 @@ export interface Decision {
   /** The entry that decides; `null` if none matches the subject. */
   by: string | null;
   because: 'no-permissions' | 'allow' | 'not-in-allow' | 'deny' | 'response';
-  /** Denied subjects within an allowed wildcard. Their messages are not delivered. */
+  /**
+   * For an allowed wildcard subscription: the deny entries that overlap it. The subscriber does not get messages on
+   * those subjects.
+   */
   except: string[];
 }
 
 /**
- * Whether the user may publish on the subject (server/client.go, pubAllowedFullCheck). `isReply`: as the answer to a
- * request.
+ * Decides whether the user may publish on the subject (server/client.go, pubAllowedFullCheck). `isReply` is true if the
+ * message answers a request that the user received.
  */
 export function mayPublish(permissions: Permissions, subject: string, isReply = false): Decision {
   const lists = given(permissions.publish);

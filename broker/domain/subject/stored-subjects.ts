@@ -5,8 +5,8 @@ import { parseTransform, transformImage } from './transform/transform.ts';
 type Config = Pick<StreamConfig, 'subjects' | 'subject_transform' | 'mirror' | 'sources'>;
 
 /**
- * Returns the subjects under which a stream stores its messages, both published and copied ones. `null` if the stream
- * copies from a stream that is not in `others`.
+ * Returns the subjects under which a stream stores its messages: those published to it, and those that it copies as a
+ * mirror or from sources. Returns `null` if the stream copies from a stream that is not in `others`.
  *
  * @param others the configurations of the streams that it mirrors or sources, directly or indirectly
  */

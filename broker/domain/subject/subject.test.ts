@@ -18,7 +18,8 @@ const pattern = fc
 const literal = fc.array(fc.constantFrom('a', 'b', 'a*'), { minLength: 1, maxLength: 4 }).map((t) => t.join('.'));
 
 /**
- * Every literal subject of up to five tokens, built from the generators' literal tokens and one that they never use.
+ * Every literal subject of up to five tokens that can be built from the generators' literal tokens plus `other`, a
+ * token that the generators never use.
  */
 const universe = (() => {
   const letters = ['a', 'b', 'a*', 'other'];

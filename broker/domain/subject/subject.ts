@@ -1,6 +1,7 @@
 /**
- * The rules for subjects in nats-server (server/sublist.go). Dots separate the tokens. `*` matches exactly one token,
- * and `>` one or more at the end. Both must be a whole token: `a.b*` is a literal subject.
+ * A way in which a subject breaks the rules of nats-server (server/sublist.go). The rules: dots separate the tokens.
+ * `*` matches exactly one token, and `>` one or more at the end. A wildcard must be a whole token: `a.b*` is a literal
+ * subject.
  */
 export interface SubjectProblem {
   /**
@@ -19,7 +20,10 @@ const ONE = '*';
 const TAIL = '>';
 const WHITESPACE = /[\t\n\f\r ]/;
 
-/** Problems in the order of the tokens; empty if nats-server accepts the subject (isValidSubject). */
+/**
+ * Returns the subject's problems, in the order of its tokens. Returns none if nats-server accepts the subject (the
+ * server's isValidSubject).
+ */
 export function checkSubject(subject: string): SubjectProblem[] {
   if (subject === '') return [{ rule: 'empty', token: 0 }];
   const tokens = subject.split('.');
@@ -116,7 +120,7 @@ function isSubsetOf(tokens: readonly string[], of: readonly string[]): boolean {
       if (want !== ONE) return false;
       continue;
     }
-    // Checks only the first character, like the server: `*x` in `of` matches any literal token.
+    // Like the server, treat any token of `of` that begins with `*` as a wildcard: `*x` matches any literal token.
     if (want !== token && !want.startsWith(ONE)) return false;
   }
   return tokens.length === of.length;

@@ -1,4 +1,7 @@
-/** One token of a pattern, or of a planned subject with placeholders. `any` is a `*`, `tail` a `>` at the end. */
+/**
+ * One token of a pattern, or of a design's subject with placeholders such as `{region}`. `any` is a `*`, and `tail` is
+ * a `>` at the end.
+ */
 export type Token =
   | { is: 'literal'; text: string }
   | { is: 'placeholder'; text: string; name: string }

@@ -2,8 +2,8 @@
 export const AMOUNT = String.raw`\d{1,3}(?:[,_ ]\d{3})+(?:\.\d+)?(?!\d)|\d+(?:[.,]\d+)?|[.,]\d+`;
 
 /**
- * A number as people type it; NaN for anything else. A comma before exactly three digits separates thousands, as in
- * `1,000`. Any other comma is a decimal one, as in `1,5`.
+ * Parses a number as people type it; returns NaN for anything else. A comma before exactly three digits separates
+ * thousands, as in `1,000`. Any other comma is a decimal separator, as in `1,5`.
  */
 export function parseAmount(text: string): number {
   if (!new RegExp(`^(?:${AMOUNT})$`).test(text)) return NaN;

@@ -34,9 +34,9 @@ export function formatLimitBytes(bytes: number | null): string {
 }
 
 /**
- * A size in the form that people write: "1.5 GiB", "20GiB", "1,5 GB", "1024". Accepts units of a thousand (kB, MB, GB,
- * TB) and of 1,024 (KiB, MiB, GiB, TiB) in upper or lower case, but not K or M alone, whose meaning differs between
- * tools. Throws `invalid-config`.
+ * Parses a size as people write it, and returns bytes: "1.5 GiB", "20GiB", "1,5 GB", "1024". Accepts decimal units (kB,
+ * MB, GB, TB) and binary units (KiB, MiB, GiB, TiB) in upper or lower case, but not K or M alone, whose meaning differs
+ * between tools. Throws `invalid-config`.
  */
 export function parseBytes(text: string): number {
   const [, amount = '', unit = ''] = SIZE.exec(text.trim()) ?? [];
@@ -52,7 +52,10 @@ export function parseBytes(text: string): number {
 
 const SIZE = new RegExp(String.raw`^(${AMOUNT})\s*([a-z]*)$`, 'i');
 
-/** The shortest exact text for `parseBytes`: 1_610_612_736 -> "1.5 GiB", 500_000_000 -> "500 MB". */
+/**
+ * Returns the shortest text that `parseBytes` reads as exactly this size: 1_610_612_736 -> "1.5 GiB", 500_000_000 ->
+ * "500 MB".
+ */
 export function writeBytes(bytes: number): string {
   const forms = [...factors.values()].flatMap((factor, i) => {
     const size = bytes / factor;

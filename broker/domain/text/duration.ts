@@ -2,8 +2,9 @@ import { natsError } from '#domain/nats-errors.ts';
 import { AMOUNT, parseAmount } from './amount.ts';
 
 /**
- * Nanoseconds, the unit of durations in the wire format. Only this file creates them. A JavaScript number is exact for
- * whole milliseconds up to 18 years, and for whole seconds up to 292 years, the server's limit.
+ * A duration in nanoseconds, the unit of the JetStream API. Only this file creates values of this type. As a JavaScript
+ * number, a duration of whole milliseconds is exact up to 18 years, and one of whole seconds up to 292 years, which is
+ * the server's limit.
  */
 export type Nanos = number & { readonly [brand]: 'nanoseconds' };
 declare const brand: unique symbol;
@@ -69,7 +70,7 @@ const UNITS = new Map(
 const PART = new RegExp(String.raw`\s*(${AMOUNT})\s*([a-zµμ]+)\s*`, 'giy');
 
 /**
- * A duration in the form that people and the `nats` CLI write: "24h", "30d", "1h30m", "1.5 h", "90 days", "0". A year has
+ * Parses a duration as people and the `nats` CLI write it: "24h", "30d", "1h30m", "1.5 h", "90 days", "0". A year has
  * 365 days. A number needs a unit, except for 0. Throws `invalid-config`.
  */
 export function parseDuration(text: string): Nanos {
@@ -106,7 +107,10 @@ const WRITTEN = [
   ['ns', 1],
 ] as const;
 
-/** An exact and short text for `parseDuration` and the CLI: "30d", "1d2h", "1h30m", "0s". */
+/**
+ * Writes a duration without rounding, in a short form that `parseDuration` and the CLI accept: "30d", "1d2h", "1h30m",
+ * "0s".
+ */
 export function writeDuration(duration: Nanos): string {
   return (
     split(duration)

@@ -1,4 +1,7 @@
-/** `JSON` with its support for the source text of values, for which TypeScript's libraries have no types yet. */
+/**
+ * The global `JSON`, typed with its features for reading and writing the source text of values. TypeScript's libraries
+ * have no types for them yet.
+ */
 const json = JSON as unknown as {
   parse(text: string, read: (key: string, value: unknown, context: { source?: string }) => unknown): unknown;
   rawJSON(text: string): object;

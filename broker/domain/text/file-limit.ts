@@ -8,8 +8,8 @@ export interface FileLimit {
   /** What to do with a larger file; whole sentences. */
   advice: string;
   /**
-   * Set if `maxBytes` is really a limit on the number of characters. A character can need several bytes, so a file of
-   * up to `maxBytes` times this factor is still read.
+   * Set if `maxBytes` is really a limit on the number of characters: the most bytes that one character is assumed to
+   * need. A file of up to `maxBytes` times this factor is then still read.
    */
   bytesPerCharacter?: number;
 }

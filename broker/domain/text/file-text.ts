@@ -2,7 +2,10 @@ import { isJetlabError } from '#domain/errors.ts';
 import { fileError } from './file-errors.ts';
 import { ANY_FILE, requireFileSize } from './file-limit.ts';
 
-/** `TextDecoder` exists in Node and browsers, but this layer has no types for it. */
+/**
+ * The type of the `TextDecoder` class. The class exists in Node and browsers, but `broker/domain` is compiled without
+ * their types.
+ */
 export type Decoder = new (encoding: string, options: { fatal: boolean }) => { decode(bytes: Uint8Array): string };
 
 /**
@@ -13,7 +16,7 @@ export type Decoder = new (encoding: string, options: { fatal: boolean }) => { d
  * @throws JetlabError `file-too-large`, `file-not-text`
  */
 export function fileText(name: string, bytes: Uint8Array, Text: Decoder): string {
-  // This limit applies whatever limit the caller has, because a JavaScript string cannot hold much more.
+  // Apply this limit in addition to any limit of the caller, because a JavaScript string cannot hold much more.
   requireFileSize({ name, size: bytes.length }, ANY_FILE);
   const encoding = encodingOf(bytes);
   try {
@@ -26,9 +29,9 @@ export function fileText(name: string, bytes: Uint8Array, Text: Decoder): string
 }
 
 /**
- * Decodes a file that any program may have saved. Excel on Windows saves CSV in the regional encoding, and Java reads
- * `.properties` as Latin-1. `remark` says which encoding Jetlab assumed and quotes a word for the user to check; it is
- * `null` if there was no doubt.
+ * Like `fileText`, but falls back to Windows-1252. Excel on Windows saves CSV in the regional encoding, and Java reads
+ * `.properties` as Latin-1. If Jetlab had to guess the encoding, `remark` says so and quotes a word for the user to
+ * check. Otherwise it is `null`.
  *
  * @throws JetlabError `file-too-large`, `file-not-text`
  */

@@ -49,8 +49,8 @@ export function takeFields(here: unknown, there: unknown, paths: ReadonlySet<str
 }
 
 /**
- * Merges the changes of two sides field by field. A field that both have changed gets the value of the side that
- * `prefers` names.
+ * Merges two edited versions of the document `base`, field by field. A field that `mine` and `theirs` have changed
+ * differently is a conflict, and gets the value of the version that `prefers` names.
  */
 export function mergeFields(
   base: unknown,

@@ -33,9 +33,11 @@ export interface JsonLayout {
 const LAYOUT: JsonLayout = { indent: 2, maxDepth: 512, maxChars: Infinity, hasUniqueKeys: false };
 
 /**
- * Checks the text against RFC 8259 and formats it. One pass without recursion or objects, so it is safe for any input.
+ * Checks the text against RFC 8259 and formats it. Works in one pass, without recursion and without building the parsed
+ * value, so it is safe for any input.
  *
- * jsonc-parser does not fit: its parser recurses, and it reports an error in a string at the start of the string.
+ * The package jsonc-parser is not used: its parser recurses, and it reports an error inside a string at the string's
+ * first character.
  */
 export function formatJson(text: string, layout: Partial<JsonLayout> = {}): JsonReading {
   const { indent, maxDepth, maxChars, hasUniqueKeys } = { ...LAYOUT, ...layout };
@@ -153,7 +155,9 @@ function afterSpace(text: string, at: number): number {
 
 type Wrong = { at: number; text: string };
 
-/** The index after the closing quote. */
+/**
+ * Returns the index after the closing quote of the string that begins at `from`, or the syntax error in that string.
+ */
 function stringEnd(text: string, from: number): number | Wrong {
   let i = from + 1;
   for (;;) {

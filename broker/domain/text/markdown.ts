@@ -1,7 +1,7 @@
 /*
  * Matches the characters that GitHub and CommonMark could read as markup, and that must therefore be escaped. They are
- * escaped as character references. A backslash would be shorter, but when Jetlab imports a Markdown page it could not
- * tell its own escapes from backslashes that an author wrote.
+ * escaped as character references such as `&#42;`. A backslash would be shorter, but when Jetlab imports a Markdown
+ * page, it could not tell its own backslashes from those that an author wrote.
  */
 
 const INLINE_MARKUP = new RegExp(
@@ -55,7 +55,7 @@ export function markdownCode(text: string): string {
 }
 
 /**
- * Turns the character references that these functions write back into their characters.
+ * Undoes the escaping of this file's functions: turns their character references back into characters.
  *
  * @public for optional features
  */

@@ -1,6 +1,7 @@
 /**
- * Suggests a name close to the typed one with only the letters A to Z, digits, - and _: `my orders` -> `my-orders`,
- * `Größe` -> `Grosse`. `null` if the typed name has other letters, such as Greek ones, or if nothing is left of it.
+ * Suggests a name that is close to the typed one and has only the letters A to Z, digits, - and _: `my orders` ->
+ * `my-orders`, `Größe` -> `Grosse`. Returns `null` if the typed name has letters without a Latin equivalent, such as
+ * Greek ones, or if nothing is left of it.
  *
  * @param more further allowed characters, written as in a character class of a regular expression
  */

@@ -8,10 +8,9 @@ export interface ValueSink {
 }
 
 /**
- * Writes nested values as indented text, one value per line, up to a limit. A decoder calls it for each value, so it
- * does not need to create objects.
- *
- *     open('{')  key('"a"')  value('1')  close('}')
+ * Writes nested values as indented text, one value per line, up to a maximum length. A decoder calls a method for each
+ * bracket, key and value that it reads, and so never has to build objects. For `{"a": 1}` it calls `open('{')`,
+ * `key('"a"')`, `value('1')` and `close('}')`.
  */
 export class PrettyText implements ValueSink {
   readonly #indent: number;

@@ -7,15 +7,15 @@ const SPECIAL_IN_DOUBLE_QUOTES = /["“”„$`!\r\n]|%.*%|\\\\|\\$/;
 
 let isForWindows = false;
 
-/** Sets the system on which the user pastes commands. The window and each host call it at startup. */
+/** Sets the operating system for whose shells `shellWord` quotes. The window and each host call this at startup. */
 export function quoteFor(system: 'windows' | 'posix'): void {
   isForWindows = system === 'windows';
 }
 
 /**
- * Quotes a text as one argument of a command that the user pastes, if a shell would change it: `orders.>` and
- * `orders.*` need quotes. cmd.exe has no single quotes, so Windows gets double quotes whenever they mean the same in
- * cmd.exe, PowerShell and sh.
+ * Quotes a text as one argument of a command that the user will paste into a shell. Text that a shell would not change
+ * stays unquoted; `orders.>` and `orders.*` need quotes. cmd.exe has no single quotes, so on Windows double quotes are
+ * used whenever they mean the same in cmd.exe, PowerShell and sh.
  */
 export function shellWord(text: string): string {
   return isForWindows && !PLAIN.test(text) && !SPECIAL_IN_DOUBLE_QUOTES.test(text) ? `"${text}"` : posixWord(text);

@@ -13,7 +13,10 @@ export function utf8Length(text: string): number {
 export const INT32_END = 2 ** 31;
 export const INT64_END = 2 ** 63;
 
-/** Whether the server can read the number into a field of this size. It cannot read fractions. */
+/**
+ * Whether the number is an integer that fits into the server's int64 field, or into an int32 field if `end` is
+ * `INT32_END`.
+ */
 export function isWhole(value: number, end: number = INT64_END): boolean {
   return Number.isInteger(value) && value < end && value >= -end;
 }

@@ -23,8 +23,8 @@ export function hasHidden(text: string): boolean {
 }
 
 /**
- * Returns a text on one line with its hidden characters shown as labels, for places without markup: titles, accessible
- * names, announcements.
+ * Returns the text with each hidden character replaced by its label in brackets. For single-line places without markup:
+ * titles, accessible names, announcements.
  */
 export function visibleText(text: string): string {
   return visibleParts(text)

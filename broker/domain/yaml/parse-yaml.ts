@@ -25,15 +25,15 @@ type YamlOptions = Omit<ParseOptions & SchemaOptions, 'uniqueKeys' | 'prettyErro
 const MAX_CHARACTERS = 16_000_000;
 
 /*
- * To find duplicate keys, the YAML library compares each key of a map with all keys before it: 20,000 keys take 10 s,
- * and 60,000 take minutes. This file finds them with a set instead, in linear time.
+ * Duplicate keys are found here with a set, in linear time. The YAML library's own check is turned off, because it
+ * compares each key of a map with all keys before it: 20,000 keys take 10 s, and 60,000 take minutes.
  */
 
 /** Parses a YAML or JSON text into a document, whose `errors` are sorted by their position in the text. */
 export function parseYaml(text: string, { keyOf, ...options }: YamlOptions = {}): Document.Parsed {
   if (text.length > MAX_CHARACTERS) return tooLong();
   const document = parseDocument(text, { ...options, uniqueKeys: false, prettyErrors: false });
-  // Replaces the YAML library's message, which tells the reader to call a function.
+  // Replace the YAML library's message for this error, because it tells the user to call a library function.
   for (const error of document.errors)
     if (error.code === 'MULTIPLE_DOCS') error.message = 'A second YAML document begins here, and only one is allowed';
   return withRepeatedKeys(document, keyOf);

@@ -22,7 +22,9 @@ const data = fc.letrec((tie) => ({
 })).value;
 const root = fc.dictionary(name, data, { minKeys: 1, maxKeys: 5, noNullPrototype: true });
 
-/** What the full parser reads, or `null` if the text has errors. */
+/**
+ * Parses the text with the YAML library, as the reference for the fast reader. Returns `null` if the text has errors.
+ */
 function whole(text: string): unknown {
   const document = parseYaml(text);
   return document.errors.length > 0 ? null : { value: document.toJS() as unknown };

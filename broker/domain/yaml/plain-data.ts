@@ -3,7 +3,7 @@ import { parseYaml } from './parse-yaml.ts';
 import { NotPlain, PlainReader } from './plain-reader.ts';
 import { readPlainScalar } from './plain-scalar.ts';
 
-/** Where the keys of maps and the items of lists begin in the text that they were read from. */
+/** For each parsed map or list, the offset in the source text at which each of its keys or items begins. */
 export type KeyPositions = Map<object, Map<string | number, number>>;
 
 /** Creates the value of a scalar. `written` is its source text, without quotes. */
@@ -13,11 +13,11 @@ type MakeScalar = (value: unknown, written: string, offset: number) => unknown;
 const MERGE = '<<';
 
 /**
- * Parses a YAML text into the same map or list as the full YAML parser would, but faster. Only unusual scalars are
- * passed to the full parser, one at a time.
+ * Parses a YAML text into the same map or list as the `yaml` package would, but faster. Only unusual scalars are passed
+ * to that full parser, one at a time.
  *
  * @param make creates each scalar, and can keep the source text of values and keys, such as `01` and `1.0`. The
- * returned `positions` are recorded only if `make` is left out
+ *   returned `positions` are recorded only if `make` is left out
  * @throws NotPlain
  */
 export function readPlainData(

@@ -15,8 +15,8 @@ const DEPTH = 60;
 /**
  * A fast reader for the common subset of YAML: indented maps and lists, plain and quoted scalars of one line, `|` text,
  * and lists and maps in brackets on one line. A full YAML parser needs ten times as long. For any other YAML this
- * throws `NotPlain`, and the full parser reads the text. Subclasses call `next()` first, and override the hooks for
- * comments, keys and scalars.
+ * reader throws `NotPlain`, so that the caller can use the full parser. A subclass must call `next()` before it reads,
+ * and can override the hooks for comments, keys and scalars.
  */
 export abstract class PlainReader {
   protected readonly text: string;
@@ -64,12 +64,12 @@ export abstract class PlainReader {
     return this.#words.read(this.text, from, end);
   }
 
-  /** The value of a text in quotes. */
+  /** Returns the value to store for a quoted scalar. `text` is its content without the quotes. */
   protected quoted(text: string, _from: number): unknown {
     return text;
   }
 
-  /** The value for a key that has no value in the text. */
+  /** Returns the value to store for a key or list item that is left empty. */
   protected nothing(_at: number): unknown {
     return null;
   }
@@ -79,7 +79,7 @@ export abstract class PlainReader {
     return at >= this.end;
   }
 
-  /** Whether a value that ends at the offset `at` is the last one on the current line. */
+  /** Whether nothing else follows on the current line after a value that ends at the offset `at`. */
   protected isLast(at: number): boolean {
     return at === this.end;
   }
@@ -134,7 +134,7 @@ export abstract class PlainReader {
 
   protected abstract plainKey(text: string): string;
 
-  /** Moves to the next line with content; indent -1 at the end of the text. */
+  /** Moves to the next line with content. At the end of the text, sets `indent` to -1. */
   protected next(): void {
     const { text } = this;
     let at = this.end + 1;
@@ -205,7 +205,8 @@ export abstract class PlainReader {
       const { start } = this;
       const known = seen.find(this.text, start, keyIndex);
       if (known !== -1) {
-        // No check for a duplicate key is needed: `seen.keys` has each key once, and the index into it only increases.
+        // This key cannot be a duplicate: `seen.keys` has each key once, and within one map it is only searched
+        // forwards.
         const key = seen.keys[known] ?? '';
         keyIndex = known + 1;
         into[key] = this.value(this.#skipSpaces(start + key.length + 2), indent, depth);
@@ -266,8 +267,8 @@ export abstract class PlainReader {
       if (!this.isLast(close + 1)) this.giveUp();
       return this.quoted(this.#unquoted(from, close), from);
     }
-    // Reads only this line. If the scalar continues on a deeper line, the caller notices the indentation and leaves it
-    // to the full YAML parser.
+    // Read the scalar only to the end of this line. If it continues on a more deeply indented line, the caller notices
+    // that indentation and leaves the value to the full YAML parser.
     const value = this.plain(from, this.end);
     if (value === undefined) this.giveUp();
     return value;
@@ -291,7 +292,8 @@ export abstract class PlainReader {
       }
       const code = this.text.charCodeAt(at);
       const value = code === 91 || code === 123 ? this.#flow(at, depth + 1) : this.#flowScalar(at);
-      // An array literal saves memory: the first `push` would allocate 17 slots, and most lists have one value.
+      // Create the list with its first item to save memory: a `push` on an empty array allocates 17 slots, and most
+      // lists have one item.
       if (isList && list.length === 0) list = [value];
       else if (isList) list.push(value);
       else put(map, key, value);

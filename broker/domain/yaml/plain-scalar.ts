@@ -4,7 +4,10 @@ const NUMBER = /^[-+]?(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][-+]?\d+)?$/;
 const OTHER_NUMBER = /^(?:0o[0-7]+|0x[\da-fA-F]+)$/;
 const INFINITE = /^[-+]?\.(?:inf|Inf|INF)$/;
 const NOT_A_NUMBER = /^\.(?:nan|NaN|NAN)$/;
-/** One line that begins with a character that has no special meaning at the start of a YAML scalar. */
+/**
+ * Matches text that can be a plain (unquoted) scalar: a single line whose first character has no special meaning in
+ * YAML.
+ */
 const PLAIN = /^(?:[^\s,[\]{}#&*!|>'"%@`?:-]|[?:-](?=\S))[^\p{Cc}\p{Cs}\p{Zl}\p{Zp}\ufeff]*$/u;
 const NOT_PLAIN = /: | #|:$|\s$/;
 /** Matches the usual plain scalar, which needs no further checks: ASCII without a colon or a hash. */

@@ -1,15 +1,18 @@
-/** Maximum number of known keys per depth. Other keys are read character by character. */
+/** The most keys that are remembered for one nesting depth. Further keys are parsed character by character. */
 const MAX_KEYS = 40;
 
-/** The plain keys that earlier maps had, in order. The reader recognises them again without parsing. */
+/**
+ * Remembers the unquoted keys of earlier maps, in their order, so that `PlainReader` can recognise them in later maps
+ * without parsing them.
+ */
 export class SeenKeys {
   readonly keys: string[] = [];
   /** The keys with the colon and space that follow them. */
   readonly #heads: string[] = [];
 
   /**
-   * Returns the index of the known key that begins at `at` in the text, searching from index `from`; -1 if there is
-   * none.
+   * Returns the index in `keys` of the key that begins at the offset `at` in the text, or -1. Only the keys from index
+   * `from` on are tried.
    */
   find(text: string, at: number, from: number): number {
     const heads = this.#heads;

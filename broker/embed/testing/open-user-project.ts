@@ -10,7 +10,10 @@ const ROOT = join(import.meta.dirname, '../../..');
 /** A user's project, simulated for tests: a folder in which the built Jetlab and a few packages are installed. */
 export class UserProject implements AsyncDisposable {
   readonly dir: string;
-  /** The temporary folder in which the clusters of this project's programs store their data. */
+  /**
+   * The temporary folder for the programs that run in this project. The clusters that they start store their data in
+   * it.
+   */
   readonly temp: string;
 
   private constructor(dir: string) {
@@ -64,7 +67,7 @@ export class UserProject implements AsyncDisposable {
     );
   }
 
-  /** The type errors that a strict project gets for these files; empty if there are none. */
+  /** Type-checks these files with strict settings, and returns the compiler's errors; empty if there are none. */
   async typeErrors(files: readonly string[], options: object): Promise<string> {
     const compilerOptions = {
       target: 'es2023',

@@ -6,8 +6,8 @@ import { ackedStored } from './invariants/acked-stored.ts';
 import { oneIn } from './rule-of-three.ts';
 
 /**
- * Returns sentences on what an experiment's run does not prove. They accompany the verdict, so that it does not claim
- * too much.
+ * Returns sentences that say what an experiment's run does not prove. They are shown with the verdict, so that the
+ * verdict does not claim too much.
  */
 export function cannotSay(evidence: Evidence): string[] {
   return [...ofLoss(evidence), ...ofIndeterminate(evidence), ...ofFaults(evidence), ...ofTimes(evidence)];

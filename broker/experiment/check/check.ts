@@ -25,9 +25,9 @@ export function check(history: History): Verdict {
 }
 
 /**
- * Chooses the verdict from the results of the invariants. Lost or changed data fails the experiment in any case. Next,
- * a problem of the run itself, such as a sleeping machine, makes it invalid. Time limits come last, because such a
- * problem makes the measured times meaningless.
+ * Chooses the verdict from the results of the invariants, in this order of priority. Lost or changed data always fails
+ * the experiment. Next, a problem of the run itself, such as a sleeping machine, makes the run invalid. Exceeded time
+ * limits come last, because the times measured in an invalid run are meaningless.
  */
 function wordOf(results: readonly InvariantResult[]): { word: VerdictWord; because: string } {
   const violated = (kind: InvariantResult['kind']) =>

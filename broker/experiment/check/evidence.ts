@@ -19,7 +19,7 @@ export class Evidence {
     this.#rows = rowsByNumber(history);
   }
 
-  /** The stream's contents as read from the node that was its leader when the experiment ended. */
+  /** The stream's contents as read from the node that was the stream's leader when the experiment ended. */
   get served(): Replica | null {
     return this.history.replicas[0] ?? null;
   }
@@ -43,7 +43,10 @@ export class Evidence {
     return publisher === NO_PUBLISHER ? -1 : this.rowOf(publisher, stored.number[index]!);
   }
 
-  /** Returns, for each published message (by row), the index at which it first occurs in the replica. */
+  /**
+   * Returns an array that maps the row of each published message to the index at which that message first occurs in the
+   * replica.
+   */
   indexesIn(replica: Replica): Int32Array {
     const known = this.#indexes.get(replica);
     if (known) return known;
@@ -57,8 +60,9 @@ export class Evidence {
   }
 
   /**
-   * Finds an acked message in the leader's replica, even if it is not at the sequence that its ack named. If the ack
-   * reported a duplicate, finds the first message with the same id.
+   * Returns the index of an acked message in the leader's replica, even if it is not at the sequence that its ack
+   * named. If the message is not there and its ack reported a duplicate, returns the index of the first message with
+   * the same id.
    */
   indexElsewhere(row: number): number {
     if (!this.served) return -1;
@@ -69,7 +73,10 @@ export class Evidence {
     return indexes[this.rowOf(publisher[row]!, idNumber[row]!)] ?? -1;
   }
 
-  /** Whether the stored message at `index` is the one that was acked to the operation in `row`. */
+  /**
+   * Whether the stored message at `index` is the message that the ack of the operation in `row` refers to. The ack of a
+   * duplicate refers to the earlier message with the same id.
+   */
   isAckedBy(stored: Stored, index: number, row: number): boolean {
     const { operations } = this.history;
     if (stored.publisher[index] !== operations.publisher[row]) return false;

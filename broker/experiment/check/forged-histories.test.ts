@@ -301,7 +301,8 @@ describe('the check of a forged history', () => {
     const { word, figures } = check(valid);
 
     expect(word).toBe('pass');
-    // The forgeries need acked, refused and indeterminate publishes, so the valid history must have some of each.
+    // The tests forge violations by altering acked, refused and indeterminate publishes, so the valid history must have
+    // some of each.
     expect(Math.min(figures.acked, figures.refused, figures.indeterminate)).toBeGreaterThan(1);
   });
 
@@ -317,7 +318,8 @@ describe('the check of a forged history', () => {
   test('is tested for every invariant', () => {
     const forged = new Set(forgeries.flatMap(({ violated }) => violated));
     const never = INVARIANTS.map(({ id }) => id).filter((id) => !forged.has(id));
-    // These two are never violated: if the run or the reading of the stream was stopped early, they report `unknown`.
+    // These two invariants cannot be violated. If the run or the reading of the stream was stopped early, they report
+    // `unknown` instead.
     expect(never).toEqual(['played', 'read-back']);
   });
 

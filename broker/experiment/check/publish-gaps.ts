@@ -10,13 +10,13 @@ export interface PublishGap {
   startedAt: number;
   endedAt: number;
   lengthMs: number;
-  /** `false` if no ack ever ended this period. It then lasts until the publisher's last message had its outcome. */
+  /** Whether an ack ended this period. If not, the period lasts until the publisher's last message had its outcome. */
   endedWithAck: boolean;
 }
 
 /**
- * The time step in which the history is replayed for `AckGaps`. It is short enough that `AckGaps` never mistakes a step
- * for a stall.
+ * The time step in which the history is replayed for `AckGaps`. `AckGaps` takes a long jump in time for a stalled
+ * process, and this step is short enough to avoid that.
  */
 const TICK_MS = 50;
 

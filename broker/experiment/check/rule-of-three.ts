@@ -1,7 +1,7 @@
 /**
- * Returns n for the claim "this happens less than once in n trials", for something that never happened in `trials`. By
- * the rule of three, n is a third of the trials at 95 % confidence; it is rounded down to two digits. `null` below 30
- * trials, where the rule is too inexact.
+ * For an event that never happened in `trials` trials, returns the n in the claim "this happens less than once in n
+ * trials". By the statistical rule of three, n is a third of `trials` at 95 % confidence. It is rounded down to two
+ * significant digits. Returns `null` below 30 trials, where the rule is too inexact.
  */
 export function oneIn(trials: number): number | null {
   if (trials < 30) return null;

@@ -22,7 +22,7 @@ const plans: fc.Arbitrary<ModelPlan> = fc.record({
   lostAnswers: fc.constantFrom(0, 0.02, 0.3),
 });
 
-/** Plans that once caused a false alarm. */
+/** Regression cases: plans of simulated runs for which the checker wrongly reported a violation. */
 const found: ModelPlan[] = [];
 
 test('reports no violation in 3,000 histories of a correct stream', () => {

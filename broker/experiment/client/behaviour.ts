@@ -12,7 +12,7 @@ export interface AckOps {
   now: number;
 }
 
-/** What a consumer does with each message. */
+/** What an experiment's consumer client does with each delivered message. */
 export interface Behaviour {
   take(delivery: Delivery, ackOps: AckOps): void;
 }
@@ -56,7 +56,10 @@ export function misbehaves(fault: ConsumerFault, proved: (evidence: string, at: 
   }
 }
 
-/** Tracks the messages that got no correct ack. When the server redelivers one of them, the fault has taken effect. */
+/**
+ * Tracks the messages that a misbehaving client did not ack properly. When the server redelivers one of them, the fault
+ * has taken effect.
+ */
 class Affected {
   readonly #since = new Map<number, number>();
   readonly #proved: (evidence: string, at: number) => void;
@@ -92,7 +95,10 @@ function poison(affected: Affected): Behaviour {
   };
 }
 
-/** Holds `holding` messages, then crashes without acking them. Acks the messages that arrive after the crash. */
+/**
+ * Receives messages without acking them until it has as many as `holding`, then crashes. Acks the messages that arrive
+ * after the crash.
+ */
 function crash(holding: number, affected: Affected): Behaviour {
   let isOver = false;
   return {

@@ -24,7 +24,7 @@ const STATUS_MS = 250;
 const PULSE_MS = 100;
 const STALL_MS = 500;
 
-/** All clients of a run: its publishers, its consumers, and the one that reads the stream at the end. */
+/** All clients of a run: its publishers, its consumers, and the client that reads the stream back at the end. */
 export class Clients {
   readonly #start: Start;
   readonly #notify: (message: FromClients) => void;

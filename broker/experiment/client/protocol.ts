@@ -29,7 +29,7 @@ import type { Operations } from '../history/operations.ts';
 const NodeNameMessage: z.ZodType<NodeName> = z.string().regex(NODE_NAME);
 const count = z.number().int().nonnegative();
 
-/** Where a client reaches a node: Jetlab's client link in front of it. */
+/** The address at which clients reach a node: the URL of the node's client link. */
 export interface ClientServer {
   node: NodeName;
   url: string;
@@ -110,7 +110,7 @@ export const FromClients = z.discriminatedUnion('t', [
   z.object({ t: z.literal('node'), client: z.string(), node: NodeNameMessage.nullable(), at: z.number() }),
   /** A client's deliberate fault has taken effect, as the server's reaction shows, for example a redelivery. */
   z.object({ t: z.literal('proof'), id: z.string(), evidence: z.string(), at: z.number() }),
-  /** The machine stopped this process for `lengthMs`. */
+  /** The operating system suspended the clients' process for `lengthMs`, for example because the machine slept. */
   z.object({ t: z.literal('stall'), at: z.number(), lengthMs: z.number() }),
   z.object({ t: z.literal('published') }),
   z.object({ t: z.literal('read'), replicas: z.custom<Replica[]>((value) => Array.isArray(value)) }),

@@ -23,19 +23,23 @@ export interface ReadBackOptions {
 const WINDOW = 256;
 const ANSWER_MS = 3_000;
 /**
- * Unanswered requests are sent again, because a busy server responds late or not at all. The reading gives up after
- * this long without any response.
+ * Reading a replica fails after this long without any response. Until then, unanswered requests are sent again, because
+ * a busy server responds late or not at all.
  */
 const SILENCE_MS = 12_000;
 const LEADER_MS = 20_000;
-/** Time limit for one replica, including retries: the API refuses requests while there is no meta leader. */
+/**
+ * The time limit for reading one replica, including retries. Retries are needed because the API refuses requests while
+ * there is no meta leader.
+ */
 const TIMEOUT_MS = 40_000;
 const AGAIN_MS = 500;
 const BAD_REQUEST = 10_003;
 
 /**
- * Reads all messages of one replica. Only a leader answers from its own data, so this first makes the node the leader,
- * and then requests each sequence. If the node has lost the leadership by the end, it reads everything again.
+ * Reads all messages of the replica on `node`. Only the stream's leader answers from its own data, so this first makes
+ * the node the leader, and then requests each sequence. If the node is no longer the leader at the end, the whole
+ * replica is read again.
  */
 export async function readReplica(options: ReadBackOptions, node: NodeName): Promise<Omit<Replica, 'own'>> {
   let reason = '';
@@ -90,8 +94,8 @@ async function lead(options: ReadBackOptions, node: NodeName): Promise<Info> {
       const info = await infoOf(options);
       if (info.leader === node) return info;
       seen = `${info.leader ?? 'nobody'} leads`;
-      // Asks each new leader to step down at once, and asks the same leader again every tenth poll, in case it has
-      // refused. The next leader takes over after about 30 ms.
+      // Ask each wrong leader to step down as soon as it is seen. Ask the same leader again every tenth poll, in case
+      // it refused. The next leader takes over after about 30 ms.
       if (info.leader !== null && (info.leader !== asked || polls % 10 === 0)) {
         asked = info.leader;
         await stepDown(options, node);

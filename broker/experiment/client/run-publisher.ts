@@ -60,7 +60,7 @@ export class RunPublisher {
   readonly #pacer: Pacer;
   /** Maps the number of a message to its row in the operation log. */
   readonly #rows: number[] = [];
-  /** Maps the number of a message to the earlier id that the message reuses. */
+  /** For each message that deliberately reuses a Nats-Msg-Id: maps its number to the number in that id. */
   readonly #borrowed = new Map<number, number>();
   readonly #ackedNumbers: number[] = [];
   readonly #headers = headers();
@@ -109,8 +109,8 @@ export class RunPublisher {
   }
 
   /**
-   * Stops creating messages. Resolves when every message has its outcome, which takes at most the time limit of a
-   * message.
+   * Stops creating messages. Resolves when every message has its outcome, which takes at most the publisher's
+   * `patience`, the time for which it retries a message.
    */
   async stop(): Promise<void> {
     if (this.#at === 'running') this.#at = 'draining';
@@ -120,7 +120,7 @@ export class RunPublisher {
     await this.#connection?.close();
   }
 
-  /** Publishes `count` new messages with ids that were acked before, the oldest first. */
+  /** Publishes up to `count` new messages that reuse the Nats-Msg-Ids of acked messages, beginning with the oldest. */
   repeat(count: number): void {
     this.#repeated = { ended: 0, duplicates: 0 };
     for (const idNumber of this.#ackedNumbers.slice(0, count)) {

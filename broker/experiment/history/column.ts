@@ -33,8 +33,8 @@ export class Column<A extends Numbers> {
   }
 
   /**
-   * Returns a view of the rows added so far, without copying them. Rows added later are not in the view, but later
-   * changes to its rows are.
+   * Returns a view of the rows added so far, without copying them. The view does not include rows that are added later,
+   * but it does reflect later changes to the rows that it has.
    */
   view(): A {
     return this.#values.subarray(0, this.#length) as A;

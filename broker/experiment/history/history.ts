@@ -57,7 +57,10 @@ export interface PublisherInfo {
 
 export interface Replica {
   readonly node: NodeName;
-  /** `partial` if Jetlab could not read every message. A message that was not found then does not prove a loss. */
+  /**
+   * Whether Jetlab could read every message of this replica. After a `partial` reading, a message that was not found is
+   * no proof of a loss.
+   */
   readonly read: { readonly state: 'complete' } | { readonly state: 'partial'; readonly reason: string };
   /** What the node reported about its own data before the reading began. `null` if it did not answer. */
   readonly own: { readonly messages: number; readonly firstSequence: number; readonly lastSequence: number } | null;
@@ -70,7 +73,10 @@ export interface ConsumerInfo {
   readonly maxDeliver: number;
 }
 
-/** When the stream (`consumer` is null) or a consumer was created, as the server reported at `at`. */
+/**
+ * One reading of a creation time: that of the stream if `consumer` is null, else that of the consumer. `at` is when the
+ * server reported it.
+ */
 export interface CreatedSample {
   readonly at: number;
   readonly consumer: string | null;
@@ -100,7 +106,7 @@ export interface FaultRecord {
   /** `null` if the fault was still active when the run ended. */
   readonly endedAt: number | null;
   readonly proof: FaultProof;
-  /** Whether the lab recovered after the fault. `null` if there is nothing to recover from. */
+  /** The proof of whether the lab recovered after the fault. `null` if there is nothing to recover from. */
   readonly healed: FaultProof | null;
 }
 

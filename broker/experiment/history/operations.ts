@@ -32,7 +32,10 @@ export interface Operations {
   readonly duplicate: Uint8Array;
   /** Error code of a refusal; 0 without one. */
   readonly code: Uint16Array;
-  /** Index into `words`: the stream that acked, or the reason of a failure. */
+  /**
+   * An index into `words`. The text there is the name of the stream that acked the message, or the reason why the
+   * publish failed.
+   */
   readonly word: Uint16Array;
   readonly attempts: Uint16Array;
   /** Number of the publisher's connection that sent the last attempt. */

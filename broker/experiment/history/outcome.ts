@@ -1,10 +1,11 @@
 /**
- * The outcome of a publish, as its client knows it. Each operation ends with exactly one of these.
+ * The outcome of a publish, as its client knows it. Each publish ends with exactly one of these.
  *
- * - `acked`: the stream answered with a sequence. `duplicate` when an earlier attempt, or an earlier message with the
- *   same id, was already stored: the sequence is that of the earlier one.
- * - `refused`: the server refused every attempt. Not stored.
- * - `indeterminate`: at least one attempt got no answer, so the message may be stored or not. It never counts as lost.
+ * - `acked`: the stream answered with a sequence. `duplicate` is true if an earlier attempt, or an earlier message with
+ *   the same id, was already stored. The sequence is then that of the earlier one.
+ * - `refused`: the server refused every attempt, so the message is not stored.
+ * - `indeterminate`: at least one attempt got no answer, so the message may or may not be stored. It never counts as
+ *   lost.
  */
 export type Outcome =
   | { kind: 'acked'; stream: string; sequence: number; duplicate: boolean }

@@ -20,7 +20,8 @@ const Made = z.object({
 });
 
 /**
- * A report: the experiment's text, the recorded history, and the verdict. `run` is what the screens showed at the end.
+ * The report file of a run: the experiment's text, the recorded history, and the verdict. `run` is the final state of
+ * the run, as the window shows it.
  */
 export const ReportFile = z.object({
   format: z.literal(FORMAT),

@@ -3,9 +3,10 @@ import { quorumOf } from '../topology.ts';
 
 /**
  * Finds the leaderless Raft groups whose election Jetlab can start early. A member that knows no leader normally waits
- * 4 to 9 s before it requests votes. But if a candidate with an older log requests its vote in a new term, it refuses
- * and starts its own election within 0.1 to 0.8 s (`server/raft.go`, processVoteRequest). So Jetlab sends a vote
- * request that no member can grant, and the members then hold a normal election.
+ * 4 to 9 s before it requests votes. There is a shortcut: a member that gets a vote request for a new term, from a
+ * candidate with an older log, refuses the vote and starts its own election within 0.1 to 0.8 s (`server/raft.go`,
+ * processVoteRequest). So Jetlab sends a vote request that no member can grant, and the members then hold a normal
+ * election.
  */
 
 /** The reply subject of Jetlab's vote requests. The votes that arrive on it are never counted. */
@@ -59,8 +60,8 @@ export interface EarlyVote {
  * - A majority of its members is connected and has log entries. A member with an empty log would grant the vote and
  *   then wait, instead of starting an election.
  * - Every connected node has loaded the group. A node that has not reported the group yet could be its leader.
- * - No candidate can still win the current election, as after a split vote. Without a vote request, the candidates
- *   would wait for the long election timeout again.
+ * - No election is under way that a candidate can still win. A split vote meets this condition: without a vote request,
+ *   its candidates would wait for the long election timeout again.
  */
 export function earlyVotes(nodes: readonly NodeGroups[]): { leaderless: string[]; votes: EarlyVote[] } {
   const idOf = new Map(nodes.map(({ node, groups }) => [node, Object.values(groups)[0]?.id]));
@@ -111,8 +112,8 @@ function newestTerm(members: readonly Member[]): number {
 }
 
 /**
- * Returns the largest set of members that reach each other. After a network partition, only the side with the majority
- * can elect a leader.
+ * Returns the largest set of members that reach each other. After a network partition, no other set can have the
+ * majority that an election needs.
  */
 function largestSide(members: readonly Member[]): Member[] {
   const sides = members.map((member) => members.filter((other) => other === member || member.reaches.has(other.node)));

@@ -2,7 +2,7 @@
  * The messages that the members of a Raft group send to each other, as nats-server writes them (`server/raft.go`). All
  * numbers are little endian. A peer id has 8 characters.
  *
- *     $NRG.AE.<group>   append entry, without entries a heartbeat    leader ──> followers
+ *     $NRG.AE.<group>   append entry (a heartbeat if it is empty)    leader ──> followers
  *     $NRG.V.<group>    request for votes                            candidate ──> all
  *     $NRG.R.<inbox>    vote (17 bytes), or answer to an append entry (25 bytes)
  */
@@ -12,7 +12,7 @@ export type RaftMessage =
       leader: string;
       term: number;
       committed: number;
-      /** The end of the leader's log before these entries. */
+      /** The last entry of the leader's log before the entries of this message. */
       previous: LogEnd;
       entries: number;
     }

@@ -38,7 +38,7 @@ export function sampleLink(id: string, over: Partial<LinkSnapshot> = {}): LinkSn
   };
 }
 
-/** ORDERS, led by n1. */
+/** Builds a Raft group for tests. By default it is the stream ORDERS with three replicas, led by n1. */
 export function sampleGroup(over: Partial<RaftGroup> = {}): RaftGroup {
   const leader = over.leader === undefined ? 'n1' : over.leader;
   return {

@@ -1,7 +1,8 @@
 /**
- * The functions for the destination of a subject mapping, a subject transform or a republish, exactly as in nats-server
- * (server/subject_transform.go). A function is a whole token. In its name, only the first letter of each word can be
- * upper or lower case. `$1` is the older form of `{{wildcard(1)}}`.
+ * A token in the destination of a subject mapping, a subject transform or a republish: a literal, or one of the
+ * functions of nats-server (server/subject_transform.go). A function is a whole token. In its name, the first letter of
+ * each word can be upper or lower case, and the other letters must be lower case. `$1` is the older form of
+ * `{{wildcard(1)}}`.
  */
 export type TransformFunction =
   | { fn: 'literal'; text: string }
@@ -92,7 +93,7 @@ function withArguments(fn: TransformFunctionName, args: readonly string[]): Tran
   }
 }
 
-/** Removes only spaces, like the server. */
+/** Trims spaces but no other whitespace, like the server. */
 function trimmed(text: string): string {
   return text.replace(/^ +| +$/g, '');
 }

@@ -14,8 +14,8 @@ export interface MappedTo {
   /** The share of the messages, in percent. */
   share: number;
   /**
-   * The destination as the configuration writes it; `null` for the share that the server adds when the weights sum to
-   * less than 100.
+   * The destination as written in the configuration. `null` for the remaining share of the messages, which the server
+   * adds when the weights sum to less than 100.
    */
   destination: string | null;
 }
@@ -75,7 +75,7 @@ export function isMappedAway(subject: string, mappings: readonly AccountMapping[
   return leaves && !mappings.some((mapping) => imagesOf(mapping).some((image) => subjectsCollide(image, subject)));
 }
 
-/** All subjects to which a mapping sends messages. */
+/** Returns patterns that cover all subjects to which a mapping can send messages. */
 export function imagesOf(mapping: AccountMapping): string[] {
   return mapping.to.flatMap((target) => {
     const { transform } = parseTransform(mapping.subject, target.subject);

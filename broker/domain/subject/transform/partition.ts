@@ -11,7 +11,8 @@ export function fnv1a(text: string): number {
 }
 
 /**
- * Returns the partition of a key, which is its tokens joined without a separator. With 0 buckets, the partition is 0.
+ * Returns the partition number for `key`, as the server's `partition()` function does. `key` is the chosen subject
+ * tokens joined without a separator. `buckets` is the number of partitions; with 0, the result is 0.
  */
 export function partitionOf(key: string, buckets: number): number {
   const count = buckets >>> 0;

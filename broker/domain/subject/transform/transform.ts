@@ -5,9 +5,11 @@ import { bytesOf, textOf } from './utf8.ts';
 
 export interface TransformProblem {
   /**
-   * - `source`, `destination`: not a valid subject.
-   * - `tail`: only one of the two has `>`.
-   * - `wildcard-in-destination`: a `*` in the destination.
+   * The rule that the transform breaks.
+   *
+   * - `source`, `destination`: that part is not a valid subject.
+   * - `tail`: only one of source and destination has `>`.
+   * - `wildcard-in-destination`: the destination has a `*`.
    * - `index`: a function names a wildcard that the source does not have.
    */
   rule: 'source' | 'destination' | 'tail' | 'wildcard-in-destination' | 'index' | FunctionProblem;
@@ -55,7 +57,8 @@ export function parseTransform(from: string, destination: string): ParsedTransfo
     else {
       const isLiteralSource = wildcards.length === 0 && sourceTokens.at(-1) !== '>';
       const needsWildcards = read.fn !== 'literal' && read.fn !== 'partition' && read.fn !== 'random';
-      // For a literal source the server hashes the whole subject, even if the function names wildcards.
+      // If the source has no wildcards, the server's `partition()` hashes the whole subject, even if it names
+      // wildcards.
       const used = isLiteralSource && read.fn === 'partition' ? { ...read, wildcards: [] } : read;
       functions.push(used);
       const isOut = indexesOf(used).some((index) => index > wildcards.length);
@@ -83,9 +86,9 @@ export function isConstant(destination: string): boolean {
 }
 
 /**
- * The subject after the transform; `null` if the transform does not apply to it.
+ * Returns the subject after the transform; `null` if the subject does not match the transform's source.
  *
- * @param random from 0 to below 1, for `random(n)`
+ * @param random returns a number from 0 (inclusive) to 1 (exclusive), for the function `random(n)`
  */
 export function applyTransform(transform: Transform, subject: string, random: () => number = () => 0): string | null {
   if (!isSubset(subject, transform.source)) return null;

@@ -3,7 +3,10 @@ import type { Stored } from '../../history/stored.ts';
 import { indexOf, type Evidence } from '../evidence.ts';
 import { holds, notAsked, Offenders, unknown, type Invariant, type Result } from '../invariant.ts';
 
-/** A message is lost when it was acked, but the leader did not have it at the end of the run. */
+/**
+ * Checks that no message is lost. A message is lost if it was acked, but the stream's leader did not have it at the end
+ * of the run.
+ */
 export const ackedStored: Invariant = {
   id: 'acked-stored',
   title: 'Every acked message is stored',

@@ -4,9 +4,9 @@ import { indexOf, type Evidence } from '../evidence.ts';
 import { holds, notAsked, Offenders, unknown, type Invariant } from '../invariant.ts';
 
 /**
- * Checks that all replicas hold the same messages. Compares each replica with the leader's replica, message by message,
- * and compares its size with the count that its own node reports. Does not rely on the server's `current` flag, which
- * can be true for a replica that lacks half of its messages.
+ * Checks that all replicas hold the same messages. Compares each replica with the leader's replica, message by message.
+ * Also compares the number of messages read from each replica with the count that its node reports. Does not rely on
+ * the server's `current` flag, which can be true for a replica that lacks half of its messages.
  */
 export const everyReplica: Invariant = {
   id: 'every-replica',

@@ -4,9 +4,9 @@ import { ACK_CONFIRMED, type Deliveries } from '../../history/deliveries.ts';
 import { holds, notAsked, Offenders, type Invariant } from '../invariant.ts';
 
 /**
- * A redelivery that arrives within this time after the server confirmed the ack is no violation: it may have left the
- * server before the ack arrived. The redelivery and the ack travel on different connections, and the process that
- * records them can be late.
+ * A redelivery that arrives within this time after the server confirmed the ack is not a violation, because it may have
+ * left the server before the ack arrived. The redelivery and the ack travel on different connections, and the process
+ * that records their times can be delayed.
  */
 const IN_TRANSIT_MS = 500;
 

@@ -1,8 +1,9 @@
 import { holds, Offenders, unknown, type Invariant } from '../invariant.ts';
 
 /**
- * Creation times that differ by less than this count as equal. After an upgrade from 2.10, each server reports the
- * creation time from its own files, which is some milliseconds later than before.
+ * Creation times that differ by less than this count as equal. After an upgrade from nats-server 2.10, each server
+ * reports the creation time from its own files, which is some milliseconds later than the time reported before the
+ * upgrade.
  */
 const SAME_MS = 1_000;
 

@@ -2,7 +2,7 @@ import { formatCountOf } from '#domain/text/count.ts';
 import { holds, unknown, type Invariant } from '../invariant.ts';
 
 /**
- * Checks that the experiment ran all its steps. One that was stopped early never passes, because its outcome is
+ * Checks that the experiment ran all its steps. A run that was stopped early never passes, because its outcome is
  * unknown.
  */
 export const played: Invariant = {

@@ -4,8 +4,9 @@ import { holds, notAsked, Offenders, type Invariant } from '../invariant.ts';
 import { ackOf } from './acked-stored.ts';
 
 /**
- * A message that was published after an ack had arrived must get a higher sequence than the one in that ack, and no
- * sequence may occur twice. Ignores acks of duplicates, because they name the sequence of the earlier message.
+ * Checks that stream sequences only increase. A message that was published after an ack had arrived must get a higher
+ * sequence than the one in that ack, and no sequence may occur twice. Acks of duplicates are ignored, because they name
+ * the sequence of the earlier message.
  */
 export const sequenceForward: Invariant = {
   id: 'sequence-forward',

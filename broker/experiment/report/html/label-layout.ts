@@ -1,9 +1,12 @@
-/** Estimated width of a letter in the small text of the page. */
+/** The estimated width of one character in a chart label, in pixels. */
 const LETTER = 6.2;
 const GAP = 6;
 
 export interface LabelPosition {
-  /** Row from the top. `null` if there is no space for the label; its marker in the chart still has a tooltip. */
+  /**
+   * The row of labels that this label is in, counted from the top. `null` if there is no space for the label; its
+   * marker in the chart still has a tooltip.
+   */
   row: number | null;
   /** Whether the label is to the left of its vertical marker, because the chart's right edge is near. */
   isLeft: boolean;

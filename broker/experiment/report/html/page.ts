@@ -6,7 +6,7 @@ import { html, htmlPage, type Markup } from '../../../page/index.ts';
 import type { ReportFile } from '../report-file.ts';
 import { drawChart, latencyGrid, rateGrid } from './chart.ts';
 
-/** A report as a single HTML page without scripts, other files or network requests. */
+/** Renders a report as a single HTML page that needs no scripts, other files or network requests. */
 export function reportPage(report: ReportFile): string {
   const { run, verdict, made, experiment } = report;
   const when = new Date(run.startedAt).toISOString().replace('T', ' ').slice(0, 19);
