@@ -9,8 +9,9 @@ import { Knobs, MessageTrace, PlayStatus } from '../model/play/status.ts';
  */
 export const play = {
   /**
-   * Returns when the stand-ins run. Fails with `play-has-errors` if the text or lint has errors, with `play-running` if a design
-   * plays, and with `play-refused` if the lab cannot play it.
+   * Starts playing a design, and returns once the stand-ins are running. Fails with `play-has-errors` if the design has
+   * syntax or lint errors, with `play-running` if a design is already playing, and with `play-refused` if the lab
+   * cannot play the design.
    */
   'play.start': command({
     effect: 'write',
@@ -37,8 +38,8 @@ export const play = {
     output: z.null(),
   }),
   /**
-   * Publishes one message, which counts in the balance. Returns when every reader has it, or after a few seconds. After
-   * that, `trace` in the status keeps tracking the message.
+   * Publishes one message, which counts in the balance. Returns once every reader has received the message, or after a
+   * few seconds. The `trace` field of the status keeps tracking the message after the command has returned.
    */
   'play.sendOne': command({
     effect: 'write',

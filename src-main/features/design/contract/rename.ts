@@ -7,7 +7,7 @@ import { NameUsers, Rehearsal, RenamePhaseName, RenamePlan, RenamingInput } from
 /** Renames subjects while clients use them. */
 export const rename = {
   'rename.plan': command({ effect: 'read', input: RenamingInput, output: RenamePlan }),
-  /** The clients that still need the old name. To find the publishers, the host listens for `seconds`. */
+  /** Lists the clients that still use the old subject name. To find publishers, the host listens for `seconds`. */
   'rename.users': command({
     effect: 'read',
     input: RenamingInput.extend({ seconds: z.number().min(0).max(5).default(1) }),

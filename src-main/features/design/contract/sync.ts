@@ -3,8 +3,8 @@ import { SyncPlan, SyncResult, SyncSource } from '#features/config/model/asset-c
 import { command } from '#platform/protocol/contract.ts';
 
 /**
- * The contract for keeping a lab in sync with the design of a project. Unlike an apply, a sync also removes from the
- * lab what was removed from the file, and the user can choose which changes it makes.
+ * The contract for keeping a lab in sync with the design file of a project. Unlike applying a design, a sync also
+ * deletes from the lab what was removed from the file. The user can choose which changes to make.
  */
 export const sync = {
   'design.planSync': command({ effect: 'read', input: SyncSource, output: SyncPlan }),

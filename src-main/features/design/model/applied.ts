@@ -9,8 +9,8 @@ import { RenamePhaseName, RenamingInput } from './rename/rename.ts';
 const sinceEpoch = z.number().describe('milliseconds since the epoch');
 
 /**
- * An entry in the history of applies: one time that a design or a rename phase was applied to the servers, with its
- * result.
+ * An entry in the history of applies. It records one application of a design or of a rename phase to the servers, and
+ * the result.
  */
 export const Applied = z.object({
   id: z.string(),
@@ -45,13 +45,16 @@ export const AppliedRecord = Applied.extend({
   /** The text of the design; `null` if there was none. */
   text: z.string().nullable(),
   touched: z.object({ before: Assets, after: Assets, created: z.array(z.string()) }),
-  /** Set only for the set-up of a project: what the design had declared for the changed assets before this apply. */
+  /**
+   * What the design had declared for the changed assets before this apply. Present only if the apply was the set-up of
+   * a project.
+   */
   declared: Declared.optional(),
   /** Snapshots of streams that lost messages, by stream. */
   snapshots: z.record(z.string(), z.string()),
   /**
-   * Maps each stream to the number of messages that it had before the apply deleted or updated it. The number is 0 if
-   * the stream lost no messages.
+   * For each stream that the apply deleted or updated, its message count before the apply. The count is recorded as 0
+   * if the stream lost no messages.
    */
   messages: z.record(z.string(), z.number()),
   /** The positions of deleted consumers, by `STREAM/NAME`. */

@@ -108,7 +108,8 @@ function saying({ durability, keep }: PlannedSubject, stored: AuditRow['stored']
   if (durability !== 'loss-critical') return '';
   if (stored.length === 0) return 'not stored';
   if (!isWhole) return `${stored[0]?.stream ?? ''} stores only some of its values`;
-  // The streams do not overlap, so each message is in only one of them, and the least durable stream decides.
+  // The streams do not overlap, so each message is in only one stream. The subject is therefore only as durable as the
+  // least durable of its streams.
   if (stored.some((item) => item.storage === 'memory')) return 'stored only in memory: lost when all servers restart';
   if (stored.some((item) => item.replicas === 1)) return 'one replica: not available while its server is down';
   return '';

@@ -12,7 +12,7 @@ export const DesignFile = z.object({
   subjects: z.number().int(),
   /** When the file was last changed, in milliseconds since the epoch. */
   changedAt: z.number(),
-  /** The version that `design.read` returns. Older recordings do not have it. */
+  /** The file's version, the same value that `design.read` returns. It is missing in older recordings. */
   version: z.string().optional(),
 });
 export type DesignFile = z.infer<typeof DesignFile>;
@@ -40,7 +40,7 @@ export const DesignDifference = z.object({
   kind: AssetKind,
   /** The name of the stream (`ORDERS`), consumer (`ORDERS/billing`) or role, or the subject of the mapping. */
   name: z.string(),
-  /** `silent`: the asset's servers are down, so Jetlab cannot compare it. */
+  /** `silent` means that the asset's servers do not answer, so Jetlab cannot compare the asset with the design. */
   state: z.enum(['plan-only', 'live-only', 'differs', 'same', 'silent']),
   fields: z.array(
     z.object({
@@ -91,11 +91,11 @@ export const ApplyReport = z.object({
 export type ApplyReport = z.infer<typeof ApplyReport>;
 
 export const Inference = z.object({
-  /** Where the token is in the observed subjects, as a pattern: `orders.*.created`. */
+  /** The observed subjects that contain the suggested placeholder, as a pattern such as `orders.*.created`. */
   path: z.string(),
   name: z.string(),
   type: z.enum(['enum', 'string', 'slug', 'integer', 'uuid', 'date', 'pattern']),
-  /** Some of the values. */
+  /** Some of the values that were observed for the token. */
   values: z.array(z.string()),
   distinct: z.number().int(),
   /** Why Jetlab suggests a placeholder. */
@@ -133,7 +133,7 @@ export const Simulation = z.discriminatedUnion('at', [
     at: z.enum(['running', 'ended']),
     startedAt: sinceEpoch,
     endedAt: sinceEpoch.nullable(),
-    /** Factor for the planned rates. */
+    /** The simulation publishes at the design's planned rates, multiplied by this factor. */
     factor: z.number(),
     wantedPerSecond: z.number(),
     perSecond: z.number(),

@@ -48,7 +48,7 @@ export function discover(
   const { tree, seconds } = 'tree' in seen ? seen : { tree: treeOf(seen), seconds: 1 };
   for (const stream of live.streams) {
     for (const subject of stream.subjects ?? []) {
-      // A stream's subject without wildcards is a subject of the design, even without messages.
+      // Add each stream subject that has no wildcards to the design, even if no message was seen on it.
       if (!/[*>]/.test(subject) && !subject.startsWith('$')) tree.add(subject, { messages: 0 });
     }
   }
@@ -161,7 +161,7 @@ function alikeBelow(level: Level): { type: Placeholder['type']; because: string 
   return { type, because: 'each value has the same branches below it' };
 }
 
-/** The branches below a level, with `*` for tokens that look generated. */
+/** Returns the token paths below a node of the subject tree, with `*` in place of tokens that look generated. */
 function skeletonOf(level: Level): Set<string> {
   const paths = new Set<string>();
   const isMadeUp = shapeOf(tokensOf(level)) !== null;

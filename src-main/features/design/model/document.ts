@@ -24,7 +24,10 @@ export type Placeholder = z.infer<typeof Placeholder>;
 export const SUBJECT_KINDS = ['event', 'command', 'request', 'state'] as const;
 export const DURABILITIES = ['loss-critical', 'loss-tolerant'] as const;
 
-/** Retentions that are not a duration: forever, until a newer message arrives, or until the message was processed. */
+/**
+ * The values of a subject's `keep` field that are not durations. A message is kept `forever`, until a newer message
+ * arrives (`last`), or until it has been processed (`done`).
+ */
 export const KEEP_LABELS = ['forever', 'last', 'done'] as const;
 const KEEP = new RegExp(`^(?:${KEEP_LABELS.join('|')}|(?:\\d+(?:\\.\\d+)?(?:ms|[smhdwy]))+)$`);
 
@@ -134,7 +137,7 @@ export const Note = z.looseObject({
 });
 export type Note = z.infer<typeof Note>;
 
-/** Facts about a publisher or subscriber that the subjects do not contain. */
+/** The details of a service, such as its owner, that cannot be derived from the subjects that it publishes or reads. */
 export const PlannedService = z.looseObject({
   name: z.string().min(1),
   description: z.string().optional(),

@@ -83,8 +83,8 @@ export function withValues<T extends Configured>(item: T, name: string | null, v
 }
 
 /**
- * Adds an environment, or replaces the one with the same name. A cluster runs only one environment, so any other
- * environment loses that connection.
+ * Adds an environment, or replaces the one with the same name. A cluster runs only one environment, so if another
+ * environment has the same `connection`, the field is removed from that other environment.
  */
 export function putEnvironment({ environments = [] }: Design, next: PlannedEnvironment): Change {
   const others = environments.map((environment) => {

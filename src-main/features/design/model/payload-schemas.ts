@@ -2,7 +2,10 @@ import type { JsonSchemas } from '#features/message/model/payload-schema.ts';
 import type { Design } from './document.ts';
 import { toPattern } from './tokens.ts';
 
-/** The payload schemas of the planned subjects. Schemas refer to each other as in AsyncAPI. */
+/**
+ * Returns the payload schemas of the planned subjects, for validating messages. As in AsyncAPI, a schema refers to a
+ * named schema with `#/components/schemas/NAME`.
+ */
 export function designSchemas(from: string, { subjects, schemas }: Design): JsonSchemas {
   const named = new Map(schemas.map(({ name, schema }) => [name, schema]));
   const rules = subjects.flatMap(({ subject, schema: given }) => {

@@ -22,12 +22,12 @@ export interface StreamForm {
   /** Names of the fields that are always shown. */
   first: readonly string[];
   /**
-   * Names of the stream fields that every new bucket sets. The form shows them only on request, even if they differ
-   * from a stream's defaults.
+   * Names of the stream fields that are set in every new bucket. The form hides them until the user asks for them, even
+   * if they differ from a stream's defaults.
    */
   implied: readonly string[];
   check(stream: PlannedStream, others: readonly PlannedStream[]): Wrong[];
-  /** Adds the fields that must change together with those of a patch. */
+  /** Returns `patch` plus the fields that must change together with the fields in it. */
   complete(stream: PlannedStream, patch: Patch): Patch;
 }
 

@@ -59,7 +59,7 @@ export interface Proposal {
 
 export interface ProposedStream {
   config: PlannedStream;
-  /** How the stream retains messages. `design advise --json` prints the field under this name. */
+  /** The stream's retention kind. The field is named `way` because `design advise --json` prints that name. */
   way: RetentionKind;
   /** The number of planned subjects that the stream stores. */
   subjects: number;
@@ -121,7 +121,7 @@ export function adviseDesign(whole: Design, branch = '', changes: 'all' | 'new' 
   return { branch, ...describe(needs), now: costBefore(design, before, stored, placeholders), proposals };
 }
 
-/** The change that gives the design the streams and consumers of a proposal. */
+/** Returns the edit that puts the streams and consumers of a proposal into the design. */
 export function acceptProposal(design: Design, proposal: Proposal): Change {
   const next = keepReaders(design, withProposal(design, proposal));
   const count = proposal.streams.length;
@@ -138,9 +138,12 @@ function describe({
 }
 
 interface Before {
-  /** Streams that a proposal may change: all their subjects belong to this branch and need a stream. */
+  /**
+   * The streams that a proposal may change. Each stores subjects of this branch that need a stream, and no planned
+   * subject of another branch.
+   */
   own: readonly PlannedStream[];
-  /** The subjects of the other streams, which a proposal must leave unchanged. */
+  /** The subjects of the streams that are not in `own`. A proposal must leave those streams unchanged. */
   fixed: readonly string[];
 }
 

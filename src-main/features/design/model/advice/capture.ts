@@ -18,10 +18,11 @@ export interface Capture {
 export const MANY_SUBJECTS = 12;
 
 /**
- * Chooses the subjects of each group's stream. Its wildcards avoid subjects that need no stream, and the subjects of
- * other streams. A domain may mix events with states (subjects that keep only their last message). If its event stream
- * would then need a long list of subjects, it stores the whole branch instead, and the stream of states sources the
- * states from it. That way a new subject is never missed.
+ * Chooses the `subjects` and sources of each group's stream. The chosen wildcards match neither the subjects that need
+ * no stream nor the subjects of other streams.
+ * A domain can mix events with states (subjects that keep only their last message). Excluding the states can give the
+ * event stream a long list of subjects. In that case the event stream stores the whole branch, and the state stream
+ * sources the states from the event stream. A subject that is added to the branch later is then stored too.
  */
 export function captureOf(
   groups: readonly Group[],

@@ -4,7 +4,7 @@ import { distinctSubjects } from '../lint/size-rules.ts';
 import { sampleSubject } from '../placeholder.ts';
 import type { Need, RetentionKind } from './needs.ts';
 
-/** What the servers need for some streams and their consumers. */
+/** The server resources that a set of streams and their consumers needs. */
 export interface PlanCost {
   streams: number;
   consumers: number;
@@ -16,7 +16,7 @@ export interface PlanCost {
   diskPerDay: number;
   /** Number of subjects without a rate or a size. The disk figures leave them out. */
   unknown: number;
-  /** What is lost when a node dies, as sentences. */
+  /** Sentences that describe what is lost if one node dies. */
   nodeLoss: string;
 }
 

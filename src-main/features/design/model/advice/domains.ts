@@ -46,7 +46,8 @@ export function domainsOf(subjects: readonly PlannedSubject[], max: number): str
     if (group === null) break;
     const { members, depth } = group;
     const parts = Map.groupBy(members, (at) => words[at]?.[depth] ?? '');
-    // Count the subjects that go on after the split word. A split at a subject's last word would only separate events.
+    // Count the subjects that have more words after the word at which the domain would be split. The last word of a
+    // subject names an event, so a split there would only separate single events.
     const deep = members.filter((at) => (words[at]?.length ?? 0) > depth + 1).length;
     const isWhole = deep < members.length * 0.8 || members.length < parts.size * PER_PART;
     if (isWhole || inAlikeParts(parts, subjects, words, depth) * 2 > members.length) group.isWhole = true;
@@ -61,9 +62,9 @@ export function domainsOf(subjects: readonly PlannedSubject[], max: number): str
 }
 
 /**
- * Counts the subjects that a split would put into parts that are not business areas of their own, but only values such
- * as regions. A part counts as a value if it is named like a code (`de`, `4711`), or if another part with the same
- * owner has the same child tokens.
+ * Counts the subjects for which splitting a domain is pointless, because their token at the split is a value, such as a
+ * region, and not a business area. `parts` groups the subjects by that token. A token counts as a value if it looks
+ * like a code (`de`, `4711`), or if another part has the same owner and the same tokens after the split.
  */
 function inAlikeParts(
   parts: ReadonlyMap<string, readonly number[]>,
@@ -87,7 +88,10 @@ export function isInDomain(subject: string, domain: string): boolean {
   return `${wordsOf(subject).join('.')}.`.startsWith(`${domain}.`);
 }
 
-/** Literal tokens without versions. A name without dots is split at its other separators, as in `order-created`. */
+/**
+ * Returns the literal tokens of a subject, without version tokens such as `v1`. A subject without dots, such as
+ * `order-created`, is split at its other separators.
+ */
 function wordsOf(subject: string): string[] {
   const words = tokensOf(subject).flatMap((token) =>
     token.is === 'literal' && !/^v\d+$/i.test(token.text) ? [token.text] : [],

@@ -30,26 +30,26 @@ export interface Group {
 export type Approach = 'balanced' | 'fewest' | 'separate';
 
 /**
- * The maximum planned messages per second up to which groups are merged into one stream, because a single leader writes
- * all of a stream's messages.
+ * Groups are merged into one stream only if their combined rate, in planned messages per second, does not exceed this
+ * limit. The reason is that a single leader writes all messages of a stream.
  */
 export const MAX_PER_SECOND = 20_000;
 /**
- * When disk usage is estimated, a log without an age limit counts as keeping messages this long, or as long as the
- * longest age limit if that is longer.
+ * The age limit that disk estimates assume for a `log` stream that has none. If another group has a longer age limit,
+ * the estimates assume that limit instead.
  */
 const LONG = nanos({ days: 365 });
 /** Subjects of one domain share a stream if that increases disk usage by at most this fraction. */
 const LITTLE_DISK = 0.1;
-/** The allowed increase of disk usage for the approach `fewest`. */
+/** The approach `fewest` merges two groups if that increases disk usage by at most this fraction. */
 const SOME_DISK = 0.25;
 /** The maximum number of groups to compare in pairs. Comparing more groups would take too long. */
 const MAX_COMPARED = 150;
 
 /**
- * Returns the number of streams that an operator expects for this many subjects. `max` is 5 for 25 subjects, 11 for 70,
- * and 43 for 1,000. `few` is about the square root of the number of subjects: domains of one owner are merged until
- * only that many streams are left.
+ * Returns how many streams an operator expects for this many subjects. `max` is the upper target: 5 for 25 subjects, 11
+ * for 70, and 43 for 1,000. `few` is a lower target, about the square root of the number of subjects. Domains with the
+ * same owner are merged until only `few` streams are left.
  */
 function usualCount(subjects: number): { max: number; few: number } {
   const few = Math.max(5, Math.round(Math.sqrt(subjects)));
@@ -230,8 +230,8 @@ function sharedNeeds(needs: readonly Need[]): Pick<Group, 'retention' | 'maxAge'
 }
 
 /**
- * How long a log must keep the messages of all these subjects. 0 means forever, also for subjects that must keep their
- * last message.
+ * Returns the age limit for a `log` stream that stores all these subjects; 0 means no limit. The result is always 0 if
+ * one of the subjects must keep its last message.
  */
 export function ageOf(needs: readonly Need[], of: (need: Need) => Nanos): Nanos {
   const ages = needs.flatMap((need) =>
@@ -331,8 +331,8 @@ function fewer(groups: readonly Group[]): Group[] {
 const SAME_OWNER = 0.3;
 
 /**
- * How unrelated two groups are: 0 for the same domain, then increasingly more for the same owner, the same branch, and
- * unrelated domains.
+ * Scores how unrelated two groups are. From lowest to highest score: same domain (0), same owners, same branch, nothing
+ * in common.
  */
 function distance(a: Group, b: Group): number {
   if (a.domains[0] === b.domains[0]) return 0;

@@ -26,11 +26,12 @@ export interface Need {
   patterns: readonly string[];
   retention: RetentionKind;
   /**
-   * The age limit if the retention is `log`; 0 means forever. It is the declared age or else the default. The limit of
-   * the current stream is not used, so that a proposal does not depend on an earlier proposal.
+   * The age limit for the retention `log`: the age that the subject declares, or else the default. 0 means no limit.
+   * The limit of the stream that stores the subject now is ignored, so that a proposal does not depend on an earlier
+   * proposal.
    */
   maxAge: Nanos;
-  /** Like `maxAge`, but falls back to the current age limit of the subject's stream. */
+  /** Like `maxAge`, but if the subject declares no age, uses the age limit of the stream that stores it now. */
   stays: Nanos;
   replicas: 1 | 3;
   /** The services that read the subject. */

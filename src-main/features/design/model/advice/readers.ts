@@ -13,7 +13,7 @@ export interface Source {
   needs: readonly Need[];
 }
 
-/** Above this number of filters, the list is shortened with wildcards. */
+/** If a consumer would have more filters than this, they are combined into wildcards. */
 const MAX_FILTERS = 10;
 
 /**

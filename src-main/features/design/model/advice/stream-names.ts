@@ -4,7 +4,7 @@ import type { RetentionKind } from './needs.ts';
 
 const YEAR = nanos({ days: 365 });
 
-/** The name of a stream that has many domains, by retention kind. */
+/** The generic name, for each retention kind, of a stream that stores the subjects of many domains. */
 const ALL: Record<RetentionKind, string> = { log: 'EVENTS', last: 'STATES', queue: 'JOBS', interest: 'TASKS' };
 
 /** A name for each group, from its domains or its owner: `ORDERS`, `ORDERS_JOBS`, `BILLING`, `EVENTS`. */

@@ -20,8 +20,9 @@ interface Node {
 }
 
 /**
- * The fewest patterns for each group that match all its subjects and none of another group: `orders.>` where everything
- * below belongs to one group, single subjects where groups are mixed.
+ * Returns, for each group, the fewest patterns that match all its subjects and no subject of another group. For
+ * example, a group that has every subject under `orders` gets `orders.>`. If several groups have subjects under
+ * `orders`, those subjects are listed one by one.
  */
 export function streamPatterns(owned: readonly Owned[]): Map<number, string[]> {
   const index = new PatternIndex<number>();
@@ -75,8 +76,8 @@ export function narrowPatterns(patterns: readonly string[], subjects: readonly O
 }
 
 /**
- * Returns each group's patterns with overlapping ones replaced by a wider pattern (see `withoutOverlap`), so that the
- * other groups avoid that wider pattern too.
+ * Within each group, replaces overlapping patterns with one wider pattern (see `withoutOverlap`). The patterns chosen
+ * for the other groups must avoid this wider pattern too.
  */
 function widened(owned: readonly Owned[]): Owned[] {
   const byGroup = new Map<number, Set<string>>();

@@ -15,8 +15,8 @@ export function withConsumer(design: Design, consumer: PlannedConsumer): Design 
 }
 
 /**
- * Returns why the server would refuse this new or changed stream, or would refuse one of its consumers after the
- * change; `null` if it accepts them.
+ * Returns why the server would refuse this new or changed stream, or one of the stream's consumers after the change.
+ * Returns `null` if the server would accept the stream and its consumers.
  */
 export function checkStream({ streams, consumers }: Design, stream: PlannedStream): Refused | null {
   const before = streams.find(({ name }) => name === stream.name);
@@ -30,8 +30,8 @@ export function checkStream({ streams, consumers }: Design, stream: PlannedStrea
 }
 
 /**
- * Whether the consumer is a push consumer of this stream. The server refuses one whose deliver subject the stream
- * stores.
+ * Whether the consumer is a push consumer of this stream. The server refuses a push consumer if its own stream stores
+ * its deliver subject.
  */
 export function isPushConsumerOf(consumer: PlannedConsumer, { name }: PlannedStream): boolean {
   return consumer.stream === name && Boolean(consumer['deliver_subject']);

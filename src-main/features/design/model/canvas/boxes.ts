@@ -34,7 +34,10 @@ export type Box =
   | SubjectsBox
   | ConsumerBox;
 
-/** Lookup tables for the boxes of a system. They are built once per system, because a drag queries every box. */
+/**
+ * Lookup tables for the boxes on the canvas. The tables are built once per `System` (the services, streams and routes
+ * of a design), because a drag queries every box.
+ */
 export class Boxes {
   readonly subjects = new PatternIndex<Subject>();
   /** Finds the streams whose subjects overlap with a pattern. */
@@ -81,7 +84,10 @@ export class Boxes {
     return this.routesOf(subject).find((route) => route.stores.length > 0)?.stores[0] ?? null;
   }
 
-  /** Maps each planned subject that a stream stores or copies to the name under which the stream stores it. */
+  /**
+   * Returns the planned subjects that this stream stores or copies. Each maps to the subject that its messages have in
+   * the stream, after any mapping or transform.
+   */
   storedIn(store: Store): ReadonlyMap<Subject, string> {
     return this.#stored.get(store) ?? new Map();
   }

@@ -9,7 +9,7 @@ import { newError, offer, refuse } from './outcome.ts';
 
 /**
  * Returns the outcome of drawing a line between two streams: `to` gets `from` as a source. A mirror is offered too if
- * `to` has no subjects or other origins.
+ * `to` has no subjects, no sources and no mirror yet.
  *
  * @param isNew whether the gesture creates the stream `to`
  */

@@ -7,15 +7,15 @@ import type { ElementId, System } from '../system/system.ts';
  * window shows that, and applies the edit when the user releases the pointer.
  */
 
-/** What a gesture works on. `canvasOf` creates it. */
+/** The design that a gesture edits, with the services, streams and routes derived from it. See `canvasOf`. */
 export interface Canvas {
   design: Design;
   system: System;
 }
 
 /**
- * The kinds of box that the user can add. `service` and `reader` both add a service: until it has a line, the first is
- * shown in the column of publishers, the second in the column of readers.
+ * The kinds of box that the user can add. `service` and `reader` both add a service, and differ only in where it is
+ * shown until it has a line: `service` in the column of publishers, `reader` in the column of readers.
  */
 export type BoxKind = 'service' | 'reader' | 'subject' | 'stream' | 'consumer' | 'bucket' | 'object-store';
 

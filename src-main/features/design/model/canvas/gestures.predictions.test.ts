@@ -149,7 +149,7 @@ test('the least roles let a service put into buckets, and another watch them', a
   expect(server.log()).not.toContain('Violation');
 });
 
-/** The number of messages that the sources and the mirror of `WIRED` copy. */
+/** The total number of messages that are copied through the sources and the mirror of the test design `WIRED`. */
 const COPIED = 5;
 
 /**
@@ -237,7 +237,7 @@ async function create(connection: NatsConnection, { streams, consumers }: Design
 
 const mappingErrors = new Map<string, string | null>();
 
-/** Lets the server check a configuration with the mappings, and returns its error. */
+/** Runs `nats-server -t` on a configuration with these mappings. Returns the error, or `null` if they are valid. */
 function mappingsError({ mappings }: Pick<Design, 'mappings'>): string | null {
   const lines = mappings.map(({ subject, to }) => `${JSON.stringify(subject)}: ${JSON.stringify(to[0]?.subject)}`);
   const text = `mappings {\n${lines.join('\n')}\n}\n`;

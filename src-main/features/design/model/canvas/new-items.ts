@@ -53,7 +53,10 @@ export function freeConsumerName({ consumers }: Design, stream: string, wanted: 
   return freeName(wanted, (name) => taken.has(name));
 }
 
-/** Creates a subject in the branch of `beside`. Without `beside`, it gets a new domain that no stream captures. */
+/**
+ * Creates a subject in the same branch as the box `beside`. If `beside` is `null`, the subject gets a new domain that
+ * no stream captures.
+ */
 export function newSubject(canvas: Canvas, beside: SubjectsBox | null): PlannedSubject {
   const boxes = boxesOf(canvas);
   const isUsed = (word: string): boolean =>
@@ -67,13 +70,13 @@ export function newSubject(canvas: Canvas, beside: SubjectsBox | null): PlannedS
   return { subject: freeName(`${branch}.event`, (name) => taken.has(toPattern(name))), rate: NEW_RATE };
 }
 
-/** The stream that the wizard proposes for an event log. */
+/** Creates a stream with an unused name, no subjects, and the stream wizard's settings for an event log. */
 export function newStream(design: Design, wanted: string): PlannedStream {
   const { subjects: _none, ...config } = newStreamConfig('event-log');
   return planned({ ...config, name: freeStreamName(design, wanted) });
 }
 
-/** A key-value bucket or an object store, as the wizards propose them. */
+/** Creates the stream of a key-value bucket or an object store, with an unused name and the wizard's defaults. */
 export function newBucket({ streams }: Design, kind: 'bucket' | 'object-store'): PlannedStream {
   const configOf = (bucket: string): PlannedStream =>
     planned(

@@ -8,7 +8,7 @@ import { readersOf, serviceNames } from '../system/consumer-readers.ts';
 import { systemOf, type ElementId } from '../system/system.ts';
 import type { Canvas, Offer, Outcome, Refusal } from './gesture.ts';
 
-/** The design after a gesture, before `settle` has undone its side effects. */
+/** The design after a gesture, before `settle` has undone the gesture's unwanted side effects. */
 export interface Draft {
   design: Design;
   /**
@@ -111,7 +111,8 @@ export function settle(canvas: Canvas, draft: Draft): Design {
   ]);
   const unnamed = services.filter(({ name }) => !named.has(name) && !gone.has(name));
   for (const { name } of unnamed) design = withService(design, name, (service) => service);
-  // Give a `reads` field to each reader that has lost all its lines, so that it stays in the column of readers.
+  // A service that read messages may have lost all its lines. Give it a `reads` field, so that it stays in the column
+  // of readers.
   const stranded = unnamed.filter((service) => readers.has(service) && !service.isReader).map(({ name }) => name);
   return withReaders(design, wanted, stranded);
 }

@@ -121,8 +121,8 @@ function brokenPromises(gesture: Gesture, before: Canvas, after: Canvas, effect:
     case 'connect':
       return [
         ...otherReaders,
-        // A new line may remove others in two cases: a consumer replaces a core subscription, or a consumer gets its
-        // first filter and so loses its other subjects.
+        // A new line may remove other lines in two cases: a consumer replaces a core subscription, or a consumer gets
+        // its first filter and so stops reading the stream's other subjects.
         ...lost.filter((line) => !isCore(line) && !effect.includes('read only')),
         ...(gained.length === 0 && !effect.includes('read only') && !effect.includes('new consumer')
           ? ['no new line']

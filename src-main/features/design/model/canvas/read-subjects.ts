@@ -259,8 +259,8 @@ export function readConsumer(
 }
 
 /**
- * Returns consumer filters for these subjects, using the names under which the stream stores them. With `mayBeWide`,
- * returns a single wildcard if one matches no other planned subject.
+ * Returns consumer filters for these subjects, using the names under which the stream stores them. If `mayBeWide` is
+ * true and one wildcard covers the subjects without matching any other planned subject, returns only that wildcard.
  */
 function filtersFor(canvas: Canvas, store: Store | null, subjects: readonly Subject[], mayBeWide: boolean): string[] {
   const boxes = boxesOf(canvas);

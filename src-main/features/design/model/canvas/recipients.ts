@@ -66,7 +66,10 @@ export function findChangedRecipient(
   return gained;
 }
 
-/** Returns a function that lists who gets a concrete subject, each with the last rule that renamed it on the way. */
+/**
+ * Returns a function that lists the recipients of a concrete subject. Each recipient maps to the last rule, such as a
+ * republish, that changed the subject on the way; `null` if no rule did.
+ */
 function recipientsIn(design: Design): (subject: string) => Map<string, string | null> {
   const routes = new MessageRoutes({ mappings: [], streams: design.streams.map(routedStream) });
   const consumers = Map.groupBy(design.consumers, ({ stream }) => stream);
@@ -138,7 +141,8 @@ function sampler(design: Design): (subject: string) => string[][] {
         const values = valuesOf(token);
         if (samples.length * values.length <= MAX_SAMPLES)
           return samples.flatMap((sample) => values.map((value) => [...sample, value]));
-        // There are too many combinations, so try each value in only some of them.
+        // There are too many combinations of token values, so combine each value of this token with only some of the
+        // samples.
         const length = Math.min(MAX_SAMPLES, Math.max(samples.length, values.length));
         return Array.from({ length }, (_, at) => [
           ...(samples[at % samples.length] ?? []),

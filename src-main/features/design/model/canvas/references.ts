@@ -3,7 +3,10 @@ import { withPatch } from '../edit/items.ts';
 import { consumerNameFor } from './new-items.ts';
 import { withSubjects } from './outcome.ts';
 
-/** Renames elements in the positions and groups of the map. If `follow` returns `null`, the element is removed. */
+/**
+ * Renames elements in `design.map`, which holds the positions and groups of the boxes. `follow` returns an element's
+ * new id, or `null` to remove the element.
+ */
 export function followOnMap(design: Design, follow: (element: string) => string | null): Design {
   const { map } = design;
   if (!map) return design;
@@ -24,7 +27,7 @@ export function followOnMap(design: Design, follow: (element: string) => string 
   return withPatch(design, { map: Object.keys(next).length === 0 ? undefined : next });
 }
 
-/** Renames a service wherever the design names it; with `null`, removes it there. */
+/** Renames a service everywhere in the design. If `to` is `null`, removes every mention of the service. */
 export function followService(design: Design, from: string, to: string | null): Design {
   const follow = (names: readonly string[]): string[] => names.flatMap((name) => (name === from ? (to ?? []) : name));
   const services = (design.services ?? []).flatMap((service) =>

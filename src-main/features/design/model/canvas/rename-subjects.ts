@@ -24,9 +24,9 @@ import { followOnMap } from './references.ts';
 type Renames = ReadonlyMap<Subject, string>;
 
 /**
- * Renames a subject, or the domain in each of its subjects. Every stream, consumer and subscriber must get the same
- * messages as before, or else the rename is refused. Only a subject that is new, or has no recipient, may be connected
- * differently under its new name.
+ * Renames one subject, or renames a domain in all of the domain's subjects. The rename is refused unless every stream,
+ * consumer and subscriber still gets the same messages. The exception is a subject that is new or has no recipient: its
+ * lines may change with its name.
  */
 export function renameSubjectsBox(canvas: Canvas, box: SubjectsBox, name: string, isNew: boolean): Draft | Refused {
   const renames = new Map(
@@ -45,8 +45,8 @@ export function renameSubjectsBox(canvas: Canvas, box: SubjectsBox, name: string
   const bySubjects = attempt(withSameLines(canvas, withDrawnMappings(canvas, named, renames), renames, isNew));
   const [from, to] = commonBranch(renames) ?? [];
   if (!('refusal' in bySubjects) || box.is === 'subject' || from === undefined || to === undefined) return bySubjects;
-  // The rename by subject was refused, so try renaming every pattern in the branch. That also covers the unplanned
-  // subjects that mappings and transforms create in the domain.
+  // Renaming the subjects one by one was refused, so try renaming every pattern in the branch. That also covers the
+  // unplanned subjects that mappings and transforms create in the domain.
   const { subjects, placeholders } = named;
   const byBranch = attempt({
     ...applied(canvas.design, { steps: followRename(canvas.design, from, to) }),
@@ -251,8 +251,10 @@ function partOf(before: string, after: string, pattern: string): string {
 }
 
 /**
- * Returns the `>` pattern for the new name that has as many tokens as `pattern`, or fewer if the name is shorter.
- * `null` if `pattern` is not a `>` pattern above the old name, or if the result would start with a wildcard.
+ * Adapts a `>` pattern to a subject that is renamed from `before` to `after`. For example, `orders.>` becomes `sales.>`
+ * if `orders.paid` becomes `sales.paid`. The result has as many tokens as `pattern`, or fewer if `after` is shorter.
+ * Returns `null` if `pattern` does not end with `.>`, if it is the old subject itself, or if the result would start
+ * with a wildcard.
  */
 function wildcardFor(pattern: string, before: string, after: string): string | null {
   if (!pattern.endsWith('.>') || pattern === toPattern(before)) return null;

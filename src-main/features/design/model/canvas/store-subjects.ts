@@ -44,8 +44,9 @@ export function streamFor({ design }: Canvas, subjects: readonly Subject[]): Pla
 }
 
 /**
- * Returns up to two ways to make a stream store the `wanted` subjects: with the widest wildcard that matches no subject
- * that belongs elsewhere, and with the exact subjects. Skips subjects that a stream already stores.
+ * Returns up to two ways to make a stream store the `wanted` subjects. One adds the widest wildcard that captures no
+ * subject that belongs elsewhere. The other adds the exact subjects. Subjects that some stream already stores are
+ * skipped.
  */
 export function storings(
   canvas: Canvas,

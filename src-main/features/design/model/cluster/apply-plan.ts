@@ -19,7 +19,9 @@ type Config = Record<string, unknown>;
 /** The text for an asset that does not answer. Jetlab cannot tell why: its nodes may be down, or in an election. */
 export const SILENT = 'no leader answers for it';
 
-/** One step from the present cluster to the plan. `undo` reverses it if a later step fails. */
+/**
+ * One step of an apply, which changes the cluster to match the design. `undo` reverses the step if a later step fails.
+ */
 export interface ApplyStep {
   id: string;
   kind: Difference['kind'] | 'account';
@@ -29,15 +31,18 @@ export interface ApplyStep {
   title: string;
   /** Why the server would refuse the step. If any step has such a reason, Jetlab applies nothing. */
   refused: string[];
-  /** Whether the server would also refuse the planned configuration for a new stream or consumer. */
+  /**
+   * Whether the planned configuration is invalid in itself: the server would refuse it even for a new stream or
+   * consumer, and not only as an update.
+   */
   isInvalid?: boolean;
   /** What the step deletes. */
   loses: string[];
   /** Why Jetlab cannot undo the step after a later failure, as a sentence. `null` if it can. */
   irreversible: string | null;
   /**
-   * A sentence on the stored data that the step deletes. If the user did not ask for this deletion explicitly, as in a
-   * project's set-up or an undo, the command shows the sentence and asks for confirmation.
+   * A sentence that describes the stored data that the step deletes. A command shows it and asks for confirmation if
+   * the user did not request the deletion explicitly, for example during the set-up of a project or an undo.
    */
   question?: string;
   request:
@@ -55,8 +60,8 @@ export interface ApplyStep {
 
 /**
  * Plans the steps of an apply in an order that works: a stream gives up subjects before another stream takes them, and
- * streams come before their consumers. Deletions come last, except that a stream or a consumer of a work queue is
- * deleted earlier if the plan needs its subjects.
+ * streams come before their consumers. Deletions come last. A stream, or a work queue's consumer, is deleted earlier
+ * if the plan needs its subjects for another stream or consumer.
  *
  * @param remove items to delete that are only in the cluster: `stream:NAME`, `consumer:STREAM/NAME`, `mapping:…`,
  * `role:…`
@@ -82,8 +87,8 @@ export function planApply(design: Design, live: LiveAssets, remove: ReadonlySet<
       if (plan === undefined) continue;
       const step = putStream(plan, there, difference);
       const narrows = there !== undefined && gives(there, plan, design.streams);
-      // If a stream both gives up subjects and takes over others, split its update in two: an early step only gives
-      // them up, so that other streams can take them.
+      // If a stream both gives up subjects and gains new ones, split its update in two. The first update runs early and
+      // only removes subjects, so that other streams can take those subjects.
       if (narrows && there !== undefined && takes(there, plan)) {
         narrowing.push(half(plan, there));
         streams.push(step);
@@ -143,7 +148,10 @@ function gives(there: PlannedStream, plan: PlannedStream, streams: readonly Plan
   );
 }
 
-/** Whether a planned consumer needs the subjects of this one: a work queue allows one consumer for each subject. */
+/**
+ * Whether the live consumer `name` is on a work queue and reads subjects that a planned consumer needs. A work queue
+ * allows only one consumer for each subject.
+ */
 function blocksWorkQueue(name: string, design: Design, live: LiveAssets): boolean {
   const there = live.consumers.find((consumer) => `${consumer.stream}/${consumerName(consumer)}` === name);
   if (there === undefined || streamOf(live.streams, there.stream)?.['retention'] !== 'workqueue') return false;
@@ -174,7 +182,7 @@ function putStream(plan: PlannedStream, there: PlannedStream | undefined, differ
     refused: difference.fields.flatMap((field) => field.refused ?? []),
     loses: difference.fields.flatMap((field) => field.loses ?? []),
     irreversible: null,
-    // An update replaces the whole configuration, so take the fields that the plan leaves out from the live stream.
+    // An update replaces the whole configuration, so copy from the live stream each field that the plan does not set.
     request: {
       do: 'put-stream',
       isNew,

@@ -33,8 +33,8 @@ export interface Difference {
 }
 
 /**
- * Compares the plan with the cluster. Only the configuration fields that the plan sets are compared. Other fields keep
- * their value, or get the server's default in a new stream or consumer.
+ * Compares a design with the cluster. Only the configuration fields that the design sets are compared, because an apply
+ * leaves the other fields unchanged, or at the server's default in a new stream or consumer.
  */
 export function compareWithLive(design: Design, live: LiveAssets): Difference[] {
   const own = firstAccountOnly(design);
@@ -151,7 +151,10 @@ function streamDifferences(plan: PlannedStream, live: PlannedStream, messages: n
   });
 }
 
-/** Keeps the changes to fields that the plan sets, in the plan's order and with the values as the plan writes them. */
+/**
+ * Filters `changes` down to the fields that `planned` sets, in the order of those fields. Pairs each change with a
+ * `FieldDifference` that has the value as written in `planned`.
+ */
 function inPlan(
   changes: readonly FieldChange<string>[],
   planned: Record<string, unknown>,

@@ -5,7 +5,10 @@ import type { Difference } from './compare.ts';
 /** A subject that a stream stores now, and that no stream stores after an apply. */
 export interface EndedSubject {
   subject: string;
-  /** The subject that the stream stores instead, if there is exactly one. That suggests that the branch was renamed. */
+  /**
+   * The probable new name of `subject`. It is set if the stream loses exactly one subject and gains exactly one, which
+   * suggests a rename.
+   */
   now: string | null;
 }
 

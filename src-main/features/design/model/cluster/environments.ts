@@ -12,18 +12,24 @@ import { firstAccountOnly } from '../isolation/accounts.ts';
 import { isRelay } from '../rename/relay.ts';
 import { withoutServerFields, type LiveAssets } from './live.ts';
 
-/** What can be compared: the lab (`null`), a connection, or an environment of a design (`null`: its common values). */
+/**
+ * One side of a comparison: the lab (`null`), a connection (its id), or an environment of a design. `environment: null`
+ * selects the design's common values, which no environment overrides.
+ */
 export const EnvironmentSide = z.union([
   ConnectionId.nullable(),
   z.object({ design: DesignSource, environment: z.string().nullable() }),
 ]);
 export type EnvironmentSide = z.infer<typeof EnvironmentSide>;
 
-/** Whether an environment has an asset. `unknown`: its servers do not respond, or do not report it. */
+/**
+ * Whether an environment has an asset. It is `unknown` if the environment's servers do not respond, or do not report
+ * the asset.
+ */
 export const Presence = z.enum(['there', 'missing', 'unknown']);
 export type Presence = z.infer<typeof Presence>;
 
-/** One asset across the compared environments, in their order. */
+/** A row of the comparison table: one asset, with an entry for each compared environment, in column order. */
 export const EnvironmentRow = z.object({
   kind: z.enum(['stream', 'KV bucket', 'object bucket', 'consumer', 'mapping', 'role']),
   name: z.string(),

@@ -7,8 +7,8 @@ import { streamOfRow, elementsOf, type Environment, type EnvironmentRow } from '
 type Row = Pick<EnvironmentRow, 'kind' | 'name'>;
 
 /**
- * Returns a design that contains only the row's asset, configured as in the environment `from`; an empty design if
- * `from` lacks the asset. Applying it to another cluster removes the difference.
+ * Returns a design that contains only the asset of a comparison row, configured as in the environment `from`. Applying
+ * this design to another cluster makes the asset there match `from`. The design is empty if `from` lacks the asset.
  */
 export function partFor(row: Row, from: NonNullable<Environment>, name: string): Design {
   const part = emptyDesign(name);

@@ -20,7 +20,7 @@ export function withLintRefusals(steps: readonly ApplyStep[], { streams, consume
   const errors = lintDesign({ ...emptyDesign('assets'), streams, consumers, lint }).filter(
     ({ rule, severity }) => severity === 'error' && REFUSALS.has(rule),
   );
-  // If two streams overlap, assign the error to one of them that this apply changes.
+  // An overlap error concerns two streams. Assign it to the step of whichever stream this apply changes.
   const byStep = Map.groupBy(errors, ({ target, also }) => [target, ...also].map(idOf).find((id) => changed.has(id)));
   return steps.map((step) => {
     const texts = byStep.get(step.id)?.map(({ text }) => text.replace(/\.$/, ''));

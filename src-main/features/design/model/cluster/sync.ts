@@ -8,7 +8,8 @@ import type { Difference } from './compare.ts';
 import type { LiveAssets } from './live.ts';
 
 /**
- * Fields that `declaredBy` does not record: they name the asset, or are compared even if the design leaves them out.
+ * Fields that `declaredBy` need not record. Each either identifies the asset, or is compared with the cluster even if
+ * the design does not set it.
  */
 const ALWAYS_COMPARED = new Set(['name', 'durable_name', 'stream', 'subjects', 'filter_subject', 'filter_subjects']);
 const STREAM_DEFAULTS = new Map<string, unknown>(streamFields.map((field) => [field.name, field.default]));
@@ -100,9 +101,9 @@ export function pathOfAsset({ streams, consumers, mappings, roles }: Design, id:
 }
 
 /**
- * Describes a difference and its step for people.
+ * Builds the description that the user sees for one changed asset, from its difference and its apply step.
  *
- * @param step `undefined` for a mapping or role, which share one step
+ * @param step `undefined` for a mapping or role, because all mappings and roles are applied in one shared step
  */
 export function changeOf({ kind, name, state, fields }: Difference, step: ApplyStep | undefined): AssetChange {
   const does = state === 'plan-only' ? 'create' : state === 'differs' ? 'update' : 'delete';

@@ -70,7 +70,7 @@ export function touchedBy(steps: readonly ApplyStep[], live: LiveAssets): Touche
 }
 
 /**
- * The plan that undoes an apply, and the items to remove.
+ * Returns what must be applied to undo an apply: a design with the earlier configurations, and the items to delete.
  *
  * @param options.restored streams that are restored with their consumers from a snapshot
  * @param options.positions the newest sequence of each stream
@@ -103,7 +103,10 @@ export function changedSince({ after }: Touched, live: LiveAssets): string[] {
     );
 }
 
-/** Finds the streams that have since taken over subjects of a stream that the undo would restore. */
+/**
+ * Returns a sentence for each conflict in which the undo would restore a stream's subjects, but another stream has
+ * taken those subjects since the apply.
+ */
 export function takenSince({ before, created }: Touched, live: LiveAssets): string[] {
   return before.streams.flatMap((stream) =>
     live.streams

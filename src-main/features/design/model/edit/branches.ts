@@ -116,7 +116,10 @@ export function insertToken(design: Design, path: string, token: string): Change
   return { title: `Insert ${token} before ${lastOf(path)}`, steps: [...steps, ...addPlaceholder(design, token)] };
 }
 
-/** Removes the last token of the path from all subjects below it. A subject that ends with that token is kept. */
+/**
+ * Removes one level from the subjects below `path`. For the path `orders.eu`, `orders.eu.paid` becomes `orders.paid`.
+ * The subject `orders.eu` itself stays unchanged.
+ */
 export function removeToken(design: Design, path: string): Change {
   const parent = parentOf(path);
   const steps = moveSubjects(design, (subject) =>

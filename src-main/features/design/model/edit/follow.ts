@@ -5,8 +5,9 @@ import { replaceItems, type EditStep } from './change.ts';
 import { changedItems, rewriteSubjectFields } from './subject-fields.ts';
 
 /**
- * When a branch gets another path, changes every subject field and note that begins with the path. Does not change
- * patterns that match it by chance, such as `>` or `*.created`.
+ * Returns the steps that update the references to a branch whose path changes from `from` to `to`. They change every
+ * subject field and note that begins with the old path. A pattern that merely matches the branch, such as `>` or
+ * `*.created`, stays unchanged.
  */
 export function followRename(design: Design, from: string, to: string): EditStep[] {
   const before = toPattern(from);

@@ -58,7 +58,8 @@ function addUses(design: Design, other: Design): Design {
 }
 
 /**
- * Adds the accounts of `other`. If the design has roles or mappings but no account yet, first adds an account for them.
+ * Adds the accounts of `other` to `design`. If `design` has roles or mappings but no account yet, first adds an account
+ * to hold those roles and mappings.
  */
 function addAccounts(design: Design, other: Design): EditStep[] {
   const own = design.accounts ?? [];

@@ -4,7 +4,7 @@ import { updateItem } from './items.ts';
 import { followUses } from './service-uses.ts';
 import { changedItems, each, fields, inAllEnvironments, rewriteSubjectFields, type Rewrite } from './subject-fields.ts';
 
-/** The tokens before the name of the stream in a subject of the JetStream API, or of an advisory or a metric. */
+/** Matches the tokens that precede the stream name in a JetStream API, advisory or metric subject. */
 const API_PREFIX =
   /^\$JS\.(?:ACK|FC|API\.(?:STREAM|CONSUMER|DIRECT)\.(?:MSG\.|DURABLE\.|LEADER\.|PEER\.)?[A-Z*]+|EVENT\.(?:ADVISORY|METRIC|\*)\.(?:STREAM|CONSUMER|\*)\.[A-Z_*]+)\./;
 
@@ -62,8 +62,8 @@ export function renameRole(design: Design, from: string, to: string): Change {
 }
 
 /**
- * Extends a rename of a stream or consumer to the `$JS` subjects with its name, by applying `rewrite` to all planned
- * subjects and subject fields.
+ * Takes a change that renames a stream or consumer, and extends it to the `$JS` subjects that contain the old name. To
+ * do so, applies `rewrite` to all planned subjects and subject fields.
  */
 function withApiSubjects(design: Design, change: Change, rewrite: Rewrite): Change {
   const renamed = applyChange(design, change).design;

@@ -46,8 +46,8 @@ export function renameSubjects(
 }
 
 /**
- * Rewrites a pattern so that it matches its subjects under their new names. Keeps the old pattern as well if it also
- * matches subjects that are not renamed.
+ * Rewrites a pattern so that it matches the renamed subjects under their new names. If the old pattern also matches
+ * subjects that are not renamed, the result includes the old pattern too.
  */
 function follow(pattern: string, changed: PatternIndex<Rename>, same: PatternIndex<boolean>): string[] {
   const plain = pattern.replaceAll(/\{\{[^{}]*\}\}|\$\d+/g, '*');

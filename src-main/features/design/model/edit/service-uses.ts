@@ -27,8 +27,8 @@ export function followUses({ services = [] }: Design, follow: (use: string) => s
 }
 
 /**
- * Sets a service's `reads`, `puts` or `watches`. An empty list removes the field, except `reads`: without that field,
- * the service would be assigned consumers by their names.
+ * Sets a service's `reads`, `puts` or `watches`. An empty list removes `puts` or `watches`. An empty `reads` is kept,
+ * because a service without that field is matched to consumers by name.
  */
 export function withUses(
   service: PlannedService,

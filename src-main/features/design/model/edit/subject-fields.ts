@@ -3,8 +3,8 @@ import { withoutOverlap } from '../match/without-overlap.ts';
 import { replaceItems, type EditStep } from './change.ts';
 
 /**
- * Returns the patterns that replace a pattern. A field that holds a single subject changes only if exactly one pattern
- * is returned.
+ * A function that maps an old subject pattern to its replacements. A field that holds a single subject changes only if
+ * there is exactly one replacement.
  */
 export type Rewrite = (pattern: string) => readonly string[];
 
@@ -17,8 +17,8 @@ type Update = (value: unknown) => unknown;
 const API_WITH_SUBJECT = /^(\$JS\.API\.(?:CONSUMER\.CREATE\.[^.]+\.[^.]+|DIRECT\.GET\.[^.]+)\.)(.+)$/;
 
 /**
- * Rewrites every field of the streams, consumers, mappings, roles and accounts that holds a subject, also in the
- * values of environments. Every rename uses it, so that none misses a field.
+ * Rewrites every field that holds a subject in the streams, consumers, mappings, roles and accounts, including the
+ * overrides for environments. All renames use this function, so that no rename misses a field.
  */
 export function rewriteSubjectFields(design: Design, rewrite: Rewrite): EditStep[] {
   const single: Update = (pattern) => {
@@ -84,7 +84,7 @@ export function changedItems<T>(items: readonly T[], update: (item: T) => unknow
   );
 }
 
-/** Extends an update of a stream or consumer to the values that its environments override. */
+/** Wraps `update`, which changes a stream or consumer, so that it also changes the overrides for each environment. */
 export function inAllEnvironments(update: Update): Update {
   const environments: Update = (all) =>
     isFields(all) ? Object.fromEntries(Object.entries(all).map(([name, values]) => [name, update(values)])) : all;

@@ -79,7 +79,8 @@ function channelOf(planned: PlannedSubject, message: string, placeholders: Reado
     ...(names.length === 0
       ? {}
       : { parameters: Object.fromEntries(names.map((name) => [name, parameterOf(placeholders.get(name))])) }),
-    // Extensions contain what AsyncAPI does not have, so that an import can restore it.
+    // AsyncAPI has no fields for these properties, so write them as `x-` extensions, from which an import restores
+    // them.
     'x-kind': planned.kind,
     'x-durability': planned.durability,
     'x-rate': planned.rate,

@@ -6,13 +6,13 @@ import { comment } from './model.ts';
 const PUBLISHERS = 8;
 const CONSUMERS = 4;
 const SAMPLES = 8;
-/** The highest rate that a client of an experiment can publish. */
+/** The highest rate, in messages per second, at which one client of an experiment can publish. */
 const RATE = 20_000;
 const SIZE = { least: 48, most: 100_000 };
 
 /**
- * An experiment with the planned load of the busiest stream. It kills the leader of that stream. The experiment has its
- * own stream below `exp.`, so it does not change any planned stream.
+ * Returns an experiment file that reproduces the planned load of the design's busiest stream. The experiment uses a
+ * stream of its own, with subjects below `exp.`, and kills that stream's leader. It changes no planned stream.
  */
 export function experimentFile(design: Design): string {
   const coverage = new Coverage(design);

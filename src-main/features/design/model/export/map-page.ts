@@ -12,14 +12,17 @@ import { webPage } from './web-page.ts';
 
 const WIDTH = 1280;
 
-/** Draws the whole system by domain as SVG, with the name of every subject if they fit on a page. */
+/**
+ * Draws the system map as SVG, with the subjects grouped by domain. Shows the names of all subjects if they fit on a
+ * page.
+ */
 export function mapSvg(design: Design): string {
   return `${shapeText(wholeSvg(overview(systemOf(design), design), `System map of ${design.name}`, { palette: PAPER }))}\n`;
 }
 
 /**
- * Returns a web page with the map by domain and by service, then each domain with its subjects. A click on a box leads
- * to its details.
+ * Returns a web page that shows the system map twice, grouped by domain and by service, followed by each domain with
+ * its subjects. A click on a box jumps to the box's details.
  */
 export function mapPage(design: Design): string {
   const system = systemOf(design);

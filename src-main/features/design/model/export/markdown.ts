@@ -100,7 +100,7 @@ export function markdown(design: Design): string {
   return `${out.join('\n').trimEnd()}\n`;
 }
 
-/** `mirror of ORDERS`, `copies ORDERS`: the mirror and sources of a stream, as text. */
+/** Describes the mirror and the sources of a stream, such as `mirror of ORDERS` or `copies ORDERS`. */
 function copiedBy({ mirror, sources }: PlannedStream): string[] {
   const names = (list: unknown[]): string => list.map((item) => String((item as { name?: unknown }).name)).join(', ');
   return [
@@ -109,7 +109,7 @@ function copiedBy({ mirror, sources }: PlannedStream): string[] {
   ];
 }
 
-/** The pattern of the values, or their range: `1..4`. */
+/** Returns the pattern that a placeholder's values must match, or else their range, such as `1..4`. */
 function formOf({ pattern, min, max }: Placeholder): string | null {
   return pattern ?? (min === undefined && max === undefined ? null : `${min ?? ''}..${max ?? ''}`);
 }

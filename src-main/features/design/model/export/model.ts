@@ -7,7 +7,8 @@ import { toPattern } from '../tokens.ts';
 export interface SubjectModel {
   planned: PlannedSubject;
   /**
-   * The words of the subject's name in generated code, such as `orders`, `created`. The name is unique in the design.
+   * The words that form this subject's identifier in generated code, such as `['orders', 'created']`. No other subject
+   * of the design has the same list.
    */
   words: string[];
   pattern: string;
@@ -18,7 +19,7 @@ export interface SubjectModel {
 export interface Parameter {
   words: string[];
   placeholder: Placeholder | null;
-  /** The parameter takes the rest of the subject, including dots. */
+  /** Whether the parameter stands for a final `>`, so that its value is the rest of the subject, including dots. */
   isTail: boolean;
 }
 
@@ -85,7 +86,8 @@ export function literal(text: string): string {
 }
 
 /**
- * Returns a string literal for Go and Python. They do not accept escaped surrogates, so it escapes whole code points.
+ * Returns a string literal for Go and Python. Those languages do not accept escaped surrogate pairs, so whole code
+ * points are escaped.
  */
 export function codePointLiteral(text: string): string {
   return JSON.stringify(text.toWellFormed()).replace(/[^ -~]/gu, (letter) => {

@@ -107,7 +107,7 @@ test('the design and its AsyncAPI export read back as the same design', () => {
   });
 });
 
-/** The parts of a design that each of the other exports contains. */
+/** For each export format that the next test imports again, the parts of a design that the format contains. */
 const PARTS = {
   nack: ['streams', 'consumers'],
   terraform: ['streams', 'consumers'],

@@ -92,8 +92,8 @@ function listEntries(list: PermissionList): string[] {
 }
 
 /**
- * Whether a text can be written as a key. A text with both kinds of quotes would end the key early, and its rest would
- * be read as configuration.
+ * Whether a text can be written as a quoted key in nats-server.conf. Keys have no escapes, so a text with both single
+ * and double quotes would end the key early, and the server would read the rest as configuration.
  */
 function isWritableKey(text: string): boolean {
   return !text.includes('"') || !text.includes("'");

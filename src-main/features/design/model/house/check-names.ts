@@ -12,8 +12,8 @@ export type HouseRuleId = 'house-form' | 'house-version' | 'house-case' | 'house
 export interface Breach {
   rule: HouseRuleId;
   /**
-   * What is wrong, worded to follow the subject: "has client, but the word is customer". Subjects with the same breach
-   * have the same text.
+   * What is wrong, as the rest of a sentence that starts with the subject's name: "has client, but the word is
+   * customer". Subjects with the same breach have the same text.
    */
   says: string;
   /** The subject corrected to follow the rule. `null` if no correction can be derived. */
@@ -23,8 +23,8 @@ export interface Breach {
 const RESERVED = /^(?:\$|_INBOX(?:\.|$)|_R_(?:\.|$))/;
 
 /**
- * Checks subjects against the house rules. It does not depend on a design, so each result stays valid until the rules
- * change.
+ * Checks subjects against the house rules. The result for a subject does not depend on the rest of the design, so it
+ * stays valid until the rules change.
  */
 export class HouseCheck {
   readonly #rules: HouseRules;
@@ -144,7 +144,7 @@ function movedToken(tokens: readonly string[], form: readonly FormToken[]): Brea
   return null;
 }
 
-/** A word without case, separators and plural ending, for comparisons. */
+/** Normalizes a word for comparison: converts it to lower case, and removes separators and a final `s`. */
 function plain(text: string): string {
   return text
     .toLowerCase()

@@ -39,16 +39,17 @@ export function fits(text: string, { is = 'any', values, pattern }: TokenRule): 
 }
 
 /**
- * One difference between a subject and the template that it must follow: a wrong, extra or missing token. `at` counts
- * from the first token.
+ * One difference between a subject and the template that it must follow: a wrong, extra or missing token. `at` is an
+ * index into the subject's tokens.
  */
 export type Difference =
   | { is: 'wrong' | 'extra'; at: number; form: FormToken | null }
   | { is: 'missing'; at: number; form: FormToken };
 
 /**
- * The edit cost of a wrong token; a missing or extra token costs 1. With these costs, `orders.item.{id}` is reported as
- * lacking its version, not as having a wrong token.
+ * The edit cost of a wrong token when a subject is compared with a template. A missing or extra token costs 1. So
+ * against `domain.version.entity.event`, `orders.item.{id}` is reported as lacking its version, not as having a wrong
+ * token.
  */
 const WRONG = 1.5;
 

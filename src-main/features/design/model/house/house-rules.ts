@@ -8,7 +8,10 @@ import { LETTER_CASES } from './letter-case.ts';
 import { TokenRule } from './token-rule.ts';
 import '#domain/problem-texts.ts';
 
-/** The file with a team's rules. It is for all designs in its folder and in the folders below. */
+/**
+ * The name of the file with a team's house rules. The rules apply to all designs in the file's folder and its
+ * subfolders.
+ */
 export const RULES_FILE = 'jetlab.rules.yaml';
 
 /** How a team names its subjects. */

@@ -93,7 +93,10 @@ const VALUE = /⟦([^⟧]*)⟧/g;
 const fill = (input: string, at = -1, by = ''): string =>
   input.replaceAll(VALUE, (_, value: string, index: number) => (index === at ? by : value));
 
-/** Whether the import's report mentions a place in the input: by its line, or by a name that precedes the value. */
+/**
+ * Whether the import's report mentions the value at offset `at` of the input, either by its line number or by the name
+ * of its field or column.
+ */
 function names(account: readonly AccountEntry[], input: string, at: number): boolean {
   const before = fill(input.slice(0, at)).split('\n');
   const line = before.length;

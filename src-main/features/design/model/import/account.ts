@@ -2,7 +2,7 @@ import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import type { ImportedDesign, ReadLine } from './imported-design.ts';
 import type { Remark } from './remark.ts';
 
-/** The kinds of entries, the most severe first. */
+/** The kinds of entries in an import's report, the most severe first. */
 const KINDS = ['assumed', 'left out', 'changed', 'taken'] as const;
 
 /**
@@ -12,7 +12,8 @@ export type AccountEntry = Omit<Remark, 'kind'> & { kind: (typeof KINDS)[number]
 
 /** The report of an import: what was assumed, left out, changed and taken, in this order. */
 export function accountOf({ lines, remarks }: Pick<ImportedDesign, 'lines' | 'remarks'>): AccountEntry[] {
-  // Lists the remarks on kept lines before the dropped lines, because a setting that a stream has lost matters more.
+  // List the remarks on imported items before the items that were left out entirely. A setting that is missing from an
+  // imported stream matters more to the user.
   const [dropped, kept] = [lines.filter(({ is }) => is === 'left out'), lines.filter(({ is }) => is !== 'left out')];
   const all = [...kept.flatMap(entriesOf), ...remarks, ...dropped.flatMap(entriesOf)];
   const unique = new Map(all.map((entry) => [JSON.stringify(entry), entry]));
@@ -46,7 +47,7 @@ export function describeEntry({ kind, part, line, text }: AccountEntry): string 
   return `${[label, part, line === null ? '' : `line ${line}`].filter(Boolean).join(', ')}: ${text}`;
 }
 
-/** The texts of the remarks, as the field `notes` of `--json` has them. */
+/** Returns the texts of an import's remarks without duplicates, for the `notes` field of the `--json` output. */
 export function notesOf({ remarks }: Pick<ImportedDesign, 'remarks'>): string[] {
   return [...new Set(remarks.map(({ text }) => text))];
 }

@@ -38,10 +38,10 @@ function isChannel(value: unknown): boolean {
 }
 
 /**
- * Subjects from the channels of a parsed AsyncAPI document, 2.x or 3.x. Slashes in addresses become dots. In 2.x
- * `publish` means that others send to the application, and `subscribe` that the application sends.
+ * Imports the channels of a parsed AsyncAPI document, 2.x or 3.x, as subjects. Slashes in addresses become dots. In
+ * 2.x, `publish` means that the application receives, and `subscribe` means that it sends.
  *
- * @param lineOf the line of a channel
+ * @param lineOf returns the line number of a channel in the file
  */
 export function importAsyncApi(document: unknown, lineOf: (id: string) => number | null = () => null): ImportedDesign {
   const root = fields(document);
@@ -58,7 +58,7 @@ export function importAsyncApi(document: unknown, lineOf: (id: string) => number
   const isVersion2 = version.startsWith('2');
   const placeholders = placeholdersByName(design.placeholders);
   const subjects = new Map<string, PlannedSubject>();
-  /** The parameters of the channels so far. */
+  /** The placeholders from the parameters of the channels read so far, by name. */
   const parameters = new Map<string, Placeholder>();
   const proposed: string[] = [];
   const byChannel = new Map<string, { channel: Fields; planned: PlannedSubject[] }>();
@@ -89,7 +89,8 @@ export function importAsyncApi(document: unknown, lineOf: (id: string) => number
       continue;
     }
     const address = isVersion2 ? id : text(channel['address']);
-    // FastStream adds a colon and the name of a function to the address.
+    // Report a binding that names other subjects than the address. Ignore the `:function` suffix that the FastStream
+    // framework adds to addresses.
     if (address !== undefined && !named.some((name) => `${address}:`.startsWith(`${name}:`)))
       remarks.push(changed(`The design has ${named.join(', ')} from a binding in place of ${address}.`, lineOf(id)));
     const planned = read.map(({ subject, lost }) => {
@@ -107,7 +108,8 @@ export function importAsyncApi(document: unknown, lineOf: (id: string) => number
     });
     for (const name of planned.flatMap((item) => placeholderNames(item.subject))) {
       const parameter = resolve(root, fields(channel['parameters'])[name]);
-      // Keep the known description of a parameter if this channel has none.
+      // If the placeholder is already known and this channel does not define the parameter, keep the placeholder as it
+      // is.
       if (placeholders.has(name) && Object.keys(parameter).length === 0) continue;
       const own = placeholderOf(name, parameter);
       const earlier = parameters.get(name) ?? own;
@@ -265,7 +267,7 @@ function messagesOf(channel: Fields, root: Fields): number {
   );
 }
 
-/** Reports a detail of a subject that the import cannot keep. The sentence follows the subject's name. */
+/** Reports a detail of a subject that the import cannot keep. The report puts the subject's name before `sentence`. */
 type OnLoss = (sentence: string) => void;
 
 function addFacts(planned: PlannedSubject, channel: Fields, root: Fields, onLoss: OnLoss): void {
@@ -372,8 +374,8 @@ function addressesOf(channel: Fields, root: Fields): string[] | null {
 }
 
 /**
- * Finds the routing keys in a channel's operations. FastStream puts them there, and names a publisher's channel after the
- * exchange.
+ * Finds the AMQP routing keys in a channel's operations. The FastStream framework writes them there, and names a
+ * publisher's channel after the exchange instead.
  */
 function routingKeysOf(channel: Fields, root: Fields): string[] | undefined {
   for (const verb of ['publish', 'subscribe']) {

@@ -158,7 +158,8 @@ function factIn(title: string, cells: readonly string[]): ColumnUse | null {
   const id = ownColumn(title, cells)?.id ?? null;
   const isCount = given.length > 0 && given.every((cell) => /^[\d.,\s]+$/.test(cell));
   const areFiles = given.some((cell) => /:\/\//.test(cell) || isFileOrHost(cell));
-  // Ignore a column that holds a count of consumers, a row number, or the paths of programs.
+  // Despite its title, a column of numbers, file paths or URLs does not name publishers, subscribers or an ordering
+  // key. For example, "Consumers" can hold a count, and "Order" a row number.
   return (isCount || areFiles) && (id === 'publishers' || id === 'subscribers' || id === 'order') ? null : id;
 }
 
@@ -177,7 +178,9 @@ function sizesOnDisk({ rows }: TextTable, titles: readonly string[]): boolean {
 const NAMES = /\b(?:subjects?|topics?|channels?|routing[ _-]?keys?)\b/i;
 /** Matches the titles of columns that hold a property of a topic, and not its name. */
 const FACTS = /\b(?:id|count|number|type|description|partitions?|replicas?)\b/i;
-/** Matches column titles which show that the table's column "Name" holds topic names. */
+/**
+ * Matches column titles that are typical of a table of topics. In such a table, the column "Name" holds topic names.
+ */
 const BESIDE = /\b(?:partitions?|replication|qos|retain(?:ed)?|routing|publishers?|producers?)\b/i;
 
 /** The index of the column with subjects, found by its title or else by its cells; -1 if there is none. */
@@ -215,7 +218,7 @@ function subjectColumn({ heads, rows, isOnPage = false }: TextTable, uses: reado
 }
 
 const MIN_SHARE = 0.7;
-/** Titles of columns that can hold names of messages. */
+/** Matches the titles of columns that can hold the names of messages, such as "Event" or "Queue". */
 const OF_MESSAGES =
   /\b(?:events?|messages?|commands?|names?|queues?|destinations?|address(?:es)?|signals?|streams?|patterns?)\b/i;
 /** Matches the titles of columns whose dotted names are not subjects, such as configuration keys, files or hosts. */

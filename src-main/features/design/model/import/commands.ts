@@ -114,7 +114,10 @@ const COMPUTED_COMMAND = /^(?:eval$|\$\{?\w+(?:\[[@*]\])?\}?$|(?:\S*\/)?nats\s)/
 const NOT_WORKED_OUT =
   'Jetlab cannot work out a command that the script puts together as it runs. Streams and consumers that it adds are missing.';
 
-/** Adds the subject for a topic. An unknown `${NAME}` in a longer name becomes a placeholder. */
+/**
+ * Adds the subject for a Kafka topic. If part of the topic's name is an unresolved `${NAME}`, that part becomes a
+ * placeholder.
+ */
 function addTopic(found: Found, topic: string, line: number, settings: Fields): void {
   const open = unset(topic);
   const unknown = `Jetlab cannot work out what ${open} is.`;
@@ -125,8 +128,8 @@ function addTopic(found: Found, topic: string, line: number, settings: Fields): 
 }
 
 /**
- * Returns remarks that the import assumed the default in `${NAME:-default}`, which the environment can override. Skips
- * variables for connecting and logging in.
+ * Returns a remark for each `${NAME:-default}` in a script. The import assumes the default, although the environment
+ * can override it. Skips variables that hold connection settings or credentials.
  */
 function usedDefaults(source: ImportSource): Remark[] {
   const outside = withFunctions(scriptLines(source.text)).flatMap((part) => ('body' in part ? [] : part));
@@ -144,7 +147,10 @@ function usedDefaults(source: ImportSource): Remark[] {
   return [...ofArguments, ...ofVariables];
 }
 
-/** Whether a variable is for connecting or logging in: `NATS_USER`, but not `USER_STREAM`. Its value is never shown. */
+/**
+ * Whether a variable holds a connection setting or a credential: `NATS_USER`, but not `USER_STREAM`. The import's
+ * report never shows the value of such a variable.
+ */
 function isForConnection(name: string, value: string): boolean {
   const isSetting = /(?:STREAM|CONSUMER|BUCKET|SUBJECTS?|TOPIC|REPLICAS|AGE|TTL|RETENTION|BYTES|MSGS)(?:_NAME|_MS)?$/i;
   return (
@@ -195,8 +201,8 @@ function unsetIn(value: unknown): string | null {
 }
 
 /**
- * Replaces each subject token that depends on an unset variable with `*`. Drops other fields that depend on one, and
- * options that only the `nats` command has. Reports all of these in `problems`.
+ * Replaces each subject token that depends on an unset variable with `*`. Drops the other fields that depend on an
+ * unset variable, and the options that only the `nats` command has. Reports each of these changes in `problems`.
  */
 function withKnownValues(
   kind: 'stream' | 'consumer',

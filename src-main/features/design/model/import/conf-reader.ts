@@ -10,7 +10,7 @@ export interface ConfMap {
 interface Conf {
   value: ConfMap;
   includes: string[];
-  /** Variables that the text uses and does not define, such as those of the environment. */
+  /** The variables that the text uses but does not define, such as environment variables. */
   open: Set<string>;
   /** The names of the variables that the text both defines and uses. */
   used: Set<string>;
@@ -21,7 +21,7 @@ export function readConf(text: string): Conf | TextProblem {
   const file = parseConf(text);
   if ('offset' in file) return file;
   const conf: Conf = { value: {}, includes: [], open: new Set(), used: new Set() };
-  // Caches the value of each node, so that variables that refer to other variables do not multiply the work.
+  // Caches the value of each syntax node, so that a variable is evaluated only once, however often it is used.
   const values = new Map<ConfNode, ConfValue>();
 
   function valueOf(node: ConfNode): ConfValue {

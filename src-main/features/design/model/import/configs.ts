@@ -17,8 +17,8 @@ export const importConfigs: ImportFormat = (source) => {
   const remarks: Remark[] = [];
   const known = new Map<string, string>();
   /**
-   * Records a name, and returns whether it was seen before. Equal duplicates are not reported, because a cluster's
-   * report lists a stream once for each replica.
+   * Records the name of a stream or consumer, and returns whether the name was seen before. A duplicate gets a remark
+   * only if its configuration differs, because a cluster's report lists a stream once for each replica.
    */
   const isKnown = (name: string, config: Fields, line: number | null): boolean => {
     const [first, own] = [known.get(name), JSON.stringify(config)];
@@ -83,7 +83,8 @@ export const importConfigs: ImportFormat = (source) => {
  */
 function packedConsumers({ type, created, config, state }: Fields, read: number): string {
   const count = Number(fields(state)['consumer_count'] ?? 0) - read;
-  // `jetlab stream backup` writes no `type`. Its file differs from the output of `stream info` by having no `created`.
+  // A file from `jetlab stream backup` has no `type`. Recognize it by the missing `created`, which the output of
+  // `stream info` has.
   const isBackup = text(type)?.endsWith('.stream_snapshot_response') ?? created === undefined;
   if (!isBackup || !(count > 0)) return '';
   const [had, them] = count === 1 ? ['1 consumer', 'it'] : [`${count} consumers`, 'them'];
@@ -136,8 +137,8 @@ function backupIn({ type, configuration }: Fields): unknown {
 }
 
 /**
- * Recognizes the configuration of a stream or consumer; `null` for anything else. `stream` is `null` for a stream
- * itself.
+ * Returns the configuration of a stream or consumer if `value` holds one; otherwise `null`. In the result, `stream` is
+ * the name of a consumer's stream, or `null` if the configuration is a stream's.
  */
 function assetOf(value: unknown): { stream: string | null; config: Fields } | null {
   const item = fields(value);

@@ -9,7 +9,10 @@ const WRITTEN = /^(?:[ \t]*(?:#.*)?\r?\n)*(?:\{\s*)?"?version"?: *\d+,?\s+"?name
 /** Matches the first item of a design's `subjects` list. No other format has such items. */
 const LISTED = /^subjects:[^\n]*\n(?:[ \t]*(?:#.*)?\r?\n)*[ \t]*- *\{? *subject:/m;
 
-/** Whether the text is a Jetlab experiment or lesson. Like a design, those have a version and a name. */
+/**
+ * Whether the text is a Jetlab experiment or lesson. Such a file can be mistaken for a design, because it also has a
+ * version and a name.
+ */
 export function isLabFile(text: string): boolean {
   return /^"?(?:jetlab"?: *"?lesson|hypothesis"?:)/m.test(text.slice(0, 5_000));
 }

@@ -5,7 +5,7 @@ import { fields, items, text, type Fields, type PartialImport } from './imported
 import { leftOut } from './remark.ts';
 import { unusedFields } from './unused-fields.ts';
 
-/** A page of a catalog with its front matter. */
+/** A Markdown page of an EventCatalog site, with its parsed front matter. */
 export interface CatalogPage {
   path: string;
   is: 'channels' | 'events' | 'commands' | 'queries' | 'services';
@@ -20,8 +20,8 @@ const KINDS: Readonly<Record<string, PlannedSubject['kind']>> = {
 };
 
 /**
- * Parses a page of EventCatalog. Returns `null` for any other file, and for earlier versions of a page, which have
- * their own folder.
+ * Parses a page of an EventCatalog site. Returns `null` for any other file, and for an old version of a page (a file in
+ * a `versioned` folder).
  */
 export function catalogPage(path: string, page: string): CatalogPage | null {
   const head = /^---\r?\n([^]*?)\r?\n---\s*(?:\r?\n|$)/.exec(page)?.[1];
@@ -42,8 +42,8 @@ function kindOf(own: Fields): CatalogPage['is'] | null {
 
 const LINKS = ['sends', 'receives'].flatMap((list) => [`${list}/id`, `${list}/to/id`, `${list}/from/id`]);
 /**
- * The fields that are not reported as left out: those that this importer reads, and the versions, which only link
- * pages.
+ * The fields that the import does not report as left out. These are the fields that it reads, and the version numbers,
+ * which only serve to link pages.
  */
 const USED = [
   'id',
@@ -79,7 +79,8 @@ export function importCatalog(pages: readonly CatalogPage[], name: string): Part
   const idsIn = (links: unknown): string[] => items(links).flatMap((item) => text(fields(item)['id']) ?? []);
   const messages = new Map(pages.filter((page) => page.is in KINDS).map((page) => [String(page.fields['id']), page]));
   /**
-   * Returns the subjects of a message. They come from the channels in `named`, or else from the message's own channels.
+   * Returns the subjects of a message: the addresses of the channels in `named`, or else of the channels that the
+   * message's page lists. Without any channel, the subject is the message's id.
    */
   const subjectsOf = (message: string, named: readonly string[]): string[] => {
     const own = named.length > 0 ? named : idsIn(messages.get(message)?.fields['channels']);

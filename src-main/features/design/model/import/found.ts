@@ -75,7 +75,10 @@ export class Found {
     this.lines.push({ part: this.part, line, found: name, is: 'left out', became: '', why });
   }
 
-  /** Adds a remark about the lines of a text that added nothing to the design, except the lines in `taken`. */
+  /**
+   * Adds a remark that lists the lines of `text` from which nothing was imported. The line numbers in `taken` count as
+   * imported.
+   */
   addUnnamedLines(text: string, taken: readonly number[] = []): void {
     const remark = unnamedLines(text, this.lines, taken);
     if (remark !== null) this.remarks.push(leftOut(remark));
@@ -84,7 +87,7 @@ export class Found {
   /**
    * Builds the result of the import from the collected subjects.
    *
-   * @param parts lists that the file has besides its subjects
+   * @param parts the other parts of the design that the file defines, such as its roles
    */
   imported(kind: string, name: string, parts: Partial<Design> = {}): ImportedDesign {
     const placeholders = [...this.#placeholders.values()];
@@ -112,13 +115,19 @@ export class Found {
   }
 }
 
-/** Whether the facts only name publishers or subscribers, as when each service mentions the subject again. */
+/**
+ * Whether `facts` has only publishers or subscribers. That is typical of a file that repeats a subject for each service
+ * that uses it.
+ */
 function isOnlyServices(facts: Partial<PlannedSubject>): boolean {
   const given = Object.keys(facts);
   return given.length > 0 && given.every((fact) => fact === 'publishers' || fact === 'subscribers');
 }
 
-/** Describes the facts of a subject's second mention that are dropped because they contradict the first. */
+/**
+ * Describes the properties that are dropped when a file mentions a subject again: those in `facts` that contradict the
+ * values in `known`.
+ */
 function lostFacts(known: PlannedSubject, facts: Partial<PlannedSubject>): string {
   const lost = Object.entries(facts).filter(
     ([fact, value]) =>
@@ -131,7 +140,10 @@ function lostFacts(known: PlannedSubject, facts: Partial<PlannedSubject>): strin
   return lost.length === 0 ? '' : `Left out: ${lost.map(([fact, value]) => `${fact} ${String(value)}`).join(', ')}.`;
 }
 
-/** Adds facts to a subject. Existing facts win, but publishers and subscribers are merged. */
+/**
+ * Returns the subject with the properties of `facts` added. A property that the subject already has keeps its value,
+ * except that publishers and subscribers are merged.
+ */
 export function joined(known: PlannedSubject, facts: Partial<PlannedSubject>): PlannedSubject {
   const publishers = [...new Set([...(known.publishers ?? []), ...(facts.publishers ?? [])])];
   const subscribers = new Map<string, Subscriber>(

@@ -221,8 +221,8 @@ class Module {
     const given = (node.getChild('FunctionArguments')?.getChildren('Expression') ?? []).map((node) =>
       this.#value(node, own),
     );
-    // String functions keep an unresolved argument visible as `${…}`. List and map functions would drop it silently, so
-    // the whole call stays unresolved.
+    // A string function keeps an unresolved argument visible as `${…}`. A list or map function would silently drop that
+    // argument, so leave such a call unresolved.
     if (!OF_TEXTS.has(name) && given.some((value) => value instanceof Open)) return new Open(this.#written(node));
     return FUNCTIONS[name]?.(given) ?? new Open(this.#written(node));
   }

@@ -5,10 +5,13 @@ import type { Remark } from './remark.ts';
 import type { ImportSource } from './source.ts';
 
 export interface ImportedDesign {
-  /** The kind of the file, for people: "RabbitMQ definitions". */
+  /** The name of the file's format as shown to the user, such as "RabbitMQ definitions". */
   kind: string;
   design: Design;
-  /** What the import assumed, changed or left out, apart from what `lines` says. `accountOf` joins the two. */
+  /**
+   * What the import assumed, changed or left out, other than what `lines` records. `accountOf` combines both lists into
+   * the import's report.
+   */
   remarks: Remark[];
   /** The entries of the file, in order. */
   lines: ReadLine[];
@@ -42,14 +45,18 @@ export interface ReadLine {
   became: string;
   /** Why the entry was left out, or how it was changed; empty if neither happened. */
   why: string;
-  /** The kind of remark that `why` is, for an entry that was kept. The default is `left out`. */
+  /**
+   * How the report classifies `why` if the entry was imported: as an assumption, a change, or a detail that was left
+   * out. The default is `left out`.
+   */
   whyIs?: Remark['kind'];
 }
 
 /**
- * The importer of one file format. Returns `null` if the text has another format, and a problem if it has this format
- * but contains an error. For items that the importer returns without a line number, the line is found by searching the
- * text for their name.
+ * The importer of one file format. Returns `null` if the text has another format. Returns a `TextProblem` if the text
+ * has this format but contains an error.
+ * An importer need not give each item a line number. A missing one is found later, by searching the text for the item's
+ * name.
  */
 export type ImportFormat = (source: ImportSource) => PartialImport | TextProblem | null;
 export type PartialImport = Pick<ImportedDesign, 'kind' | 'design'> & Partial<ImportedDesign>;

@@ -14,8 +14,8 @@ const INCLUDE = /^[ \t]*include[ \t]*[=:]?[ \t]*["']?([^\s"';]+)["']?[ \t]*;?[ \
 const MAX_LEVELS = 10;
 
 /**
- * Returns the files of a folder, except those that a nats-server configuration includes. Such a file is read in place
- * of its `include` line instead.
+ * Returns the files of a folder, except those that a nats-server configuration names in an `include` line. Such a file
+ * is not imported on its own, but as part of that configuration.
  *
  * @param included an output: for each configuration with includes, its path is mapped to its parts in reading order
  */

@@ -64,18 +64,18 @@ export type ImportResult =
   | {
       imported: null;
       fault: string;
-      /** Jetlab recognizes nothing in the text. */
+      /** Whether the import failed because Jetlab did not recognize the format of the text. */
       isUnknown?: boolean;
       /** The columns of a table, so that the user can choose their meanings. */
       columns?: ReadColumn[];
     };
 
 /**
- * Imports a design from a team's file, whose format is recognized by its content. On failure, `fault` is a sentence
- * with the reason.
+ * Imports a design from the text of a file in any supported format. The format is recognized by the content. On
+ * failure, `fault` is a sentence with the reason.
  *
  * @param name the name of the design if the text has none
- * @param only import only this one of `parts`
+ * @param only the one account or sheet to import, if the text has several
  * @param columns the meanings that the user chose for the columns of tables
  */
 export function importDesign(
@@ -121,7 +121,9 @@ export function importDesign(
   return { imported: null, fault: `It is none of these: ${IMPORTS}.`, isUnknown: true };
 }
 
-/** The result for a table in which Jetlab finds no subjects. */
+/**
+ * Returns the failure for a table in which no column of subjects was recognized. It asks the user to name that column.
+ */
 export function askForColumns(columns: ReadColumn[]): ImportResult {
   const title = columns[0]?.title ?? '';
   const fault = `It is a table, but Jetlab does not see which column has the subjects. Say it, on the command line with --columns '${title}=subject'.`;

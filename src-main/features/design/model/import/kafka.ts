@@ -7,7 +7,10 @@ import type { ImportSource } from './source.ts';
 import { keepOfTopic } from './topic-keep.ts';
 import { unusedFields } from './unused-fields.ts';
 
-/** Topics as resources of a Kubernetes operator (Strimzi, Confluent, Redpanda and others), or in a JulieOps descriptor. */
+/**
+ * Imports Kafka topics from the resources of a Kubernetes operator (Strimzi, Confluent, Redpanda and others), from a
+ * JulieOps descriptor, or from topicctl files.
+ */
 export const importKafka: ImportFormat = (source) =>
   importResources(source) ?? importJulie(source) ?? importTopicctl(source);
 
@@ -31,8 +34,8 @@ function importResources(source: ImportSource): PartialImport | null {
 }
 
 /**
- * Imports a JulieOps descriptor. A topic's name consists of the context, the other strings before the projects, the
- * project, the topic and its data type.
+ * Imports a descriptor of JulieOps, a tool that manages Kafka topics. A topic's full name joins these parts: `context`,
+ * the descriptor's other top-level strings, the project's name, the topic's name and its `dataType`.
  */
 function importJulie(source: ImportSource): PartialImport | null {
   const [root] = source.documents.map(fields);

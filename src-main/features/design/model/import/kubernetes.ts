@@ -14,7 +14,9 @@ export interface Resource {
   line: number | null;
 }
 
-/** Matches Helm actions, but not a subject transform such as `{{wildcard(1)}}`. */
+/**
+ * Matches a Helm template action, such as `{{ .Values.name }}`, but not a subject transform such as `{{wildcard(1)}}`.
+ */
 const TEMPLATE = /\{\{-?\s*(?:[.$]|(?:if|range|with|end|include|tpl|toYaml|define|template)\b)/;
 const CONTROL = /^[ \t]*(?:\{\{-?\s*(?:\/\*[^]*?\*\/|[^{}]*)\s*-?\}\}[ \t]*)+$/gm;
 const VALUE = /\{\{-?\s*([^{}]*?)\s*-?\}\}/g;
@@ -70,8 +72,8 @@ function resourceOf(value: unknown, source: ImportSource, expressions: readonly 
 }
 
 /**
- * Turns the template into YAML with the same lines: each value becomes a marker, and lines with only an action become
- * empty.
+ * Turns a Helm template into plain YAML with the same line numbers. A line that holds only `{{ … }}` actions becomes
+ * empty. Every other action becomes a numbered marker, and its expression is added to `expressions`.
  */
 function withMarks(source: ImportSource, expressions: string[]): ImportSource {
   const plain = source.text

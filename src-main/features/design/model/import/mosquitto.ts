@@ -25,7 +25,7 @@ export const importMosquitto: ImportFormat = (source) => {
     if (kind === undefined) continue;
     const subject = subjectOf(topic).replaceAll(/\{[^{}.]+\}/g, '*');
     const name = kind === 'pattern' ? 'everyone' : user;
-    // These topics do not become planned subjects, but stay in the role's permissions.
+    // The full wildcard and `$SYS` topics go only into the role's permissions. They do not become planned subjects.
     if (subject === '>' || subject.startsWith('$SYS.'))
       found.lines.push({ part: '', line: at + 1, found: rule, is: 'role', became: name, why: '' });
     else found.subject(topic, at + 1);
@@ -47,8 +47,8 @@ export const importMosquitto: ImportFormat = (source) => {
 };
 
 /**
- * Adds `deny: '>'` where a role has no allow list. Mosquitto denies whatever it does not allow, but NATS would allow
- * everything.
+ * Adds `deny: '>'` to a role's publish or subscribe permission if it has no allow list. Mosquitto denies whatever is
+ * not allowed, but NATS allows everything if there is no allow list.
  */
 function closed(role: PlannedRole): PlannedRole {
   const open = LISTS.filter((list) => role[list]?.allow === undefined);

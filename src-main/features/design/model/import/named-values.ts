@@ -7,18 +7,23 @@ import type { ImportSource } from './source.ts';
 /** Matches keys whose values are topic names: `state_topic`, `topics`, `subject`, `routingKey`. */
 const NAMED =
   /(?:^|[._-]|(?<=[a-z]))(?:topics?|subjects?|routing[_-]?keys?|channels?)$|(?:^|\.)bindings\.[\w-]+\.destination$/i;
-/** The abbreviated key in the discovery messages of Home Assistant, where `~` is the common prefix of all topics. */
+/**
+ * Matches the abbreviated topic keys in Home Assistant's discovery messages, such as `stat_t` for `state_topic`. In
+ * their values, `~` stands for the common prefix of all topics.
+ */
 const SHORT =
   /^(?:stat|cmd|avty|json_attr|pos|set_pos|bri_stat|bri_cmd|pl|act|temp_stat|temp_cmd|mode_stat|mode_cmd)_t$/;
 const SEVERAL_TOKENS = /^(?![\d.]+$)[^\s.:]+(?:\.[^\s.]+)+$/;
 const TOKEN = /^[^\s.:/"'`]+$/;
 
 /**
- * Matches keys such as `inputs` or `publish`. They say how the names below them are used, and are not tokens of those
- * names.
+ * Matches keys such as `inputs` or `publish`. Such a key tells how the subjects nested under it are used, so it does
+ * not become a token of those subjects.
  */
 const SIDE = /^(?:read|write|in|out|inputs?|outputs?|publish\w*|subscri\w*|consum\w*|produc\w*)$/i;
-/** Matches keys that are typical of options. A map with such a key is not a tree of subjects. */
+/**
+ * Matches keys that are typical of a map of settings. A map with such a key is not read as a tree of subject tokens.
+ */
 const OPTION = /^(?:description|title|summary|type|name|value|default|\$ref)$/i;
 
 /**

@@ -15,11 +15,11 @@ import { fieldNamed, readWritten } from './written-config.ts';
 
 interface Asset {
   name: string;
-  /** The stream of a consumer. */
+  /** For a consumer, the name of its stream. */
   stream?: string;
   config: Fields;
   problems: string[];
-  /** The fields that the `nats` command fills in. */
+  /** The fields for which the `nats` command supplies a default, because the command line does not set them. */
   defaults?: string[];
   /** Why the command creates nothing. */
   refusal?: string;
@@ -34,7 +34,10 @@ interface WrittenFile {
   content: Fields | null;
 }
 
-/** Finds the files that a script itself writes. It can write the same one several times. */
+/**
+ * Finds the files that a script writes with `cat` and a here-document. A file that is written several times has several
+ * entries.
+ */
 export function filesIn(source: ImportSource, commands: readonly Command[]): WrittenFile[] {
   const sure = new Set(commands.filter(({ isConditional }) => !isConditional).map(({ line }) => line));
   const written = source.text.matchAll(/cat\s*>\s*(\S+)\s*<<-?\s*['"]?(\w+)['"]?\n([^]*?)\n\s*\2\n/g);
@@ -61,8 +64,8 @@ export function assetOf({ is, options }: NatsCommand, line: number, files: reado
     const name = String(config['name'] ?? '');
     return { name, config: { ...withoutDefaults(is, config), name }, problems, defaults };
   }
-  // `nats` gives a push consumer the ack policy `none` by default (natscli, consumer_command.go). Write that down,
-  // because the default of a design is `explicit`.
+  // `nats` gives a push consumer the ack policy `none` by default (natscli, consumer_command.go). Set that policy
+  // explicitly, because the default in a design is `explicit`.
   if (at < 0 && 'deliver_subject' in config && !own.some((word) => /^--ack(?:=|$)/.test(word))) {
     config['ack_policy'] = 'none';
     defaults.push('ack_policy');
@@ -71,7 +74,10 @@ export function assetOf({ is, options }: NatsCommand, line: number, files: reado
   return { name, stream: streamIn(own), config: withoutDefaults(is, config), problems, defaults };
 }
 
-/** What a file holds when the command in this line reads it, or why that is not known. */
+/**
+ * Returns the JSON content that a file written by the script has when the command at `line` reads it. If the content is
+ * unknown, returns the reason as a string.
+ */
 function contentOf(path: string, line: number, files: readonly WrittenFile[]): Fields | string {
   const versions = files.filter(({ name }) => name === fileNameOf(path));
   if (versions.length > 1 && !versions.every(({ isSure }) => isSure))
@@ -80,9 +86,13 @@ function contentOf(path: string, line: number, files: readonly WrittenFile[]): F
   return file === undefined ? 'its file is not in the script' : (file.content ?? 'its file is not JSON');
 }
 
-/** The first argument of `nats consumer add`. Options and their values can stand before it. */
+/**
+ * Returns the stream name, which is the first positional argument of `nats consumer add`. Options and their values can
+ * precede it.
+ */
 function streamIn(options: readonly string[]): string {
-  // `readNatsOptions` returns only the second argument, as `durable_name`. Prepend an empty argument to get the first.
+  // `readNatsOptions` returns only the second positional argument, as `durable_name`. Prepend an empty argument, so
+  // that the stream name becomes the second.
   return text(readNatsOptions('consumer', ['', ...options]).config['durable_name']) ?? '';
 }
 
@@ -113,7 +123,7 @@ function readFile(kind: 'stream' | 'consumer', options: readonly string[], file:
   }
   const key = kind === 'stream' ? 'name' : 'durable_name';
   const name = text(given[key]);
-  // A consumer whose file has no durable name stays ephemeral.
+  // If a consumer's file has no `durable_name`, the consumer stays ephemeral, even with a name on the command line.
   if (name !== undefined && (kind === 'stream' || typeof file === 'string' || key in config)) config[key] = name;
   else if (name !== undefined && name !== config['name'])
     problems.push(`the name ${name}, because its file has no durable_name`);

@@ -39,7 +39,7 @@ const KINDS: readonly [is: (source: ImportSource, first: Fields) => boolean, sen
   [({ text }) => /^\s*<(?:!doctype|html|\?xml)/i.test(text), 'It is an HTML or XML page.'],
 ];
 
-/** The titles of the tables that the `nats` command prints, apart from those with subjects. */
+/** Matches the titles of the tables that the `nats` command prints, except the tables that list subjects. */
 const PRINTED =
   /^\s*\|?\s*(?:JetStream Summary.*|(?:\w+ )*Report|(?:Server|Cluster|\d+ Accounts) Overview|Streams(?: matching \S+)?|Consumers|Consumer report for .*|(?:Inaccessible|Offline) (?:Streams|Consumers)|Key-Value Buckets|Object Store Buckets|RAFT Meta Group Information|Server Statistics|Top \d+ Connections .*)\s*\|\s*$/m;
 

@@ -46,7 +46,7 @@ const NO = /^(?:no|n|false|✗|❌|0|low|at[- ]most[- ]once)$/i;
 /**
  * Recognizes a column by its title, including the unit that the title names. Returns `null` for an unknown column.
  *
- * @param cells all cells below the title, which show whether `1.250` is a fraction
+ * @param cells all cells of the column, from which to tell whether `1.250` means 1.25 or 1250
  * @param chosen the meaning that the user chose for the column
  */
 export function ownColumn(title: string, cells: readonly string[], chosen: string | null = null): OwnColumn | null {

@@ -9,8 +9,8 @@ export interface PlaceholderProposal {
   /** Number of different tokens. */
   distinct: number;
   /**
-   * Identifies the group of tokens: their common prefix (`#order-`), or, for bare values such as UUIDs, their type and
-   * the tokens before them.
+   * Identifies the group of tokens that the placeholder would replace. For numbered tokens, it is their common prefix,
+   * such as `#order-`. For plain values such as UUIDs, it is their type followed by the tokens that precede them.
    */
   key: string;
 }
@@ -76,8 +76,8 @@ export function usePlaceholders(design: Design, proposals: readonly PlaceholderP
 }
 
 /**
- * Returns the tokens of a subject, each with the key of its group. The key is `null` if the token looks like a name and
- * not like a value.
+ * Returns the tokens of a subject, each with a key that groups it with similar tokens (see `PlaceholderProposal.key`).
+ * The key is `null` if the token looks like a fixed word and not like a value.
  */
 function keysIn(subject: string): [token: string, key: string | null][] {
   const before: string[] = [];

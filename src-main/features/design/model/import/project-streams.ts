@@ -70,7 +70,9 @@ interface Named {
   isByName: boolean;
 }
 
-/** The items of a list, or of a map by name, if they are streams or consumers. */
+/**
+ * Returns the streams or consumers in a list, or in a map keyed by name. Returns none if any item is something else.
+ */
 function assetsIn(kind: 'stream' | 'consumer', value: unknown): Named[] {
   const isByName = !Array.isArray(value);
   const all = Object.entries(typeof value === 'object' && value !== null ? value : {}).map(([key, one]): Named => {
@@ -81,7 +83,7 @@ function assetsIn(kind: 'stream' | 'consumer', value: unknown): Named[] {
     const named = text(config['name'] ?? config[ownKey ?? 'name']);
     return { name: named ?? (isByName ? key : ''), config, isByName };
   });
-  // One stream alone: `stream: { name: ORDERS, subjects: … }`.
+  // The value can also be a single stream: `stream: { name: ORDERS, subjects: … }`.
   const own = fields(value);
   if (isByName && isAsset(own) && typeof own['name'] === 'string')
     return [{ name: own['name'], config: own, isByName: false }];
@@ -118,7 +120,10 @@ function addConsumers(key: string, value: unknown, stream: string, into: Assets)
     addConsumer(item, stream, into);
 }
 
-/** The consumers in a list or map. If it has something else too, all are reported as left out. */
+/**
+ * Returns the consumers in a list or map. If any item is not a consumer, returns none, and reports the whole list or
+ * map as left out.
+ */
 function consumersIn(value: unknown, title: string, line: number | null, { found }: Assets): Named[] {
   const all = assetsIn('consumer', value);
   const isGiven = typeof value === 'number' || Object.keys(value ?? {}).length > 0;
@@ -139,8 +144,8 @@ function put(into: Assets, is: 'stream' | 'consumer', became: string, config: Fi
   const { found, source } = into;
   const line = source.lineOf(config, Object.keys(config)[0] ?? '');
   for (const key of bareDurations(is, config)) {
-    // A duration without a unit marks the file as foreign, so that it is imported here, with a remark, and not read as
-    // a Jetlab design. A real design may have nanoseconds too, but it has a version and was skipped earlier.
+    // A duration without a unit marks the file as not being a Jetlab design, so that this importer reads it and adds a
+    // remark. A Jetlab design can have unitless durations too, but it has a `version` and was skipped earlier.
     into.isForeign = true;
     if (left.some((problem) => problem.startsWith(`${key} is`))) continue;
     const remark = `${key} of ${became} has no unit. Jetlab reads it as nanoseconds, as the server does.`;

@@ -70,8 +70,8 @@ function patternsIn(mentions: readonly Mention[]): Map<Mention, string> {
   const patterns = new Map<Mention, string>();
   const of = (is: Mention['is']): (readonly [Mention, string])[] =>
     mentions.filter((mention) => mention.is === is).map((mention) => [mention, toPattern(mention.subject)]);
-  // Collect the patterns in `known`, and those with a wildcard also in `wide`. Only the few in `wide` can cover other
-  // patterns, so only they need to be compared.
+  // `known` holds all accepted patterns, and `wide` the few that have a wildcard. Only a wildcard can cover another
+  // pattern, so the subset check runs only against `wide`.
   const known = new Set<string>();
   const put = (mention: Mention, pattern: string): void => {
     patterns.set(mention, pattern);

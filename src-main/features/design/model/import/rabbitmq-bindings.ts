@@ -1,7 +1,7 @@
 import type { Found } from './found.ts';
 import { changed, leftOut } from './remark.ts';
 
-/** A binding of RabbitMQ. A name that the file does not have is empty. */
+/** A RabbitMQ binding. `exchange`, `key` and `destination` are empty strings if the file does not give them. */
 export interface Binding {
   exchange: string;
   key: string;
@@ -10,7 +10,7 @@ export interface Binding {
   line: number | null;
 }
 
-/** The exchanges that every broker has and that ignore the key, with their types. */
+/** The types of RabbitMQ's built-in exchanges that ignore the routing key, by exchange name. */
 const BUILT_IN = new Map([
   ['amq.fanout', 'fanout'],
   ['amq.headers', 'headers'],
@@ -30,7 +30,9 @@ export function addBindings(
   const exchangesOfKey = new Map<string, Set<string>>();
   for (const { key, exchange } of bindings)
     exchangesOfKey.set(key, (exchangesOfKey.get(key) ?? new Set()).add(exchange));
-  /** The exchanges whose names were not made part of a subject, each with the line number of its first such binding. */
+  /**
+   * The exchanges whose name was left out of a subject. Each maps to the line of the first binding where that happened.
+   */
   const dropped = new Map<string, number | null>();
   for (const { exchange, key, destination, isToExchange, line } of bindings) {
     const type = types.get(exchange) ?? BUILT_IN.get(exchange);

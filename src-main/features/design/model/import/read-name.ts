@@ -10,7 +10,7 @@ export interface ReadName {
 
 /** Placeholders as people and tools write them: `{id}`, `${id}`, `{{ id }}`, `<id>`, `[id]`, `%id%`. */
 const PLACEHOLDER = /\$?\{\{?[^{}]*\}?\}|<[^<>]*>|\[[^[\]]*\]|%[\w-]+%/g;
-/** Temporary substitutes for separators inside a placeholder, so that they do not split it into tokens. */
+/** Characters that temporarily replace `.` and `/` inside a placeholder, so that the placeholder stays one token. */
 const SHIELDS = [
   ['.', '\u0001'],
   ['/', '\u0002'],

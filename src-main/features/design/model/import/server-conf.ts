@@ -6,7 +6,7 @@ import { changed, leftOut, type Remark } from './remark.ts';
 import type { ImportSource } from './source.ts';
 import { unusedFields } from './unused-fields.ts';
 
-/** Matches the options from which a design can be imported. A configuration needs at least one of them. */
+/** Matches the nats-server.conf options from which a design can be imported. A file must have at least one of them. */
 const PLANNED = /^[^#\n]*?["']?\b(?:accounts|authorization|mappings|maps)["']?\s*[:=]?\s*\{/m;
 
 /**
@@ -42,8 +42,8 @@ export const importServerConf: ImportFormat = (source) => {
     readPart('', root, fields(root['authorization'])),
     ...taken.map(([account, value]) => readPart(account, fields(value), fields(value))),
   ];
-  // Drop the part of the configuration outside all accounts if that part has no users or mappings. Its default
-  // permissions then apply to nobody, so only their subject names are imported.
+  // The first part holds the top-level settings, outside all accounts. Drop it if it has no users or mappings. Its
+  // default permissions then apply to nobody, so only the subjects that they name are imported.
   const parts = everyPart.filter((part) => part.account !== '' || part.users.length + part.mappings.length > 0);
   const areApart = parts.length > 1;
   if (areApart && parts[0]?.account === '') {
@@ -276,7 +276,7 @@ interface Part {
   account: string;
   users: PlannedRole[];
   mappings: PlannedMapping[];
-  /** Subjects that users without permissions of their own may use. */
+  /** The subjects in the default permissions, which apply to users without permissions of their own. */
   usual: readonly string[];
   /** Subjects in exports and imports. */
   shared: readonly string[];

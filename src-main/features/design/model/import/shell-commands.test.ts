@@ -90,8 +90,8 @@ test.skipIf(process.platform !== 'linux').each(BETWEEN)('claims no command that 
   const env = { PATH: `${folder.path}:${process.env['PATH']}` };
   const run = spawnSync('bash', ['-c', script], { cwd: folder.path, env, encoding: 'utf8' }).stdout.split('\n');
 
-  // Check only the commands that `commandsIn` is sure about. The import reports the others, which are conditional or
-  // still have a variable.
+  // Check only the commands that `commandsIn` is sure about. The others are conditional or have an unresolved variable,
+  // and the import warns the user about them.
   const certain = commandsIn(script)
     .filter(({ words, isConditional }) => words.includes('nats') && !isConditional)
     .map(({ words }) => words.slice(words.indexOf('nats')).join(' '))

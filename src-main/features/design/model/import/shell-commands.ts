@@ -15,7 +15,7 @@ import {
 export interface Command {
   words: string[];
   line: number;
-  /** Whether it may not run, as in a branch of an `if` or after an `exit`. */
+  /** Whether the command might not run, for example in a branch of an `if` or after an `exit`. */
   isConditional?: boolean;
 }
 
@@ -25,9 +25,15 @@ export function fileNameOf(path: string): string {
 }
 
 const MAX_TURNS = 1_000;
-/** The maximum number of function body lines to read, summed over all calls. Nested calls can multiply the number. */
+/**
+ * The maximum number of function body lines to read, summed over all calls. Without a limit, nested calls could
+ * multiply the lines to read.
+ */
 const MAX_CALLED_LINES = 100_000;
-/** Replaces `$` in the arguments of a function call, so that the function's own variables are not expanded in them. */
+/**
+ * A marker that temporarily replaces `$` in the arguments of a function call, so that the called function's variables
+ * are not expanded inside those arguments.
+ */
 const CALLERS_DOLLAR = '\uE001';
 /** Matches a command inside a string argument of another command, as in `sh -c "nats stream add …"`. */
 const INNER = /(?:^|\s)(?:\S*\/)?(?:nats|rpk|kafka-topics(?:\.sh)?)\s/;
@@ -45,12 +51,12 @@ const UNQUOTED = /^\$(?:\w+|[@*]|\{\w+\})$/;
 /** A loop whose values are unknown. Its commands are listed once, with its variable unset. */
 const UNKNOWN_LOOP: Omit<Loop, 'from'> = { name: '', values: [''], isUncertain: true };
 
-/** A loop. Its commands start at the index `from`. */
+/** A loop in a script. `from` is the index of its first command in the list of commands read so far. */
 interface Loop {
   name: string;
   values: string[];
   from: number;
-  /** Whether its body may not run for each value: the values are unknown, or it has a `break` or `continue`. */
+  /** Whether the loop's body might not run once per value: the values are unknown, or it has `break` or `continue`. */
   isUncertain: boolean;
 }
 
@@ -58,16 +64,16 @@ interface Loop {
 interface Scope {
   variables: Map<string, string[]>;
   functions: Map<string, ShellFunction>;
-  /** The arguments of the function; `null` outside of one, or if they are not known. */
+  /** The arguments of the current function call; `null` outside a function, or if the arguments are unknown. */
   given: string[] | null;
   called: { lines: number };
   splitting: Splitting;
 }
 
 /**
- * The commands of a script for sh, PowerShell or Windows, as far as they are known without running it. Handles quotes,
- * continued lines, functions, variables with a plain value, and loops over words or a range of numbers. A variable that
- * is set under a condition, or by another command, stays in the words as it is written.
+ * Returns the commands of an sh, PowerShell or Windows batch script, as far as they are known without running it.
+ * Handles quotes, continued lines, functions, variables with a plain value, and loops over words or a range of numbers.
+ * A variable that is set conditionally, or by another command, is left unexpanded.
  */
 export function commandsIn(text: string): Command[] {
   const scope: Scope = {
@@ -207,13 +213,13 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
 }
 
 /**
- * Returns the commands that a function call runs. If the function changes a variable of the caller, the variable gets
- * the new value only if the whole function is certain to run. Otherwise its value becomes unknown.
+ * Returns the commands that a function call runs, and updates the caller's variables. A variable that the function
+ * changes gets its new value only if the whole function is certain to run. Otherwise the variable becomes unknown.
  */
 function commandsOfCall(called: ShellFunction, given: readonly string[], caller: Scope, runsOnce: boolean): Command[] {
   const restored = (word: string): string => word.replaceAll(CALLERS_DOLLAR, '$');
   const variables = new Map(caller.variables);
-  // A function that calls itself is read once.
+  // Hide the function from its own body, so that a recursive call is not followed.
   const functions = new Map(caller.functions);
   functions.delete(called.name);
   caller.called.lines += called.body.length;

@@ -33,8 +33,9 @@ export function endsEarly([name = '', code = '0']: readonly string[]): boolean {
 }
 
 /**
- * If a line opens a block whose commands may not run, returns the text with which the block's last line begins. Such
- * blocks are a group after `&&` or `||`, and a here-document that is only written somewhere.
+ * If a line opens a block whose commands might not run, returns the text that closes the block. There are two such
+ * blocks: a `{ … }` group after `&&` or `||`, and a here-document that is passed to `cat`, `tee` or `:` instead of
+ * being run.
  */
 export function endOfUncertainBlock(line: string): string | undefined {
   if (/(?:&&|\|\|)\s*\{\s*$/.test(line)) return '}';

@@ -31,7 +31,10 @@ export function withFunctions(lines: readonly ScriptLine[]): (ScriptLine | Shell
   return parts;
 }
 
-/** The index of the line that closes a function. A brace that is indented more closes a group, as in `a || { … }`. */
+/**
+ * Returns the index of the line that closes the function that starts at `head`. A `}` that is indented more than `head`
+ * usually closes only a group inside the function, as in `a || { … }`.
+ */
 function lastLineOf(lines: readonly ScriptLine[], head: number, indent: number): number {
   let indented: number | undefined;
   for (let at = head + 1; at < lines.length; at += 1) {

@@ -61,7 +61,7 @@ const REDIRECTED = /^\d?(?:>>?|<)(?:&\d)?$/;
 /** A redirection that has its target in the same word: `2>&1`, `>/dev/null`. */
 const SILENCED = /^[\d&]?>(?:&\d|\/dev\/null)$/;
 
-/** Replaces a literal `$`, in single quotes or after a backslash, so that it is not expanded as a variable. */
+/** A marker that replaces a literal `$` (in single quotes or after a backslash), so that it starts no variable. */
 const PLAIN_DOLLAR = '\uE000';
 
 /** Restores the literal `$` signs in a word from `commandsOf`. Call it after the variables are expanded. */
@@ -90,7 +90,10 @@ export function quotedCommandsOf(text: string): string[][] {
 /** Where the shell splits the value of an unquoted variable into words. */
 export type Splitting = 'at-blanks' | 'never' | 'unknown';
 
-/** PowerShell and zsh do not split values. A script that sets `IFS` has its own separators. */
+/**
+ * Determines how a script's shell splits unquoted variables into words. PowerShell and zsh never split them. If the
+ * script sets `IFS`, the separators are unknown.
+ */
 export function splittingOf(script: string): Splitting {
   if (/^#!.*\bzsh\b|^[ \t]*\$(?:env:)?\w+[ \t]*=/m.test(script)) return 'never';
   return /\bIFS=(?!.*\bread\b)/.test(script) ? 'unknown' : 'at-blanks';

@@ -133,8 +133,8 @@ const NEXT_JSON = /([}\]][ \t]*)\n(\s*)(?=[{[])/g;
 function readDocuments(text: string): TextDocuments {
   if (!YAML.test(text)) return readYamlDocuments('');
   if (/^\s*[{[]/.test(text) && text.search(NEXT_JSON) >= 0) {
-    // Parse the documents as one JSON array, with a comma in place of the line break between two of them, so that their
-    // offsets stay the same.
+    // Parse the JSON documents as one array. Each separating comma replaces a line break, so that the offsets within
+    // the text stay the same.
     const { values, problems, offsetOf } = readYamlDocuments(`[${text.replaceAll(NEXT_JSON, '$1,$2')}]`);
     const [list] = values;
     const found = (holder: unknown, key: string | number): number | null => (offsetOf(holder, key) ?? 0) - 1;

@@ -26,8 +26,8 @@ export async function importSpreadsheet(
     });
     if (unpacked > MAX_UNPACKED) return fault(`Its sheets are larger than ${MAX_UNPACKED / 1e6} MB.`);
     if (files['xl/workbook.xml'] === undefined) return fault(kindOf(Object.keys(files)));
-    // Repack without compression. For compressed sheets, the library would start a worker from a string, which the
-    // window does not allow.
+    // Zip the files again without compression. To unpack compressed sheets, the xlsx library would start a web worker
+    // from a code string, which Jetlab's window does not allow.
     const { buffer } = zipSync(files, { level: 0 });
     const sheets = await readSheets(buffer as ArrayBuffer);
     const rows = sheets.map(({ data }) => data.map((row, at) => ({ cells: row.map(textOf), line: at + 1 })));

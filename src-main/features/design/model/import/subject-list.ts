@@ -15,13 +15,13 @@ const OPTION = /\s--?[a-z]/i;
 interface ListedName {
   line: number;
   name: string;
-  /** The other words of the line. */
+  /** The rest of the line, without the name. */
   remark: string;
 }
 
 /**
- * Returns the subjects in a pasted list. They can be separated by line breaks, commas or tabs, and have bullets, quotes
- * and titles. If a line has a subject of several tokens, its other words are ignored.
+ * Returns the subjects in a pasted list. The subjects can be separated by line breaks, commas or tabs, and the list can
+ * have bullets, quotes and titles. If a line has a subject of several tokens, the line's other words are ignored.
  */
 export function subjectsIn(text: string): string[] {
   const table = importTables(new ImportSource(text, ''));

@@ -14,8 +14,8 @@ interface TreeLine {
 }
 
 /**
- * Imports a tree of subjects from a text. The tree can use indentation or drawn branch lines. Or each line can have
- * blanks in place of the prefix that it shares with the line above.
+ * Imports subjects that are written as a tree. Three layouts are supported: indentation, drawn branch lines (`├──`),
+ * and lines that have blanks in place of the prefix that they share with the line above.
  */
 export const importSubjectTree: ImportFormat = (source) => {
   if (typeof source.documents[0] === 'object' && !DRAWN.test(source.text)) return null;
@@ -98,9 +98,9 @@ function indentedTree(lines: readonly string[]): TreeLine[] | null {
 const TABS = [4, 8, 2, 3];
 
 /**
- * Reads a tree whose lines continue the name in the line above. Such a line begins with a separator (`.` or `/`), which
- * is aligned with the separator above at which the two names diverge. Tries several tab widths, and takes the first
- * with which all lines align.
+ * Reads a tree in which a line has blanks in place of the prefix that it shares with the line above. Such a line starts
+ * with `.` or `/`, directly below the separator where the two names diverge. Tries several tab widths, and uses the
+ * first one at which all lines align.
  */
 function continuedTree(lines: readonly string[]): TreeLine[] | { offset: number; text: string } | null {
   for (const width of TABS) {

@@ -5,14 +5,14 @@ export interface TextTable {
   /** The name of the table's sheet; empty for a text file. */
   part: string;
   heads: string[];
-  /** The line number of the titles, from 1. */
+  /** The line number of the title row, starting at 1. */
   line: number;
   rows: TableRow[];
   /** The prefix of each subject name in the table, as stated in a line above it. */
   prefix: string;
   /** Whether the table is on a Markdown page, where it may be unrelated to subjects. */
   isOnPage?: boolean;
-  /** The rows before the titles. */
+  /** The rows above the row of column titles. */
   above?: readonly TableRow[];
 }
 
@@ -58,7 +58,10 @@ function markdownCells(line: string): string[] {
   );
 }
 
-/** Rewrites a code span that contains backticks with single backticks, the only form that the cell parsers know. */
+/**
+ * Rewrites each Markdown code span that is delimited by several backticks to use single ones, the only form that the
+ * cell parsers know. Backticks inside the span become `&#96;`.
+ */
 function withShortCodeMarks(cell: string): string {
   return cell.replaceAll(/(?<!`)(`+)(?!`)(.+?)(?<!`)\1(?!`)/g, (span, marks: string, code: string) =>
     marks === '`' ? span : `\`${code.trim().replaceAll('`', '&#96;')}\``,

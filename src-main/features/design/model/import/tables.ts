@@ -134,7 +134,11 @@ export function columnsOfRows(all: readonly TableRow[]): ReadColumn[] {
   return first === undefined || !isEven ? [] : columnsOf({ heads: headsOf(first), rows }, []);
 }
 
-/** @param kind the file format, as text for users */
+/**
+ * Imports a design from tables of subjects, services, streams and other items.
+ *
+ * @param kind the name of the file format as shown to the user, such as "Spreadsheet"
+ */
 export function importRows(
   tables: readonly TextTable[],
   name: string,
@@ -166,7 +170,7 @@ export function importRows(
     ...reference.placeholders,
     ...read.design.placeholders.filter((placeholder) => !known.has(placeholder.name)),
   ];
-  // If a page has only streams, take the subjects from the streams.
+  // If no table listed subjects, derive the subjects from the streams and the other configurations.
   const { subjects } = found.subjects.length > 0 ? read.design : designOf({ name, ...reference });
   return { ...read, columns, design: { ...read.design, ...reference, subjects, placeholders } };
 }

@@ -17,7 +17,10 @@ const OF_DESIGNS = /^(?:jetstream_(?:stream|consumer|kv_bucket)|rabbitmq_binding
 const MAX_NAMED = 25;
 /** The attributes of topics that this importer reads. */
 const OF_TOPICS = new Set(['topic_name', 'name', 'topic_id', 'config', 'for_each', 'count']);
-/** The maximum number of copies of one resource. A higher count is treated as a mistake. */
+/**
+ * The maximum number of instances that `count` or `for_each` may create of one resource. A higher number is assumed to
+ * be a mistake, and the further instances are not imported.
+ */
 const MAX_COPIES = 1_000;
 
 /**
@@ -80,7 +83,7 @@ export const importTerraform: ImportFormat = (source) => {
         consumers.push({ ...config, stream, durable_name: name });
         put('consumer', `${stream}/${name}`, problems);
       } else if (type === 'jetstream_kv_bucket') {
-        // Terraform converts a text of digits to a number.
+        // Accept a string of digits too, because Terraform converts such a string to a number.
         const number = (field: string): number | undefined =>
           /^-?\d+$/.test(String(values[field])) ? Number(values[field]) : undefined;
         const stream = kvStream(plainText(values['name']) ?? label, {
@@ -159,7 +162,10 @@ function exchangeTypes(resources: readonly HclBlock[]): Map<unknown, string | un
   return types;
 }
 
-/** The local variables, such as `each`, for each copy of a block. */
+/**
+ * Returns one entry for each instance that a block's `count` or `for_each` creates. The entry holds the instance's
+ * `count` or `each` variable.
+ */
 function copiesOf(block: HclBlock): HclObject[] {
   const { for_each: each, count } = block.attributes();
   if (typeof count === 'number')

@@ -17,6 +17,8 @@ export class ToolDefaults {
   }
 
   /**
+   * Records the defaults that the tool has filled in for one stream or consumer.
+   *
    * @param config a stream or consumer as the design has it
    * @param defaults the fields that the tool has filled in
    */

@@ -31,8 +31,8 @@ export function otherSettings(config: Fields): string[] {
 
 /**
  * Decides how long to keep the messages of a compacted Kafka topic. Kafka keeps the last message per key, but a stream
- * keeps the last per subject. If the subject has no token for the key, only one message would stay, so this keeps all
- * messages instead.
+ * keeps the last message per subject. If the subject has no token for the key, `keep: last` would leave one message for
+ * all keys. In that case all messages are kept instead.
  */
 export function keepByKey(facts: Partial<PlannedSubject>, subject: string): Kept {
   if (facts.keep !== 'last' || /[{*>]/.test(subject)) return { facts, why: '' };

@@ -51,8 +51,8 @@ function collect(value: unknown, known: Used, path: string, others: Set<string>)
   for (const [key, inner] of Object.entries(value)) {
     const own = known.inner.get(key);
     const next = own ?? known.inner.get('*');
-    // If the file's author chose this key freely, write `*` for it in the path, so that one remark covers its siblings
-    // too.
+    // If the key is a user-chosen name, such as a channel's id, write `*` for it in the path. One remark then covers
+    // the same field under all such names.
     const fieldPath = `${path}${own === undefined && next !== undefined ? '*' : key}`;
     if (next === undefined) others.add(fieldPath);
     else collect(inner, next, `${fieldPath}.`, others);

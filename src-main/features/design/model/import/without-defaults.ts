@@ -3,7 +3,9 @@ import { streamFields } from '#features/stream/model/config/fields/all.ts';
 
 type Values = Record<string, unknown>;
 
-/** Removes the fields that have the server's default value, because tools write out every field. */
+/**
+ * Removes the fields that have the server's default value. Other tools write out every field, even with its default.
+ */
 export function withoutDefaults(kind: 'stream' | 'consumer', config: Values): Values {
   const fields: readonly { name: string; default: unknown }[] = kind === 'stream' ? streamFields : consumerFields;
   const usual = new Map(fields.map((field) => [field.name, field.default]));

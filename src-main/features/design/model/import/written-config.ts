@@ -141,7 +141,7 @@ export interface WrittenConfig {
   config: Record<string, unknown>;
   /** The values that could not be read, as sentences without a full stop: `max_age: "soon" is not a duration`. */
   problems: string[];
-  /** Fields that no server knows. */
+  /** The fields that no version of nats-server knows. */
   unknown: string[];
 }
 
@@ -194,14 +194,15 @@ const UNITS: Partial<Record<FieldUnit, string>> = {
 };
 const NO_LIMIT = /^(?:-1|unlimited|no limit|none|infinite|forever|∞|never)$/i;
 /**
- * The smallest bare number that is accepted as a duration in nanoseconds. Real configurations have no shorter
- * durations.
+ * The smallest number without a unit that is accepted as a duration in nanoseconds: 1 ms. Configurations have no
+ * shorter durations in practice.
  */
 const MIN_NANOS = 1e6;
 
 /**
- * Whether a bare number can be taken as nanoseconds. A misread `max_age` would delete messages, so that field is
- * accepted only if it makes whole seconds: 604800000 is far more likely a week in milliseconds than 0.6 s.
+ * Whether a duration without a unit can be read as nanoseconds. A misread `max_age` would delete messages, so it is
+ * accepted only if it is a whole number of seconds. For example, 604800000 is far more likely a week in milliseconds
+ * than 0.6 s in nanoseconds.
  */
 function isNanos({ name }: KnownField, value: number): boolean {
   return value === 0 || (name === 'max_age' ? value > 0 && value % 1e9 === 0 : value >= MIN_NANOS);

@@ -5,7 +5,7 @@ export const Access = z.object({
   who: z.string(),
   whose: z.string(),
   does: z.enum(['read', 'write']),
-  /** The subject, as in the design. For replies to requests it is the inbox. */
+  /** The accessed subject, as the design names it. If the access is to the replies to requests, this is the inbox. */
   subject: z.string(),
   /** The pattern that the role `who` subscribes to or publishes on to get this access. */
   on: z.string(),
@@ -28,7 +28,7 @@ export const Access = z.object({
 });
 export type Access = z.infer<typeof Access>;
 
-/** The result of trying an access on a real server. */
+/** The result of testing an `Access` on a running nats-server. */
 export const Tried = z.object({
   isAllowed: z.boolean(),
   /** What the server answered or delivered, as a sentence. */

@@ -12,7 +12,7 @@ export function accountOf(
   return item.account ?? design.accounts?.[0]?.name ?? '';
 }
 
-/** A name for the single account of a design without accounts. */
+/** Derives an account name from the design's name, for a design that declares no accounts. */
 export function accountName(design: Pick<Design, 'name'>): string {
   return design.name.replace(/[^A-Za-z0-9]+/g, '_').toUpperCase() || 'DESIGN';
 }

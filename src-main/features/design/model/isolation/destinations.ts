@@ -19,8 +19,9 @@ export interface Destination {
 const MAX_ACCOUNTS = 4;
 
 /**
- * Returns where the messages that an account publishes on a pattern arrive: in the account itself after its mappings,
- * in the accounts that import them as a stream, and in the accounts whose service it imports.
+ * Returns the accounts and subjects that a message reaches if `account` publishes it on `pattern`. The message reaches
+ * `account` itself, after its mappings. It also reaches each account with a matching stream import, and each account
+ * from which `account` imports the subject as a service.
  */
 export function destinationsOf(design: Design, account: string, pattern: string): Destination[] {
   return mapped(design, account, pattern).flatMap((arrival) => [

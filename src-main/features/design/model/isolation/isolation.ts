@@ -188,7 +188,7 @@ function writes(
 
 /**
  * Finds whether a role can read a subject's stored messages through the JetStream API. That API returns every message
- * of a stream, whatever the role may subscribe to.
+ * of a stream, regardless of the role's subscribe permissions.
  */
 function throughStream(
   design: Design,

@@ -7,8 +7,8 @@ import { toPattern } from '../tokens.ts';
 import { accountOf } from './accounts.ts';
 
 /**
- * Returns the subjects that the services of a role need according to the design: those that they publish or receive,
- * replies to their requests, and the JetStream API subjects of their consumers and buckets.
+ * Returns the subjects that the services of a role need according to the design: the subjects that they publish or
+ * receive, the inbox for replies to their requests, and the JetStream API subjects of their consumers and buckets.
  */
 export function neededSubjects(design: Design, name: string): { publish: string[]; subscribe: string[] } {
   const isMember = (service: string): boolean => rolesOf(design.roles, service).some((role) => role.name === name);

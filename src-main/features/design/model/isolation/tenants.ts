@@ -4,7 +4,7 @@ import { toPattern } from '../tokens.ts';
 import { accountOf } from './accounts.ts';
 import { receives, sends } from './reach.ts';
 
-/** A role that reaches the subjects of more than one tenant. */
+/** A role that can read or write the subjects of more than one tenant. */
 export interface TenantReach {
   role: string;
   /** The planned subjects that the role can read for every tenant. */
@@ -20,10 +20,10 @@ export function tenantPlaceholder(design: Pick<Design, 'placeholders' | 'subject
 }
 
 /**
- * Roles whose permissions have a wildcard in place of the tenant. Each of their clients can use the subjects of all
- * tenants.
+ * Finds the roles whose permissions have a wildcard in place of the tenant token. A client with such a role can use the
+ * subjects of all tenants.
  *
- * @param tenant name of the placeholder
+ * @param tenant the name of the placeholder that identifies the tenant
  */
 export function acrossTenants(design: Design, tenant: string): TenantReach[] {
   const subjects = design.subjects.filter(({ subject }) => subject.includes(`{${tenant}}`));

@@ -18,11 +18,11 @@ import { NANOS_FIELDS } from '../text/read-design.ts';
 import type { RuleResult } from './violation.ts';
 
 /**
- * The number of servers that the configuration checks assume, which is enough for any number of replicas. The real
- * number is known only when the design is applied.
+ * The cluster size that the configuration checks assume. It is enough for any valid number of replicas. The actual size
+ * is known only when the design is applied.
  */
 export const PLANNED_SERVERS = 5;
-/** Fields that other rules check. */
+/** The fields that the rules in this file skip, because other lint rules check them. */
 const CHECKED_ELSEWHERE = new Set(['name', 'durable_name', 'subjects', 'filter_subject', 'filter_subjects']);
 
 const ofStream = new WeakMap<PlannedStream, readonly RuleResult[]>();

@@ -120,8 +120,8 @@ function checkFilter(
   const own = streamSubjects(stream);
   const config = StreamConfig.safeParse({ ...stream, subjects: own }).data;
   const inStream = config === undefined || canMatch([filter], storedSubjects(config, new Map())) !== false;
-  // Do not report a filter that matches no planned subject if a transform or a mapping renames subjects. The design
-  // lists subjects as they are published, and the filter may use the new names.
+  // If a transform or a mapping renames subjects, do not report a filter for matching no planned subject. The design
+  // lists subjects as they are published, but the filter may use the renamed subjects.
   const isRenamed =
     config?.subject_transform ||
     config?.sources?.some((source) => source.subject_transforms?.length) ||

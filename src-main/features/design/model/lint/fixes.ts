@@ -11,10 +11,10 @@ import type { Fix } from './violation.ts';
 const nothing: Change = { title: 'Change nothing', steps: [] };
 
 /**
- * Returns a fix that stores the subjects of a branch that no stream captures yet. It puts them all into one stream,
- * because events stay in order only within a stream. The stream takes the whole branch with a wildcard, unless that
- * overlaps with another stream, another branch or a subject that may lose messages. If `stream` is given, it is
- * widened; otherwise a new stream with three replicas is created.
+ * Returns a fix that adds a branch's `unstored` subjects to a stream. They all go into one stream, because events stay
+ * in order only within a stream. The fix widens `stream` if it is given, or else creates a stream with three replicas.
+ * The stream gets a wildcard for the whole branch, unless the wildcard would overlap with another stream, another
+ * branch or a loss-tolerant subject.
  */
 export function storeBranch(branch: string, unstored: readonly string[], stream?: string): Fix {
   const name = stream ?? streamNameFor(branch);
@@ -62,7 +62,10 @@ export function streamNameFor(subject: string): string {
   return words.slice(0, 3).join('_') || 'STREAM';
 }
 
-/** Returns a fix that adds the whole subject to the stream, and removes the stream's subjects that it covers. */
+/**
+ * Returns a fix that makes the stream store a planned subject for all values of its placeholders. It adds the subject's
+ * pattern to the stream, and removes the stream's subjects that this pattern covers.
+ */
 export function widenStream(stream: string, subject: string): Fix {
   const pattern = toPattern(subject);
   return {
@@ -93,7 +96,10 @@ export function leaveOutTolerant(stream: string): Fix {
   };
 }
 
-/** Makes the second stream source the overlapping subjects from the first. */
+/**
+ * Returns a fix for two overlapping streams: `second` stops capturing the overlapping subjects, and sources them from
+ * `first` instead.
+ */
 export function sourceFrom(second: string, first: string, taken: readonly string[]): Fix {
   return {
     title: `Source ${second} from ${first}`,

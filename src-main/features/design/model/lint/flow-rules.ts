@@ -111,7 +111,7 @@ export class PermissionLint {
   }
 }
 
-/** A subject that a service uses in the plan, but that its role does not permit. */
+/** A subject that a service uses in the design, but that the service's role does not permit. */
 interface Denied {
   role: PlannedRole;
   service: string;

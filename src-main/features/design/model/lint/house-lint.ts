@@ -10,7 +10,7 @@ const NONE: readonly Breach[] = [];
 /** Maximum number of subjects that a violation names. */
 const MAX_NAMED = 100;
 
-/** Checks subjects against the rules of a team. One violation for all subjects that break a rule in the same way. */
+/** Checks subjects against the house rules. Subjects that break a rule in the same way share one violation. */
 export class HouseLint {
   #rules: HouseRules | null = null;
   #check: HouseCheck | null = null;

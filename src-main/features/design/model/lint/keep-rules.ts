@@ -11,8 +11,8 @@ import type { Fix, RuleResult } from './violation.ts';
 const LONGER = 2;
 
 /**
- * Reports subjects whose stream keeps messages for less time than their `keep` declares, or for much longer. Creates
- * one violation for each stream and `keep` value.
+ * Reports subjects whose stream keeps messages for less time than the subject's `keep` field declares, or for much
+ * longer. Creates one violation for each combination of stream and `keep` value.
  */
 export function checkKeep(
   subjects: readonly PlannedSubject[],
@@ -43,8 +43,8 @@ export function checkKeep(
         target: { is: 'subject', subject: planned.subject },
         also: [{ is: 'stream', stream }],
         text: `${what} must stay ${formatTime(wanted)}, but ${stream} keeps ${own.length === 1 ? 'it' : 'them'} ${formatTime(kept)}.`,
-        // Lower the severity to a note if the stream only keeps the messages too long and all these subjects declare an
-        // order: such subjects must share one stream anyway.
+        // Report only a note if the messages are merely kept too long and all these subjects declare an `order`. Such
+        // subjects must share one stream, and so one age limit.
         ...(!isShorter && own.every((item) => item.planned.order !== undefined) ? { severity: 'note' } : {}),
         fixes: [...(isShorter ? [setAge] : []), formStreams('all')],
       },

@@ -7,7 +7,7 @@ import { readPlannedConsumer, readPlannedStream } from './config-rules.ts';
 import { limitsOf } from './limits.ts';
 import type { RuleResult } from './violation.ts';
 
-/** Reports the streams, consumers and messages of a design that the limits of the lab refuse. */
+/** Reports the streams, consumers and message sizes of a design that would exceed the limits set for the lab. */
 export function checkLabLimits(design: Design, limits: LabLimits | null): RuleResult[] {
   if (limits === null || Object.keys(limits.values).length === 0) return [];
   const report =

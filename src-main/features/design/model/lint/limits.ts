@@ -9,8 +9,9 @@ export const USUAL_LIMITS = { max_payload: 1_048_576, min_tokens: 2, max_tokens:
 export type LimitName = keyof typeof USUAL_LIMITS;
 
 /**
- * @param labPayload the lab's max_payload. If it is above the usual value, it applies to a design that sets no limit
- * itself
+ * Returns the limits for the lint rules: those that the design sets, and defaults for the rest.
+ *
+ * @param labPayload the lab's `max_payload`. It replaces the default `max_payload` if it is higher
  */
 export function limitsOf({ limits }: Pick<Design, 'limits'>, labPayload = 0): typeof USUAL_LIMITS {
   return {

@@ -31,7 +31,7 @@ const OFF = 'off';
  * Checks a design while the user edits it. Edits keep unchanged lists and items as the same objects, so `lint` checks
  * only the differences:
  *
- * - A changed subject is checked again. If it was renamed, so are its level of the tree and the consumers' filters.
+ * - A changed subject is checked again. After a rename, its sibling tokens and the consumers' filters are checked too.
  * - A changed stream is checked again, with its consumers and the subjects that it stores or stored.
  * - A changed consumer or role is checked again.
  * - If placeholders or limits change, every subject is checked again.
@@ -75,7 +75,7 @@ export class LintSession {
   };
 
   /**
-   * Violations by severity, errors first, then in the order of the design.
+   * Returns the design's violations, sorted by severity (errors first) and then in the order of the design.
    *
    * @param house rules of the team, if it has any
    * @param labLimits the limits of the lab, if it has any
@@ -168,8 +168,8 @@ export class LintSession {
   }
 
   /**
-   * Updates the index of subjects, and returns whether any name changed. Skips the unchanged beginning and end of the
-   * list.
+   * Updates the index of planned subjects, and returns whether any subject's name changed. Skips the unchanged items at
+   * the beginning and end of the list.
    */
   #indexSubjects(before: readonly PlannedSubject[], after: readonly PlannedSubject[]): boolean {
     let start = 0;

@@ -7,7 +7,10 @@ import { coreReaders, isBucket } from '../system/core-readers.ts';
 import { systemOf } from '../system/system.ts';
 import type { Fix, RuleResult, ViolationTarget } from './violation.ts';
 
-/** The parts of a design, besides the subjects, that decide how a service gets a subject. */
+/**
+ * The parts of a design, besides its subjects, that decide whether a service gets a subject over core NATS or through a
+ * consumer.
+ */
 const ROUTING = ['streams', 'consumers', 'mappings', 'placeholders', 'services'] as const;
 
 /**

@@ -16,8 +16,8 @@ import type { RuleResult } from './violation.ts';
 type Consumers = Parameters<typeof scheduleRisks>[1];
 
 /**
- * Reports why a schedule that the server has accepted may never fire. If a stream has planned subjects that are marked
- * with `schedule`, checks each of them. Otherwise checks only the stream's settings and consumers.
+ * Reports why a message schedule that the server has accepted may never fire. If a stream stores planned subjects that
+ * have the field `schedule`, checks each of those subjects. Otherwise checks only the stream's settings and consumers.
  */
 export function checkSchedules(design: Design): RuleResult[] {
   const streams = design.streams.filter((stream) => stream['allow_msg_schedules'] === true);
@@ -73,7 +73,8 @@ function bySubject(planned: PlannedSubject, stream: PlannedStream, consumers: Co
   const receivers = consumers.filter(
     ({ filters }) => filters.length === 0 || filters.some((filter) => subjectsCollide(filter, pattern)),
   );
-  // In an interest stream, assume that a consumer that gets only the schedules exists to keep them stored.
+  // An interest stream keeps a schedule only while a consumer is interested in it. Assume that a consumer whose filters
+  // match only schedules exists for that purpose, and does not ack them.
   const isKept = receivers.some(
     ({ filters }) => filters.length > 0 && filters.every((filter) => isOnlyForSchedules(filter, design)),
   );

@@ -146,7 +146,7 @@ function shapeOf(text: string): Shape {
     singular: singularOf(lower),
     separator: /[a-z0-9]-[a-z0-9]/i.test(text) ? '-' : text.includes('_') ? '_' : /[a-z][A-Z]/.test(text) ? 'aA' : '',
   };
-  // Limits the cache: tokens of one design repeat, but those of many designs would use too much memory.
+  // Clear the cache when it is large. It is shared by all designs, and would otherwise grow without limit.
   if (shapes.size > 50_000) shapes.clear();
   shapes.set(text, shape);
   return shape;

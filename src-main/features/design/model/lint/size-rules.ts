@@ -6,8 +6,8 @@ import { placeholderNames } from '../tokens.ts';
 import type { RuleResult } from './violation.ts';
 
 /**
- * Finds streams that would hold more distinct subjects than the design's limit, which makes them hard to list and costs
- * server memory. `known` is a cache of counts.
+ * Finds streams that would hold more than `limit` distinct subjects. So many subjects are hard to list and cost server
+ * memory. `known` caches the count for each planned subject.
  */
 export function checkDistinct(
   subjects: readonly PlannedSubject[],

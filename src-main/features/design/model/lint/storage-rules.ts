@@ -53,8 +53,8 @@ export function checkStorage(
       target: unstored.length === 1 ? { is: 'subject', subject: first } : { is: 'branch', path: branch },
       text: isRefused ? `${what} A stream needs subjects that begin with a literal token.` : what,
       fixes: [
-        // If the subjects declare a retention or begin with a placeholder, offer the streams proposed by `adviseDesign`
-        // as the fix. The simple fixes below handle neither.
+        // If the subjects declare a retention or begin with a placeholder, offer the streams that `adviseDesign`
+        // proposes as the fix, because `storeBranch` handles neither case.
         ...(hasValues || (!isRefused && unstored.some((item) => lasting.has(item)))
           ? [formStreams('new')]
           : [

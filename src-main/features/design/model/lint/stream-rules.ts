@@ -96,7 +96,10 @@ interface StreamSubjects {
   subjects: readonly string[];
 }
 
-/** Problems of a stream's subjects: their form, reserved ones, and overlaps with each other and with other streams. */
+/**
+ * Returns the problems of a stream's subjects: invalid syntax, reserved subjects, and overlaps within the stream or
+ * with other streams.
+ */
 export function checkStreamSubjects(stream: StreamSubjects, existing: readonly StreamSubjects[]): StreamProblem[] {
   const config = { name: stream.name, subjects: [...stream.subjects] };
   return [...checkNoSubjects(config), ...checkSubjects(config, withStreamDefaults(config), { servers: 1, existing })];

@@ -25,7 +25,7 @@ const RESERVED = /^(?:\$|_INBOX(?:\.|$)|_R_(?:\.|$))/;
 /** Namespaces that users store or subscribe to on purpose: key-value buckets, object stores, advisories. */
 const ALLOWED_RESERVED = /^\$(?:KV|O|JS\.EVENT|SYS\.ACCOUNT|SRV)\./;
 
-/** Checks of a single subject. */
+/** Runs the lint rules that concern a single planned subject. */
 export function checkSubjectPlan(planned: PlannedSubject, context: SubjectContext): RuleResult[] {
   const { subject } = planned;
   const reported: RuleResult[] = [];

@@ -12,14 +12,14 @@ export type ViolationTarget =
   | { is: 'mapping'; subject: string }
   | { is: 'role'; role: string };
 
-/** A fix for a violation. A `safe` fix cannot change anything that the user intended. */
+/** A fix for a violation. A fix is `safe` if it cannot alter the intent of the design, so it needs no review. */
 export interface Fix {
   title: string;
   safe: boolean;
   change(design: Design): Change;
   /**
-   * Set if the fix changes too much to apply without review. The window then shows the proposed streams instead: for
-   * all subjects (`all`), or only for those that no stream stores (`new`).
+   * Set if the fix reorganizes streams, which is too large a change to apply without review. The window then shows the
+   * stream proposals instead: for all subjects (`all`), or only for the subjects that no stream stores (`new`).
    */
   advice?: 'all' | 'new';
 }

@@ -16,7 +16,10 @@ export interface Capture {
   by: string[];
 }
 
-/** Maximum number of values that are tested one by one, if patterns match only some values of a placeholder. */
+/**
+ * If patterns match only some values of a subject's placeholders, the combinations of values are tested one by one, up
+ * to this many.
+ */
 const COMBINATIONS = 256;
 
 /**
@@ -36,7 +39,10 @@ export class Coverage {
     this.#take(design.streams);
   }
 
-  /** Updates the streams. `affected` are the subjects that the changed streams have or had. */
+  /**
+   * Replaces the streams. `affected` lists the planned subjects that a changed stream stores or stored, whose cached
+   * results are dropped.
+   */
   update(streams: readonly PlannedStream[], affected: Iterable<string>): void {
     const kept = new Set(streams);
     for (const [stream, patterns] of this.#ofStream) {
@@ -162,8 +168,9 @@ function couldTake(
 }
 
 /**
- * Expands a planned subject into one subject for each value of the enum placeholders that the patterns distinguish.
- * `null` if there are too many values, or if they are unknown.
+ * Expands a planned subject into one subject for each value of its enum placeholders. A placeholder is expanded only if
+ * one of the patterns has a literal at its position. Returns `null` if there are too many values, or if they are
+ * unknown.
  */
 function expanded(
   tokens: readonly Token[],

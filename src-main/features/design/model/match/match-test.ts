@@ -61,8 +61,8 @@ export interface MatchTest {
 const MISSES = 50;
 
 /**
- * Finds the receivers of a literal subject, a wildcard or a planned subject. Like the server, applies mappings to
- * literals first.
+ * Finds the receivers of `asked`, which can be a literal subject, a wildcard pattern or a planned subject. For a
+ * literal subject, the mappings are applied first, as on the server.
  */
 export function matchTest(design: Design, asked: string): MatchTest {
   const subject = toPattern(asked.trim());
@@ -90,8 +90,8 @@ export function matchTest(design: Design, asked: string): MatchTest {
     );
     const last = reaches.at(-1);
     if (last === undefined || last.kind !== 'consumer') continue;
-    // Lower the consumer's `reached` to what its stream stores: the filter may match the whole tested subject although
-    // the stream stores only a part of it, or none.
+    // A consumer gets only what its stream stores. Its filter may match the whole tested subject while the stream
+    // stores only a part of that subject, or none of it. Reduce `reached` accordingly.
     const isStored = targets.some((target) => taken.some((item) => isSubset(target, item)));
     if (inStream.length === 0) reaches[reaches.length - 1] = { ...last, reached: 'no', common: null };
     else if (last.reached === 'all' && !isStored) reaches[reaches.length - 1] = { ...last, reached: 'part' };
@@ -137,7 +137,7 @@ export function matchTest(design: Design, asked: string): MatchTest {
   };
 }
 
-/** A role in the form of the server's permissions. */
+/** Converts a role's permissions to the format of the server's configuration. */
 export function permissionsOf(role: PlannedRole) {
   return {
     publish: role.publish,

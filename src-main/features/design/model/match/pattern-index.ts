@@ -1,7 +1,7 @@
 /**
- * An index of patterns by their tokens. Finds the patterns that overlap with a subject without comparing each, which is
- * thousands of times faster for 10,000 subjects and hundreds of patterns. The result is the same as with
- * `subjectsCollide`.
+ * A node in the token tree of a `PatternIndex`. The index finds the patterns that overlap with a subject, with the same
+ * result as calling `subjectsCollide` on each pattern. For 10,000 subjects and hundreds of patterns, it is thousands of
+ * times faster.
  */
 interface Node<T> {
   next: Map<string, Node<T>>;

@@ -4,8 +4,8 @@ import { toPattern } from '../tokens.ts';
 import { PatternIndex } from './pattern-index.ts';
 
 /**
- * The maximum number of subjects to compare with a filter. Subjects that have the filter's rarest literals are compared
- * first.
+ * The maximum number of planned subjects that `closest` compares with a filter. It first compares the subjects that
+ * contain the filter's rarest literal tokens.
  */
 const COMPARED = 64;
 

@@ -6,7 +6,10 @@ import type { PublishOutcome } from '#features/diagnosis/model/publish/outcome.t
 import { predictPublish, subjectIn } from '#features/diagnosis/model/publish/predict.ts';
 import { consumerFilters, streamSubjects, type Design, type PlannedStream } from '../document.ts';
 
-/** What would happen to a message without headers if the plan were applied and its streams were empty. */
+/**
+ * Predicts what happens to a message without headers that is published on `subject`, assuming that the design is
+ * applied and its streams are empty.
+ */
 export function plannedOutcome(design: Design, subject: string): PublishOutcome {
   const capturingStream = (candidate: string) =>
     design.streams.find((stream) => streamSubjects(stream).some((pattern) => subjectMatches(candidate, pattern)));

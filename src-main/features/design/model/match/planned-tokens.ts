@@ -5,7 +5,10 @@ import { placeholderAccepts, sampleValue } from '../placeholder.ts';
 /** Maximum number of values of an enum that are suggested one by one. */
 const MAX_VALUES = 8;
 
-/** The values that a design suggests for its placeholders: the known ones, or a generated one. */
+/**
+ * Returns functions that validate and suggest values for a design's placeholders. They suggest a placeholder's listed
+ * values and examples, or else a generated value.
+ */
 export function plannedTokens(placeholders: ReadonlyMap<string, Placeholder>): KnownTokens {
   return {
     accepts(name, token) {

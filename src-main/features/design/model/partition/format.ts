@@ -19,7 +19,7 @@ export function memberName(member: number): string {
   return `w${member}`;
 }
 
-/** Compares the maximum rate of the partitions with the rate that the design plans. */
+/** Returns sentences that compare the maximum message rate of the partitions with the design's planned rate. */
 export function formatCapacity({ partitions, mostPerSecond, perSecond }: PartitionPlan): string {
   const planned =
     perSecond === null ? 'The design has no rates.' : `The design has ${formatCount(Math.round(perSecond))}.`;
@@ -56,7 +56,7 @@ export function formatKill({ member, held }: PartitionTrial['kills'][number]): s
   return `${name} was killed while it worked on message ${held.number} of ${held.key}.${then}`;
 }
 
-/** The verdict in one sentence, and its evidence. */
+/** Describes the result of a partition trial: `title` states the verdict, and `text` gives the evidence. */
 export function describeVerdict({ verdict, first, keys, kills }: PartitionTrial): { title: string; text: string } {
   const sum = (of: (key: KeyOrder) => number) => keys.reduce((all, key) => all + of(key), 0);
   const [published, done, again] = [sum((key) => key.published), sum((key) => key.done), sum((key) => key.again)];

@@ -3,7 +3,7 @@ import type { Design, PlannedSubject } from '../document.ts';
 import { distinctOf } from '../placeholder.ts';
 import { checkPlannedSubject, placeholderNames, toPattern } from '../tokens.ts';
 
-/** A pattern of subjects, with the index of the token that is their key. */
+/** A subject pattern, with the index of the token that is the partition key. */
 export interface KeyedPattern {
   pattern: string;
   keyAt: number;
@@ -32,8 +32,8 @@ export function keysOf(design: Design): string[] {
 }
 
 /**
- * Returns a short list of patterns that cover the subjects. Everything after the key becomes `>`, unless that would
- * match another subject of the design, or `fits` refuses it.
+ * Returns a short list of patterns that cover the subjects. The tokens after the partition key are replaced with `>`,
+ * unless the resulting pattern would match another subject of the design or `fits` rejects it.
  */
 export function patternsFor(
   design: Design,

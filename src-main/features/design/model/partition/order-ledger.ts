@@ -16,9 +16,10 @@ interface Row extends KeyOrder {
 }
 
 /**
- * Simulates the workers' database in a partition trial: it records each processed message before the worker acks it,
- * and checks that each key's messages are in order. The same message twice in a row counts as in order, because a
- * worker can die between its work and its ack. An older message after a newer one does not.
+ * Simulates the workers' database in a partition trial. It records each processed message before the worker's ack, and
+ * checks that the messages of each key are in order.
+ * The same message twice in a row counts as in order, because a worker can die between processing and acking. An older
+ * message after a newer one is out of order.
  */
 export class OrderLedger {
   readonly #rows = new Map<string, Row>();

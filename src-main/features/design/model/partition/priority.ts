@@ -6,11 +6,11 @@ const LAST = 9;
 
 /**
  * Returns the priority with which a worker pulls from a partition: 0 if the partition is assigned to it, higher if it
- * is only a standby. The server delivers to the pulling worker with the lowest number. Each partition of a worker has a
- * different first standby, so that several workers share the load when it dies. The generated worker programs use the
- * same formula.
+ * is only a standby. The server delivers to the pulling worker with the lowest number. The first standby differs
+ * between the partitions of one worker, so that several workers share the load if it dies. The generated worker
+ * programs use the same formula.
  *
- * @param worker from 0 to below `workers`
+ * @param worker the worker's number, from 0 to `workers - 1`
  */
 export function priorityOf(partition: number, worker: number, workers: number): number {
   const distance = (worker + workers - (partition % workers)) % workers;

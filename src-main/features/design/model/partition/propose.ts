@@ -35,9 +35,9 @@ export const MAX_WORK_MS = 600_000;
 export const USUAL_WORKERS = 3;
 export const USUAL_WORK_MS = 20;
 
-/** The user's choices. Jetlab fills in the missing ones. */
+/** The user's choices for a partition plan. Jetlab picks a value for each choice that is missing. */
 export interface PartitionChoices {
-  /** A placeholder, with or without braces. */
+  /** The partition key: the name of a placeholder, with or without braces. */
   key?: string | undefined;
   workers?: number | undefined;
   /** How long a worker needs for one message. */
@@ -71,7 +71,7 @@ export interface PartitionPlan {
   warnings: string[];
 }
 
-/** The assumed time between an ack and the next message. */
+/** The assumed time from a worker's ack until it receives the partition's next message. */
 const ROUND_TRIP_MS = 2;
 /**
  * The share of the time that a partition's worker may be busy at the planned rate. The rest is headroom, because keys
@@ -115,8 +115,8 @@ export function proposePartitions(design: Design, choices: PartitionChoices): Pa
   const needed = Math.ceil((perSecond ?? 0) / (eachPerSecond * BUSY_SHARE) / workers);
   // At least two partitions per worker, so that several workers share the load of one that dies.
   const proposed = Math.min(MAX_PARTITIONS, Math.max(2, needed) * workers);
-  // Keep the current number of partitions: a different number would move keys between partitions, and the workers' code
-  // must match the existing consumers.
+  // If the design already has these partitions, keep their number. A different number would move keys between
+  // partitions, and the workers' code must match the existing consumers.
   const present = design.consumers.filter((consumer) => isConsumerOf(consumer, name, prefix)).length;
   const partitions = choices.partitions ?? (present || proposed);
   const rules = patterns.map((pattern) => ({

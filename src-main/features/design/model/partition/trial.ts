@@ -14,7 +14,7 @@ export const TrialInput = z.object({
   way: z.enum(['mapping', 'source']),
   partitions: z.number().int().min(1).max(TRIAL_LIMITS.partitions, 'a trial has at most 64 partitions'),
   members: z.number().int().min(1).max(TRIAL_LIMITS.members, 'a trial has at most 8 workers'),
-  /** Values of the key: each is one token of a subject. */
+  /** The values of the partition key with which the trial publishes. Each must be a valid subject token. */
   keys: z
     .array(z.string().regex(/^[^\s.*>]{1,200}$/))
     .min(1)
@@ -52,7 +52,7 @@ export const KeyOrder = z.object({
   done: count,
   /** The number of times that workers finished a message that had already been finished. */
   again: count,
-  /** The members that processed the key, in the order of their first message. */
+  /** The workers that processed messages of this key, in the order in which they first did so. */
   members: z.array(member),
   first: OutOfOrder.nullable(),
 });
@@ -63,7 +63,7 @@ export const PartitionTrial = TrialInput.omit({ keys: true, partitions: true, me
   at: z.enum(['starting', 'running', 'finishing', 'ended']),
   startedAt: z.number(),
   members: z.array(z.object({ state: z.enum(['starting', 'up', 'dead', 'ended']), done: count })),
-  /** `holder` is the member that got the partition's last message. It may be dead by now. */
+  /** `holder` is the worker that received the partition's latest message. That worker may be dead by now. */
   partitions: z.array(z.object({ holder: member.nullable(), waiting: count, done: count })),
   keys: z.array(KeyOrder),
   kills: z.array(
@@ -71,7 +71,7 @@ export const PartitionTrial = TrialInput.omit({ keys: true, partitions: true, me
       member,
       at: z.number(),
       /**
-       * The message that the killed member was processing, and how long it took until another member had finished it.
+       * The message that the killed worker was processing, and how long it took until another worker had finished it.
        */
       held: z.object({ key: z.string(), number: count, doneAfterMs: z.number().nullable() }).nullable(),
     }),

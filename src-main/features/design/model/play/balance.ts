@@ -15,8 +15,8 @@ export const LossCause = z.enum([
   /** The stream gave no ack until the publisher gave up. */
   'no-ack',
   /**
-   * The publisher got no ack, and the stream does not have the message. The stream may have stored and removed it
-   * between two of Jetlab's polls.
+   * The publisher got no ack, and the stream does not have the message. The stream may still have stored the message,
+   * and removed it again between two of Jetlab's polls.
    */
   'unconfirmed',
   /** The stream answered with an error, for example because it is full. The text of the loss quotes it. */
@@ -27,14 +27,15 @@ export const LossCause = z.enum([
   'replaced',
   /** The design plans a stream for the subject, but no stream captures the concrete subject of this message. */
   'not-stored',
-  /** The origin of a source or mirror has stored the message, and the copy has caught up without it. */
+  /** A stream that mirrors or sources another stream has caught up with that stream, but did not copy the message. */
   'not-copied',
   /** The stream has interest retention, and no consumer was interested in the message. */
   'no-interest',
   /** The consumer gave up after `max_deliver` deliveries. */
   'max-deliver',
   /**
-   * The consumer starts after the message, or had already passed the message when its filter was changed to match it.
+   * The consumer's start position is after the message, or the consumer had already passed the message when its filter
+   * was changed to match it.
    */
   'skipped',
   /** The stream or its consumer lost the message when a node failed. */
@@ -67,7 +68,7 @@ export const Cure = z.discriminatedUnion('kind', [
 ]);
 export type Cure = z.infer<typeof Cure>;
 
-/** The messages of one row that were lost for one reason. */
+/** The messages in one row of the balance that were lost for the same reason. */
 export const Loss = z.object({
   cause: LossCause,
   count,
@@ -97,14 +98,14 @@ export const BalanceRow = z.object({
   /** Identifies the row. It does not change while the design plays. */
   key: z.string(),
   /**
-   * The subjects on this line. If the line gets only a part of a planned subject, that part is named instead. Empty for
-   * a bucket that only gets puts.
+   * The subjects on this line. If the line gets only some values of a planned subject's placeholders, the entry names
+   * only that part of the subject. Empty for a bucket whose only traffic is puts.
    */
   subjects: z.array(z.string()),
   /** The planned subjects that `subjects` belong to. */
   planned: z.array(z.string()),
   through: Through,
-  /** The services that read: one, the members of a queue group, or none. */
+  /** The services that read this line. There are several only for a queue group, and there can be none. */
   readers: z.array(z.string()),
   /** Whether any of the subjects is loss-critical. */
   isCritical: z.boolean(),

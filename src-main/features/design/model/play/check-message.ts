@@ -3,7 +3,11 @@ import { designError } from '../errors.ts';
 import { toPattern } from '../tokens.ts';
 import type { PlayPlan } from './plan.ts';
 
-/** @throws JetlabError `play-refused` unless the subject is planned, and the concrete subject is one of its messages */
+/**
+ * Checks a message that the user wants to send into the playing design.
+ *
+ * @throws JetlabError `play-refused` if `subject` is not planned, or if `concrete` is not a literal that matches it
+ */
 export function checkMessage(
   { publications }: PlayPlan,
   { subject, concrete }: { subject: string; concrete: string | null },

@@ -45,7 +45,8 @@ function cured(design: Design, cure: Exclude<Cure, { kind: 'read-through-consume
   const changed = <T extends Configured>(item: T): T =>
     Object.entries(cure.fields).reduce((next, [field, value]) => {
       const common = withValues(next, null, { [field]: value ?? undefined });
-      // If the lab's environment overrides the field, remove the override, because it would hide the new common value.
+      // If the design overrides the field for the environment that runs on the lab, remove the override, because it
+      // would hide the new common value.
       return field in ownValues(next, environment) ? withValues(common, environment, { [field]: undefined }) : common;
     }, item);
   if (cure.kind === 'change-stream') {

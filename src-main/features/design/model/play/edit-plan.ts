@@ -60,8 +60,8 @@ export function findRenames(before: PlayPlan, next: PlayPlan): Rename[] {
 }
 
 /**
- * Returns the next plan, in which each bucket watch keeps its row and its consumer, also if its service was renamed.
- * A new consumer would deliver the bucket's values again.
+ * Returns `next`, with each bucket watch keeping the balance row and the consumer that it has in `before`, even if its
+ * service was renamed. A new consumer would deliver the bucket's values again.
  */
 export function keepWatches(before: PlayPlan, next: PlayPlan, renames: readonly Rename[]): PlayPlan {
   const oldNames = new Map(renames.map(([from, to]) => [to, from]));
@@ -73,8 +73,8 @@ export function keepWatches(before: PlayPlan, next: PlayPlan, renames: readonly 
     const others = watches.filter((other) => other.consumer?.stream === consumer.stream);
     const old = others.find((other) => other.readers[0] === (oldNames.get(reader) ?? reader));
     if (old !== undefined) return { ...line, key: old.key, consumer: old.consumer };
-    // Append `_` until the new watch's consumer name is free, because the watch of a renamed service keeps its old
-    // name.
+    // This watch is new. Append `_` until its consumer name is unused, because the watch of a renamed service may still
+    // have that name.
     let suffix = '';
     while (others.some((other) => other.consumer?.name === consumer.name + suffix)) suffix += '_';
     const name = consumer.name + suffix;

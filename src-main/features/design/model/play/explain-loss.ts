@@ -17,18 +17,18 @@ export interface PublishError {
 
 /** What Jetlab has observed about the losses of a line. */
 export interface LossEvidence {
-  /** The publish errors, each with the name of the first stream that should have stored the message. */
+  /** The publish errors. `stream` is the stream that should have stored the message directly, not a copy of it. */
   errors: readonly (PublishError & { stream: string })[];
   /** The limits that the line's stream has reached; empty if that is unknown. */
   reachedLimits: readonly string[];
-  /** The origins from which the line's stream has failed to copy messages. */
+  /** The streams that the line's stream mirrors or sources, and from which it failed to copy some messages. */
   missedOrigins: readonly MissedOrigin[];
   streamOf(name: string): PlanStream | undefined;
 }
 
 interface LossContext extends LossEvidence {
   maxReplicas: number;
-  /** Whether the text is about one message. */
+  /** Whether the explanation is about a single message, and so uses the singular. */
   isSingle: boolean;
 }
 
@@ -193,8 +193,8 @@ export function explainLoss(
 }
 
 /**
- * Quotes the errors with which streams refused messages. The suggested edit (`cure`) removes the limits that caused the
- * errors. It changes only the first of these streams that still has such a limit.
+ * Explains a loss by quoting the errors with which streams refused messages. The suggested edit (`cure`) removes the
+ * limits that caused the errors, but only from the first refusing stream that still has such a limit.
  */
 function explainRefusals(
   refusals: LossEvidence['errors'],

@@ -11,15 +11,16 @@ export interface MissedOrigin {
 }
 
 interface Context {
-  /** The pronoun for the lost messages. */
+  /** The word with which the explanation refers to the lost messages: "it" or "them". */
   them: string;
   maxReplicas: number;
   streamOf(name: string): PlanStream | undefined;
 }
 
 /**
- * Says that a source or mirror has not copied messages. The server gives no reason, so this adds only what is known of
- * the origins, and offers a fix for the first origin that has one.
+ * Explains that the stream `copy` has not copied some messages from the streams that it mirrors or sources (`origins`).
+ * The server gives no reason, so the text adds only what Jetlab observed about those streams. The suggested edit is the
+ * first one available for any of them.
  */
 export function explainMissedCopy(
   copy: string,

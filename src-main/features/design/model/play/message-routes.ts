@@ -22,7 +22,9 @@ interface Rule {
 interface Mapping {
   src: string;
   targets: Rule[];
-  /** Whether the server chooses among several results, so that only a subscriber can tell the subject. */
+  /**
+   * Whether the server picks the destination at random, so that Jetlab must subscribe to learn the resulting subject.
+   */
   isRandom: boolean;
   /**
    * Whether the mapping drops some messages. The server does so if the weights add up to less than 100 and the source
@@ -70,7 +72,7 @@ export class MessageRoutes {
     return mapping.isRandom || other !== undefined ? null : renamed(subject, mapping.targets);
   }
 
-  /** The sources of the mappings that match a subject. */
+  /** Returns the source patterns of the mappings that match a subject. */
   mappingsOf(subject: string): string[] {
     return this.#mappings.flatMap(({ src }) => (subjectMatches(subject, src) ? src : []));
   }
@@ -107,7 +109,10 @@ export class MessageRoutes {
     return [...new Set(results)];
   }
 
-  /** The stream that stores a mapped subject, followed by the streams that copy it. */
+  /**
+   * Returns the stream that stores a subject, followed by the streams that mirror or source its messages. Pass the
+   * subject as it is after the mappings.
+   */
   stops(subject: string): Stop[] {
     const [stream] = this.#streams.colliding(subject);
     if (stream === undefined) return [];

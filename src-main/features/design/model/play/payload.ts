@@ -15,7 +15,10 @@ export function payloadText(design: Pick<Design, 'schemas'>, { example, schema }
   return typeof given === 'object' && given !== null ? JSON.stringify(sampleOfSchema(given, named)) : null;
 }
 
-/** Pads the text with spaces, which JSON allows, to `size` bytes. A longer text is cut only at `MAX_SIZE`. */
+/**
+ * Pads the text to `size` bytes with spaces, which keeps JSON valid. A text that is longer than `size` is kept whole,
+ * up to `MAX_SIZE` bytes.
+ */
 export function paddedPayload(text: string | null, size: number): Uint8Array {
   const bytes = new TextEncoder().encode(text ?? ANY_PAYLOAD);
   const length = Math.min(Math.max(Math.round(size), text === null ? 0 : bytes.length), MAX_SIZE);

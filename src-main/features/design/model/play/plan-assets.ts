@@ -44,7 +44,8 @@ export function planStreams(stores: readonly Store[], maxReplicas: number, note:
   const streams = stores.map((store) => planStream(store, maxReplicas, note));
   const left = { ...MAX_RESERVED_BYTES };
   const limited = streams.flatMap((stream) => (isLimit(stream.maxBytes) ? { stream, bytes: stream.maxBytes } : []));
-  // Keep the smallest `max_bytes` limits first, because only small limits can be reached while the design plays.
+  // The lab can reserve only so much space, so large `max_bytes` limits are dropped. Keep the smallest ones, because
+  // only a small limit can be reached while the design plays.
   for (const { stream, bytes } of limited.toSorted((a, b) => a.bytes - b.bytes)) {
     if ((left[stream.config['storage'] === 'memory' ? 'memory' : 'file'] -= bytes) >= 0) continue;
     delete stream.config['max_bytes'];
@@ -91,7 +92,7 @@ export function unusedSubject(stream: string): string {
   return `$PLAY.unused.${stream}`;
 }
 
-/** The consumer as a durable pull consumer, so that it keeps its position while its reader is stopped. */
+/** Converts a planned consumer to a durable pull consumer, which keeps its position while its reader is stopped. */
 export function planConsumer(planned: PlannedConsumer, name: string, maxReplicas: number, note: AddNote): PlanConsumer {
   const { stream: _stream, inactive_threshold: threshold, ...config } = serverFields(planned);
   const element: ElementId = `consumer ${planned.stream}/${name}`;

@@ -16,7 +16,7 @@ import { planConsumer, planStreams, planWatch, type AddNote } from './plan-asset
 import type { Publication, PlanConsumer, PlanLine, PlayPlan } from './plan.ts';
 import { withSubjectParts } from './subject-parts.ts';
 
-/** Messages per second of a subject that has a publisher and no rate. */
+/** The rate, in messages per second, for a subject that has a publisher but declares no rate. */
 const DEFAULT_RATE = 5;
 const KEY_PUTS_PER_SECOND = 5;
 const OBJECT_PUTS_PER_SECOND = 1;
@@ -82,8 +82,8 @@ export function planPlay(whole: Design, { nodes, region, limits }: PlaySite): Pl
 
 function unplayedParts(design: Design): string[] {
   const first = firstAccountOnly(design);
-  // Look for denied permissions only if the design overrides that rule's severity. With the default severity they are
-  // errors, so `planPlay` would already have refused the design.
+  // Look for denied permissions only if the design overrides the severity of the lint rule `permission-denies`. By
+  // default its violations are errors, so `planPlay` would already have refused the design.
   const denied =
     design.roles.length > 0 && design.lint?.['permission-denies'] !== undefined
       ? lintDesign({ ...design, lint: {} }).filter(({ rule }) => rule === 'permission-denies')
@@ -222,7 +222,7 @@ function watchLines(system: System): PlanLine[] {
   });
 }
 
-/** One line for each stream, for the messages that none of its consumers gets. */
+/** Returns one line for each stream, which counts the messages that none of the stream's consumers gets. */
 function storeLines(system: System): PlanLine[] {
   const unread = system.routes.filter(({ consumer, reader }) => consumer === null && reader === null);
   const routesOf = Map.groupBy(unread, ({ stores }) => stores.at(-1));

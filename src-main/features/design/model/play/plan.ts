@@ -5,8 +5,9 @@ import type { Through } from './balance.ts';
 import type { PlayStatus } from './status.ts';
 
 /*
- * `planPlay` turns a design into a `PlayPlan`. The host creates the plan's account, streams and consumers. The process
- * of the stand-ins publishes and reads its messages, and tracks them with the code in `ledger/` to compute the balance.
+ * How Play works: `planPlay` turns a design into a `PlayPlan`. The host creates the plan's account, streams and
+ * consumers. A separate process runs the stand-ins, which publish and read the messages. That process tracks each
+ * message with the code in `ledger/`, to compute the balance.
  */
 
 /** Everything that Jetlab does to play a design, as plain data. */
@@ -37,7 +38,7 @@ export interface PlanStream {
   name: string;
   kind: Store['kind'];
   subjects: string[];
-  /** The streams that it mirrors or sources. Without rules, all subjects are copied unchanged. */
+  /** The streams that this stream mirrors or sources. If `rules` is empty, all subjects are copied unchanged. */
   origins: { name: string; rules: { src: string; dest: string }[] }[];
   /** The `max_bytes` from the design. `config` lacks it if the lab cannot reserve that much. */
   maxBytes: unknown;
@@ -81,18 +82,23 @@ export interface PlanLine {
   key: string;
   through: Through;
   subjects: string[];
-  /** The planned subjects of which the line gets only some values, with labels for these values. */
+  /**
+   * The planned subjects that the line gets only in part, because a stream or filter matches only some values of a
+   * placeholder. `labels` names the part that it gets, such as `orders.eu.paid`.
+   */
   parts: { subject: string; labels: string[]; isCritical: boolean }[];
   /** The services that read this line. There are several only for a queue group. */
   readers: string[];
   /** The services that publish the messages of this line. */
   publishers: string[];
   isCritical: boolean;
-  /** `null` for core NATS, and for the line that ends in a stream. */
+  /** The line's consumer. `null` for a core NATS line, and for a line that counts a stream's unread messages. */
   consumer: PlanConsumer | null;
   /**
-   * `false` for a stream's line without a consumer if, according to the design, consumers or bucket watchers read all
-   * the stream's messages. Such a line counts only its `parts` and unplanned messages.
+   * Whether the design expects messages on this line. Each stream has a line for the messages that no consumer gets,
+   * and only such a line can be unplanned. That happens if nothing is published to the stream, or if consumers or
+   * bucket watchers read all its subjects. The line then counts only unexpected messages and the partial subjects in
+   * `parts`.
    */
   isPlanned: boolean;
 }

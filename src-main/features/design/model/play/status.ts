@@ -50,8 +50,8 @@ export const PlayedService = z.object({
   knobs: Knobs,
   stoppedAt: sinceEpoch.nullable(),
   /**
-   * The number of messages and puts sent. This and the next three fields are `null` if the service does not send or
-   * does not read, or if they cannot be measured.
+   * The number of messages and bucket puts that the service has sent. The `sent…` fields are `null` if the service
+   * sends nothing, and the `handled…` fields if it reads nothing. A field is also `null` if it cannot be measured.
    */
   sent: count.nullable(),
   sentPerSecond: z.number().nullable(),
@@ -64,21 +64,21 @@ export type PlayedService = z.infer<typeof PlayedService>;
 
 export const PlayedConsumer = z.object({
   name: z.string(),
-  /** The three figures are `null` while the consumer does not answer. */
+  /** `pending`, `waitingForAck` and `redelivered` are `null` while the consumer does not answer. */
   pending: count.nullable(),
   waitingForAck: count.nullable(),
   redelivered: count.nullable(),
 });
 export type PlayedConsumer = z.infer<typeof PlayedConsumer>;
 
-/** A stream or the stream of a bucket. Its figures are `null` while it does not answer. */
+/** The measured state of a stream, or of a bucket's stream. The counts are `null` while the stream does not answer. */
 export const PlayedStream = z.object({
   name: z.string(),
   messages: count.nullable(),
   bytes: count.nullable(),
   /**
-   * How full the stream is, by the limit that it is closest to reaching (`share` is from 0 to 1). Also `null` if the
-   * stream has no such limit.
+   * How full the stream is, measured against the limit that it is closest to reaching. `share` is from 0 to 1. `null`
+   * if the stream has neither `max_bytes` nor `max_msgs`, or does not answer.
    */
   fill: z.object({ share: z.number(), of: z.enum(['max_bytes', 'max_msgs']), limit: z.number() }).nullable(),
   /** Only for buckets: the number of keys or objects. `revision` is the bucket's last revision. */
@@ -96,14 +96,17 @@ export const PlayedStream = z.object({
 });
 export type PlayedStream = z.infer<typeof PlayedStream>;
 
-/** One line that a single message has passed. */
+/** One step in the trace of a message: what happened to it on one line of the canvas. */
 export const TraceStep = z.object({
   /** `null` for the first step of a subject without a publisher. */
   from: Element.nullable(),
   to: Element,
   /** The node on which it happened, if known. */
   node: z.string().nullable(),
-  /** Milliseconds since the message was sent. If the step's own time is unknown, those of the last known step. */
+  /**
+   * The milliseconds from sending the message until this step. If unknown, the value of the last step with a known
+   * time.
+   */
   afterMs: z.number(),
   /** `waiting` and `lost`: the message has not passed this line. `unknown`: Jetlab cannot observe the line. */
   outcome: z.enum(['passed', 'waiting', 'lost', 'unknown']),
@@ -145,7 +148,7 @@ export const PlayStatus = z.object({
   /** Notes on where Play deviates from the design, such as a default rate for a subject that has none. */
   notes: z.array(z.object({ element: Element.nullable(), text: z.string() })),
   services: z.array(PlayedService),
-  /** Messages per second by `from` and `to` of a line. Read it with `flowOn`. */
+  /** The messages per second on each line of the canvas, as `flows[from][to]`. Read it with `flowOn`. */
   flows: z.record(z.string(), z.record(z.string(), z.number())),
   streams: z.array(PlayedStream),
   balance: z.array(BalanceRow),

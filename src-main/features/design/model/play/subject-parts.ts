@@ -13,11 +13,14 @@ const MAX_VARIANTS = 1_024;
 /** Matches a transform whose result depends on the text of a token, such as `partition`. */
 const COMPUTED_TOKEN = /\{\{\s*(?!\s|wildcard)/i;
 
-/** One token of a planned subject, with the values that streams and filters distinguish. */
+/**
+ * One token of a planned subject. `values` lists its values that stream subjects or consumer filters may treat
+ * differently.
+ */
 interface Position {
   text: string;
   values: string[];
-  /** A sample value that represents all values that no pattern names. */
+  /** A dummy value that stands for all values that no stream subject or filter names. */
   other: string;
 }
 
@@ -130,8 +133,8 @@ function positionsOf(
     if (token.is === 'literal') return { text, other, values: [text] };
     const placeholder = token.is === 'placeholder' ? placeholders.get(token.name) : undefined;
     if (placeholder?.type === 'enum' && placeholder.values !== undefined) {
-      // Keep all of the enum's values if a pattern names one of them at any position, because a transform can move the
-      // token.
+      // If any pattern names one of the enum's values, test all its values. The position in the pattern does not
+      // matter, because a subject transform can move the token.
       const isNamed = placeholder.values.some((value) => named.has(value));
       return { text, other, values: isNamed ? [...new Set(placeholder.values)] : [other] };
     }

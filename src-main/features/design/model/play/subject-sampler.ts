@@ -21,8 +21,8 @@ export function subjectSampler(
   if (strides.size < 2) return (count) => sampleSubject(subject, placeholders, count);
   const tokens = subject.split('.');
   return (count) => {
-    // Every enum changes its value with each message. To reach all combinations, an enum advances by one extra value
-    // whenever the enums before it have completed a cycle.
+    // Every enum placeholder takes its next value with each message. That alone could miss combinations, so a
+    // placeholder also skips a value whenever the placeholders before it have completed a cycle.
     const seedOf = (stride = 1): number => (stride === 1 ? count : (count % stride) + Math.floor(count / stride));
     return tokens.map((token) => sampleSubject(token, placeholders, seedOf(strides.get(token)))).join('.');
   };

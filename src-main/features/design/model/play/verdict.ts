@@ -17,7 +17,8 @@ export function verdictOf({
   failure,
   scaledDown,
 }: Pick<PlayStatus, 'balance' | 'unchecked' | 'failure' | 'scaledDown'>): PlayVerdict {
-  // In a row without a consumer, an `unconfirmed` message is not a certain loss, because the stream may have stored it.
+  // An `unconfirmed` message got no ack, but the stream may have stored it. In a row without a consumer, being stored
+  // is all that counts, so such a message is not a certain loss.
   const isUnknown = ({ handled }: BalanceRow, { cause }: Loss) => cause === 'unconfirmed' && handled === null;
   const losses = balance.flatMap((row) => row.losses.filter((loss) => !isUnknown(row, loss)));
   const criticalLost = losses.reduce((sum, { critical }) => sum + critical, 0);

@@ -31,10 +31,7 @@ export function begunRenames(
   return [...found.values()];
 }
 
-/**
- * A subject rename that is in progress or has ended, and whose new names the cluster must keep when a design is
- * applied.
- */
+/** A subject rename that is in progress or has ended. Applying a design must not undo the rename. */
 export interface RenameState extends Renaming {
   /** The phase to apply next; `null` if the rename has ended. */
   next: RenamePhase | null;
@@ -56,7 +53,10 @@ export function renameStates(
   });
 }
 
-/** Renames whose old names the servers map now, so that no stream receives a message with an old name. */
+/**
+ * Returns the renames whose mapping from the old name to the new name is active on the servers. For these renames, no
+ * stream receives a message with the old name.
+ */
 export function mappedRenames<T extends Renaming>(begun: readonly T[], mappings: LiveAssets['mappings']): T[] {
   return begun.filter((renaming) => mappings.some((mapping) => isOwnMapping(mapping, renaming)));
 }

@@ -10,8 +10,9 @@ export interface RenameContext {
   live: LiveAssets;
   renaming: Renaming;
   /**
-   * How a message gets its new name: by a mapping in the server configuration, or by the streams. Only a mapping
-   * reaches core subscribers, and Jetlab can change that configuration only in the lab.
+   * How a message gets its new subject: by a subject mapping in the server configuration, or by the streams' subject
+   * transforms. Only a mapping also affects core subscribers, but Jetlab can change the server configuration only in
+   * the lab.
    */
   by: 'mapping' | 'streams';
   /** The newest sequence of each stream. */

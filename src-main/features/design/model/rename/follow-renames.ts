@@ -19,7 +19,8 @@ export type FollowedNames = FollowedRename['names'][number];
 type NamesOf = (kind: FollowedNames['kind'], plan: readonly string[], there: readonly string[] | null) => string[];
 
 /**
- * Returns the design with the subject names that the cluster needs now, so that an apply undoes no rename:
+ * Returns the design with the subject names that the cluster needs now, so that applying it undoes no rename. For
+ * example, these are the names after each phase of renaming `orders.>` to `shop.order.>`:
  *
  *     design      after "accept"           after "map"      after "end"
  *     orders.>    orders.>, shop.order.>   shop.order.>     shop.order.>, until the design has the new names itself
@@ -39,8 +40,8 @@ export function followRenames(
       next = { ...next, mappings: mappingsDuring(next, live, state) };
     } else {
       next = withNames(next, live, namesAfter(state), names);
-      // If the design still has an old name anywhere, assume that the design predates the rename. In that case, also
-      // use the new names in those items of the design that the cluster does not have yet.
+      // If the design still has an old name anywhere, assume that it predates the rename. Then also use the new names
+      // in the streams, consumers and roles that the cluster does not have yet.
       if (names.length > 0) next = withNewNamesOnly(next, live, state, names);
     }
     if (state.next !== null || names.length > 0) renames.push({ ...state, names });
@@ -83,8 +84,9 @@ function namesDuring(state: RenameState, by: RenameContext['by']): NamesOf {
 }
 
 /**
- * Returns the name translation for a rename that has ended: an old name in the design is replaced by the new name if
- * the cluster has that. If the design lists both names, the user wants the old name back, so it stays.
+ * Returns a function that updates a design's subject names for a rename that has ended. It replaces an old name with
+ * the new name if the cluster already uses the new name. If the design lists both names, the user wants the old name
+ * back, so both stay.
  */
 function namesAfter(renaming: Renaming): NamesOf {
   return (_, plan, there) =>

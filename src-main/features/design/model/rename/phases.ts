@@ -170,10 +170,10 @@ function rolesWith(live: LiveAssets, change: Change): PlannedRole[] {
 }
 
 /**
- * Changes the subjects of permissions, separately for each queue group: an entry "subject queue" permits only that
- * group.
+ * Applies `change` to the subjects of a permission's allow and deny lists. It is called once for each queue group,
+ * because an entry of the form "subject queue" applies only to that group.
  *
- * @param change also gets the list and the queue group; the group is empty for subjects without one
+ * @param change gets the subjects, which list they are in, and their queue group (empty if they have none)
  */
 export function listsWith(
   lists: PermissionList,

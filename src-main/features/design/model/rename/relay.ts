@@ -4,7 +4,10 @@ import { streamSubjects, type PlannedStream } from '../document.ts';
 import { ownStreams, type RenameContext } from './context.ts';
 import { destinationOf, type Renaming } from './renaming.ts';
 
-/** The message limit of a relay stream. It is low because a relay only forwards messages. */
+/**
+ * The `max_msgs` of a relay, the stream that republishes renamed messages under their old subject. It is low because a
+ * relay only forwards messages.
+ */
 const KEPT_MESSAGES = 1_000;
 const PREFIX = 'JETLAB_RELAY_';
 
@@ -20,7 +23,8 @@ export function isRelay(stream: string): boolean {
 }
 
 /**
- * A stream that publishes each renamed message again under its old name, for subscribers that have not moved.
+ * Plans the relay: a stream that republishes each renamed message under its old subject, for clients that still
+ * subscribe to that subject.
  *
  *     publisher ─ orders.a ─► mapping ─ shop.order.a ─► ORDERS ─► relay ─ orders.a ─► subscriber of orders.>
  *
@@ -57,7 +61,10 @@ export function relayOf({ live, renaming, positions }: RenameContext): PlannedSt
   };
 }
 
-/** Rewords a step that concerns a relay. A relay has only copies, so its deletion loses nothing. */
+/**
+ * Adapts an apply step for a relay stream (see `relayOf`): gives it a clearer title, and removes its warnings about
+ * data loss. A relay holds only copies, so deleting it loses nothing.
+ */
 export function relayStep(step: ApplyStep): ApplyStep {
   const verb = { create: 'Create', update: 'Update', delete: 'Delete', reload: 'Reload' }[step.does];
   return { ...step, title: `${verb} the relay for subscribers of the old name`, loses: [], irreversible: null };

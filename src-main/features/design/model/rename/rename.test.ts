@@ -101,7 +101,7 @@ test('then the servers map the old name, before streams give it up and a relay s
       republish: { src: 'shop.order.>', dest: 'orders.>' },
     }),
   ]);
-  // No relay is planned, because this stream would store the messages that a relay republishes.
+  // No relay stream is planned, because `ALL` would store the messages that a relay republishes under the old name.
   const wide = changes('map', context({ streams: [{ name: 'ALL', subjects: ['>'] }] }));
   expect(wide[1]?.streams).toEqual([]);
 });

@@ -28,7 +28,8 @@ export const RenamePlan = z.object({
 export type RenamePlan = z.infer<typeof RenamePlan>;
 
 /**
- * A subject rename, in progress or ended, because of which an apply uses other subject names than those in the design.
+ * A subject rename that is in progress or has ended, and that makes an apply use other subject names than the design
+ * has.
  */
 export const FollowedRename = RenamingInput.extend({
   /** The phase to apply next; `null` if the rename has ended and the design still has old names. */
@@ -45,7 +46,7 @@ export const FollowedRename = RenamingInput.extend({
 });
 export type FollowedRename = z.infer<typeof FollowedRename>;
 
-/** A client that publishes to a name or subscribes to it. */
+/** A client that publishes or subscribes to a subject that is being renamed. */
 export const NameUser = z.object({
   does: z.enum(['publishes', 'subscribes']),
   /** The name of its connection; `null` if it has none. */
@@ -61,7 +62,10 @@ export type NameUser = z.infer<typeof NameUser>;
 
 export const NameUsers = z.object({
   users: z.array(NameUser),
-  /** `false` if the servers do not report the publishers. `knowsSubscribers` is the same for subscribers. */
+  /**
+   * Whether the servers report publishers. If not, `users` lacks them. `knowsSubscribers` does the same for
+   * subscribers.
+   */
   knowsPublishers: z.boolean(),
   knowsSubscribers: z.boolean(),
 });
@@ -79,7 +83,7 @@ export const Rehearsal = z.discriminatedUnion('at', [
     to: z.string(),
     startedAt: sinceEpoch,
     endedAt: sinceEpoch.nullable(),
-    /** The number of stored messages that the rehearsal aims for. */
+    /** The target number of stored messages for the rehearsal. */
     wanted: count,
     acked: count,
     /** The number of acked messages that no stream has. `null` until the rehearsal has ended. */

@@ -54,8 +54,8 @@ export function destinationOf(to: string): string {
 }
 
 /**
- * Returns the patterns, plus the renamed form of each one that the rename affects. If it adds any, it also drops the
- * patterns that another one covers.
+ * Returns the patterns, plus the renamed form of each pattern that the rename affects. If any renamed form is added,
+ * patterns that another pattern covers are dropped.
  */
 export function withNewNames(patterns: readonly string[], renaming: Renaming): string[] {
   if (!patterns.some((pattern) => needsOldName(pattern, renaming))) return [...patterns];
@@ -68,7 +68,10 @@ export function withoutOldNames(patterns: readonly string[], { from }: Renaming)
   return patterns.filter((pattern) => !isSubset(pattern, from));
 }
 
-/** Whether a subscription, a filter or a permission needs the old name: it matches old names, but not their new ones. */
+/**
+ * Whether the pattern of a subscription, filter or permission depends on the old name: it matches subjects before the
+ * rename, but would not match the same subjects after it.
+ */
 export function needsOldName(pattern: string, renaming: Renaming): boolean {
   const next = renamedPart(pattern, renaming);
   return next !== null && !isSubset(next, pattern);

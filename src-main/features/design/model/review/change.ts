@@ -1,4 +1,7 @@
-/** `breaks`: a client stops working, data is lost, or the apply fails. `look`: a reviewer should check it. */
+/**
+ * The risk levels of a change. `breaks`: a client stops working, data is lost, or the apply fails. `look`: a reviewer
+ * should check the change.
+ */
 export const RISKS = ['breaks', 'look', 'safe'] as const;
 export type Risk = (typeof RISKS)[number];
 

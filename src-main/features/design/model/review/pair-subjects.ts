@@ -3,7 +3,10 @@ import type { Design, PlannedSubject } from '../document.ts';
 import { PatternIndex } from '../match/pattern-index.ts';
 import { toPattern } from '../tokens.ts';
 
-/** A subject in two versions. One side is `null` if the subject was added or removed. */
+/**
+ * The same planned subject in the old and the new version of a design. `before` is `null` if the subject was added, and
+ * `after` is `null` if it was removed.
+ */
 export interface SubjectPair {
   before: PlannedSubject | null;
   after: PlannedSubject | null;
@@ -11,7 +14,10 @@ export interface SubjectPair {
   how: 'same' | 'widened' | 'narrowed' | 'mapped' | 'renamed';
 }
 
-/** Pairs the subjects of two versions: by name, by what they match, by a mapping, or by their other fields. */
+/**
+ * Finds which subject of `head` corresponds to which subject of `base`. Subjects are paired by their names, by their
+ * patterns, by a mapping from one to the other, or by their other fields.
+ */
 export function pairSubjects(base: Design, head: Design): SubjectPair[] {
   const [gone, come] = [new Set(base.subjects), new Set(head.subjects)];
   const pairs: SubjectPair[] = [];

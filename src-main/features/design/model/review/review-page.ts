@@ -109,8 +109,8 @@ function tablesOf({ changes, affected }: Review): Table[] {
 
 function emphasisOf({ changes, affected }: Review, { routes }: System): Emphasis {
   const TONES = { breaks: 'down', look: 'late', safe: 'lit' } as const;
-  // Reverse the order, so that the riskiest change of each element is inserted last and is the one that the `Map`
-  // keeps.
+  // Reverse the changes, which are sorted riskiest first. The riskiest change of each element is then inserted last, so
+  // the `Map` keeps it.
   const changed = new Map(
     changes
       .toReversed()

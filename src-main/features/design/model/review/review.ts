@@ -53,7 +53,7 @@ export function reviewDesigns(before: Design, after: Design): Review {
   };
 }
 
-/** The review in one sentence. */
+/** Summarizes a review in one sentence, with the number of changes at each risk level. */
 export function verdictOf({ changes, counts: { breaks, look, safe } }: Review): string {
   if (changes.length === 0) return 'Nothing changes for clients or clusters.';
   return `${formatCountOf(changes.length, 'change')}: ${breaks === 0 ? 'none' : breaks} breaking, ${look} to look at, ${safe} safe.`;

@@ -67,7 +67,8 @@ export function schemaChanges(before: unknown, after: unknown, path = ''): Schem
 }
 
 /**
- * Compares two sets of allowed values; `null` allows everything. `more` is the risk for readers if a value is added.
+ * Compares the values that a schema allows before and after a change; `null` means any value. `more` is the risk level
+ * to report if more values are allowed than before, which affects readers.
  */
 function setChanges(
   it: string,

@@ -24,7 +24,10 @@ interface Usage {
 
 type Report = (what: ReviewedChange['what'], risk: Risk, text: string, affects?: readonly string[]) => void;
 
-/** Subjects that were added, removed, renamed, widened or changed, and the values of their placeholders. */
+/**
+ * Returns the changes to subjects (added, removed, renamed, widened or changed) and to the values of their
+ * placeholders.
+ */
 export function subjectChanges(base: Version, head: Version): ReviewedChange[] {
   const [usageBefore, usageAfter] = [usagesOf(base), usagesOf(head)];
   const changes: ReviewedChange[] = [];

@@ -8,7 +8,10 @@ import { printDesign } from '../text/print.ts';
 
 const DIR = join(import.meta.dirname, '../../../../../resources/designs');
 
-/** The shop has one mistake on purpose, for the user to find and to fix on the canvas. */
+/**
+ * The lint violations that each sample is meant to have. `shop.yaml` has one mistake on purpose, for the user to find
+ * and fix on the canvas.
+ */
 const INTENDED: Record<string, string[]> = {
   'shop.yaml': [
     'critical-over-core: orders.{region}.created is loss-critical, but shipping gets it over core NATS, and misses it while it is not connected.',

@@ -5,8 +5,8 @@ import { round, within, type Card, type Size } from './drawing.ts';
 import type { ElementId } from './system.ts';
 
 /**
- * Returns the position of a card (a box on the system map) after a move by these pixels, in the form that the design
- * stores.
+ * Returns the position of a card (a box on the system map) after moving it `right` and `down` by these pixels. The
+ * position is the card's centre in percent of the drawing's width and height, as the design stores it.
  */
 export function positionAfter(card: Card, { width, height }: Size, right: number, down: number): number[] {
   const percent = (middle: number, whole: number): number => round(within((middle / whole) * 100, 0, 100));
@@ -22,8 +22,8 @@ export function forgetPositions({ map }: Design): Change {
 }
 
 /**
- * Returns the edit that puts services and domains of the system map into a named group, and takes them out of any
- * other. With `null`, it only takes them out.
+ * Returns the edit that moves services and domains of the system map into the group `name`, and out of any other group.
+ * If `name` is `null`, the edit only ungroups them.
  */
 export function groupElements({ map }: Design, elements: readonly ElementId[], name: string | null): Change {
   const groups = new Map(

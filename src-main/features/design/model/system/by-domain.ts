@@ -77,7 +77,7 @@ function withoutRates(card: Card): Card {
   return { ...card, figure, parts: card.parts.map((part) => ({ ...part, figure: part.form === 'row' ? figure : '' })) };
 }
 
-/** A column with its cards and lanes. */
+/** A column of the system map, with its cards and its lanes (the free strips through which core NATS lines pass). */
 interface Filled extends Column {
   nodes: Node[];
 }
@@ -99,8 +99,8 @@ function columnsOf(
 
   const ends = new Map<string, End>();
   /**
-   * Maps each element to the key of the card or row at which its lines end. The element is prefixed with its side,
-   * because a service can be drawn both as a publisher and as a reader.
+   * Maps each element to the key of the card or row at which its lines end. The id of a service is prefixed with `from`
+   * in the publisher column and with `to` in the reader column, because a service can be drawn in both.
    */
   const found = new Map<string, string>();
   const enter = (side: string, cards: Card[]): Card[] => {
@@ -177,8 +177,8 @@ function neighboursOf(bundles: readonly Bundle[], ends: ReadonlyMap<string, End>
 }
 
 /**
- * Sorts each column by the mean position of its neighbours, so that few lines cross. Ignores rates, because they
- * change.
+ * Sorts the cards of each column by the mean position of the cards that they connect to, so that few lines cross.
+ * Message rates are ignored, because they change.
  */
 function arrange(columns: readonly Filled[], neighbours: Neighbours, { height, widestGap }: Spacing): void {
   const bounds = (nodes: readonly Node[], max: number) => {
@@ -197,8 +197,8 @@ function arrange(columns: readonly Filled[], neighbours: Neighbours, { height, w
     return wishes;
   };
   const { nodes: domains = [], x = 0 } = columns.find(({ id }) => id === 'subjects') ?? columns[0] ?? {};
-  // Order the domain cards by their readers only if some domain has no publisher. Readers connect to many domains, so
-  // they say little about a good order.
+  // Use the positions of readers to order the domain cards only if some domain has no publisher. A reader connects to
+  // many domains, so it says little about a good order.
   const isPublished = domains.every((node) => neighbours.get(node)?.some((end) => end.node.x < x));
   for (let pass = 0; pass < 6; pass += 1) {
     // Ignore the lanes for core NATS lines when sorting: a lane is positioned by its domain, so it would only pull the
@@ -215,7 +215,7 @@ function arrange(columns: readonly Filled[], neighbours: Neighbours, { height, w
   }
 }
 
-/** Moves the other cards of a column away from those that the user has placed there. */
+/** Moves the automatically placed cards of a column away from the cards that the user has dragged into it. */
 function avoidMovedCards({ x, width, nodes }: Filled, moved: ReadonlySet<Node>, height: number): void {
   const guests = [...moved].filter((node) => node.x < x + width && node.x + node.width > x);
   const middle = (node: Node): number => node.y + node.height / 2;

@@ -18,7 +18,10 @@ import {
 import { layered, type Point } from './layered.ts';
 import type { Service, System } from './system.ts';
 
-/** The maximum number of lines for the layered layout. With more, it is unreadable and slow to compute. */
+/**
+ * The maximum number of lines for which services are laid out in layers. With more lines, that layout is unreadable and
+ * slow, so the services are placed in a ring.
+ */
 const MAX_LAYERED = 36;
 const MAX_LABELLED = 16;
 /** Above this number of lines, the ring layout shows one card per team instead of one per service. */

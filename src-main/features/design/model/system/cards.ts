@@ -20,7 +20,11 @@ const MARK = { width: 6, height: 10, gap: 2 };
 /** The width reserved for a rate at the right of a card. */
 const FIGURE = 58;
 
-/** @param side the prefix of the key, because a service can be drawn both as publisher and as reader */
+/**
+ * Creates the card of a service on the system map.
+ *
+ * @param side the prefix of the card's key, such as `publisher` or `reader`, because a service can be drawn twice
+ */
 export function serviceCard(service: Service, side: string, width: number, height: number): Card {
   const { name, owner, isExternal, isUnplanned } = service;
   const detail = isUnplanned ? 'not in the design' : isExternal ? 'external' : owner === name ? '' : (owner ?? '');
@@ -88,8 +92,8 @@ export function teamOf({ group, owner, isExternal }: Service): string {
 }
 
 /**
- * Groups services by team. Services without an owner have nothing in common, so each stays on its own, unless there are
- * more than eight of them and they are at most half of all services.
+ * Groups services by team. Services without an owner have nothing in common, so each normally forms its own group. They
+ * share the group "No owner" only if there are more than eight, and they make up at most half of all services.
  */
 export function teamsOf(services: readonly Service[]): [name: string, members: Service[]][] {
   return [...Map.groupBy(services, teamOf)].flatMap(([name, members]): [string, Service[]][] =>
@@ -157,8 +161,8 @@ export function domainWithMarks(domain: Domain, width: number, left: number, hei
 }
 
 /**
- * Removes the unused width from cards that show their subjects as short names or as marks, to leave more space for
- * lines.
+ * Narrows the domain cards that show their subjects as short names or as small rectangles. Removing their unused width
+ * leaves more space for lines.
  */
 export function trimmed(cards: Card[]): Card[] {
   const ends = cards.map(({ parts, width }) =>
@@ -224,7 +228,7 @@ function subjectPart({ name, planned, rate, isUnplanned }: Subject, form: Part['
   };
 }
 
-/** Each subject without its placeholders and without the prefix that all subjects share. */
+/** Returns a short label for each subject: its name without placeholders and without the prefix that all share. */
 export function shortNames(subjects: readonly Subject[]): string[] {
   const words = subjects.map(({ name }) => name.split('.').filter((token) => !token.startsWith('{')));
   const [first = []] = words;

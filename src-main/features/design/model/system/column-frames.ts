@@ -1,7 +1,10 @@
 import { MARGIN, textWidth, within, type Column, type Purpose } from './drawing.ts';
 import type { Service, System } from './system.ts';
 
-/* The horizontal part of the layout by domain: which services are on which side, and how wide the columns are. */
+/*
+ * This file computes the horizontal layout of the system map by domain: which services are in the publisher and reader
+ * columns, and how wide the columns are.
+ */
 
 const WIDEST_GAP = 230;
 /**

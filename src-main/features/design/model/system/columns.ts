@@ -19,14 +19,14 @@ import type { Service, System } from './system.ts';
 
 /** The least space between two cards of a column. */
 export const TIGHT = 3;
-/** The minimum height of a card whose text is still 11 px high. */
+/** The smallest card height, in pixels, that still fits text of 11 px. */
 const LOWEST = 17;
 /** The extra height in pixels that each kind of box reserves for the figures that Play measures. */
 const FIGURES = { publisher: 18, reader: 40, store: 24, consumer: 20 };
 
 /**
- * Returns the cards of a column in the first of `forms` that fits the height, with that form's gap between cards. If
- * none fits, uses the last form.
+ * Builds the cards of a column in each of the styles in `forms`, and returns the first set that fits the height. Each
+ * style has its own gap between cards. If none fits, returns the cards of the last style.
  */
 function fitting(height: number, forms: readonly (readonly [gap: number, cards: () => Card[]])[]): Card[] {
   let cards: Card[] = [];
@@ -116,7 +116,8 @@ export function domainColumn({ subjects }: System, { width, height }: Size): Car
     Math.min(340, width),
     width,
   );
-  // Skip the forms with names if they cannot hold so many subjects, because building them takes time.
+  // Skip the card styles that show subject names if that many names cannot fit anyway, because building those cards is
+  // slow.
   const named =
     subjects.length * 2 > height
       ? []

@@ -17,7 +17,8 @@ export function coreReaders(design: Design): (subject: PlannedSubject) => string
   const routes = new SubjectRoutes(design, stores);
   return ({ subject, subscribers = [] }) => {
     const chains = routes.chainsOf(subject);
-    // A service reads a bucket without a planned consumer, so do not mistake it for a core subscriber.
+    // A bucket's subject has no core subscribers. Its readers have no planned consumer, so the check below would
+    // mistake them for core subscribers.
     if (chains.some((chain) => isBucket(chain.stores[0]?.name ?? ''))) return [];
     const hasConsumer = (service: string): boolean =>
       chains.some((chain) =>

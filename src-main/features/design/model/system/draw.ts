@@ -15,7 +15,7 @@ import type { Palette } from './palette.ts';
 import { shape, type Shape } from './shape.ts';
 import type { Route, ElementId } from './system.ts';
 
-/** `down`: the element stops or breaks. `late`: it is affected. */
+/** How an outage affects an element: it stops or breaks (`down`), or it keeps running but is affected (`late`). */
 export type Tone = 'down' | 'late';
 
 /** The highlighted parts of a drawing. Everything else is dimmed. */
@@ -311,7 +311,9 @@ interface Type {
   anchor?: 'end';
 }
 
-/** Icon, label, detail and figure of a card or row. The figure ends at `right`. */
+/**
+ * Draws the icon, label, detail and figure (a rate or count) of a card or row. The figure's right edge is at `right`.
+ */
 function lettering(
   { label, detail, figure, reserved }: Item,
   box: { x: number; y: number; width: number; height: number },

@@ -53,7 +53,7 @@ export interface Item extends Box {
   key: string;
   label: string;
   detail: string;
-  /** A rate or a count, at the right. */
+  /** A rate or a count, shown at the right edge of the item. */
   figure: string;
   /** The full name and kind, for the tooltip and for screen readers. */
   title: string;
@@ -83,19 +83,19 @@ export interface Part extends Item {
 
 export interface Link {
   key: string;
-  /** The keys of the items or lanes at its ends. */
+  /** `from` and `to` are the keys of the cards, rows or lanes that the link connects. */
   from: string;
   to: string;
   path: string;
   width: number;
   routes: readonly Route[];
-  /** The lines of the canvas that this link draws. Empty if the link only summarizes routes. */
+  /** The editable lines of the canvas that this drawn link represents. Empty if the link only summarizes routes. */
   lines: readonly Line[];
   /** The point for a label or a note. */
   middle: Point;
   title: string;
   isCritical: boolean;
-  /** Whether the route uses core NATS, without any stream. */
+  /** Whether the link is drawn dashed, to show that its routes use core NATS without any stream. */
   isCore: boolean;
   /** The arrow's tip and its direction in radians. Needed only if the line does not run from left to right. */
   arrow?: { x: number; y: number; angle: number };
@@ -115,8 +115,8 @@ export function itemsOf({ cards }: Drawing): Item[] {
 export const TWO_LINES = 34;
 export const MARGIN = 16;
 /**
- * The minimum rate, in messages per second, for drawing a line at full width. This keeps all lines thin in a system
- * with little traffic.
+ * The busiest line is drawn at full width only if it carries at least this many messages per second. So all lines stay
+ * thin in a system with little traffic.
  */
 const MIN_RATE_OF_WIDEST = 100;
 

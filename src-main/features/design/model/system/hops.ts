@@ -3,7 +3,7 @@ import type { Hop } from './drawing.ts';
 import { originsOf } from './routes.ts';
 import { consumerElement, type ElementId, type Route, type Subject, type System } from './system.ts';
 
-/** Finds the key of the card or row at which a line ends; `undefined` if the element is not drawn. */
+/** Lookups for the key of the card or row at which a line ends. They return `undefined` if the element is not drawn. */
 export interface Ends {
   publisher(name: string): string | undefined;
   reader(name: string): string | undefined;
@@ -13,7 +13,7 @@ export interface Ends {
   stored(element: ElementId): string | undefined;
 }
 
-/** A segment of a line (a hop), whose ends may be missing from the drawing. */
+/** A segment of a line, before it is known to be drawable. An end is `undefined` if its element is not drawn. */
 type Wanted = [from: string | undefined, to: string | undefined, line: Line];
 
 /** Returns the segments of all lines in the layout by domain. */

@@ -17,8 +17,8 @@ export interface Impact extends Emphasis {
 }
 
 /**
- * The direct effects of an outage. A design does not say what a service does when its input stops, so indirect effects
- * are left out.
+ * Computes the direct effects of an outage on the system map. Indirect effects are left out, because a design does not
+ * say what a service does when its input stops.
  */
 export function impactOf(system: System, outage: Outage): Impact {
   const impact = {
@@ -47,7 +47,10 @@ export function impactOf(system: System, outage: Outage): Impact {
     system.routes.filter((route) => route.reader && isUp('service', route.reader)).map((route) => route.subject),
   );
   let open = system.routes;
-  /** Adds an effect for the routes that no earlier effect covers. `side` selects the affected service of each route. */
+  /**
+   * Adds an effect for the routes that match `is` and that no earlier effect covers. `side` says whether the publisher
+   * or the reader of each route is affected.
+   */
   const notify = (
     tone: Tone,
     side: 'publisher' | 'reader',

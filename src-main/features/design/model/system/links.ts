@@ -21,8 +21,8 @@ export function middleOf({ node, y, height }: End): number {
 }
 
 /**
- * Computes the path of each line (`Bundle`). Lines that attach to the same card or row lie side by side, in the order
- * of their other ends.
+ * Computes the SVG path of each line (`Bundle`). Lines that attach to the same card or row lie side by side, sorted by
+ * the vertical position of their other ends.
  */
 export function linksOf(bundles: readonly Bundle[], ends: ReadonlyMap<string, End>, cards: readonly Card[]): Link[] {
   const endOf = (key: string): End => ends.get(key) as End;
@@ -65,7 +65,7 @@ export function linksOf(bundles: readonly Bundle[], ends: ReadonlyMap<string, En
 
 /**
  * Computes the path of a line that crosses the column of subjects without ending there, such as a put into a bucket.
- * The line runs through the gap between cards that is nearest to its end.
+ * The line passes through the gap between two cards that is vertically closest to `end`.
  */
 function past(cards: readonly Card[], start: Point, end: Point): Pick<Link, 'path' | 'middle'> {
   const isFree = (y: number): boolean => cards.every((card) => y < card.y || y > card.y + card.height);

@@ -6,7 +6,7 @@ type Rates = readonly { subject: string; perSecond: number }[];
 
 /** The traffic that Jetlab has observed in a cluster. */
 export interface Observed {
-  /** Subjects with their clients. */
+  /** The observed subjects, each with the clients that publish and subscribe to it. */
   subjects?: readonly { subject: string; publishers: string[]; subscribers: string[] }[];
   /** The current rates of planned subjects. A missing subject has no traffic. */
   rates?: Rates;
@@ -14,7 +14,10 @@ export interface Observed {
   unplanned?: Rates;
 }
 
-/** The planned subjects with their observed clients, followed by the subjects that were only observed. */
+/**
+ * Returns the planned subjects with their observed clients added, followed by the observed subjects that are not
+ * planned.
+ */
 export function withObserved(
   planned: readonly PlannedSubject[],
   { subjects = [], unplanned = [] }: Observed,
@@ -34,7 +37,8 @@ export function withObserved(
       };
     }
   }
-  // Group unplanned subjects by their first token, because subjects with ids come and go every second.
+  // Show unplanned subjects as one wildcard per first token, such as `orders.>`. Subjects that contain ids would
+  // otherwise appear and disappear every second.
   const branches = unplanned.flatMap(({ subject }) =>
     index.hasColliding(subject) ? [] : [subject.replace(/\..*/, '.>')],
   );

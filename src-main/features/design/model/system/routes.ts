@@ -10,20 +10,26 @@ interface Rule {
   dest: string;
 }
 
-/** A stream that another stream mirrors or sources. Without rules, all its subjects are copied unchanged. */
+/**
+ * A stream that another stream mirrors or sources. `rules` holds the filters and subject transforms of the copy. If it
+ * is empty, all subjects are copied unchanged.
+ */
 interface Origin {
   name: string;
   rules: Rule[];
   isExternal: boolean;
 }
 
-/** The streams that a subject passes through, and its name in the last one. */
+/**
+ * A path of streams that a subject's messages take: `stores` starts with the stream that captures them, and each
+ * further stream copies the previous one. `storedAs` is their subject in the last stream.
+ */
 interface Chain<T> {
   stores: T[];
   storedAs: string;
 }
 
-/** Finds the streams that get a subject, directly, behind a mapping, or as copies. */
+/** Finds the streams that get a subject's messages: directly, after a mapping, or through a mirror or source. */
 export class SubjectRoutes<T extends { name: string; config: PlannedStream }> {
   readonly #coverage: Coverage;
   readonly #mappings: Design['mappings'];
@@ -43,7 +49,7 @@ export class SubjectRoutes<T extends { name: string; config: PlannedStream }> {
     );
   }
 
-  /** Returns one chain for each stream that receives the subject. */
+  /** Returns, for each stream that gets the subject's messages, the chain of streams through which they reach it. */
   chainsOf(subject: string): Chain<T>[] {
     const chains = this.#coverage.capturesOf(subject).flatMap(({ stream, by }): Chain<T>[] => {
       const store = this.#stores.get(stream);
@@ -120,8 +126,8 @@ function rulesOf(given: readonly unknown[]): Rule[] {
 }
 
 /**
- * Returns the subject as renamed by the first rule whose `src` covers all of it. Tokens that the rule only moves keep
- * their text, and tokens that it computes become wildcards.
+ * Applies the first subject transform in `rules` whose `src` matches the whole planned subject. A token that the
+ * transform only moves keeps its text, such as `{region}`. A token that it computes becomes a wildcard.
  */
 function renamed(subject: string, rules: readonly Rule[]): string {
   const rule = rules.find(({ src }) => isSubset(toPattern(subject), src));

@@ -2,8 +2,8 @@ import { seededRandom } from '#domain/lab/seeded-random.ts';
 import { emptyDesign, type Design, type Placeholder, type PlannedSubject } from '../../document.ts';
 
 /*
- * Three realistic company designs, to test the advice on streams. Names and needs are written by hand; figures and
- * readers come from a seed.
+ * Three realistic company designs, for testing the advice on streams. The subject names and their storage needs are
+ * written by hand. The numbers and the readers come from a seeded random generator.
  */
 
 type Part = Omit<PlannedSubject, 'subject'>;
@@ -113,7 +113,7 @@ export function retail(): Design {
   };
 }
 
-/** Vehicles of many tenants with 300 subjects: mostly signals that may be lost. */
+/** A design with 300 subjects for the vehicles of many tenants. Most subjects are signals that may be lost. */
 export function fleet(): Design {
   const random = seededRandom(300);
   const vehicle = 'fleet.{tenant}.{vehicleId}';

@@ -52,7 +52,7 @@ consumers:
   - { stream: SALES, durable_name: billing-eu, filter_subject: sales.eu.made }
 `;
 
-/** A design with every field that holds a subject or the name of a stream or consumer. */
+/** A test design that uses every field in which a subject, a stream name or a consumer name can occur. */
 export const WIRED = `version: 1
 name: wired
 placeholders:
@@ -150,7 +150,7 @@ const SUBJECTS = [
   'a..b',
 ];
 
-/** A random gesture on the canvas, with what it would do. */
+/** Picks a random gesture on the canvas, and returns it with its outcome. */
 export function randomGesture(canvas: Canvas, pick: ReturnType<typeof picker>): Gesture {
   const elements = elementsOf(canvas);
   const lines = linesOf(canvas.system);

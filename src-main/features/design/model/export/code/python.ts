@@ -7,7 +7,10 @@ const KEYWORDS = new Set(
   ),
 );
 
-/** Generates Python code (3.9 and later): a class for each subject, which str() builds and parse() reads. */
+/**
+ * Generates Python code (3.9 and later) with a class for each subject. `str()` turns an instance into a subject, and
+ * `parse()` does the reverse.
+ */
 export function pythonCode(design: Design): string {
   return `"""Subjects of ${docstring(design.name)}. Generated from the design. Change the design, not this file."""
 from __future__ import annotations

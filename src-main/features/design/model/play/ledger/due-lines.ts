@@ -36,14 +36,14 @@ export class DueLines {
   }
 
   /**
-   * Records a message as expected on the core NATS lines that match its subject, and on the lines of the streams in
-   * `stops`. Returns all these lines.
+   * Records a message as expected on the core NATS lines that match its subject, and on the lines of the streams that
+   * get the message (`stops`). Returns all these lines.
    */
   expect(id: number, subject: string, stops: readonly Stop[], now: number): LineLedger[] {
     const due = [...this.#coreByPattern.colliding(subject)];
     const queues = new Set<string | null>();
-    // The server gives a message to one member of a queue group, so only one of its lines expects it. Choose the line
-    // that has already received the message, or else one whose reader is subscribed.
+    // The server gives a message to one member of a queue group, so only one of the group's lines expects the message.
+    // Prefer the line that has already received it, and then a line whose reader is subscribed.
     const rank = (line: LineLedger): number => (line.knows(id) ? 2 : Number(line.isSubscribed));
     for (const line of due.toSorted((a, b) => rank(b) - rank(a))) {
       const queue = queueOf(line);
@@ -61,8 +61,8 @@ export class DueLines {
   }
 
   /**
-   * Records a message as lost on each line that the design plans for it, unless the line's reader gets it on another
-   * line.
+   * Records a message as lost on each line that it should reach according to the design. Skips a line whose reader gets
+   * the message on another line.
    */
   recordMissed({ id, publication, reached, isStored, unmappedStops, cause }: Diverted, now: number): void {
     const planned =

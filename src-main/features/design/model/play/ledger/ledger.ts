@@ -40,7 +40,10 @@ export class Ledger {
   /** Maps the id of each traced message to a listener, which is called whenever the message passes a line. */
   readonly traced = new Map<number, (pass: Pass) => void>();
   routes = new MessageRoutes({ mappings: [], streams: [] });
-  /** The number of messages that a mapping sent to an unknown subject, and that no line has seen. */
+  /**
+   * The number of messages that could not be followed: a mapping chose their subject at random, Jetlab never saw that
+   * subject, and no line counted them.
+   */
   untraced = 0;
   /** The source subjects of the mappings that at least one message has matched. */
   readonly usedMappings = new Set<string>();
@@ -95,8 +98,8 @@ export class Ledger {
   }
 
   /**
-   * Records a message that is about to be published as expected on its lines. Returns the streams that must store it;
-   * none if a mapping chooses its subject at random.
+   * Call this just before publishing a message. It records the message as expected on each line that it should reach.
+   * Returns the streams that must store the message; none if a mapping chooses its subject at random.
    */
   send(id: number, subject: string, node: string | null, now: number): Stop[] {
     const publication = this.publicationOf(id);
@@ -185,8 +188,8 @@ export class Ledger {
     if (through.kind === 'core' && through.queue !== null && !line.waiting.has(id)) {
       this.#due.withdrawFromQueue(id, subject, through.queue);
     }
-    // Mark the message as stored here too, because the stream may have stored it before the line's filter matched its
-    // subject.
+    // A delivery proves that the stream stored the message. The line may not know that yet, because the message can
+    // have been stored before the line's filter matched its subject.
     if (through.kind !== 'core') line.stored.add(id);
     else if (line.causeOf(id) === 'disconnected' || now - (line.waiting.get(id)?.expectedAt ?? now) > LATE_MS) {
       this.#lateAt = now;
@@ -247,7 +250,8 @@ export class Ledger {
       if (now - sentAt < CORE_TIMEOUT_MS) break;
       this.#unmapped.delete(id);
       const publication = this.publicationOf(id);
-      // Jetlab's own subscriber may have missed the mapped message. Record no loss if a stream or a reader got it.
+      // The subscriber with which Jetlab watches the mapping's destinations may have missed the message. So record no
+      // loss if a stream or a reader got the message.
       const isExpected = (): boolean => [...this.publications.linesOf(id)].some((line) => line.knows(id));
       if (!publication || isExpected()) continue;
       const cause = this.routes.effectOn(subject) === 'drops' ? 'mapped-away' : 'disconnected';
@@ -326,8 +330,8 @@ export class Ledger {
       for (const [id, { subject, held }] of tracked.waiting) {
         if (held === 0 && !tracked.takes(subject)) tracked.lose(id, 'line-removed');
       }
-      // The filters have changed, so expect the stored messages that they now match. Skip messages that another line of
-      // the same reader has already counted.
+      // The consumer's filters have changed, so expect the stored messages that the new filters match. Skip messages
+      // that another line of the same reader has already counted.
       const others = [...this.lines.values()].filter((other) => other.line.readers.includes(line.readers[0] ?? ''));
       const isCounted = (id: number) =>
         others.some(
@@ -368,7 +372,10 @@ export class Ledger {
     return target === undefined ? publication.element : `subject ${target}`;
   }
 
-  /** The planned subject that a concrete subject belongs to, or else that subject itself. */
+  /**
+   * Returns the canvas element of the planned subject that matches a concrete subject. If none matches, builds an
+   * element id from the concrete subject.
+   */
   #plannedAs(subject: string): ElementId {
     const planned = this.publications.records.find(({ publication }) =>
       subjectMatches(subject, toPattern(publication.name)),
@@ -382,7 +389,9 @@ export class Ledger {
   }
 }
 
-/** Returns the canvas lines that end at the readers of this line of the balance, one for each reader. */
+/**
+ * Converts a row of the balance to lines on the canvas: one from the row's subject, consumer or bucket to each reader.
+ */
 export function flowsOf({ through, subjects, readers }: PlanLine): [ElementId, ElementId][] {
   const from: ElementId =
     through.kind === 'core'

@@ -11,7 +11,10 @@ import type { PublicationRegistry } from './publication-registry.ts';
  */
 const MAX_ERRORS = 6;
 
-/** A message that waits on a line. Times are milliseconds of one monotonic clock. */
+/**
+ * A message that is expected on a line, and is neither handled nor lost yet. Times are milliseconds on a monotonic
+ * clock.
+ */
 export interface Waiting {
   /** The subject with which the reader gets the message. */
   subject: string;
@@ -19,11 +22,14 @@ export interface Waiting {
   /** The message's sequence in the line's stream; `null` while that is not known. */
   seq: number | null;
   /**
-   * Set once the message should be in the stream. `since` is that time, and `cause` is the cause of loss to record if
-   * the message is not found there. `origin` is the stream from which it is copied, if any.
+   * Set once the message should be in the line's stream, with that time in `since`. If the message is not found there,
+   * it counts as lost with this `cause`. `origin` is the stream from which the line's stream copies the message, if
+   * any.
    */
   expected: { since: number; cause: LossCause; origin: string | null } | null;
-  /** When Jetlab first saw that the stream no longer has the message, or that the consumer has passed it. */
+  /**
+   * When Jetlab first saw that the stream no longer has the message, or that the consumer will no longer deliver it.
+   */
   missingSince: number | null;
   /** How many instances of the reader have received the message and not yet finished it. */
   held: number;
@@ -37,16 +43,15 @@ export interface Waiting {
 /**
  * Tracks the messages of one line by their ids. Each message is either waiting, handled or lost, so the balance always
  * adds up. A message starts as waiting. A lost message that arrives after all becomes waiting or handled again.
- *
- * If an edit has removed the line, a message also counts as handled when the reader handles it on another line. This
- * does not apply between two existing lines, because the reader may do different work on each.
+ * If an edit has removed this line, its message also counts as handled once the same reader handles it on another line.
+ * Two lines that both still exist count separately, because the reader may do different work on each.
  */
 export class LineLedger {
   line: PlanLine;
   isRemoved = false;
   /**
-   * Whether the line's messages are republished by a stream. If so, only their new subject decides whether they are
-   * loss-critical.
+   * Whether this line's messages come from a stream's `republish`. If so, the subject on which they are republished
+   * decides whether they are loss-critical, not their original subject.
    */
   isRepublished = false;
   readonly waiting = new Map<number, Waiting>();
@@ -61,9 +66,9 @@ export class LineLedger {
   readonly repeated = new IdSet();
   /** The different errors with which streams have answered publishes for this line. */
   readonly errors: LossEvidence['errors'][number][] = [];
-  /** The origins from which the line's stream has failed to copy messages. */
+  /** The streams that the line's stream mirrors or sources, and from which it failed to copy some messages. */
   readonly missedOrigins = new Set<string>();
-  /** Core NATS: whether a stand-in is subscribed, and when the last one unsubscribed. */
+  /** For a core NATS line: whether a stand-in is subscribed. `unsubscribedAt` is when the last one unsubscribed. */
   isSubscribed = false;
   unsubscribedAt = -Infinity;
   /** The time at which the user's program stopped being this line's reader; `Infinity` while it still is. */
@@ -75,7 +80,8 @@ export class LineLedger {
   /** The number of handled messages that no stand-in has sent. */
   foreign = 0;
   /**
-   * On a line without a consumer: the messages that the stream has removed, but whose removal does not count as a loss.
+   * The messages that the stream has removed without that counting as a loss. Used only on the line that tracks the
+   * messages that no consumer gets.
    */
   readonly #released = new IdSet();
   readonly #publications: PublicationRegistry<LineLedger>;
@@ -200,8 +206,8 @@ export class LineLedger {
   }
 
   /**
-   * Counts a waiting message that the stream no longer has as lost, unless a line in `copies` tracks the message.
-   * `copies` are the lines of the streams that mirror or source this stream. Use it only on a line without a consumer.
+   * Counts a waiting message that the stream no longer has as lost, unless another stream has copied it. `copies` are
+   * the lines of the streams that mirror or source this stream. It must be empty if this line has a consumer.
    */
   loseUnlessCopied(id: number, cause: LossCause, copies: readonly LineLedger[]): void {
     if (!copies.some((copy) => copy.knows(id) && !copy.#released.has(id))) return this.lose(id, cause);
@@ -240,7 +246,8 @@ export class LineLedger {
     const publication = this.#publications.publicationOf(id);
     const { isCritical, subjects } = this.line;
     if (this.isRepublished || publication === undefined) return isCritical;
-    // The message is also critical if a mapping has brought it from another subject to this loss-critical line.
+    // A message of a subject that is not loss-critical still counts as critical if a mapping has redirected it to a
+    // loss-critical line.
     return (
       publication.isCritical ||
       (isCritical && publication.element.startsWith('subject ') && !subjects.includes(publication.name))

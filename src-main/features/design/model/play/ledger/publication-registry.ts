@@ -3,7 +3,7 @@ import type { Publication } from '../plan.ts';
 /** The size of each publication's range of ids: id = publication number × this constant + message number. */
 const IDS_PER_PUBLICATION = 2 ** 32;
 
-/** A publication with the number of its messages, and the lines on which any of them was expected. */
+/** A publication, how many messages it has sent, and every line on which one of those messages was expected. */
 interface PublicationRecord<Line> {
   publication: Publication;
   sent: number;

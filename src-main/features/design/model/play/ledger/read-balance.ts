@@ -13,8 +13,8 @@ export interface BalanceContext {
 const UNMEASURED = { sent: null, stored: null, handled: null, waiting: null, lost: null, twice: null, losses: [] };
 
 /**
- * Returns the rows of the balance. A line that is unplanned, or that an edit has removed, gets a row only if it has
- * counts to show.
+ * Returns the rows of the balance. Two kinds of line get a row only if they have counts to show: a line on which the
+ * design expects no messages, and a line that an edit has removed.
  */
 export function readBalance(ledger: Ledger, context: BalanceContext): BalanceRow[] {
   const isShown = (tracked: LineLedger): boolean => {
@@ -56,8 +56,9 @@ function figuresOf(
       return { cause, count: ids.size, critical, text, cure: tracked.isRemoved ? null : cure };
     })
     .toSorted((a, b) => b.count - a.count);
-  // Keep the counts that were measured before the user's program replaced the stand-in. Report a count of zero as
-  // unmeasured, because it would falsely suggest that nothing has happened since.
+  // The counts for a line on which the user's program has replaced a stand-in. Keep the losses and repeats that were
+  // measured before. Report zero as unmeasured (`null`), because 0 would falsely suggest that there have been none
+  // since.
   const partly = {
     ...UNMEASURED,
     lost: tracked.lostCount || null,

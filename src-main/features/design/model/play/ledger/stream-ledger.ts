@@ -10,8 +10,8 @@ const GRACE_MS = 900;
 const MAX_INDEXED = 300_000;
 
 /**
- * The longest delay between a stream storing a message and Jetlab identifying it. It is added to the message's age when
- * the stream has a `max_age`.
+ * The longest expected delay from when a stream stores a message until Jetlab learns the message's sequence. For a
+ * stream with `max_age`, it is added to the measured age of a removed message.
  */
 const MAX_INDEX_DELAY_MS = 1_000;
 
@@ -35,7 +35,7 @@ export class StreamLedger {
   rest: LineLedger | null = null;
   /** The streams that mirror or source this one. */
   copies: StreamLedger[] = [];
-  /** The highest sequence that is known to be used. */
+  /** The highest sequence that the stream is known to have assigned. */
   lastSeq = 0;
   /** Increases each time the stream loses its messages and restarts its sequence numbers. */
   generation = 0;
@@ -44,11 +44,11 @@ export class StreamLedger {
   /** The last time at which this stream was known to have copied every message of its mirror or source origins. */
   copiedAt = -Infinity;
   /**
-   * Whether the stream has removed unread messages that the ledger had already forgotten because of `MAX_INDEXED`. Such
-   * removals cannot be judged.
+   * Whether the stream has removed unread messages that the ledger had already forgotten because of `MAX_INDEXED`.
+   * Jetlab cannot tell whether such removals are losses.
    */
   hasUnfollowedRemovals = false;
-  /** The limits by which the stream has been seen to remove messages. */
+  /** The limits, such as `max_bytes`, that Jetlab has seen the stream reach, so that they made it remove messages. */
   readonly reachedLimits = new Set<string>();
   /** Maps each sequence to its message; the value is `null` if no stand-in has sent the message. */
   readonly #index = new Map<number, { id: number; subject: string; at: number } | null>();
@@ -100,8 +100,8 @@ export class StreamLedger {
       line.stored.add(id);
       if (waiting === undefined) continue;
       Object.assign(waiting, { seq, expected: null, missingSince: null });
-      // On the line without a consumer, a stored message counts as handled. With interest retention, wait for a poll to
-      // show whether the stream has kept it.
+      // On `rest`, the line for messages that no consumer gets, a stored message counts as handled. With interest
+      // retention, wait for a poll to show whether the stream has kept the message.
       if (line !== this.rest || this.#keepsByInterest) continue;
       line.handle(id);
       if (!isIndexed) this.#release(seq, { id, subject, at: now }, now);
@@ -181,8 +181,8 @@ export class StreamLedger {
   }
 
   /**
-   * Compares the waiting messages with a poll, and settles each message that the stream no longer has or that its
-   * consumer has passed.
+   * Compares the waiting messages with one poll of the stream. Decides the outcome of each message that the stream no
+   * longer has, or that its consumer will no longer deliver.
    */
   audit(reading: StreamReading): void {
     this.lastSeq = Math.max(this.lastSeq, reading.lastSeq);
@@ -262,14 +262,13 @@ export class StreamLedger {
     if ((origin === null ? this.indexedAt : this.copiedAt) < since + GRACE_MS) return;
     if (cause === 'node-lost') return this.#loseRemoved(line, id, cause);
     if (cause !== 'not-copied') return line.lose(id, this.#missed.size === 0 ? cause : 'unconfirmed');
-    // A gap in the sequences can mean that the stream copied the message and removed it. But a mirror also has a gap
-    // where it has not copied a message. So assume a removal only if the stream has limits or interest retention.
+    // Decide whether the missing message was never copied, or was copied and then removed. Both can leave a gap in a
+    // mirror's sequences. So assume a removal only if there is a gap and the stream has limits or interest retention.
     if (this.#missed.size === 0 || !(this.#hasLimits || this.#keepsByInterest || this.reachedLimits.size > 0)) {
       if (origin !== null) line.missedOrigins.add(origin);
       return line.lose(id, cause);
     }
-    // The origin stream has acked the message, so this stream must have copied it and removed the copy between two
-    // polls.
+    // Assume that this stream copied the message, which its origin has acked, and removed the copy between two polls.
     line.stored.add(id);
     if (line !== this.rest || this.#keepsByInterest)
       return this.#loseRemoved(line, id, this.#removalCause(line, subject, Infinity));
@@ -294,8 +293,8 @@ export class StreamLedger {
     if (askedAt - waiting.missingSince < GRACE_MS) return;
     const config = line.line.consumer?.config ?? {};
     const isRemovedByAck = (this.stream.config['retention'] ?? 'limits') !== 'limits';
-    // Count the message as handled if the consumer passed it while the user's program was the reader: Jetlab missed the
-    // ack, or the consumer uses no acks.
+    // If the user's program was the reader and the consumer has moved past the message, count the message as handled.
+    // Either Jetlab missed the ack, or the consumer uses no acks.
     if (isPassed && waiting.expectedAt < line.ownReaderUntil && (!isGone || isRemovedByAck)) line.handle(id);
     else if (isGone) this.#loseRemoved(line, id, this.#removalCause(line, waiting.subject, waiting.seq ?? Infinity));
     else if (waiting.deliveries > 0) line.lose(id, isLimit(config['max_deliver']) ? 'max-deliver' : 'handler-failed');

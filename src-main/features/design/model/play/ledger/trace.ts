@@ -68,7 +68,7 @@ export function traceSteps(
   return [...withFailures(passed, passes), ...new Map(open.map((step) => [`${step.from} ${step.to}`, step])).values()];
 }
 
-/** Adds one step for the failures of each reader, before the step in which it handles the message. */
+/** Inserts one step for each reader that failed on the message, before the step in which that reader handles it. */
 function withFailures(passed: readonly TraceStep[], passes: readonly TimedPass[]): TraceStep[] {
   const steps = [...passed];
   const failed = passes.filter(({ hasFailed }) => hasFailed);
@@ -82,8 +82,8 @@ function withFailures(passed: readonly TraceStep[], passes: readonly TimedPass[]
 }
 
 /**
- * Reorders the passes so that a message enters a stream or subject before it leaves it. They can be recorded in the
- * wrong order, because a reader can get a message before the publisher gets its ack.
+ * Sorts the hops of a message, so that it enters a stream or subject before it leaves it. The hops can be recorded out
+ * of order, because a reader can get a message before the publisher gets its ack.
  */
 function inCausalOrder(passes: readonly TimedPass[]): TimedPass[] {
   const ordered: TimedPass[] = [];
