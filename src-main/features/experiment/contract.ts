@@ -22,7 +22,7 @@ export const experiment = {
   'experiment.runs': topic({ past: 'live', params: z.null(), value: z.array(RunSummary) }),
   'experiment.files': topic({ past: 'live', params: z.null(), value: z.array(ExperimentEntry) }),
   'experiment.read': command({ effect: 'local', input: oneFile, output: z.object({ text: z.string() }) }),
-  /** Saves a file in the workspace, even if it has errors, and returns the errors. */
+  /** Saves an experiment file in the workspace, even if its text has errors, and returns those errors. */
   'experiment.save': command({
     effect: 'local',
     input: z.object({ file: ExperimentFileName, text }),
@@ -31,7 +31,10 @@ export const experiment = {
   'experiment.remove': command({ effect: 'local', input: z.object({ file: ExperimentFileName }), output: z.null() }),
   /** Checks the text of an experiment file, and returns its errors in the order of the text; empty if it is valid. */
   'experiment.check': command({ effect: 'local', input: z.object({ text }), output: z.array(FileProblem) }),
-  /** Changes one value in the text and keeps comments and everything else. Without `value`, removes it. */
+  /**
+   * Changes the value at `path` in an experiment's text, and keeps comments and everything else. If `value` is omitted,
+   * removes the value at `path`.
+   */
   'experiment.edit': command({
     effect: 'local',
     input: z.object({ text, path, value: z.unknown().optional() }),

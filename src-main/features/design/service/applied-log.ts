@@ -9,15 +9,16 @@ const KEPT = 100;
 const FILE = /^(\d{13}-\w+)\.json$/;
 
 /**
- * Stores the history of applies (each time that a design was applied to a cluster): one file for each, with the data
- * that Jetlab needs to undo it.
+ * Stores the history of applies. An apply is one application of a design to a cluster. Each apply has its own file,
+ * with the data that Jetlab needs to undo it.
  */
 export class AppliedLog {
   /** The recorded applies, newest first. */
   readonly list: Cell<Applied[]>;
   readonly #dir: string;
   /**
-   * The ids of the applies in progress. Their files already describe them as interrupted, so the list leaves them out.
+   * The ids of the applies in progress, which `list` leaves out. Until an apply ends, its file marks it as interrupted,
+   * in case the process is killed.
    */
   readonly #running = new Set<string>();
   #readAt: number | null = null;
@@ -28,8 +29,8 @@ export class AppliedLog {
   }
 
   /**
-   * Returns the list, and rereads it if the folder has changed. The folder can change because the command line writes
-   * to it too when the target is not the lab.
+   * Returns the recorded applies, and rereads them if the folder has changed. Another process can change the folder:
+   * the command line writes to it directly when the target is not the lab.
    */
   now(): readonly Applied[] {
     if (this.#changedAt !== this.#readAt) {
@@ -47,8 +48,8 @@ export class AppliedLog {
   }
 
   /**
-   * Returns the apply that carried out a rename phase: `applied` itself, or the one that it undid or redid, following
-   * the chain of undos. `null` if `applied` concerns no rename.
+   * Finds the apply that carried out a phase of a subject rename. Starts at `applied`, and goes from each undo to the
+   * apply that it undid. Returns `null` if none of these applies is a rename phase.
    */
   phaseOf(applied: Applied): Applied | null {
     if (applied.rename !== null) return applied;
@@ -57,7 +58,8 @@ export class AppliedLog {
   }
 
   /**
-   * Saves a provisional record, which remains if the process is killed before the apply's next `saveProgress` or `add`.
+   * Saves a provisional record of a running apply. The next `saveProgress` or `add` overwrites it, so it remains only
+   * if the process is killed first.
    */
   saveProgress(record: AppliedRecord): void {
     this.#running.add(record.id);
@@ -75,7 +77,8 @@ export class AppliedLog {
   }
 
   /**
-   * Marks an apply as undone. If that apply was itself an undo, the apply that it undid is marked as in effect again.
+   * Marks the apply `id` as undone. If `id` was itself the undo of an earlier apply, marks the earlier apply as in
+   * effect again.
    *
    * @param at the time of the undo; `null` marks the apply `id` as in effect again
    */

@@ -30,9 +30,9 @@ export interface ApplierOptions {
   /** Saves streams before an apply deletes them. */
   keeper: StreamSnapshots;
   losses: LossLog | null;
-  /** `null` if applies need not be undone later. */
+  /** Records each apply, so that it can be undone later; `null` if that is not needed. */
   log: AppliedLog | null;
-  /** `null` if the caller reports an interruption itself. */
+  /** Lets the next start report an interrupted apply; `null` if the caller reports an interruption itself. */
   journal: Journal | null;
 }
 
@@ -68,7 +68,10 @@ export class Applier {
     return this.#options.extras?.present ?? { mappings: [], roles: [] };
   }
 
-  /** The steps from the present cluster to each of the goals, in their order. */
+  /**
+   * Plans the steps that change the cluster from its current state, `live`, to each of the goals. Returns them as one
+   * list, in the order of the goals.
+   */
   async stepsTo(targets: readonly PhaseGoal[], live: LiveAssets): Promise<ApplyStep[]> {
     const steps: ApplyStep[] = [];
     for (const { design, remove } of targets) {

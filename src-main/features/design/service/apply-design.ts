@@ -11,8 +11,8 @@ import { rollBack } from './roll-back.ts';
 export interface ApplyParts extends RequestParts {
   losses: LossLog | null;
   /**
-   * Called just before each request to the servers, with the report to keep in case the process exits during that
-   * request.
+   * Called just before each request to the servers. `report` marks the current step as interrupted, and is meant to be
+   * saved in case the process exits during the request.
    */
   onProgress(report: ApplyReport, kept: readonly Kept[]): void;
 }

@@ -5,7 +5,8 @@ import { streamNames } from '#features/stream/service/stream-names.ts';
 import type { Target } from '#features/target/service/target.ts';
 
 /**
- * Asks the servers who would receive a message: the JetStream API for streams, /subsz of each node for clients.
+ * Finds the streams and clients that would receive a message on `subject`. Asks the JetStream API for the streams, and
+ * each node's /subsz for the clients.
  *
  * @param mappings the account's mappings, which can redirect the message to other streams
  */

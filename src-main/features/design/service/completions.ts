@@ -17,7 +17,10 @@ interface Read {
   design: Promise<Design | null>;
 }
 
-/** Completes subjects in input fields from the workspace's designs. Reads a design again when its file has changed. */
+/**
+ * Suggests subjects from the workspace's designs, for autocompletion in input fields. Reads a design again when its
+ * file has changed.
+ */
 export class Completions {
   readonly #reader: DesignReader;
   #read = new Map<string, Read>();

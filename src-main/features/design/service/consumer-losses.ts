@@ -6,7 +6,10 @@ import type { ApplyStep } from '../model/cluster/apply-plan.ts';
 
 const POSITION = 'The consumer has delivered messages, and a new one does not know which are acked.';
 
-/** How a step changes which messages its stream retains; `null` if it does not. */
+/**
+ * Returns the stream and the change of consumer interest if a step deletes or updates a consumer; otherwise `null`.
+ * Such a change can make the stream delete messages.
+ */
 export function interestChangeOf({
   request,
 }: Pick<ApplyStep, 'request'>): { stream: string; change: InterestChange } | null {
@@ -24,7 +27,10 @@ export function interestChangeOf({
   }
 }
 
-/** Adds to each consumer step the messages that the stream will delete as a result. */
+/**
+ * For each step that deletes or updates a consumer, adds to `loses` a description of the messages that the stream will
+ * delete as a result.
+ */
 export async function withConsumerLosses(steps: readonly ApplyStep[], account: AccountSession): Promise<ApplyStep[]> {
   return Promise.all(
     steps.map(async (planned) => {

@@ -144,7 +144,7 @@ export class DesignFiles {
     return this.isLinked(id) || namesIn(this.#dir).includes(`${id}.yaml`);
   }
 
-  /** The path of a design's file, also if it does not exist. */
+  /** Returns the path of a design's file, whether or not the file exists. */
   pathOf(id: string): string {
     return this.#path(id);
   }

@@ -159,8 +159,8 @@ export class DesignService {
     if (this.#simulation.isRunning) throw designError('simulation-running', {});
     if (!planned.subjects.some((subject) => (subject.rate ?? 0) > 0))
       throw designError('design-idle', { id: planned.name });
-    // Read `target.run` before calling `clientUrls()`. If the lab is stopped, `run` throws the error that the user
-    // should see.
+    // Read `target.run` before calling `clientUrls()`: if the lab is stopped, the getter `run` throws the error that
+    // the user should see.
     const { over, logins } = this.#options.target.run;
     const servers = this.#options.clientUrls();
     const connection = await connect({

@@ -80,7 +80,7 @@ test('applies, compares, simulates, discovers and changes a design on a real clu
     (await host.call('design.compare', { design })).differences.filter((difference) => difference.state !== 'same'),
   ).toEqual([]);
 
-  // Jetlab reports in advance what the server cannot change, and then does nothing.
+  // Jetlab knows that the server would refuse this change of retention, so it reports that and runs no step.
   const refused = await host.call('design.apply', {
     design: { text: ORDERS.replace('retention: workqueue', 'retention: limits') },
   });
@@ -89,7 +89,7 @@ test('applies, compares, simulates, discovers and changes a design on a real clu
     'you cannot change a stream to a work queue, or a work queue to something else',
   ]);
 
-  // Jetlab deletes nothing in the lab unless the call names it.
+  // A stream, mapping or role that is missing from the design is deleted only if `remove` names it.
   const less = ORDERS.slice(0, ORDERS.indexOf('streams:'));
   expect((await host.call('design.apply', { design: { text: less } })).outcome).toBe('nothing-to-do');
   const gone = await host.call('design.apply', {

@@ -10,7 +10,7 @@ import { parseDesign } from '../model/text/parse.ts';
 import type { DesignFiles } from './design-files.ts';
 
 /**
- * Applies canvas gestures to a design's file. Lines of the file that they do not affect stay unchanged.
+ * Applies edits made on the canvas (gestures) to a design's file. Changes only the text lines that the edits affect.
  *
  * @throws JetlabError `not-allowed` if the text has errors or a gesture is refused
  */

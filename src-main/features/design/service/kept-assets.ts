@@ -39,8 +39,8 @@ function losingStream({ request, loses }: ApplyStep): string | null {
 }
 
 /**
- * Marks the steps that cannot be undone, and orders the steps so that nothing is lost if one fails: updates with a
- * permanent effect follow the other changes, and deletions come last, the reversible ones first.
+ * Marks the steps that cannot be undone, and moves them late, so that a failure of another step loses no data. The
+ * order is: ordinary changes, updates with a permanent effect, reversible deletions, irreversible deletions.
  */
 export async function withIrreversible(
   steps: readonly ApplyStep[],
@@ -74,9 +74,9 @@ async function markIrreversible(planned: ApplyStep, live: LiveAssets, snapshots:
   const textsOf = (wanted: 'deletes' | 'locks') =>
     (changes ?? []).flatMap(({ kind, text }) => (kind === wanted ? [text] : []));
   const [deletions, reasons] = [textsOf('deletes'), textsOf('locks')];
-  // Prefer the deletions that were predicted from the stream's content to those in the plan. The plan compares only
-  // configurations, so it has no message counts. It also misses a stream that is already over its limits and would now
-  // begin to discard old messages.
+  // Replace the planned `loses` with the deletions predicted from the stream's content. The planner compares only
+  // configurations, so it has no message counts. The planner also misses a stream that is already over its limits and
+  // would now begin to discard old messages.
   const step = { ...planned };
   if (deletions.length > 0) {
     step.loses = deletions.map(clause);
@@ -109,8 +109,8 @@ export async function keepBefore(step: ApplyStep, account: AccountSession, snaps
   const stream = losingStream(step);
   if (stream === null) return null;
   const { last, messages } = await stateOf(account, stream);
-  // Take a snapshot before an update even if the update is marked irreversible. It may be irreversible only because it
-  // locks the stream, and then the stream's messages can still be saved.
+  // Take a snapshot before an update even if the update is marked irreversible. The reason may be only a setting that
+  // cannot be changed back, and then a snapshot can still save the stream's messages.
   const canSave = step.irreversible === null || step.does === 'update';
   const id = canSave ? await snapshots.takeBefore(stream, 'changed by applying a design') : null;
   const isHarmless = step.does === 'update' && step.question === undefined;

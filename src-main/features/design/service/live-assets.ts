@@ -11,7 +11,10 @@ import type { PlannedConsumer, PlannedStream } from '../model/document.ts';
 const INFO_TIMEOUT_MS = 1_500;
 const AT_ONCE = 16;
 
-/** Reads the current streams, consumers, mappings and users. Streams that do not respond are listed by name. */
+/**
+ * Reads the cluster's current streams and consumers, and adds the mappings and users from `extras`. The names of
+ * streams that do not respond are returned in `silent`.
+ */
 export async function readLiveAssets(account: AccountSession, extras: AccountExtras): Promise<LiveAssets> {
   const names = await streamNames(account);
   const streams: PlannedStream[] = [];

@@ -10,7 +10,10 @@ type ClientOn = Client & { node: string };
  */
 const OWN = /^jetlab-(?!load|simulation|experiment|rehearsal)/;
 
-/** Clients and their subscriptions; `null` if this login may not list them. */
+/**
+ * Returns the clients that subscribe to a subject for which `matters` is true; `null` if Jetlab's login may not list
+ * clients.
+ */
 export async function subscribersOf(target: Target, matters: (subject: string) => boolean): Promise<NameUser[] | null> {
   const clients = await clientsEverywhere(target);
   return (
@@ -31,9 +34,9 @@ export async function subscribersOf(target: Target, matters: (subject: string) =
 }
 
 /**
- * Returns the clients that publish within `forMs`, with their subjects, as observed in the lab's client links. Returns
- * `null` for remote servers, which do not report publishers, and if the lab has a WebSocket or MQTT client, whose
- * messages the links cannot read.
+ * Watches the lab's client links for `forMs`, and returns the clients that published, with their subjects. Returns
+ * `null` for remote servers, which do not report publishers. Also returns `null` if the lab has a WebSocket or MQTT
+ * client, because the links cannot parse those protocols.
  */
 export async function publishersOf(
   target: Target,

@@ -8,7 +8,8 @@ import { perform, type RequestParts } from './perform-request.ts';
 
 /**
  * Undoes the steps before a failed one, last first, and writes each result into the report. Applications keep
- * publishing meanwhile, so it never replaces a stream by a snapshot, and never deletes a stream that has acked messages.
+ * publishing meanwhile, so the rollback never replaces a stream with a snapshot, and never deletes a stream that has
+ * stored a message.
  */
 export async function rollBack(
   parts: RequestParts,
@@ -38,8 +39,9 @@ export async function rollBack(
 }
 
 /**
- * Prepares the deletion of a stream that the step has created: checks that it has received no message, and removes its
- * subjects so that none can arrive. A stream without subjects needs no check, because it holds only copies.
+ * Prepares the deletion of a stream that the step has created. Checks that the stream has received no message, and
+ * removes its subjects so that no message can arrive. A mirror or sourcing stream without subjects needs no check,
+ * because it holds only copies.
  *
  * @throws JetlabError `design-stream-in-use` if a message has arrived. The stream then keeps its subjects
  */

@@ -20,7 +20,10 @@ interface EnvironmentOptions {
   reader: DesignReader;
 }
 
-/** Reads several clusters or designs at once. An unreadable one becomes a column that shows the error. */
+/**
+ * Serves the commands that compare several clusters or designs side by side. If one of them cannot be read, its column
+ * of the comparison shows the error.
+ */
 export function serveEnvironments({ open, reader }: EnvironmentOptions): Served<typeof environment> {
   const read = async (side: EnvironmentSide, plan: 'stated' | 'complete'): Promise<NonNullable<Environment>> => {
     if (isDesign(side)) return plannedEnvironment(await reader.read(side.design, 'apply'), side.environment, plan);

@@ -32,7 +32,7 @@ interface SyncParts {
 /** The error codes with which a rollback deliberately leaves a change in effect. The sync can continue after them. */
 const KEPT_ON_PURPOSE = new Set<unknown>(['design-stream-in-use', 'design-messages-gone']);
 
-/** Serves the commands with which a project keeps its lab in step with its design. */
+/** Serves the sync commands, which change a project's lab to match the project's design. */
 export function serveSync(parts: SyncParts): Served<typeof sync> {
   const { applier } = parts;
   return serve(sync, {
@@ -115,8 +115,8 @@ async function plan(parts: SyncParts, source: SyncSource): Promise<SyncPlan> {
   const unknown = [...sections.map((key) => [key]), ...unknownConfigFields(whole, followed)];
   const parsed = changes.length + unknown.length > 0 ? parsedIfQuick(source.file?.text) : null;
   const lineOf = (path: (string | number)[] | null) => (path && parsed?.locate(path).line) ?? null;
-  // If the file has unknown sections, add a warning to deletions: a misspelt section, such as `consumer:`, looks as if
-  // all its items had been removed from the design.
+  // If the file has unknown top-level keys, add a warning to each deletion. A misspelt key, such as `consumer:`, makes
+  // it look as if all items under it had been removed from the design.
   const doubt = sections.length === 0 ? null : `The file may still list it, under ${sections.join(' or ')}.`;
   return {
     changes: changes.map((change) => ({

@@ -6,7 +6,7 @@ import type { Design } from '../model/document.ts';
 import { placeholdersByName, sampleSubject } from '../model/placeholder.ts';
 import { DEFAULT_SIZE, paddedPayload, payloadText } from '../model/play/payload.ts';
 
-/** The timeout of the last flush, which never completes without a server. */
+/** The timeout of the final flush. Without it, the flush would wait forever if no server is reachable. */
 const FLUSH_MS = 1_000;
 const TICK_MS = 20;
 /** The maximum number of messages in one tick, so that the host can still respond to other requests. */
@@ -24,7 +24,10 @@ interface Publication {
   seed: number;
 }
 
-/** Publishes messages as planned: rates, sizes and generated values for placeholders, over one client connection. */
+/**
+ * Simulates a design's traffic over one client connection. Publishes on each subject at its planned rate and size, with
+ * generated values for the placeholders.
+ */
 export class SimulationRun {
   readonly status: Cell<Simulation> = new Cell<Simulation>({ at: 'idle' });
   #publications: Publication[] = [];

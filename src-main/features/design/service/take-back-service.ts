@@ -118,8 +118,8 @@ export class TakeBackService {
   }
 
   /**
-   * Requires that the phases of a rename are undone in order. Otherwise streams would expect names that no message gets
-   * any more.
+   * Throws unless the phases of a subject rename are undone last first, and redone in their original order. In any
+   * other order, streams would listen on subjects that no message has any more.
    */
   #requireInOrder(record: Applied, phase: Applied): void {
     const others = this.#options.log

@@ -4,8 +4,7 @@ import { isDelivery } from '#features/message/model/passing.ts';
 /** How many messages to examine per second. The others are only counted. */
 const MAX_EXAMINED = 20_000;
 /**
- * The maximum number of distinct subjects to remember. If there are more, the reported share of examined messages
- * drops.
+ * The maximum number of distinct subjects to remember. Messages on further subjects are counted, but not as examined.
  */
 const KEPT = 50_000;
 

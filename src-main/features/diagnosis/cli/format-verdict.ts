@@ -9,7 +9,10 @@ import type { ShownVerdict } from '../model/for-target.ts';
 import { shortEvidence } from '../model/short-evidence.ts';
 import { remedyLines } from './format-remedy.ts';
 
-/** The answer of `jetlab why`: the balance, the findings, the facts, and what was not checked. */
+/**
+ * Formats the output of `jetlab why`: the message counts (the balance), the findings, related facts, and what was not
+ * checked.
+ */
 export function verdictLines(verdict: ShownVerdict, style: Style, isVerbose = false): string[] {
   const { at, balance, findings, checks, next } = verdict;
   const list = (title: string, result: 'ruled-out' | 'not-checked'): string[] => {

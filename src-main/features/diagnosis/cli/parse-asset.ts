@@ -2,8 +2,10 @@ import type { Asset } from '../model/asset.ts';
 
 /**
  * Parses the asset that a user names: the node `n2`, its connection `n2:12`, the consumer `ORDERS/billing`, a bucket as
- * `kv/NAME`, `obj/NAME` or `object/NAME`. Anything else is the name of a stream, a bucket or a remote server. That
- * includes `n10`, which the host takes for a node only if no stream has this name.
+ * `kv/NAME`, `obj/NAME` or `object/NAME`.
+ *
+ * Any other name is returned with the kind `stream`, although it can also mean a bucket or a remote server. That
+ * includes node names from `n10` on: the host treats them as nodes only if no stream has the name.
  */
 export function parseAsset(what: string): Asset {
   const [, node, cid] = /^(n[1-9](?:\d+(?=:))?)(?::(\d+))?$/.exec(what) ?? [];

@@ -20,7 +20,7 @@ beforeAll(async () => {
   vi.stubEnv('XDG_CONFIG_HOME', config);
   lab = await CliLab.up();
   vi.unstubAllEnvs();
-  // Use every node, because the last test kills one.
+  // List the addresses of all nodes, because the last test kills one node.
   const servers = [0, 1, 2].map((offset) => `nats://127.0.0.1:${lab.firstPort + offset}`);
   writeFileSync(join(config, 'nats/context/same.json'), JSON.stringify({ url: servers.join(',') }));
   connection = await connect({ servers });

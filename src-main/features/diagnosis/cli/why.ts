@@ -122,7 +122,7 @@ function headersOf({ header: own = [], messageId, expectedStream, expectedLastSe
   return [...own, ...all.flatMap(([name, value]): [string, string][] => (value === undefined ? [] : [[name, value]]))];
 }
 
-/** Saves the servers' reports to a case file, and diagnoses exactly that data. */
+/** Reads the facts for a diagnosis from the servers, saves them to a case file, and diagnoses exactly those facts. */
 async function saved(cli: Cli, question: Question, file: string): Promise<OnServers<Verdict>> {
   const { judgeCase, writeCase } = await import('../model/case-file.ts');
   const { result: found, to } = await askServers(cli, (host) => host.call('doctor.case', question));

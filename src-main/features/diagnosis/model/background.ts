@@ -12,7 +12,13 @@ import type { Rule } from './rule.ts';
 const RecentChange = z.object({
   at: z.number(),
   text: z.string(),
-  /** `wipe`: a node that has a replica lost its disk. `removal`: messages were purged or deleted. `deletion`: the consumer was deleted. `unacked`: the stream deleted a delivered message before its ack. `restart`: a node that has the consumer's state in memory was started. */
+  /**
+   * `wipe`: a node that has a replica lost its disk.
+   * `removal`: messages were purged or deleted.
+   * `deletion`: the consumer was deleted.
+   * `unacked`: the stream deleted a delivered message before its ack.
+   * `restart`: a node that has the consumer's state in memory was started.
+   */
   kind: z.enum(['wipe', 'removal', 'reset', 'deletion', 'unacked', 'restart', 'other']),
 });
 export type RecentChange = z.infer<typeof RecentChange>;
@@ -29,8 +35,8 @@ const NewestMessages = z.object({
 export type NewestMessages = z.infer<typeof NewestMessages>;
 
 /**
- * The context that a diagnosis shows beside the counters: recent changes, other readers, and remarks of the servers. A
- * part that Jetlab could not read is `null`.
+ * The context that a diagnosis shows beside the counters: recent changes, other readers of the same subjects, and
+ * errors that the servers reported. A part that Jetlab could not read is `null`.
  */
 export const Background = z.object({
   /** Recent changes of the stream or consumer, newest first. */
@@ -49,7 +55,7 @@ export const Background = z.object({
   /** Clients that subscribe to the same subjects with core NATS. */
   subscribers: z.array(Listener).nullable(),
   newest: NewestMessages.nullable(),
-  /** The error, missing and offline entries from the servers' responses, in the servers' own words. */
+  /** What the servers' responses report as errors, as missing or as offline, in the servers' own words. */
   remarks: z.array(z.string()),
 });
 export type Background = z.infer<typeof Background>;

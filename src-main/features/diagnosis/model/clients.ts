@@ -32,7 +32,7 @@ export type Denial = z.infer<typeof Denial>;
 export const Pull = z.object({
   client: Connection.nullable(),
   batch: z.number().nullable(),
-  /** Milliseconds. */
+  /** The request's `expires`, in milliseconds. */
   expires: z.number().nullable(),
   maxBytes: z.number().nullable(),
   noWait: z.boolean(),

@@ -7,7 +7,7 @@ const catalogue = {
   }),
 };
 
-/** Creates an error about `jetlab why`. */
+/** Creates an error of the diagnosis feature (`jetlab why`). */
 export const diagnosisError = defineErrors(catalogue);
 
 declare module '#domain/errors.ts' {

@@ -10,9 +10,10 @@ export type ShownVerdict = Omit<Verdict, 'findings'> & { findings: Shown<Finding
 export type ShownReport = Omit<HealthReport, 'findings'> & { findings: Shown<HealthFinding>[] };
 
 /**
- * Prepares a verdict or a report for printing: its commands name the target, so they can be run as they are.
+ * Prepares a verdict or a health report for printing. Adds the target's options to the command of each remedy, so that
+ * the user can run the command unchanged.
  *
- * @param to how `nats` reaches the servers; `null` for data that was read from a file
+ * @param to how the `nats` CLI reaches the servers; `null` for data that was read from a file
  */
 export function forTarget(reported: HealthReport, target: CommandTarget, to: Destination | null): ShownReport;
 export function forTarget(reported: Verdict, target: CommandTarget, to: Destination | null): ShownVerdict;
@@ -24,7 +25,7 @@ export function forTarget(reported: HealthReport | Verdict, target: CommandTarge
   return { ...reported, findings: reported.findings.map(shown) };
 }
 
-/** One remedy, with its commands for this target. */
+/** Returns a remedy with the target's options added to its Jetlab command and its `nats` command. */
 export function remedyFor(remedy: Remedy, target: CommandTarget, to: Destination | null): ShownRemedy {
   const { command, nats = null } = remedy;
   return { ...remedy, command: command && commandOn(target, command), nats: nats && to && natsOn(to, nats) };

@@ -24,7 +24,7 @@ export function moment(at: number): string {
   return `${new Date(at).toISOString().slice(0, 19)}Z`;
 }
 
-/** Advice without a button or a command. */
+/** Creates a remedy that is only a text, without a button or a command. */
 export const advice = (text: string): Remedy => ({ text, command: null });
 
 /** A remedy with a Jetlab command and its `nats` equivalent. Each argument becomes one shell word. */
@@ -32,7 +32,7 @@ export function command(text: string, ...words: readonly string[]): Remedy {
   return { text, command: plainCommand(...words), nats: natsFor(words) };
 }
 
-/** Adds a window action to a remedy, which keeps its equivalent command if it has one. */
+/** Adds a window action to a remedy. The remedy's commands, if any, stay as they are. */
 export function action(id: string, on: Record<string, string>, remedy: Remedy): Remedy {
   return { ...remedy, action: { id, on } };
 }

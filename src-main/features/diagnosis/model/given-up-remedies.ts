@@ -7,13 +7,14 @@ interface GivenUpCase {
   retention: string | undefined;
   /** Whether the servers can reset this consumer. */
   canReset: boolean;
-  /** Whether a stream has stored advisories about given-up messages. */
+  /** Whether some stream stores the advisories about this consumer's messages that reached `max_deliver`. */
   hasDeadLetters?: boolean;
 }
 
 /**
- * Returns the ways to get back the messages that a consumer gave up. A reset is offered only for a work queue, because
- * it has deleted the acked messages. In any other stream, a reset would deliver the acked messages again too.
+ * Returns the remedies that get back the messages that a consumer gave up after `max_deliver`. A consumer reset is
+ * offered only on a work-queue stream, which has deleted the acked messages. On any other stream, a reset would deliver
+ * the acked messages again too.
  */
 export function givenUpRemedies({ stream, consumer, retention, canReset, hasDeadLetters }: GivenUpCase): Remedy[] {
   const text = 'Correct the client, then deliver every message without an ack again. This deletes nothing';

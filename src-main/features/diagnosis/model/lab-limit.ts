@@ -4,8 +4,9 @@ import type { Remedy } from './finding.ts';
 import { advice } from './format.ts';
 
 /**
- * If a value in a finding is a limit of the lab, returns a sentence to append to the cause (with a leading space) and
- * how to change the limit. Otherwise both are empty.
+ * Explains a limit that comes from the lab's settings. If the user has set the limit `name` to `value` there, returns a
+ * sentence to append to a finding's cause (with a leading space) and a remedy that changes the limit. Otherwise both
+ * are empty.
  */
 export function labLimit(
   limits: LabLimits | undefined,

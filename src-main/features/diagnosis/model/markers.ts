@@ -5,7 +5,7 @@ import { kvBucketOf } from '#features/kv/model/kv-key.ts';
 import type { Remedy } from './finding.ts';
 import { action, command } from './format.ts';
 
-/** The action of the window that removes the markers of deleted keys. */
+/** The id of the window action that removes a KV bucket's delete markers. */
 export const COMPACT_ACTION = 'kv.compact';
 
 /** Describes how much of a KV bucket consists of delete markers: "77 of 79 messages are markers of deleted keys". */

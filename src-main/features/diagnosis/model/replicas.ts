@@ -39,7 +39,7 @@ export function reviveAll(replicas: readonly Replica[]): Remedy[] {
 export const isAway = ({ isDown, silentMs, current }: Replica): boolean =>
   isDown || (silentMs === null ? !current : silentMs > SILENT_MS);
 
-/** Why a stream or a consumer with these members has no leader. */
+/** Returns a text that explains why the stream or consumer `name` has no leader. `members` are all its replicas. */
 export function noLeaderFor(name: string, members: readonly Replica[]): string {
   const away = members.filter(isAway).map(({ node }) => node);
   const [current, needed] = [members.filter((member) => member.current).length, Math.floor(members.length / 2) + 1];
@@ -66,7 +66,10 @@ function stateOf({ isDown, current, lag, silentMs }: Replica): string {
   return current ? 'current' : lag === 0 ? 'not current' : `${lag} entries behind`;
 }
 
-/** When the last of the unreachable replicas stopped responding. */
+/**
+ * Returns the most recent time at which one of the unreachable replicas stopped responding; `null` if no such time is
+ * known.
+ */
 export function sinceSilent(replicas: readonly Replica[], now: number): number | null {
   const silent = replicas.filter(isAway).flatMap(({ silentMs }) => silentMs ?? []);
   return silent.length === 0 ? null : now - Math.min(...silent);

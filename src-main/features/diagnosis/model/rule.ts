@@ -7,7 +7,10 @@ export type Cause = Omit<Finding, 'code'>;
 /** A diagnosis rule, which detects one cause of a problem. */
 export interface Rule<Case> {
   code: string;
-  /** Marks a side finding that is not a full explanation, so later rules still run. */
+  /**
+   * Set if the rule's finding is a side finding, not a full explanation. Later rules still run after such a finding,
+   * and the rule itself runs even after a cause was found.
+   */
   isAside?: true;
   /** Whether the rule applies to this case. If missing, it always applies. */
   isFor?(context: Case): boolean;

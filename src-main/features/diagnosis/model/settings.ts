@@ -11,9 +11,9 @@ const LABELS = new Set(['name', 'durable_name', 'description', 'metadata']);
 type Notes = Readonly<Record<string, string | false>>;
 
 /**
- * Formats the settings of a stream that differ from the defaults, and also `retention` and `duplicate_window` where
- * they apply, because their defaults often surprise. A setting whose effect differs from what its name suggests gets a
- * note.
+ * Formats the settings of a stream that differ from the defaults. Also includes `retention` and `duplicate_window`
+ * where they apply, because their defaults often surprise users. Adds a note to each setting whose effect differs from
+ * what its name suggests.
  */
 export function streamSettings(config: StreamConfig): string {
   const replacesOldest =

@@ -8,8 +8,8 @@ import { verdictOf } from './rule.ts';
 import { strandedCause } from './stranded.ts';
 
 /**
- * The facts for diagnosing a consumer about which no server returns information, because it is missing or its servers
- * do not respond.
+ * The facts for diagnosing a consumer whose info request failed, because the consumer is missing or its servers do not
+ * respond.
  */
 export const SilentCase = z.object({
   kind: z.literal('silent'),
@@ -32,7 +32,7 @@ export const SilentCase = z.object({
 });
 export type SilentCase = z.infer<typeof SilentCase>;
 
-/** Why no server answers for a consumer. */
+/** Diagnoses why no server returns information about a consumer. */
 export function diagnoseSilence(context: SilentCase): Verdict {
   return verdictOf({
     about: `${context.stream}/${context.consumer}`,
@@ -44,8 +44,9 @@ export function diagnoseSilence(context: SilentCase): Verdict {
 }
 
 /**
- * Predicts the next delivery for a consumer that does not respond. It is unknown unless the quorum is lost or the
- * consumer is missing, because servers that are only too busy to respond still deliver messages.
+ * Predicts the next delivery of a consumer that does not respond. A client gets nothing if the consumer is missing, has
+ * lost its quorum, or its stream is stranded. Otherwise the result is `unknown`, because servers that are too busy to
+ * respond can still deliver messages.
  */
 function nextOf({ what, replicas, isStranded }: SilentCase): NextDelivery {
   const isLost = replicas.length > 0 && replicas.filter(isAway).length >= replicas.length / 2;

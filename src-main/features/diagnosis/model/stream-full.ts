@@ -5,7 +5,9 @@ import { timeOf } from './format.ts';
 import { editStream } from './publish/facts.ts';
 import type { Rule } from './rule.ts';
 
-/** Finds a stream that refuses publishers at one of its limits, so that its consumers get nothing new. */
+/**
+ * Finds a stream that has reached one of its limits and refuses new messages, so that its consumers get nothing new.
+ */
 export const streamFull: Rule<{ flow?: StreamFlow | undefined }> = {
   code: 'stream.full',
   isAside: true,

@@ -21,9 +21,9 @@ import { ACCOUNT, playRandom, publishNext, type Users } from './testing/play-ran
 import { randomConsumer, type RandomConsumer } from './testing/random-consumer.ts';
 
 /*
- * Makes random consumers with random histories, gets Jetlab's prediction of the next delivery, and compares it with
- * what a real client gets. Each mismatch is reported with its seed: `JETLAB_TEST_SEED=123 JETLAB_SITUATIONS=1` repeats
- * it.
+ * Creates random consumers with random histories, gets Jetlab's prediction of the next delivery, and compares it with
+ * what a client then receives. Each mismatch is reported with its seed: `JETLAB_TEST_SEED=123 JETLAB_SITUATIONS=1`
+ * repeats it.
  */
 const SITUATIONS = Number(process.env['JETLAB_SITUATIONS'] ?? 150);
 const FIRST_SEED = Number(process.env['JETLAB_TEST_SEED'] ?? 1);
@@ -38,7 +38,7 @@ const ASK_MS = 1_000;
  * messages.
  */
 const PACED_MS = 3_000;
-/** The test waits for a predicted time if it is at most this far away. */
+/** If the prediction names the time of the next delivery, the test waits for it only if it is at most this far away. */
 const SOON_MS = 3_000;
 const AT_ONCE_MS = 100;
 const LONG_NS = 30e9;
@@ -235,7 +235,7 @@ async function compare(name: string, consumer: RandomConsumer, said: NextDeliver
     if (isFalse && !isShort(consumer)) return `the list says ${JSON.stringify(poor)}, ${reported}`;
   }
   if (next.gets !== 'nothing') return isRight(next, got, consumer) ? null : reported;
-  // The end of the wait is unknown, so only an immediate delivery disproves the prediction.
+  // The prediction does not say how long the client gets nothing, so only an immediate delivery disproves it.
   if (next.unknown !== null)
     return !isShort(consumer) && got.some(({ at }) => at < askedAt + AT_ONCE_MS) ? reported : null;
   const end = next.until ?? Infinity;
@@ -250,9 +250,9 @@ async function compare(name: string, consumer: RandomConsumer, said: NextDeliver
   }
   const isNew = next.because === 'nothing-left';
   if (!isNew && next.because !== 'unmatchable' && next.because !== 'future-start') return null;
-  // Skip the check with a new message if that message may not be delivered: the filter may not match it,
-  // `replay_policy: original` delays it, or it may expire after a second. Also, the server signals no new messages
-  // after an update that removed the filter.
+  // Next, the test publishes new messages and checks their delivery. Skip that if delivery is not certain: if the
+  // filter matches nothing, `replay_policy: original` delays the messages, `max_age` can remove them, or an update
+  // removed the filter (the server then signals no new messages).
   const isLater =
     (consumer.stream.max_age ?? 0) > 0 ||
     // A mirror or source adds a long header to each message, so the next two messages can exceed `max_bytes` and remove
@@ -270,8 +270,8 @@ async function compare(name: string, consumer: RandomConsumer, said: NextDeliver
 }
 
 /**
- * Whether the last client lacked the permission to pull, so that the diagnosis must report the denial. False with
- * `replay_policy: original`, because the consumer may still be delivering to an earlier client.
+ * Whether the last client lacked the permission to pull, so that the diagnosis must report the denial. Consumers with
+ * `replay_policy: original` are exempt, because they may still be delivering to an earlier client.
  */
 function isLastForbidden({ consumer, steps }: RandomConsumer): boolean {
   if (consumer.replay_policy === 'original') return false;

@@ -45,8 +45,8 @@ function bookedConsumer(seed: number): RandomConsumer {
 interface Truth {
   repeats: number;
   /**
-   * The numbers of messages that are gone and were never delivered: in total, and among those published after the
-   * consumer was created.
+   * `unread` counts the messages that are gone from the stream and were never delivered. `lost` counts those of them
+   * that were published after the consumer was created.
    */
   unread: number;
   lost: number;

@@ -8,7 +8,10 @@ import type { ObservedPull } from './listen.ts';
 /** Whether Jetlab may see the connections of the servers. */
 const canSee = (target: Target): boolean => target.status.nodes.some((node) => target.runOrNull?.monitorOf(node));
 
-/** The clients of all nodes; `null` if a node does not answer, because its clients would seem not to exist. */
+/**
+ * Lists the clients of all nodes. Returns `null` if any node does not answer, because a partial list would wrongly
+ * suggest that a client does not exist.
+ */
 async function everywhere(target: Target, state: 'open' | 'closed') {
   const found = await Promise.all(
     target.status.nodes.map(async (node) =>

@@ -34,7 +34,10 @@ import { notRunningCase, silentCase } from './silent-case.ts';
 import type { Sources } from './sources.ts';
 import { countMatching, firstSeqSince, originsOf, readAgain } from './stream-flow.ts';
 
-/** The extended time between the two samples if a client has pulled recently, so that its next pull can be observed. */
+/**
+ * The longest time after the first sample that the diagnosis waits for the next pull request of a recently active
+ * client.
+ */
 const LONGER_MS = 1_700;
 const RECENT_MS = 60_000;
 const MAX_NEAR = 3;
@@ -133,8 +136,8 @@ async function takeSample({ target }: Sources, { stream, consumer }: Key, timeou
 }
 
 /**
- * Waits `watchMs` before the second sample. If messages are pending and a client was recently active but has not pulled
- * yet, also waits for its next pull, at most until `LONGER_MS` after the first sample.
+ * Waits `watchMs` before the second sample. If messages are pending and a client was recently active, also waits until
+ * a pull request has been observed, but only until `LONGER_MS` after the first sample.
  */
 async function waitFor({ detail, at }: Sample, observed: Observed, watchMs: number): Promise<void> {
   await delay(watchMs);
@@ -145,8 +148,8 @@ async function waitFor({ detail, at }: Sample, observed: Observed, watchMs: numb
 }
 
 /**
- * Sends a pull request that consumes nothing, to find out whether a message is available. It probes only in the lab,
- * and only if the counters cannot answer that question. For example, they do not show the delay of a nak.
+ * Sends a pull request that consumes nothing, to find out whether a message is available. Does so only in the lab, and
+ * only if the consumer's counters cannot tell, as during the delay of a nak.
  */
 async function offerTo(
   options: Sources,
@@ -204,8 +207,8 @@ async function surroundings(options: Sources, key: Key, own: ConsumerDetail) {
     matching: isShared && newest ? await optional(countOf(options, detail, filters), null) : null,
     nearest: newest === null ? await optional(nearestTo(options, detail, filters), []) : [],
     cut: cut?.slice(-MAX_REFUSALS) ?? null,
-    // Limit the number of permission violations for each subject separately, so that many denied inboxes of other
-    // clients do not displace the violation that concerns this consumer.
+    // Keep the newest permission violations for each subject in `concerns` separately. With one shared limit, many
+    // denied inboxes of other clients could displace the violation that concerns this consumer.
     denied:
       denied &&
       concerns
@@ -259,7 +262,10 @@ async function newestFor({ target }: Sources, { config, state }: StreamDetail, f
   return last === undefined ? null : { seq: last.seq, at: timeOf(last.time) };
 }
 
-/** The message that a pull would get, to compare its size with what the client asks for. */
+/**
+ * Reads the next undelivered message of the consumer, so that the diagnosis can compare its size with the `max_bytes`
+ * of pull requests.
+ */
 async function nextOf(options: Sources, detail: ConsumerDetail) {
   const next = await firstAfter(options, detail, detail.figures.delivered.stream_seq);
   if (next === undefined) return null;

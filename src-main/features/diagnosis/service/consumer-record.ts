@@ -81,8 +81,9 @@ const LATE_MS = 110;
 const MAX_SEARCHED = 20;
 
 /**
- * The unacked messages, each with the latest time of its redelivery (`checkPending` in server/consumer.go). `null` if
- * the state file cannot be read, as for a consumer in memory, or does not contain these times.
+ * Returns the consumer's unacked messages, each with the time by which the server will redeliver it (`checkPending` in
+ * server/consumer.go). Returns `null` if the state file cannot be read, as for a consumer in memory, or if these times
+ * cannot be derived from it.
  */
 export async function heldMessages(target: Target, consumer: ConsumerDetail): Promise<HeldMessage[] | null> {
   const { stream, config, figures } = consumer;
@@ -97,9 +98,9 @@ export async function heldMessages(target: Target, consumer: ConsumerDetail): Pr
       : undefined;
     const wait = waitForAck(deliveries, config.ack_wait ?? 0, config.backoff ?? []) / 1e6;
     const held = { seq, deliveries, ...(message === null && { isGone: true }) };
-    // The time in the file may be the message's own timestamp, because the server keeps the time of a delivery only in
-    // memory. If so, and the consumer's last delivery was clearly later, compute the due time from that delivery.
-    // Return `null` if the due time cannot be derived that way.
+    // `at` may be the time when the message was stored, because the server keeps the time of a delivery only in memory.
+    // If so, and the consumer's last delivery was clearly later, compute `due` from the time of that delivery. Return
+    // `null` if `due` cannot be derived that way.
     const mayBeOfMessage = !message || Math.abs(Date.parse(message.time) - at) < SECOND_MS;
     if (!mayBeOfMessage || lastDelivery < at + 2 * SECOND_MS) return { ...held, due: at + SECOND_MS + wait };
     const isKnown = lastDelivery + wait < Date.now() || (Boolean(message) && isLastDelivery(seq, deliveries, figures));

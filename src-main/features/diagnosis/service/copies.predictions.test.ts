@@ -9,7 +9,10 @@ import { openWith } from '#features/connection/service/testing/open-with.ts';
  * the origin. Jetlab must report a problem if and only if that message is not copied.
  */
 const HUB = { api: '$JS.hub.API' };
-/** Longer than the time that Jetlab allows for a message to be copied. */
+/**
+ * How long the test waits for a message to be copied. It is longer than the time after which Jetlab reports a copy as
+ * behind.
+ */
 const LATE_MS = 3_500;
 
 const KINDS: Record<string, (origin: string, filter: string) => object> = {
@@ -108,8 +111,8 @@ test('a copy is found wrong exactly where a new message of its origin does not a
       const findings = await diagnose(item.site, item.name);
       const differs = findings.find(({ code }) => code === 'stream.copy-differs');
       if (differs) found.add(item.what);
-      // Count a mismatch only if the copy's state did not change during the diagnosis, as it does when the copy
-      // reconnects.
+      // Count a mismatch only if `hasLast` is the same before and after the diagnosis. It can change in between if the
+      // mirror or source reconnects.
       if (before === (await hasLast(item)) && before === (differs !== undefined))
         wrong.push(`${item.what}: ${findings.map(({ cause }) => cause).join(' ')}`);
     }),

@@ -80,8 +80,9 @@ async function compared(
     !(Date.parse(newest.time) < Date.parse(from.opt_start_time ?? ''));
   if (!isWanted || (position !== null && position >= newest.seq)) return { origin, position, lacks: false };
   if (position === null) return { origin, position, lacks: null };
-  // Find the origin's next message to be copied. If the mirror or source has a start time and has copied nothing yet,
-  // use the origin's newest message, because the first ones may be older than that time.
+  // Find the next message that the stream should copy from the origin. If the mirror or source has `opt_start_time` and
+  // has copied nothing yet, use the origin's newest message instead, because the oldest ones may be from before that
+  // time.
   const [next = newest] =
     position === 0 && from.opt_start_time
       ? []
@@ -113,8 +114,9 @@ function reaching(account: Servers, { external }: StreamSource): Servers {
 }
 
 /**
- * Returns the last sequence that a source has copied from its origin, read from a header of the copied messages.
- * Returns `null` if the sourcing stream has deleted those messages, or has too many newer messages from elsewhere.
+ * Returns the origin's sequence of the last message that the stream has sourced from it, as recorded in the
+ * `Nats-Stream-Source` header. Returns `null` if that is unknown, for example because the stream has deleted the
+ * sourced messages, or has too many newer messages from elsewhere.
  */
 async function positionOf(
   account: Servers,
@@ -135,9 +137,9 @@ async function positionOf(
   const same = subject === null ? null : await readFromLeader(account, config.name, { last_by_subj: subject });
   const likely = same && sequenceIn(same);
   if (likely !== null && likely >= (newest?.seq ?? 0)) return likely;
-  // Give up if the source's position in its origin cannot be determined: the header `Nats-Stream-Source` does not
-  // reliably distinguish two sources with the same name, and a message that was dropped as a duplicate leaves no
-  // header.
+  // Give up in two cases. `Nats-Stream-Source` does not reliably distinguish two sources with the same name. And if the
+  // origin's newest message has an id, the stream may have dropped it as a duplicate of a message from elsewhere, which
+  // leaves no header to read.
   const isTwice = originsIn(config).filter(({ name }) => name === from.name).length > 1;
   if (
     isTwice ||

@@ -6,8 +6,8 @@ import { SituationContext, type Situation } from './testing/situation-context.ts
 import { CONSUMERS, HEALTHY, PUBLISHES } from './testing/situations.ts';
 
 /*
- * Produces situations on one real remote server, and diagnoses them. `npm test -- long situations` has all situations,
- * on a cluster of the lab.
+ * Sets up problem situations on a single nats-server that Jetlab treats as remote, and diagnoses them. `npm test --
+ * long situations` runs all situations on a cluster of the lab.
  */
 const servers = forAllTests(() => remoteServers(''));
 

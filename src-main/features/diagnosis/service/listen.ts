@@ -7,7 +7,7 @@ const maybe = z.number().nullable().catch(null);
 /** The body of a request for messages (`JSApiConsumerGetNextRequest`): empty, a number, or an object. */
 const Request = z.object({
   batch: maybe.default(null),
-  /** Nanoseconds. */
+  /** The request's expiry, in nanoseconds. */
   expires: maybe.default(null),
   max_bytes: maybe.default(null),
   no_wait: z.boolean().catch(false).default(false),
@@ -36,7 +36,8 @@ export interface Observed {
 const MAX_COUNT = 200;
 
 /**
- * Observes the clients' requests with an extra subscription, so the server still gets each one.
+ * Observes the pull requests and naks of a consumer's clients. It uses plain subscriptions, so the server still
+ * receives everything that the clients send.
  *
  * @param withAcks also observes the acks, which can be many
  */

@@ -12,8 +12,8 @@ const WINDOW = 500;
 type KnownId = Pick<Taken, 'duplicate' | 'mayForgetId'>;
 
 /**
- * Searches for the id among the newest messages, as far back as the duplicate window. The server also remembers the ids
- * of deleted messages, which cannot be read.
+ * Searches the messages within the stream's duplicate window for a `Nats-Msg-Id`. Sets `mayForgetId` if the search was
+ * incomplete. In particular, a deleted message cannot be read, although the server still remembers its id.
  */
 export async function findId(
   account: AccountSession,

@@ -5,10 +5,12 @@ import { listConsumers } from '#features/stream/service/consumer-requests.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 
 /**
- * Returns the names of the consumers that no server runs. For a consumer that was assigned but has not started, a
- * cluster returns the configuration with zero counters and no leader; nats-server 2.15 does so even after refusing to
- * create the consumer. A single server gives the same answer for a consumer that is merely unused. So a consumer that
- * appears in the stream's consumer list counts as running.
+ * Returns the names of the consumers that no server runs.
+ *
+ * For a consumer that was assigned but has not started, a cluster reports the configuration with zero counters and no
+ * leader. nats-server 2.15 does so even after refusing to create the consumer. But a single server reports the same for
+ * a running consumer that is merely unused. The stream's consumer list tells the two cases apart: a consumer that
+ * appears there counts as running.
  */
 export async function notRunning(account: AccountSession, consumers: readonly ConsumerDetail[]): Promise<string[]> {
   const blank = consumers.filter(

@@ -14,8 +14,8 @@ export interface Offer {
 }
 
 /**
- * Whether only a probe can show if a message is available: `max_ack_pending` is reached, or the server counts no
- * pending message.
+ * Whether the counters do not show if a message is available, so that only the probe `askForOffer` can tell. That can
+ * be so if `max_ack_pending` is reached, or if `num_pending` is 0.
  */
 export function isOfferUnclear(detail: ConsumerDetail, context: ConsumerCase['of']): boolean {
   const { config, figures } = detail;
@@ -29,9 +29,10 @@ export function isOfferUnclear(detail: ConsumerDetail, context: ConsumerCase['of
 }
 
 /**
- * Whether a consumer without a filter has not reached the end of its stream, yet has `num_pending` 0. The remaining
- * messages may be deleted or already skipped, or the server may fail to count them after an update that removed the
- * filter. Returns false if a lagging replica of the stream explains the missing count.
+ * Whether a consumer without a filter has `num_pending` 0, although it has not reached the end of its stream. The
+ * remaining messages may be deleted or already skipped. Or the server may fail to count them, after an update that
+ * removed the filter. A consumer whose leader has a lagging replica of the stream is excluded, because the lag explains
+ * the count.
  */
 export function mayBeUncounted({ config, figures, cluster }: ConsumerDetail, context: ConsumerCase['of']): boolean {
   const { num_pending: pending, num_ack_pending: held, delivered, paused } = figures;

@@ -129,8 +129,8 @@ async function atEdge(
 }
 
 /**
- * Returns the name of the stream that captures the subject. Without a meta leader, it is looked up in the last known
- * list of streams.
+ * Returns the name of the stream that captures the subject. If the request fails, as it does without a meta leader,
+ * uses Jetlab's last known list of streams.
  */
 async function capturingStream({ account, streams }: StreamSources, subject: string): Promise<string | null> {
   const context = { request: 'the names of streams', timeoutMs: ANSWER_MS };

@@ -22,7 +22,10 @@ interface Asked {
   stream: string;
   consumer?: string | undefined;
   detail?: StreamDetail;
-  /** For a consumer with its state in memory: its node and when it was created. Later starts of that node matter. */
+  /**
+   * Set for a consumer with its state in memory: its node, and when the consumer was created. A start of that node
+   * after this time counts as a change, because the state was lost.
+   */
   inMemory?: { node: string | null; since: number } | undefined;
 }
 

@@ -4,7 +4,7 @@ import { mayPublish, maySubscribe } from '#domain/subject/permission.ts';
 import type { ItemSource } from '#platform/rpc/serve.ts';
 import type { Denial } from '../model/clients.ts';
 
-/** How long to wait for the buffered log lines. */
+/** How long to wait for the host to deliver the server log lines that it has buffered. */
 const LINES_MS = 400;
 const VIOLATION =
   /(?:"[^"]*\/user:(?<user>[^"]+)".*)?(?<what>Publish|Subscription) Violation.*? Subject "(?<subject>[^"]+)"/;

@@ -94,7 +94,8 @@ async function play(made: Situation, name: string, tally: { all: number; gone: n
     if (isGone) tally.gone += 1;
     // Accept an unpredicted deletion if the message's predicted expiry time has passed.
     const isLate = stay.ends.some(({ at }) => at !== null && at < Date.now());
-    // Accept that a publish did not make a limit delete the message, if another message may have expired and made room.
+    // The prediction may say that a publish pushes the message out at a limit. Accept that the message stayed if
+    // another message may have expired and made room.
     const brief = present.filter((item) => item !== stay.seq && made.messages[item - 1]?.ttl === '1s');
     const hasRoom = !isGone && made.act.startsWith('publish') && brief.length > 0 && made.config.allow_msg_ttl === true;
     if (isSaid !== isGone && !hasRoom && !(isGone && isLate) && isDone !== 'refused')

@@ -9,7 +9,8 @@ import { retentionCase } from './retention-case.ts';
 import type { Sources } from './sources.ts';
 
 /**
- * Diagnoses why messages are stuck: reads the counters, twice where a lack of change matters, and applies the rules.
+ * Serves the commands that diagnose why messages are stuck. Each reads facts from the servers and applies the rules to
+ * them. A consumer's counters are read twice, to see whether they change.
  */
 export function serveDiagnosis(options: Sources): Served<typeof diagnosis> {
   const judge = (facts: DiagnosisCase) =>

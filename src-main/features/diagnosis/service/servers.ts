@@ -23,7 +23,7 @@ const REVIVE: Partial<Record<NodeState['at'], Replica['revive']>> = {
   paused: 'resume',
 };
 
-/** The replicas in the info of a stream or consumer. The leader does not list itself. */
+/** The schema of the replica list in a stream's or consumer's info. The leader does not list itself. */
 const Cluster = z.object({
   cluster: z.object({
     replicas: z.array(
@@ -32,7 +32,7 @@ const Cluster = z.object({
         current: z.boolean().catch(false),
         offline: z.boolean().catch(false),
         lag: z.number().catch(0),
-        /** Nanoseconds. */
+        /** Nanoseconds since the leader's last contact with the replica. */
         active: z.number().optional().catch(undefined),
       }),
     ),
@@ -57,7 +57,10 @@ export function replicasOf(target: Target, info: unknown): Replica[] {
   }));
 }
 
-/** All members of a group that does not respond; empty if the target does not know the group. */
+/**
+ * Returns all members of a Raft group as Jetlab last knew them, for a group that does not respond itself. Empty if the
+ * target does not know the group.
+ */
 export function membersOf(target: Target, group: string): Replica[] {
   return (target.status.group(group)?.members ?? []).map(({ node, role, behind }) => {
     const revive = reviveOf(target, node);
@@ -67,8 +70,8 @@ export function membersOf(target: Target, group: string): Replica[] {
 }
 
 /**
- * Whether the responding leader is known to be cut off. A leader that has lost its followers still responds for a
- * while.
+ * Whether Jetlab knows that the leader that has just responded is cut off from its followers. Such a leader still
+ * responds for a while.
  */
 export function isCutOff(target: Target, group: string, leader: string | null): boolean {
   return target.status.group(group)?.members.find(({ node }) => node === leader)?.role === 'offline';

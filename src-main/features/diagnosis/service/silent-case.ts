@@ -16,8 +16,8 @@ const MAX_NEAR = 3;
 type Key = Pick<SilentCase, 'stream' | 'consumer'>;
 
 /**
- * Builds the case of a missing or unresponsive consumer from the error of its request. Any other error fails the
- * diagnosis.
+ * Builds the `SilentCase` of a consumer whose info request failed with `error`. Rethrows `error` unless it means that
+ * the stream or consumer is missing or does not respond.
  */
 export async function silentCase(
   { target, past }: Sources,
@@ -57,7 +57,7 @@ function isOffline(error: JetlabError): boolean {
   return error.details.serverCode === STREAM_OFFLINE || error.details.serverCode === CONSUMER_OFFLINE;
 }
 
-/** The case of a consumer that the cluster knows and no server runs. */
+/** Builds the `SilentCase` of a consumer whose configuration the cluster has, but that no server runs. */
 export function notRunningCase(key: Key): SilentCase {
   const said = 'The servers answer for this name with a configuration, but without a leader or a position.';
   const facts = { said, now: Date.now(), replicas: [], nearest: [] };

@@ -31,8 +31,8 @@ export async function readAgain(account: AccountSession, first: StreamSample, co
   const { config, state } = first.detail;
   const filters = filtersOf(consumer.config);
   const isCountable = filters.length > 0 && filters.length <= MAX_FILTERS && state.subjects <= MAX_SUBJECTS;
-  // Count the matching messages before reading the stream. A message that is removed in between then counts as both
-  // stored and gone, so the total can be too high but never too low.
+  // Count the matching messages before reading the stream's state. A message that is removed in between then counts in
+  // both `stored` and `gone`, so `everMatching` can be too high but never too low.
   const stored = isCountable ? await optional(countMatching(account, config.name, filters), null) : null;
   const detail = await optional(readStream(account, config.name), null);
   if (detail === null) return {};

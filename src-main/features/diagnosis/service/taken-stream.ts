@@ -29,7 +29,7 @@ export type StreamSources = Pick<Sources, 'target' | 'streams'> & { account: Acc
 /**
  * Reads the facts that decide whether a stream stores a message on the subject.
  *
- * @param options.account the session of the JetStream that has the stream
+ * @param options.account the account session that reaches the stream, which may be on an edge
  */
 export async function takenBy(
   options: StreamSources,
@@ -88,8 +88,8 @@ export async function takenBy(
 }
 
 /**
- * Looks up a leaderless stream in the servers' stream list, whose entry names its servers once they are known to be
- * offline. Returns `null` if Jetlab already knows the stream's members.
+ * Returns the entry of a leaderless stream from the JetStream API's stream list. That entry names the stream's servers
+ * once they are known to be offline. Returns `null` if Jetlab already knows the stream's members.
  */
 async function listedInfo({ target, account }: StreamSources, name: string, subject: string): Promise<unknown> {
   if (membersOf(target, streamGroupId(name)).length > 0) return null;
@@ -102,10 +102,10 @@ async function listedInfo({ target, account }: StreamSources, name: string, subj
 }
 
 /**
- * What is known about a stream whose leader does not answer.
+ * Returns the facts that are known about a stream whose leader does not answer.
  *
- * @param info the answer of another server. Its times of last contact are not reliable, because only a leader tracks
- * them
+ * @param info the stream info from a server that is not the leader. Its times of last contact are not reliable, because
+ * only a leader tracks them
  */
 function silentStream({ target, streams }: StreamSources, name: string, info: unknown): Taken {
   const members = membersOf(target, streamGroupId(name));

@@ -8,7 +8,9 @@ export function labelOf(group: string): string {
   return group.split('/').slice(1).join('/') || group;
 }
 
-/** `jetlab election`: the result, then each step with its time and the rule behind it. */
+/**
+ * Formats the output of `jetlab election`: the winner, then each step with its time and the Raft rule that explains it.
+ */
 export function electionLines(election: Election, steps: readonly ElectionStep[], style: Style): string[] {
   const { won, group, missed, omitted } = election;
   const first = steps[0]?.at ?? 0;

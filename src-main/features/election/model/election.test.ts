@@ -151,7 +151,7 @@ test('explains only what surprises people', () => {
   `);
 });
 
-/** The messages as they arrive if each connection has its own delay. */
+/** Returns the messages as they would arrive if Jetlab's connection to each node had the delay in `lateMs`. */
 function delayed(messages: readonly ObservedMessage[], lateMs: Record<NodeName, number>): ObservedMessage[] {
   return messages
     .map((message) => ({ ...message, at: message.at + (lateMs[message.heard[0]?.node ?? ''] ?? 0) }))

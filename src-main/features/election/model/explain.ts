@@ -22,8 +22,9 @@ export function explainElection(election: Election): string | null {
 }
 
 /**
- * Explains an election caused by a node that requested votes while it was cut off: when it reconnected, the group's
- * term rose to that node's term.
+ * Explains an election that was caused by a node returning from a network cut. While it was cut off, the node raised
+ * its term with each vote request. When it reconnected, the group had to adopt that term. Returns `null` for any other
+ * election.
  */
 function returned({ messages, won }: Election): string | null {
   const refusal = messages.find((message) => message.kind === 'answer' && message.answer === 'refused');

@@ -14,9 +14,9 @@ export interface RaftInboxes {
 }
 
 /**
- * Finds the inboxes of a server's Raft groups, by the name of the group. A member subscribes to each inbox immediately
- * before it subscribes to the corresponding Raft subject (`server/raft.go`, createInternalSubs). So an inbox is
- * identified by having the subscription id just before that of its Raft subject.
+ * Finds the inboxes of a server's Raft groups, and returns them by group name. A member subscribes to each inbox
+ * immediately before the corresponding Raft subject (`createInternalSubs` in server/raft.go). So each inbox is the
+ * subscription whose id comes just before that of the Raft subject.
  */
 export function raftInboxesOf(subscriptions: readonly ListedSubscription[]): Map<string, RaftInboxes> {
   const found = new Map<string, RaftInboxes>();

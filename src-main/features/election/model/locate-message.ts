@@ -5,7 +5,7 @@ import type { ObservedMessage } from './observed.ts';
 /** Where and when one server received a message. */
 export interface Reception {
   on: NodeName;
-  /** Milliseconds since the epoch. */
+  /** When the message was received, in milliseconds since the epoch. */
   at: number;
   /** The owner of the inbox that a vote or an answer was sent to. */
   to: NodeName | null;
@@ -18,7 +18,10 @@ export interface Reception {
   nameOf(peer: string): NodeName | null;
 }
 
-/** Adds the names of the nodes to a Raft message; `null` if one of the nodes is unknown. */
+/**
+ * Converts a parsed Raft message to an `ObservedMessage`, with the names of its sender and addressee. Returns `null` if
+ * one of these nodes is unknown.
+ */
 export function locateMessage(
   message: RaftMessage,
   { on, at, to, hasReply, nameOf }: Reception,
@@ -32,8 +35,8 @@ export function locateMessage(
   switch (message.kind) {
     case 'append': {
       const { previous, entries, committed } = message;
-      // All entries of one message count as one entry of the log (`server/raft.go`, storeToWAL), so the index grows by
-      // one.
+      // The server stores a whole append entry message as one log entry, however many entries it carries (`storeToWAL`
+      // in server/raft.go). So the index grows by one.
       const last = entries === 0 ? previous : { index: previous.index + 1, term };
       return { kind: 'append', ...sent, entries, last, committed };
     }

@@ -20,9 +20,9 @@ const MAX_RECENT = 60;
  */
 const MAX_IN_ELECTION = 160;
 /**
- * Two equal Raft messages within this time count as one message seen at two servers. The time is short for append
- * entries and their responses, because equal heartbeats repeat every second, and long for vote requests and votes,
- * which are unique in a term.
+ * Two equal Raft messages within this many milliseconds count as one message seen at two servers. The time is short for
+ * append entries and their responses, because equal heartbeats repeat every second. It is long for vote requests and
+ * votes, which are unique in a term.
  */
 const SAME_WITHIN_MS = { append: 500, answer: 500, request: 10_000, vote: 10_000 };
 /**
@@ -34,11 +34,11 @@ const GAVE_UP_MS = 20_000;
 const LATE_MS = 2_000;
 
 /**
- * Adds one message as one server received it. If another server has already received the same message, this server is
- * added to its receivers.
+ * Returns the observation with one more Raft message, which one server has received. If the observation already has the
+ * same message from another server, only adds the new server to its `heard` list.
  *
  * @param message a message whose `heard` list names exactly one server
- * @param facts the group's facts, for an election that begins with this message
+ * @param facts returns the group's facts, for an election that begins with this message
  */
 export function observe(
   before: Observation,
@@ -66,8 +66,8 @@ export function observe(
 }
 
 /**
- * If the list already has this message, returns a new list in which the message also has the new receiver. Otherwise
- * returns `null`.
+ * If `list` already has the same message from another server, returns a copy of `list` in which that message's `heard`
+ * also names the new server. Otherwise returns `null`.
  */
 function merged(list: readonly ObservedMessage[], message: ObservedMessage): ObservedMessage[] | null {
   const [here] = message.heard;
@@ -103,8 +103,8 @@ function electionWith(
         ? withMessages(election, [message])
         : { ...facts(), messages: [...preludeOf(before, message), message], omitted: 0, missed: [], won: null };
     case 'vote':
-      // A vote without an open election means that Jetlab began to listen in the middle of one, so start the election
-      // with this vote.
+      // If Jetlab has observed no election yet, it began to listen in the middle of one, so start the election with
+      // this vote.
       return election
         ? withMessages(election, [message])
         : { ...facts(), messages: [message], omitted: 0, missed: [], won: null };
@@ -154,8 +154,9 @@ function refusedBy(recent: readonly ObservedMessage[], answer: MessageOf<'answer
 }
 
 /**
- * Whether an append entry comes from the winner, which is so if its sender requested votes in this term. Jetlab may
- * have missed that request, so it is also enough that no message of the election has a newer term.
+ * Whether an append entry comes from the winner of the election. It does if its sender requested votes in the entry's
+ * term. Jetlab may have missed that request, so it is also enough that no message of the election has a newer term than
+ * the entry.
  */
 function isFromWinner({ messages }: Election, append: MessageOf<'append'>): boolean {
   const asked = messages.some(

@@ -66,12 +66,12 @@ export const Election = z.object({
   omitted: whole,
   /** Candidates that requested votes before Jetlab knew their inbox, so that Jetlab may have missed votes for them. */
   missed: z.array(NodeName),
-  /** `null` while no node has won. */
+  /** The winner, with its term and the time of the win; `null` while no node has won. */
   won: z.object({ leader: NodeName, term: whole, at: z.number() }).nullable(),
 });
 export type Election = z.infer<typeof Election>;
 
-/** The current observations of a Raft group. */
+/** What Jetlab has observed of a Raft group so far: its recent messages and its last election. */
 export const GroupObservation = z.object({
   /** The newest messages, oldest first. */
   recent: z.array(ObservedMessage),

@@ -1,13 +1,13 @@
 import type { Election, ObservedMessage, MessageOf } from './observed.ts';
 
-/** Two messages of different nodes that were observed within this time may have been sent in the other order. */
+/** If messages from two different nodes are observed within this time, their order of sending is uncertain. */
 const CLOCK_MS = 25;
 
 export interface OrderedMessage {
   message: ObservedMessage;
   /**
-   * `false` if this message and the previous one are independent and arrived almost at once, so that their real order
-   * is unknown.
+   * Whether this message was certainly sent after the previous one. That is uncertain if the two are independent and
+   * were observed almost at once.
    */
   isOrderKnown: boolean;
 }

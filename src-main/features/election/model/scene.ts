@@ -14,7 +14,7 @@ export interface SceneNode {
   term: number | null;
   votedFor: NodeName | null;
   log: LogEnd | null;
-  /** Votes of a candidate, its own included. */
+  /** For a candidate: the number of votes that it has, its own included. */
   votes: number | null;
 }
 

@@ -20,9 +20,9 @@ export interface ElectionStep {
   sentence: string;
   /** The rule of Raft that explains the step. */
   why: string | null;
-  /** `false` if this step and the previous one may have happened in the opposite order. */
+  /** Whether this step certainly happened after the previous one. */
   isOrderKnown: boolean;
-  /** `null` for a silence, and for the end of an election without a winner. */
+  /** The Raft message that the step shows; `null` for a silence, and for the end of an election without a winner. */
   message: ObservedMessage | null;
 }
 
@@ -107,8 +107,8 @@ function describeAppend(message: MessageOf<'append'>, election: Election, votes:
         candidate.to === from &&
         candidate.at >= message.at,
     );
-    // Call a heartbeat "The last heartbeat", but call a message with entries "A message". Under load Jetlab samples
-    // only a few messages with entries per second, so the observed one may not be the last.
+    // Do not call a message with entries "The last", as is done for a heartbeat. Under load Jetlab samples only a few
+    // such messages per second, so the observed one may not be the last.
     const [what, label] = message.entries > 0 ? ['message', 'Entries'] : ['heartbeat', 'Heartbeat'];
     const which = isRefused || message.entries > 0 ? 'A' : 'The last';
     return {

@@ -1,7 +1,7 @@
 import type { NodeName } from '#domain/lab/node.ts';
 import type { Election, MessageOf } from './observed.ts';
 
-/** Votes that a candidate has in a term, with its own. */
+/** Counts the votes that a candidate has in a term, its own included. */
 export function votesFor(candidate: NodeName, term: number, { messages }: Pick<Election, 'messages'>): number {
   const voters = messages.flatMap((message) =>
     message.kind === 'vote' && message.granted && message.to === candidate && message.term === term

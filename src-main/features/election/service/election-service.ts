@@ -14,7 +14,7 @@ import { RaftSniffer, type WantedGroup } from './raft-sniffer.ts';
  * it.
  */
 const MAX_RECORDED = 13;
-/** The maximum number of messages that a window gets. */
+/** The maximum number of a group's recent Raft messages that are sent to a window. */
 const MAX_SHOWN = 40;
 /**
  * How long to wait before reporting a won election, because the votes that the winner did not need arrive a little
@@ -38,7 +38,8 @@ export class ElectionService {
   readonly #observations = new Map<string, Observation>();
   readonly #timers = new Set<NodeJS.Timeout>();
   /**
-   * Maps each group's id to its Raft name on the servers, such as `S-R3F-…`. The entries stay while no server responds.
+   * Maps each group's id to its Raft name on the servers, such as `S-R3F-…`. The entries are kept even while no server
+   * responds.
    */
   readonly #names = new Map<string, string>();
   /** The reverse of `#names`, for the groups that the sniffer listens to. */
@@ -56,7 +57,7 @@ export class ElectionService {
     });
   }
 
-  /** Whether a window shows the elections of a group. */
+  /** Whether any window is showing the Raft messages of some group. */
   get isWatched(): boolean {
     return this.#cells.size > 0;
   }

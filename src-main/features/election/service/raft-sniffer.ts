@@ -15,7 +15,10 @@ export interface WantedGroup {
   /** The servers' name for the group: `_meta_`, `S-R3F-…`. */
   raft: string;
   members: readonly NodeName[];
-  /** The nodes at which to observe append entries: every member while a window subscribes, otherwise one. */
+  /**
+   * The nodes at which to observe append entries: every member while a window watches the group, otherwise only one
+   * member.
+   */
   appendsAt: readonly NodeName[];
   /** Whether a node has requested votes, and no node has won yet. */
   isElecting: boolean;
@@ -25,11 +28,12 @@ export interface WantedGroup {
 const MAX_APPENDS = 4;
 const MAX_ANSWERS = 8;
 /**
- * The maximum number of append entry responses sampled per second during an election. It is high so that Jetlab does
- * not miss the refusal with which a node that was cut off answers the first append entry that it receives.
+ * The maximum number of responses to append entries that Jetlab samples per second during an election. It is high so
+ * that Jetlab does not miss one rare response: a node that returns from a network cut refuses the first append entry
+ * that it receives.
  */
 const MAX_WHILE_ELECTING = 2_000;
-/** How soon to retry reading the inboxes of a member that has just started. */
+/** The shortest and the longest pause between attempts to look up the inboxes of a member that has just started. */
 const LEARN_AGAIN_MS = { first: 100, most: 5_000 };
 
 /**
@@ -135,8 +139,9 @@ export class RaftSniffer {
           const inboxes = this.#inboxes.get(node)?.get(raft);
           if (inboxes) wanted.set(inboxes.votes, null);
           if (!inboxes?.answers) continue;
-          // Outside an election, subscribe to this inbox only on the server that owns it. A subscription on another
-          // server would make the cluster send the responses over routes that they otherwise do not use.
+          // Outside an election, subscribe to a member's inbox for responses only on that member's own server. A
+          // subscription on another server would make the cluster send the responses over routes that they otherwise do
+          // not use.
           if (node === subscription.node) wanted.set(inboxes.answers, MAX_ANSWERS);
           else if (isElecting) wanted.set(inboxes.answers, MAX_WHILE_ELECTING);
         }
@@ -173,7 +178,10 @@ export class RaftSniffer {
     if (isLate) this.#options.onLateInbox(raft, observed.from);
   }
 
-  /** Records and subscribes to the vote inbox that a request names. The first votes may already have been sent. */
+  /**
+   * Records a candidate's vote inbox, learned from the reply subject of its vote request, and subscribes to it. The
+   * first votes may already have been sent by then.
+   */
   #learnInbox(raft: string, node: NodeName, votes: string): void {
     const known = this.#inboxes.get(node) ?? new Map<string, RaftInboxes>();
     // The inbox for append entry responses may not be known yet; it stays empty then.
@@ -188,11 +196,14 @@ export interface RaftSnifferOptions {
   servers: readonly Server[];
   /** The login of the system account. */
   login: Login;
-  /** Every subscription of the system account on a server. */
+  /** Lists all subscriptions of the system account on a server. */
   subscriptionsOf(node: NodeName): Promise<readonly ListedSubscription[]>;
   /** Called once for each server that receives a message. */
   onMessage(raft: string, message: ObservedMessage): void;
-  /** Called after a vote request whose inbox Jetlab did not know in advance. */
+  /**
+   * Called after a vote request if Jetlab did not know the candidate's vote inbox in advance, and so may have missed
+   * votes.
+   */
   onLateInbox(raft: string, candidate: NodeName): void;
 }
 

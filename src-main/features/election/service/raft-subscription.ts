@@ -27,9 +27,9 @@ interface Observed {
 const SECOND_MS = 1_000;
 
 /**
- * A listen-only connection to the system account of one server. Append entries carry every message of a stream, so
- * their subscription auto-unsubscribes after the wanted number, and is renewed once per second. This bounds the cost at
- * any load.
+ * A connection to the system account of one server, which only listens to Raft subjects. Append entries carry every
+ * message of a stream, so they are only sampled: their subscription auto-unsubscribes after the number in `Wanted`, and
+ * is renewed once per second. This bounds the cost at any load.
  */
 export class RaftSubscription {
   readonly node: NodeName;

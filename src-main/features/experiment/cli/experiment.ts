@@ -85,7 +85,7 @@ async function run(lab: Lab, cli: Cli, file: string, options: RunOptions): Promi
   process.exitCode = ended.verdict === null ? EXIT.refused : CODES[ended.verdict.word];
 }
 
-/** Prints each step of a running experiment when it has ended. Resolves with the experiment's final state. */
+/** Follows a running experiment, and prints each step as it ends. Resolves with the experiment's final state. */
 function follow(lab: Lab, cli: Cli, runId: string): Promise<ExperimentRun> {
   let reported = 0;
   return new Promise((resolve) => {

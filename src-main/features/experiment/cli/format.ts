@@ -55,7 +55,7 @@ export function stepLine({ title, state, startedAt, tookMs, evidence }: StepStat
   return `${at.padStart(7)}  ${title}: ${end}${took}${evidence === '' ? '' : `. ${evidence}`}`;
 }
 
-/** The result of a run. */
+/** Formats the result of an experiment's run for the terminal. */
 export function runLines(run: ExperimentRun, style: Style): string[] {
   if (run.verdict === null) {
     const why = run.failure?.message ?? 'the run was stopped';

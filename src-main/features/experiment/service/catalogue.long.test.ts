@@ -12,8 +12,8 @@ import { needsOf } from './experiment-files.ts';
 import { parseExperiment } from './file/parse-experiment.ts';
 
 /*
- * Runs every experiment of the catalogue on a real cluster and checks its verdict. The leader kill runs 20 times. It
- * takes about 15 minutes: `npm test -- long catalogue`, or `-t leader-kill.yaml` for one experiment.
+ * Runs every built-in experiment on a real cluster and checks its verdict. `leader-kill.yaml` runs 20 times. The whole
+ * file takes about 15 minutes: `npm test -- long catalogue`. Add `-t leader-kill.yaml` to run one experiment.
  */
 const LEADER_KILLS = 20;
 const dir = TEST_ENTRIES.catalogue;

@@ -16,7 +16,10 @@ export class ExperimentFiles extends YamlStore<ExperimentFile, 'catalogue'> {
   }
 }
 
-/** Whether the experiment has a fault that deletes all stored data of a node, including other streams. */
+/**
+ * Whether the experiment has a fault that wipes, rolls back or damages a node's storage. Such a fault also affects
+ * streams other than the experiment's own.
+ */
 export function isDestructive(file: ExperimentFile): boolean {
   return file.steps.some(
     (step) =>
@@ -27,7 +30,7 @@ export function isDestructive(file: ExperimentFile): boolean {
   );
 }
 
-/** The lab shape and features that this experiment needs. */
+/** Returns the shape and the features that the lab must have for this experiment. */
 export function needsOf({ lab, steps }: ExperimentFile): LabNeed[] {
   const changes = steps.flatMap((step) => (step.do === 'change' ? step.login.kind : []));
   return [

@@ -11,7 +11,7 @@ import { memberError } from '#domain/member/errors.ts';
 import { describeHarm, formatChange } from '#domain/member/format.ts';
 import { reloadConfig } from '#features/cluster/service/reload-config.ts';
 
-/** The running lab, as an experiment uses it. Close it after the run. */
+/** An experiment's access to the running lab. Call `close` after the experiment has ended. */
 export interface LabContext extends ExperimentContext {
   close(): void;
 }

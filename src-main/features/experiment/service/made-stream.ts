@@ -5,7 +5,7 @@ import type { LabService } from '#features/cluster/service/lab-service.ts';
 import type { AppLog } from '#platform/workspace/app-log.ts';
 import type { LabStore } from '#platform/workspace/lab-store.ts';
 
-/** A run that has created a stream. */
+/** The record of the stream that an experiment's run creates. */
 interface Made {
   runId: string;
   /** Name of the experiment. */
@@ -14,8 +14,8 @@ interface Made {
 }
 
 /**
- * Makes sure that the stream of an experiment is not left behind. The stream's name is saved before it is created; if
- * the host exits during the experiment, Jetlab deletes the stream as soon as the lab is ready again.
+ * Makes sure that an experiment's stream is not left behind. The stream's name is saved before the stream is created.
+ * If the host exits during the experiment, Jetlab deletes the stream as soon as the lab is ready again.
  */
 export class MadeStream {
   readonly #lab: LabService;

@@ -3,7 +3,7 @@ import { NO_GUESTS } from '#domain/access/guests.ts';
 import type { LabService } from '#features/cluster/service/lab-service.ts';
 import { reloadConfig } from '#features/cluster/service/reload-config.ts';
 
-/** How many times to try the reload. A server that has just restarted does not respond at once. */
+/** How many times to try the configuration reload. A server that has just restarted does not respond at once. */
 const TRIES = 10;
 const PAUSE_MS = 1_000;
 

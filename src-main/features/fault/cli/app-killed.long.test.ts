@@ -133,8 +133,8 @@ test.each([
     },
     PATIENT,
   );
-  // Add a new delay, and check only the round trip time that was measured before it began: that time shows that the old
-  // delay is gone. The new delay is not checked, because a busy machine may fail to prove it.
+  // Check that the old latency fault is gone. Adding a new one prints the round trip time from before it began, which
+  // must be short. The effect of the new fault is not checked, because a busy machine may fail to prove it.
   const { out } = await lab.run('fault', 'add', 'link.latency', 'n1', 'n2', '--delay', '50ms', '--json');
   expect(Number(/\((\d+(?:\.\d+)?) ms before\)/.exec(out)?.[1])).toBeLessThan(200);
 });

@@ -171,7 +171,10 @@ test('writes the options of a fault command only where they differ from the defa
   );
 });
 
-/** Parses a `jetlab fault add` command line into a recipe, with the real command's options but without a lab. */
+/**
+ * Parses a `jetlab fault add` command line into a recipe. Uses the option definitions of the CLI itself, but needs no
+ * lab.
+ */
 function read(command: string): FaultRecipe {
   let recipe: FaultRecipe | null = null;
   const words = [...command.matchAll(/"([^"]*)"|(\S+)/g)].map(([, quoted, plain]) => quoted ?? plain ?? '');

@@ -15,7 +15,10 @@ import { describeReadFault, type FaultOptions } from '../model/fault-command.ts'
 import { clearedLines, injectionLines, injectionTable, proofLine } from './format.ts';
 import '#domain/problem-texts.ts';
 
-/** How long to wait for the proof of a fault. The slowest is a rolling restart, which waits for three nodes. */
+/**
+ * How long to wait for the proof of a fault. The slowest proof is that of a rolling restart, which waits for three
+ * nodes.
+ */
 const PROOF_MS = 240_000;
 
 interface AddOptions extends FaultOptions {

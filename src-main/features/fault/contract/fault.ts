@@ -16,7 +16,7 @@ export const fault = {
       recipe: FaultRecipe,
       /** How long the fault lasts; 60 s by default. Ignored for faults that do not need to be cleared. */
       boundMs: z.number().int().min(1_000).max(LONGEST_BOUND_MS).optional(),
-      /** For faults that delete stored data: the names of the affected nodes, separated by spaces. */
+      /** Confirms a fault that deletes stored data: the names of the affected nodes, separated by spaces. */
       confirm: z.string().optional(),
       /** `touch` allows a storage fault on a second node, which can lose acked messages. */
       secondReplica: z.enum(['refuse', 'touch']).optional(),

@@ -11,16 +11,16 @@ const copy = z.string().min(1);
  */
 export const recovery = {
   'recovery.copies': topic({ past: 'none', params: z.null(), value: z.array(RegionCopy) }),
-  /** Creates a mirror in the other region. */
+  /** Protects a stream against the loss of its region, by creating a mirror of it in `region`. */
   'recovery.protect': command({
     effect: 'write',
     input: z.object({ stream: copy, region: SiteName, name: z.string().min(1).optional() }),
     output: z.object({ copy }),
   }),
   /**
-   * Fails over: moves the subjects of the stream to its mirror in the other region (`copy`). While the regions are
-   * connected, it first waits until the mirror is complete. `rescue` lets the mirror's region elect a meta leader
-   * without a majority of all servers.
+   * Fails over: moves a stream's subjects to `copy`, its mirror in the other region. If the regions are connected,
+   * first waits until the mirror has all messages. `rescue` lets the mirror's region elect a meta leader without a
+   * majority of all servers.
    */
   'recovery.takeOver': command({
     effect: 'write',
@@ -29,14 +29,16 @@ export const recovery = {
       /** The sequence of the last message that the mirror copied before the failover. */
       upTo: z.number(),
       isRescued: z.boolean(),
-      /** The number of durable consumers that continue after their last ack. */
+      /**
+       * The number of durable consumers that were recreated on the mirror, where they continue after their last ack.
+       */
       consumers: z.number().int(),
       tookMs: z.number(),
     }),
   }),
   /**
-   * After a failover, republishes the messages that only the former stream has, so that the stream that took over
-   * stores them.
+   * After a failover, republishes the messages that the original stream stored but its mirror never copied. The former
+   * mirror, which now has the subjects, stores them.
    */
   'recovery.bringOver': command({
     effect: 'write',
@@ -44,15 +46,15 @@ export const recovery = {
     output: z.object({
       brought: z.number().int(),
       /**
-       * The number of messages that were skipped because clients had resent them, so that both streams already have
-       * them.
+       * The number of messages that were skipped because the former mirror already has them: their clients resent them
+       * after the failover.
        */
       twice: z.number().int(),
     }),
   }),
   /**
-   * Prepares a failback: deletes the stream that had the subjects before the failover, and recreates it as a mirror of
-   * the stream that has them now. `confirm` must be the name of the deleted stream.
+   * Prepares a failback: deletes the original stream, and recreates it as a mirror of `copy`, which has had the
+   * subjects since the failover. `confirm` must be the name of the original stream.
    */
   'recovery.prepareReturn': command({
     effect: 'write',

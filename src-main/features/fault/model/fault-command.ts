@@ -40,8 +40,8 @@ export function writeFaultCommand(recipe: FaultRecipe, options: FaultCommandOpti
 }
 
 /**
- * Turns the arguments and options of a command into a recipe, which the schema then checks. Passes on an option only if
- * the kind has a field for it.
+ * Builds an unvalidated recipe from the arguments and options of `jetlab fault add`, for `FaultRecipe` to check.
+ * Includes an option only if this kind of fault has a field for it.
  */
 export function describeReadFault(
   kind: string,
@@ -221,7 +221,10 @@ function writeAim(aim: NodeAim): string {
   }
 }
 
-/** Writes a group's id in its short form, such as `ORDERS`, unless that form would be read as another group. */
+/**
+ * Writes a group's id in its short form, such as `ORDERS`. Keeps the full id if `readGroup` would take the short form
+ * for another group, as with a stream named `meta`.
+ */
 function writeGroup(id: string): string {
   const short = id.replace(/^(stream|consumer)\//, '');
   return readGroup(short) === id ? short : id;

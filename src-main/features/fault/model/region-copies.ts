@@ -2,15 +2,15 @@ import { z } from 'zod';
 import { SiteName, type LabSite } from '#domain/lab/lab-shape.ts';
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
 
-/** A stream of one region with its copy in another one. */
+/** A stream in the region `from`, and its copy for disaster recovery in the region `to`. */
 export const RegionCopy = z.object({
   copy: z.string(),
   to: SiteName,
   stream: z.string(),
   from: SiteName,
   /**
-   * `following`: the copy is a mirror of the stream. `in-use`: after a failover, the copy has the subjects, and the
-   * former stream only keeps its old messages.
+   * `following`: the copy is a mirror of the original stream. `in-use`: after a failover, the copy has the subjects,
+   * and the original stream only keeps its old messages.
    */
   at: z.enum(['following', 'in-use']),
   /**
@@ -24,8 +24,8 @@ export type RegionCopy = z.infer<typeof RegionCopy>;
 /** The stream metadata key that marks a former mirror that has taken over its origin's subjects in a failover. */
 export const COPY_OF = 'jetlab.copy-of';
 /**
- * The metadata key for the last sequence that the copy got from the former stream: by mirroring, and later by
- * `recovery.bringOver`.
+ * The stream metadata key for the last sequence of the original stream that the copy has received: by mirroring, and
+ * after a failover by `recovery.bringOver`.
  */
 export const COPIED_UP_TO = 'jetlab.copied-up-to';
 
@@ -48,8 +48,8 @@ export function regionCopies(streams: readonly ReportedStream[], sites: readonly
     const stream = streams.find((stream) => stream.name === name);
     const [from, to] = [stream && regionOf(stream), regionOf(copy)];
     if (!stream || !from || !to || from === to || mirror?.external) return [];
-    // Detect a stream that is no longer the copy because of a failback: it has given the subjects back to the original
-    // stream, or the original stream now mirrors it.
+    // After a failback, a former copy still has `COPY_OF` in its metadata. Recognize it by one of two signs: it has
+    // given the subjects back to the original stream, or the original stream now mirrors it.
     const isFormer =
       copy.config.subjects?.includes(asideSubject(copy.name)) || stream.config.mirror?.name === copy.name;
     if (!mirror && isFormer) return [];
@@ -59,7 +59,10 @@ export function regionCopies(streams: readonly ReportedStream[], sites: readonly
   });
 }
 
-/** The placeholder subject that a stream gets when its copy takes over its real subjects. */
+/**
+ * Returns the placeholder subject that a stream gets in a failover, when its copy takes over the subjects that clients
+ * use.
+ */
 export function asideSubject(stream: string): string {
   return `_before.${stream}`;
 }

@@ -5,7 +5,10 @@ import type { LabStore } from '#platform/workspace/lab-store.ts';
 /** How many ended faults to keep. */
 const KEPT = 100;
 
-/** The active and recent faults, stored in the workspace, so that the next host knows them. */
+/**
+ * The active and recent faults. They are stored in the workspace, so that they are still known after a restart of the
+ * host.
+ */
 export class FaultRecords {
   readonly #store: LabStore;
   #injections: Injection[];
@@ -23,7 +26,7 @@ export class FaultRecords {
     return this.#injections;
   }
 
-  /** Nodes whose stored data was changed and that have not recovered since. */
+  /** The nodes whose stored data a fault has changed, and that have not recovered since. */
   get touched(): NodeName[] {
     return this.#touched;
   }
@@ -41,7 +44,10 @@ export class FaultRecords {
     this.#write(changed);
   }
 
-  /** Marks the faults that an earlier host left active as ended, and returns them. */
+  /**
+   * Finds the faults that were still active when the previous host process exited. Marks them as ended at the time
+   * `at`, and returns them.
+   */
   endLeftovers(at: number): Injection[] {
     const isLeft = (injection: Injection) => injection.endedAt === null;
     const isHealing = (injection: Injection) => injection.healed?.state === 'pending';

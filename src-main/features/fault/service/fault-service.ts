@@ -31,9 +31,15 @@ export interface FaultServiceOptions {
 }
 
 interface FaultListener {
-  /** Called before the fault begins. If the fault is refused later, call the returned function with the error. */
+  /**
+   * Called before the fault begins. Returns a function that the caller invokes with the error if the fault is then
+   * refused.
+   */
   begun(injection: Injection): (error: unknown) => void;
-  /** Called when the fault is active, when its proof is known, when it has ended, and when the recovery is known. */
+  /**
+   * Called at each stage of a fault: when it becomes active, when its proof is known, when it has ended, and when it is
+   * known whether the cluster has recovered.
+   */
   changed(injection: Injection): void;
 }
 
@@ -71,7 +77,7 @@ export class FaultService {
     });
   }
 
-  /** @throws JetlabError `lab-not-running`, `confirmation-mismatch`, and the refusals of `FaultInjector.inject` */
+  /** @throws JetlabError `lab-not-running`, `confirmation-mismatch`, or any error of `FaultInjector.inject` */
   async inject(input: InputOf<'fault.inject'> & { recipe: FaultRecipe }, by: Actor): Promise<Injection> {
     return this.#injectorNow().inject(input.recipe, {
       by,
@@ -88,7 +94,7 @@ export class FaultService {
    * Injects a fault of an experiment. The user has confirmed the experiment as a whole, so the fault may delete stored
    * data, even on a second node, without further confirmation.
    *
-   * @throws JetlabError `lab-not-running`, and the refusals of `FaultInjector.inject`
+   * @throws JetlabError `lab-not-running`, or any error of `FaultInjector.inject`
    */
   async injectConfirmed(recipe: FaultRecipe, boundMs: number | null, by: Actor): Promise<Injection> {
     return this.#injectorNow().inject(recipe, {

@@ -22,7 +22,10 @@ export class PoisonMessages {
     this.#log = log;
   }
 
-  /** Call this whenever an injection has changed. */
+  /**
+   * Records the message of a `consumer.poison` fault while the fault is active, and forgets it once it is deleted. Call
+   * this after each change of an injection.
+   */
   changed({ id, recipe, facts, endedAt, healed }: Injection): void {
     if (recipe.kind !== 'consumer.poison') return;
     // Forget the message only when its deletion is proved. If the stream has no leader, the fault can end without

@@ -30,8 +30,8 @@ export function auditCommand(command: Command, cli: () => Cli): void {
         writeTextFile(page, page.endsWith('.md') ? auditMarkdown(report) : auditPage(report));
       }
       cli().out.answer(report, (style) => auditLines(report, style, command.optsWithGlobals()['verbose'] === true));
-      // Check the disk here, because no server reports a full disk before a write fails. Setting the exit code is
-      // enough: after any failure, the CLI prints that the disk is full.
+      // Check the lab's disk here, because no server reports a full disk before a write fails. Setting the exit code is
+      // enough: whenever a command fails while the disk is full, the CLI prints a note about the disk.
       const isDiskFull = from === undefined && cli().context === null && hasNoSpace(cli().workspaceDir);
       if (isDiskFull || report.findings.some(({ severity }) => severity !== 'info')) process.exitCode = EXIT.refused;
     });

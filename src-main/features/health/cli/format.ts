@@ -6,10 +6,10 @@ import { nameOfAsset } from '#features/diagnosis/model/asset.ts';
 import type { ShownReport } from '#features/diagnosis/model/for-target.ts';
 import { describeChecks, describeDetail, uncheckedByReason } from '../model/report.ts';
 
-/** The maximum number of rows for one check. The rest is only counted. */
+/** The maximum number of findings that are printed for one check. Further findings are only counted. */
 const MAX_ROWS = 20;
 
-/** `jetlab audit`: the findings, worst first, then what was checked. */
+/** Formats the output of `jetlab audit`: the findings, worst first, then what was checked. */
 export function auditLines({ findings, checks }: ShownReport, style: Style, isVerbose: boolean): string[] {
   const severityStyles = { critical: style.bad, warning: style.late, info: style.faint };
   const { shown, hidden } = withoutRepeats(findings);
@@ -47,8 +47,8 @@ function passedLines(checks: ShownReport['checks'], style: Style): string[] {
 }
 
 /**
- * Formats the remedies that have a command. Advice is shown only if no remedy has one; `jetlab why` and the report show
- * all.
+ * Formats those remedies of a finding that have a command. If none has one, formats the plain advice instead. `jetlab
+ * why` and the report show all remedies.
  */
 function commandLines({ severity, about, code, ways }: ShownReport['findings'][number], style: Style): string[] {
   const commands = ways.filter(({ command, nats }) => command !== null || nats !== null);

@@ -5,7 +5,7 @@ import { Snooze } from '../model/snooze.ts';
 
 /**
  * The contract for notifying the user of health findings while no window shows them. The host decides when to notify,
- * so that two windows do not both do it.
+ * so that two windows do not notify of the same finding.
  */
 export const alert = {
   'alert.value': topic({

@@ -10,8 +10,8 @@ export const health = {
   /** Asks the servers again, and runs all checks. */
   'health.audit': command({ effect: 'read', input: z.null(), output: HealthReport }),
   /**
-   * The snapshot that an audit checks, for saving to a file: in the format of `snapshot-file.ts`, gzipped and in
-   * base64.
+   * Returns the cluster snapshot that an audit would check, so that it can be saved to a file. It has the format of
+   * `snapshot-file.ts`, gzipped and encoded in base64.
    */
   'health.picture': command({ effect: 'read', input: z.null(), output: z.string() }),
   /**

@@ -11,7 +11,10 @@ import { EVERYTHING, HealthFinding, keyOf, assetKey, type HealthReport } from '.
 export const AlertLevel = z.enum(['off', 'critical', 'warning']);
 export type AlertLevel = z.infer<typeof AlertLevel>;
 
-/** The cluster of a finding. Missing in data stored by earlier versions, which knew only the lab. */
+/**
+ * The fields that identify the cluster of a finding. They default to the lab, because data stored by earlier versions
+ * lacks them.
+ */
 const clusterFields = {
   /** The connection to the cluster; `null` for the lab. */
   site: ConnectionId.nullable().default(null),
@@ -23,7 +26,7 @@ export type AlertCluster = Pick<Alert, keyof typeof clusterFields>;
 /** What a notification says. */
 export const Alert = z.object({
   ...clusterFields,
-  /** Milliseconds since the epoch. Unique among alerts. */
+  /** When the alert was created, in milliseconds since the epoch. It also serves as the alert's unique id. */
   at: z.number(),
   title: z.string(),
   text: z.string(),
@@ -45,7 +48,10 @@ export type Reported = z.infer<typeof Reported>;
 /** The notification state of one cluster. */
 export interface AlertTracker {
   reported: readonly Reported[];
-  /** For each finding that the user has not been notified of yet: when the tracker first saw it, by `keyOf`. */
+  /**
+   * When the tracker first saw each finding that the user has not been notified of yet. The key is the finding's
+   * `keyOf`.
+   */
   waiting: ReadonlyMap<string, number>;
 }
 
@@ -57,8 +63,8 @@ const NEWS_AFTER_MS = 15_000;
 /** A finding that begins within this time after the user took a node down counts as a consequence of that action. */
 const RESULTS_WITHIN_MS = 60_000;
 /**
- * A finding that began up to this long before the user's action still counts as a consequence of the action, because
- * server reports are read a moment earlier than they are used.
+ * A finding that seems to begin up to this long before the user took a node down still counts as a consequence of that
+ * action, because server reports are read a moment before they are used.
  */
 const LATE_MS = 2_000;
 
@@ -128,8 +134,8 @@ export function disruptionsOf(faults: readonly SetFault[], { nodes }: Pick<LabSn
 }
 
 /**
- * Whether a finding is about a node that the user broke on purpose, or began soon enough afterwards to count as a
- * result of that.
+ * Whether a finding is caused by a deliberate disruption: it is about a disrupted node, or it began within
+ * `RESULTS_WITHIN_MS` after the disruption.
  */
 export function isOnPurpose(
   { about, since }: Pick<HealthFinding, 'about' | 'since'>,

@@ -13,7 +13,10 @@ export interface Results {
   skipped: (readonly [Asset, because: string])[];
 }
 
-/** Combines the results for all assets. A problem is ruled out only if it is ruled out for each of them. */
+/**
+ * Combines one check's results for all assets. The combined result is "ruled out" only if the problem is ruled out for
+ * every asset.
+ */
 export function summarize({ title }: Check, { findings, passed, skipped }: Results): CheckResult {
   if (findings > 0) return found(`${title}: ${formatCountOf(findings, 'finding')}.`);
   if (skipped.length > 0) {

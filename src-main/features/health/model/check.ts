@@ -12,10 +12,10 @@ export interface Trouble {
   /** Overrides the severity of the check. */
   severity?: Finding['severity'];
   cause: string;
-  /** The servers' own figures. */
+  /** The figures from the servers that prove the problem, by label. */
   evidence: Readonly<Record<string, string | number>>;
   effect: string;
-  /** The remedies, each with the arguments of a Jetlab command where there is one. */
+  /** The remedies. Each is a text with advice, a `Remedy`, or a text followed by the arguments of a Jetlab command. */
   ways: readonly (string | Remedy | readonly [text: string, ...command: string[]])[];
 }
 
@@ -38,7 +38,7 @@ export function causeOf({ evidence, ways, ...trouble }: Trouble, severity: Findi
 /** The result of a check for one asset: a problem, the figures that rule it out, or why the check could not be made. */
 export type Judgement = Trouble | RuledOut | (NotChecked & { isReported?: true });
 
-/** An asset with its result, and its account if that is not the login's own. */
+/** An asset, the check's result for it, and the asset's account if that is not the account of Jetlab's login. */
 export type Judged = readonly [asset: Asset, judgement: Judgement, account?: string | undefined];
 
 /** The result when the asset passes the check. `figures` are the compared values, which become the evidence. */
@@ -47,12 +47,15 @@ export function passes<F extends Figures>(figures: keyof F extends never ? never
 }
 
 /**
- * The result when a report is missing, so that the check could not be made. An earlier finding is kept for a while.
- * `because` gives the reason as a clause, such as "a server did not answer".
+ * Returns the result "not checked" for when a server's report is missing. If the check had a finding for the asset
+ * before, that finding is kept for a while. `because` gives the reason as a clause, such as "a server did not answer".
  */
 export const unchecked = (because: string): NotChecked => notChecked('Not checked', because);
 
-/** The result when the servers' figures neither show the problem nor rule it out. An earlier finding is withdrawn. */
+/**
+ * Returns the result "not checked" for when the servers' figures neither show the problem nor rule it out. Unlike
+ * `unchecked`, it withdraws an earlier finding for the asset at once.
+ */
 export const inconclusive = (because: string): Judgement => ({ ...unchecked(because), isReported: true });
 
 /** Returns the result "not checked" for a check that lacks the response of a monitoring endpoint. */
@@ -86,7 +89,7 @@ export interface Check {
 
 const CLUSTER = { kind: 'cluster' } as const;
 
-/** Judges the cluster as a whole. */
+/** Builds the `judge` of a check that has one result for the cluster as a whole. */
 export function ofCluster(judge: (view: View) => Judgement): Check['judge'] {
   return (view) => [[CLUSTER, judge(view)]];
 }
@@ -97,7 +100,7 @@ export function absentNodes({ silent, nodes }: View): Judged[] {
   return absent.map((node) => [{ kind: 'node', node }, unchecked('a server did not answer')]);
 }
 
-/** Judges each node that should answer. */
+/** Builds the `judge` of a check that has one result for each running node. */
 export function ofNodes(judge: (node: NodeSnapshot, view: View) => Judgement): Check['judge'] {
   return (view) =>
     view.running.length === 0
@@ -108,7 +111,7 @@ export function ofNodes(judge: (node: NodeSnapshot, view: View) => Judgement): C
         ];
 }
 
-/** Judges each node by its `/varz`. */
+/** Like `ofNodes`, for a check that needs each node's `/varz`. */
 export function ofServers(
   judge: (varz: NonNullable<NodeSnapshot['varz']>, node: NodeSnapshot, view: View) => Judgement,
 ): Check['judge'] {
@@ -116,9 +119,9 @@ export function ofServers(
 }
 
 /**
- * Returns a check's result for the cluster as a whole. It is "not checked", with the reason, if the view may lack
- * streams or consumers. It is "passed" if the view is complete and has no assets of this kind. Otherwise the list is
- * empty.
+ * Returns the extra result, about the cluster, that a check of all streams or all consumers needs in two cases. If the
+ * view may lack some of them, the result is "not checked", with the reason. If the view is complete and has none of
+ * them, the check passes. Otherwise the list is empty.
  */
 export function coverage(view: View, kind: 'streams' | 'consumers'): Judged[] {
   if (view.isBlind) return [[CLUSTER, unchecked('no server reported its streams')]];
@@ -129,7 +132,10 @@ export function coverage(view: View, kind: 'streams' | 'consumers'): Judged[] {
   return view[kind].length === 0 ? [[CLUSTER, passes({ [kind]: 0 })]] : [];
 }
 
-/** Judges each stream by the figures of its leader. */
+/**
+ * Builds the `judge` of a check that has one result for each stream, based on the figures that the stream's leader
+ * reports.
+ */
 export function ofStreams(
   judge: (stream: StreamSnapshot & { detail: NonNullable<StreamSnapshot['detail']> }, view: View) => Judgement,
 ): Check['judge'] {
@@ -160,7 +166,10 @@ export function nextOf({ stream, account, config, detail }: ConsumerWithDetail, 
   );
 }
 
-/** Judges each consumer by the figures of its leader. */
+/**
+ * Builds the `judge` of a check that has one result for each consumer, based on the figures that the consumer's leader
+ * reports.
+ */
 export function ofConsumers(judge: (consumer: ConsumerWithDetail, view: View) => Judgement): Check['judge'] {
   return (view) => [
     ...coverage(view, 'consumers'),

@@ -22,7 +22,7 @@ const SlowClient = z.object({
   name: z.string().nullable(),
   /** Bytes that wait to be sent to the client; `null` if its server has closed the connection. */
   pending: z.number().nullable(),
-  /** When the server closed it, in milliseconds since the epoch. */
+  /** When the server closed the connection, in milliseconds since the epoch. */
   closedAt: z.number().nullable(),
 });
 
@@ -31,7 +31,10 @@ const NodeSnapshot = z.object({
   /** The node's `/varz`; `null` if it did not respond, or Jetlab may not query it. */
   varz: Varz.nullable(),
   jsz: Jsz.nullable(),
-  /** Whether this is a pseudo-node, whose `jsz` combines the reports of all stream leaders of a remote account. */
+  /**
+   * Whether this entry is not a server. For a remote login without the system account, one such entry combines the
+   * reports of all the account's stream leaders in its `jsz`.
+   */
   isOfLeaders: z.boolean(),
   /** The answer of `/healthz`. `reason` is the server's own text. */
   health: z.object({ ok: z.boolean(), reason: z.string().nullable() }).nullable(),
@@ -75,20 +78,23 @@ export type Standing = z.infer<typeof Standing>;
  * checked anywhere.
  */
 export const ClusterSnapshot = z.object({
-  /** Milliseconds since the epoch. */
+  /** When the snapshot was taken, in milliseconds since the epoch. */
   at: z.number(),
   nodes: z.array(NodeSnapshot),
   groups: z.array(Group),
   /** The usage and limits of the account; `null` if they were not requested. */
   account: z.array(z.object({ of: z.string(), used: z.number(), most: z.number().nullable() })).nullable(),
   /**
-   * Set if the nodes were read with the system account of remote servers: the account whose streams the login itself
-   * can manage, or `null` if there is none.
+   * Present only if the nodes are remote servers that were read with the system account. It names the account whose
+   * streams Jetlab's login can manage, and is `null` if there is none.
    */
   ownAccount: z.string().nullable().optional(),
   /** The version of the servers, if it is known. */
   version: z.string().optional(),
-  /** The chunks that belong to no object, by the stream of each object store in which they were counted. */
+  /**
+   * The chunks that belong to no object, for each object store in which they were counted. The key is the name of the
+   * store's stream.
+   */
   unusedChunks: z.record(z.string(), UnusedChunks).optional(),
   earlier: Earlier.nullable(),
   /** The poll interval in milliseconds. Remote servers are polled less often. */

@@ -10,14 +10,14 @@ import type { Trouble } from './check.ts';
  * within milliseconds, and has contact with its origin every second.
  */
 const LATE_MS = 3_000;
-/** A lag above this is more than the messages in transit can explain. */
+/** The largest lag, in messages, that messages in transit can explain. */
 const MAX_LAG = 1_000;
 
 type Reported = Extract<CopyFacts['origin'], { at: 'told' }>;
 
 /**
- * Decides whether a mirror or source has all messages of its origin, for both the health checks and the diagnosis.
- * Returns `null` if there is no sign of a problem.
+ * Returns the problem of a mirror or source that lacks messages of its origin or has lost contact with it; `null` if
+ * there is no sign of a problem. Both the health checks and the diagnosis use it.
  *
  * @param silentMs how long the copy may be without contact to its origin while no message is known to be missing
  */

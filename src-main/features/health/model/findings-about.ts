@@ -5,8 +5,8 @@ import { assetKey, type HealthFinding } from './report.ts';
 import { foreignAccount } from './view.ts';
 
 /**
- * Selects the findings that belong in the diagnosis of an asset: those about the asset itself and, for a stream or a
- * consumer, those that report a server of the stream as gone for a long time.
+ * Selects the health findings that belong in the diagnosis of an asset: those about the asset itself. For a stream or a
+ * consumer, it adds the findings that one of the stream's servers has been gone for a long time.
  */
 export function findingsAbout(asset: Asset, all: readonly HealthFinding[], snapshot: ClusterSnapshot): HealthFinding[] {
   const members = snapshot.groups

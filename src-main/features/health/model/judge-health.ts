@@ -12,18 +12,22 @@ import { inAccount, viewOf } from './view.ts';
 
 const RANK = { critical: 0, warning: 1, info: 2 } as const;
 const RESULTS = { found: 'found', 'ruled-out': 'ok', 'not-checked': 'unknown' } as const;
-/** A finding stays this long while its state is unknown, so that one late response does not clear it. */
+/** How long a finding is kept while its check cannot be made, so that one late response does not clear it. */
 const UNKNOWN_GRACE_MS = 15_000;
-/** How long a condition is remembered between two checks. After a longer gap, it is unknown whether it has lasted. */
+/**
+ * How long a detected condition is remembered between two runs of the checks. After a longer gap it counts as new,
+ * because it may not have lasted throughout.
+ */
 const REMEMBERED_MS = 60_000;
 /** The maximum number of assets that a report lists as unknown. */
 const MAX_UNSURE = 20;
 
 /**
- * Runs all checks on a snapshot. Conditions from the previous snapshot keep their start time.
+ * Runs all checks on a snapshot. A condition that the previous run had already detected keeps its start time.
  *
  * @param only limits the report to one asset of the login's own account
- * @returns `standing` belongs in the next snapshot: all conditions, including those that are too recent to be a finding
+ * @returns the report, and `standing`, to be passed in the next snapshot: all detected conditions, including those that
+ * are too recent to be a finding
  */
 export function judgeHealth(snapshot: ClusterSnapshot, only?: Asset): { report: HealthReport; standing: Standing[] } {
   const view = viewOf(snapshot);

@@ -1,6 +1,6 @@
 import type { View } from './view.ts';
 
-/** How long ago the leaders last heard from a server. */
+/** How long ago any Raft leader last heard from a server. */
 export interface Contact {
   agoMs: number;
   /** Whether `agoMs` is only a minimum, because no leader has heard from the server since being elected. */

@@ -7,10 +7,10 @@ import { action, advice, command } from '#features/diagnosis/model/format.ts';
 import { groupsOn, type View } from './view.ts';
 
 const NO_META_LEADER = advice('To remove a member, the meta group needs a leader. Start enough of the others first');
-/** The name that the servers report for a member that has not run since their own start. */
+/** Matches the placeholder name that a server reports for a Raft member that it has not seen since its own start. */
 const NAMELESS = /^Server name unknown/;
 
-/** What to do about a node of the lab that has been down for long. */
+/** Returns the remedies for a node of the lab that has been down for a long time. */
 export function labRemedies(node: string, view: View): Remedy[] {
   const start = action('node.start', { node }, command(`Start ${node}`, 'start', node));
   const meta = view.groups.find(({ kind }) => kind === 'meta');
@@ -29,7 +29,8 @@ export function labRemedies(node: string, view: View): Remedy[] {
       command(text, 'node', verb, node, ...(only.length > 0 ? ['--confirm', node] : [])),
     );
   const remove = `remove it, which leaves a group one replica short if no other node can take it. ${deletes}`;
-  // Offer no replacement at the maximum number of nodes, because the new node would start before the old one leaves.
+  // If the lab already has the maximum number of nodes, do not offer to replace the node, because the new node would
+  // start before the old one leaves.
   if (meta.members.length >= MAX_NODES) return [start, change('remove', `If it will not come back, ${remove}`)];
   return [
     start,
@@ -38,7 +39,7 @@ export function labRemedies(node: string, view: View): Remedy[] {
   ];
 }
 
-/** What to do about a server outside the lab that has been gone for long. */
+/** Returns the remedies for a server outside the lab that has been gone for a long time. */
 export function remoteRemedies(node: string, peer: string, view: View): Remedy[] {
   const start = advice('Start it, if its storage still exists');
   if (view.groups.some(({ kind, leader }) => kind === 'meta' && leader === null)) return [start, NO_META_LEADER];

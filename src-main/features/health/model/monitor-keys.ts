@@ -122,7 +122,10 @@ interface Comparison {
   severity?: 'warning' | 'critical';
 }
 
-/** Combines the exceeded thresholds into one finding. */
+/**
+ * Compares an asset with the thresholds in its own metadata. Returns one problem that lists all exceeded thresholds, or
+ * a pass if none is exceeded.
+ */
 export function ownTrouble(name: string, all: readonly Comparison[]): Judgement {
   const hit = all.filter(({ isSet, isHit }) => isSet && isHit);
   const [first] = hit.toSorted((a, b) => (a.severity ?? '').localeCompare(b.severity ?? ''));

@@ -26,8 +26,8 @@ const sumOf = (orphans: NonNullable<StreamCase['orphans']>): number =>
   orphans.reduce((sum, [, count]) => sum + count, 0);
 
 /**
- * Returns the consumers' rows in the stream's message counts: first those that do not answer, then those with the most
- * outstanding messages. A long list is cut after `MAX_ROWS`.
+ * Returns one row for each consumer, to show in the stream's message counts. Consumers that do not answer come first,
+ * then those with the most outstanding messages. A long list is cut after `MAX_ROWS`.
  */
 export function readerBalance({ consumers, silentConsumers }: StreamCase): Figure[] {
   const rows = [
@@ -53,7 +53,7 @@ export function readerBalance({ consumers, silentConsumers }: StreamCase): Figur
   return more > 1 ? [...rows.slice(0, MAX_ROWS), { label: 'Consumers', value: `${formatCount(more)} more` }] : rows;
 }
 
-/** A rule that reports the consumers for which `describe` has a sentence. */
+/** Creates a rule that reports each consumer for which `describe` returns a sentence. */
 function ofReaders(
   code: string,
   effect: string,
@@ -106,7 +106,10 @@ function standsStill({ earlier, figures }: StreamReader): boolean {
   );
 }
 
-/** A lower bound of the time for which messages have waited while the consumer delivered none. */
+/**
+ * Returns a lower bound for how long the consumer has delivered nothing although messages were waiting, in
+ * milliseconds.
+ */
 function stillForMs({ figures, tally, created }: StreamReader, { stream: { config, state }, now }: StreamCase): number {
   // Return 0 for a mirror: its messages keep the origin's timestamps, which do not show when they arrived.
   if (config.mirror != null) return 0;
@@ -147,8 +150,9 @@ function describeGrowth({ name, earlier, figures }: StreamReader, { flow }: Stre
 }
 
 /**
- * Returns a lower bound for the stored messages that no consumer has pending. Counts only messages that were stored at
- * both samples, because any other may have been acked between reading the stream and reading its consumers.
+ * Returns a lower bound for the number of stored messages that no consumer has pending or in flight. Counts only
+ * messages that the stream had in both samples. Any other message may have been acked between the read of the stream
+ * and the read of its consumers.
  */
 function unclaimedOf(held: number, { flow: { first, second }, consumers }: StreamCase): number {
   const isOldestAmong = held === second.messages && second.first_seq <= first.last_seq;
@@ -190,7 +194,7 @@ export const READER_RULES: readonly Rule<StreamCase>[] = [
       if (gone <= deliveries) return null;
       const filters = [...new Set(consumers.flatMap((reader) => reader.filters))];
       return {
-        // Only `info`, because an earlier consumer may have read them.
+        // The severity is only `info`, because a consumer that was deleted since may have read these messages.
         severity: 'info',
         cause: `At least ${formatCountOf(gone - deliveries, 'message')} of ${lower(who)} went without a delivery that its present consumers count.`,
         evidence: toFigures({ Gone: gone, Deliveries: deliveries, Filters: formatFew(filters) }),

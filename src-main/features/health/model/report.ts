@@ -5,10 +5,13 @@ import { nameOfAsset, Asset } from '#features/diagnosis/model/asset.ts';
 import { Finding } from '#features/diagnosis/model/finding.ts';
 import { ago } from '#features/diagnosis/model/format.ts';
 
-/** A finding of a check. Its code is that of the check. */
+/** A problem that a health check has found. Its `code` is the code of that check. */
 export const HealthFinding = Finding.extend({
   about: Asset,
-  /** The account of the stream or consumer, if the login sees it only through the system account. */
+  /**
+   * The account of the stream or consumer. Set only for an account other than the login's own, which Jetlab sees
+   * through the system account.
+   */
   account: z.string().optional(),
   /** When Jetlab first saw the condition, in milliseconds since the epoch. */
   since: z.number(),
@@ -16,8 +19,8 @@ export const HealthFinding = Finding.extend({
 export type HealthFinding = z.infer<typeof HealthFinding>;
 
 /**
- * Prepares a check's finding for a diagnosis, and removes `since`. In a diagnosis that field means when the problem
- * began, but a check knows only when Jetlab first saw it.
+ * Converts a health check's finding for use in a diagnosis: sets `since` to `null`, and moves that time to the
+ * evidence. In a diagnosis `since` means when the problem began, but a check knows only when Jetlab first saw it.
  */
 export function withoutBeginning({ since, ...finding }: HealthFinding, at: number): Finding {
   const seen = at - since < 1_000 ? [] : [{ label: 'First seen by Jetlab', value: ago(since, at) }];
@@ -39,7 +42,7 @@ export const EVERYTHING = assetKey({ kind: 'cluster' });
 /** The result of all checks at one moment. */
 export const HealthReport = z.object({
   at: z.number(),
-  /** Worst first. */
+  /** The findings of all checks, the most severe first. */
   findings: z.array(HealthFinding),
   checks: z.array(
     z.object({
@@ -50,7 +53,10 @@ export const HealthReport = z.object({
        * found, but not everything could be checked.
        */
       result: z.enum(['ok', 'found', 'unknown']),
-      /** The figures that were compared, or why the check was not made. An older host does not send it. */
+      /**
+       * The figures that were compared, or why the check was not made. Missing in reports from an older version of the
+       * host.
+       */
       detail: CheckResult.optional(),
       /** The number of assets for which the servers did not report the data that the check needs. */
       unknown: z.number().int().optional(),

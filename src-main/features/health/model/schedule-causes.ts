@@ -15,7 +15,8 @@ export const SCHEDULE_RULES: readonly Rule<StreamCase>[] = [
   lossRule('acked'),
   lossRule('overwritten'),
   {
-    // Report settings that can make the stream remove a schedule, because a removed schedule leaves no trace.
+    // This rule warns of settings that can make the stream remove a schedule. It cannot look for the removal itself,
+    // because a removed schedule leaves no trace.
     code: 'stream.schedule-risk',
     isFor: hasSchedules,
     judge({ stream: { config }, consumers, schedules }) {
@@ -53,7 +54,8 @@ function lossRule(cause: ScheduleLoss['cause']): Rule<StreamCase> {
     schedules.schedules.flatMap(({ subject, loss }) => (loss?.cause === cause ? [{ subject, ...loss }] : []));
   return {
     code: `stream.schedule-${cause}`,
-    // Skip the rule if it found nothing but some subjects were not read. The cause cannot be ruled out in that case.
+    // Skip the rule if no schedule with this problem was found but some subjects were not read, because the problem
+    // cannot be ruled out then.
     isFor: (facts) => hasSchedules(facts) && (facts.schedules.unread === 0 || lost(facts).length > 0),
     judge(facts) {
       const all = lost(facts);

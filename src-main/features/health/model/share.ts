@@ -2,7 +2,7 @@ import { formatPercent } from '#domain/text/count.ts';
 import type { Remedy } from '#features/diagnosis/model/finding.ts';
 import { passes, type Judgement } from './check.ts';
 
-/** The fraction of a limit from which it counts as nearly reached. */
+/** A limit counts as nearly reached when usage is above this fraction of it. */
 export const NEAR = 0.9;
 
 /** How long a fluctuating figure must stay high before it is a finding. This is also longer than an election. */

@@ -9,8 +9,8 @@ const VERSION = 1;
 const SnapshotFile = z.object({ format: z.literal(FORMAT), version: z.literal(VERSION), picture: ClusterSnapshot });
 
 /**
- * Serializes a snapshot for sharing. It has only the fields that the checks use, and no passwords, which the servers do
- * not report. Paths and the logs of crashed nodes are also left out.
+ * Serializes a snapshot so that the user can share it. The text has only the fields that the checks use. It has no
+ * passwords, because the servers do not report any. File paths and the logs of crashed nodes are removed.
  */
 export function writeSnapshot(snapshot: ClusterSnapshot): string {
   const nodes = snapshot.nodes.map((node) => ({

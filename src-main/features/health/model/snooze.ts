@@ -9,7 +9,7 @@ export const Snooze = z.object({
   site: ConnectionId.nullable(),
   code: z.string(),
   about: Asset,
-  /** The sentence of the finding, so that the user can recognise the snooze after the finding has ended. */
+  /** The finding's `cause` text, so that the user can recognise the snooze after the finding has ended. */
   cause: z.string(),
   /** When the snooze ends, in milliseconds since the epoch; `null` for never. */
   until: z.number().nullable(),

@@ -6,8 +6,8 @@ import { NEAR } from './share.ts';
 import { lower, type StreamCase } from './stream-case.ts';
 
 /**
- * Rules about the storage limits of the account and the server, which make a stream refuse messages below its own
- * limits.
+ * The diagnosis rules for a full account or server. Their storage limits can make a stream refuse messages although the
+ * stream is below its own limits.
  */
 export const STORAGE_RULES: readonly Rule<StreamCase>[] = [
   {

@@ -9,16 +9,16 @@ import type { UnusedChunks } from '#features/object/model/unused-chunks.ts';
 import type { CopyFacts } from '#features/stream/model/copy-facts.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 
-/** A consumer of the stream that has answered. */
+/** A consumer of the diagnosed stream whose info request was answered. */
 export interface StreamReader extends Pick<ConsumerDetail, 'name' | 'config' | 'figures'> {
   filters: readonly string[];
   created: number | null;
-  /** Its counters at the first sample of the stream; `null` if it did not answer then. */
+  /** The consumer's counters at the time of the stream's first sample; `null` if the consumer did not answer then. */
   earlier: ConsumerDetail['figures'] | null;
   tally: Tally;
 }
 
-/** The facts from which the diagnosis of a stream works. The health checks' findings are added separately. */
+/** The facts about one stream that the diagnosis rules judge. The health checks' findings are added separately. */
 export interface StreamCase {
   /** The asset's name in sentences: "ORDERS", or "The bucket settings". */
   who: string;
@@ -33,7 +33,9 @@ export interface StreamCase {
   /** The chunks of an object store that belong to no object; `null` if not counted. */
   unusedChunks: UnusedChunks | null;
   consumers: readonly StreamReader[];
-  /** The consumers that are listed and do not answer; `null` if the servers did not list any. */
+  /**
+   * The names of the stream's consumers that do not answer; `null` if the servers did not return the list of consumers.
+   */
   silentConsumers: readonly string[] | null;
   /** The stored schedules, and the number of subjects on which Jetlab has not looked for one. */
   schedules: { schedules: readonly PendingSchedule[]; unread: number };
@@ -42,19 +44,22 @@ export interface StreamCase {
    * counted.
    */
   orphans: readonly (readonly [subject: string, messages: number])[] | null;
-  /** Its replicas, as Jetlab last saw them. */
+  /** The stream's replicas, as Jetlab last saw them. */
   members: readonly Replica[];
-  /** The bytes used and allowed, for its kind of storage: in the account, and on its leader. `null` if unknown. */
+  /**
+   * The bytes used and allowed for the stream's kind of storage (file or memory): in the whole account, and on the
+   * server of the stream's leader. Each is `null` if unknown.
+   */
   storage: {
     account: { used: number; most: number | null } | null;
     server: { node: string; used: number; most: number } | null;
   };
   copies: readonly CopyFacts[];
-  /** The configurations of the streams that it copies, as far as they could be read. */
+  /** The configurations of the streams that this stream mirrors or sources, as far as they could be read. */
   origins: ReadonlyMap<string, StreamDetail['config']>;
   /** When the leader's server started, in milliseconds since the epoch; `null` if unknown. */
   leaderStartedAt: number | null;
-  /** Milliseconds since the epoch. */
+  /** The time of the diagnosis, in milliseconds since the epoch. */
   now: number;
 }
 

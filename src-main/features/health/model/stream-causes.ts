@@ -14,13 +14,13 @@ import { compareCopy } from './compare-copy.ts';
 import { LASTING_MS } from './share.ts';
 import { lower, type StreamCase } from './stream-case.ts';
 
-/** A stream without a message for this long is called quiet. */
+/** A stream that has stored no new message for this long is reported as quiet. */
 const QUIET_MS = 60_000;
 const MAX_ASKED = 3;
 
 /**
- * Compares the stream with each of its origins. A new copy is not reported as having no contact, because its first
- * contact takes a moment.
+ * Returns the problems that the stream has with each origin that it mirrors or sources. A newly created stream is not
+ * reported as having no contact, because its first contact takes a moment.
  */
 function copyTroubles({ who, copies, stream, now }: StreamCase) {
   const isNew = now - Date.parse(stream.created) < LASTING_MS;
@@ -30,7 +30,10 @@ function copyTroubles({ who, copies, stream, now }: StreamCase) {
   });
 }
 
-/** Whether the origin has messages, none of which matches the filters, and nothing is known to be copied from it. */
+/**
+ * Whether the filters of a mirror or source seem to match nothing: the origin has messages but none matches, and no
+ * message is known to have been copied.
+ */
 function takesNothing({ origin, filters, position }: CopyFacts): boolean {
   return origin.at === 'told' && origin.messages > 0 && origin.isMatched === false && filters.length > 0 && !position;
 }
@@ -166,7 +169,8 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
   {
     code: 'stream.captures-inboxes',
     judge({ who, stream: { config } }) {
-      // The tokens after the prefix of an inbox are random, so only wildcards match them.
+      // Find a stream subject that captures inboxes. An inbox's tokens after `_INBOX` are random, so only wildcards
+      // match them.
       const wide = (config.subjects ?? []).find(
         (subject) => subjectsCollide(subject, '_INBOX.>') && subject.split('.').slice(1).every(hasWildcard),
       );
@@ -189,8 +193,8 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
       const { came, gone } = countSequences(state, startOf(config));
       if (gone === 0) return ruledOut('No message is gone.', { 'came in': came, stored: state.messages });
       const limits = limitsAtWork(flow, now);
-      // Messages count as removed by acks if the stream has work queue or interest retention, and each consumer got
-      // each message exactly once.
+      // `isConsumed`: acks, and not limits, explain the removed messages. That is so if the stream has work-queue or
+      // interest retention, and each consumer got each message exactly once.
       const isConsumed =
         (config.retention ?? 'limits') !== 'limits' &&
         consumers.length > 0 &&

@@ -13,7 +13,10 @@ export interface StreamSnapshot {
   /** When the leader reported it, by the leader's clock. The snapshot can be much newer. */
   reportedAt: number;
   config: Partial<StreamConfig>;
-  /** The accounts that have reported this stream. If there are several, the figures are from any one of them. */
+  /**
+   * The accounts that have reported a stream of this name. If there are several, the figures are from an arbitrary one
+   * of them.
+   */
   accounts: Set<string>;
   /** The stream's replica on each node. */
   copies: { node: string; detail: StreamDetail; reportedAt: number }[];
@@ -75,8 +78,9 @@ export function viewOf(snapshot: ClusterSnapshot): View {
       consumerOf(account, stream, consumer).group = group;
   }
   for (const { name: node, jsz, isOfLeaders } of nodes) {
-    // Whether a report comes from the stream's leader. The merged report of remote servers (`isOfLeaders`) also lists
-    // streams whose servers are all down. Those have no leader and no figures, so in that report require a leader.
+    // Whether a report about a stream comes from the stream's leader. An `isOfLeaders` entry merges the reports of all
+    // leaders, but also lists streams whose servers are all down. Those streams have no figures, and are recognized by
+    // having no leader.
     const leads = ({ cluster }: { cluster: StreamDetail['cluster'] }): boolean =>
       cluster === null || (isOfLeaders ? cluster.leader !== null : cluster.leader === node);
     const all = (jsz?.account_details ?? []).flatMap(({ name, stream_detail }) =>
@@ -105,7 +109,10 @@ export function viewOf(snapshot: ClusterSnapshot): View {
   };
 }
 
-/** Returns the account, unless it is the one whose streams the login can manage. */
+/**
+ * Returns `account` if the snapshot was read with the system account and `account` is not the login's own
+ * (`ownAccount`). Otherwise returns `undefined`.
+ */
 export function foreignAccount(
   { ownAccount }: ClusterSnapshot,
   account: string | null | undefined,
@@ -122,7 +129,7 @@ export function streamIn({ streams }: View, account: string | undefined, name: s
   return streams.find((stream) => stream.name === name && stream.account === account);
 }
 
-/** The reported groups of which a node is a member. */
+/** Returns the Raft groups of which a node is a member. */
 export function groupsOn({ groups }: View, node: string): Group[] {
   return groups.filter(({ members }) => members.some((member) => member.node === node));
 }

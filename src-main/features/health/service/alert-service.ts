@@ -25,7 +25,9 @@ import { isOn, snoozeOf, type Snooze } from '../model/snooze.ts';
 /** An alert that is not shown within this time is dropped. */
 const FRESH_MS = 60_000;
 
-/** Remote servers to which Jetlab has connected. Their report is `null` while it is disconnected. */
+/**
+ * A remote cluster to which Jetlab has connected. Its health `report` is `null` while Jetlab is disconnected from it.
+ */
 export interface ReportingTarget {
   id: ConnectionId;
   report: ValueSource<HealthReport | null>;
@@ -56,9 +58,9 @@ interface Followed {
 const LAB: AlertCluster = { site: null, cluster: null };
 
 /**
- * Notifies the user of findings while no window shows them: in the lab, and on remote servers while a window is open on
- * them or they are marked as watched. Runs only while a client can show an alert, and never makes Jetlab poll more
- * often.
+ * Notifies the user of health findings while no window shows them. It covers the lab, and each remote cluster that has
+ * an open window or is marked as watched. It runs only while a client can show an alert, and never makes Jetlab poll
+ * more often.
  */
 export class AlertService {
   readonly served: Served<typeof alertPart>;
@@ -71,7 +73,7 @@ export class AlertService {
   readonly #followed = new Map<AlertCluster['site'], Followed>();
   #others: readonly ReportingTarget[] = [];
   #labels = new Map<ConnectionId, string>();
-  /** The times (`Alert.at`) that identify the alerts that no client has shown yet. */
+  /** The alerts that no client has shown yet, identified by their `Alert.at`. */
   readonly #untaken = new Set<number>();
   #level: AlertLevel = 'off';
   #summary: LabSummary | null = null;
@@ -164,8 +166,8 @@ export class AlertService {
   }
 
   /**
-   * The notified findings to show. Leaves out servers that are not reporting now, because it is unknown whether their
-   * findings still apply.
+   * The findings that the user was notified of, for display. Leaves out those of clusters that are not reporting now,
+   * because it is unknown whether they still apply.
    */
   get #shown(): Reported[] {
     return this.#reported.filter(({ site }) => site === null || this.#followed.get(site)?.isOpen === true);

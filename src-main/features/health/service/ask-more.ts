@@ -8,8 +8,9 @@ export const NOTHING_MORE: More = { health: null, slow: null, leafs: null, gatew
 const MAX_NAMED = 5;
 
 /**
- * Reads the data that the regular polls of a node do not include. It needs two small requests, or three if the node
- * ever had a slow client.
+ * Reads the data that the regular polls of a node do not include: its `/healthz` and the connections with the most
+ * pending bytes. Also reads its closed connections if it ever had a slow client, and its leaf nodes and gateways if it
+ * has any.
  */
 export async function askMore(monitor: NodeMonitor | null, varz: Varz | null): Promise<More> {
   if (monitor === null) return NOTHING_MORE;

@@ -13,8 +13,9 @@ import type { HealthReport } from '../model/report.ts';
 import { readSnapshot } from '../model/snapshot-file.ts';
 
 /*
- * Tests that each check finds its condition. The first table creates the conditions on a real cluster. The second one
- * edits that cluster's snapshot, for conditions that would take long, need much memory or need another configuration.
+ * Tests that each check finds its condition. The conditions in `REAL` are created on a running cluster. The others are
+ * simulated by editing that cluster's snapshot, because they would take long, need much memory or need another
+ * configuration.
  */
 let lab: TestCore;
 let connection: NatsConnection;
@@ -53,7 +54,10 @@ async function look(): Promise<ClusterSnapshot> {
   return readSnapshot(gunzipSync(Buffer.from(packed, 'base64')).toString(), 'the lab');
 }
 
-/** The report after the condition has lasted for a while. */
+/**
+ * Applies `change` to a copy of the snapshot, and returns the health report as it would be once that state has lasted
+ * long enough to be a finding.
+ */
 function judged(picture: ClusterSnapshot, change: (context: ClusterSnapshot) => void = () => undefined): HealthReport {
   const first = structuredClone(picture);
   change(first);

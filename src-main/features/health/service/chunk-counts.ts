@@ -4,7 +4,10 @@ import { countUnusedChunks } from '#features/object/service/leftovers.ts';
 import { holdings, type NodeAnswer } from '#features/target/service/node-answers.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
 
-/** Counting reads every object's name, so one round counts only a few buckets, and no large one. */
+/**
+ * The maximum number of object stores to count in one `update`, and the most subjects that a counted store may have.
+ * Both are limited because counting reads every object's name.
+ */
 const MAX_BUCKETS = 8;
 const MAX_SUBJECTS = 20_000;
 const DEADLINE_MS = 2_000;

@@ -23,7 +23,7 @@ import { processCause } from './node-causes.ts';
 import { readStreamCase, streamOf } from './read-stream-case.ts';
 
 const RANK = { critical: 0, warning: 1, info: 2 } as const;
-/** Maps the code of a health check to the code of the finding that reports the same problem more precisely. */
+/** Maps the code of a health check to the code of the diagnosis rule that reports the same problem more precisely. */
 const SAME_AS: Readonly<Record<string, string>> = {
   JETSTREAM_015: 'stream.copy-differs',
   JETLAB_OBJECT_CHUNKS: 'bucket.unused-chunks',
@@ -49,7 +49,8 @@ export interface Examiner {
 }
 
 /**
- * Diagnoses one asset: its own causes, then the health checks' findings about it.
+ * Diagnoses one asset. The verdict combines the findings of the diagnosis rules with the health checks' findings about
+ * the asset.
  *
  * @throws JetlabError `stream-not-found`, `node-unknown`, …
  */
@@ -157,7 +158,7 @@ async function onStream({ target, past, checksAbout, watchMs = WATCH_MS }: Exami
   }
   const { error } = looked;
   if (!(error instanceof JetlabError) || isJetlabError(error, 'stream-not-found')) throw error;
-  // Rethrow a permission error, because it says nothing about the leader.
+  // Rethrow an error about permissions or a missing JetStream, because it does not mean that the stream has no leader.
   if (isJetlabError(error, 'not-permitted') || hasNoJetStream(error)) throw error;
   return verdict(asset, diagnoseSilentStream(who, membersOf(target, streamGroupId(name)), error.message, found), found);
 }

@@ -34,7 +34,8 @@ import { pollAsset, pollServers, pollRemote, type Polled } from './poll-remote.t
  */
 const MORE_EVERY_MS = 10_000;
 /**
- * The poll interval for remote servers. It grows with each Raft group, because a server reports about 2 kB for each.
+ * The shortest interval between polls of remote servers through the system account. With many Raft groups the interval
+ * is `PER_GROUP_MS` for each group instead, because a server reports about 2 kB per group.
  */
 const SERVERS_EVERY_MS = 30_000;
 const PER_GROUP_MS = 30;
@@ -53,7 +54,10 @@ export class HealthService {
   #account: ClusterSnapshot['account'] = null;
   /** The last reports of remote servers, read with their system account. */
   #servers: Awaited<ReturnType<typeof pollServers>> = null;
-  /** The session whose login turned out not to be in the system account, so that it is not tried again. */
+  /**
+   * The session whose login turned out not to be in the system account. It is remembered so that the login is not tried
+   * again.
+   */
   #refused: TargetSession | null = null;
   #askedAt = Number.NEGATIVE_INFINITY;
   #standing: Standing[] = [];
@@ -68,7 +72,8 @@ export class HealthService {
     this.#report = new Cell<HealthReport | null>(null, { onWatched: () => this.#poll() });
     target.watch.onAssets(() => {
       if (target.runOrNull === null) this.#forget();
-      // Run the checks in a later turn of the event loop, because they take as long as all other listeners together.
+      // Run the health checks in a later turn of the event loop, because they take as long as all other listeners of
+      // `onAssets` together.
       else void nextTurn().then(() => this.#poll());
     });
     const checksAbout = (asset: Asset) => this.#findingsAbout(asset);
@@ -102,7 +107,8 @@ export class HealthService {
     const now = performance.now();
     if (!this.#report.isHeard || now < this.#nextAt) return;
     if (isOutside(this.#target)) {
-      // Poll the system account's reports only while a window subscribes, because they need extra requests.
+      // Poll remote servers through the system account only while a window subscribes to the health report, because
+      // that needs extra requests.
       if (!this.#report.isWatched) this.#servers = null;
       else if (now - this.#askedAt > Math.max(SERVERS_EVERY_MS, status.groups.value.length * PER_GROUP_MS)) {
         void this.#askServers();
@@ -121,7 +127,10 @@ export class HealthService {
     this.#report.set(report, before !== null && namesOf(before) === namesOf(report) ? 'measure' : 'now');
   }
 
-  /** Polls remote servers, if a login may do so. The health report is then updated with each response. */
+  /**
+   * Polls remote servers through the system account, if the connection has a login for it, and updates the health
+   * report with the result.
+   */
   async #askServers(): Promise<void> {
     this.#askedAt = performance.now();
     const run = this.#target.runOrNull;
@@ -148,7 +157,7 @@ export class HealthService {
     return report;
   }
 
-  /** Builds a snapshot from the last responses, or from `newer`, without a request. */
+  /** Builds a snapshot without sending a request: from `newer` if it is given, and otherwise from the last poll. */
   #snapshot(newer?: Polled): ClusterSnapshot {
     const { watch, status } = this.#target;
     const at = Date.now();
@@ -234,8 +243,8 @@ export class HealthService {
   }
 
   /**
-   * Runs the health checks of a stream or consumer on freshly read state. The last poll can be older than a fix that
-   * the user has just made, and would then contradict the rest of the diagnosis.
+   * Returns the health findings about an asset. For a stream or consumer, it reads the state again first. The last poll
+   * can be older than a fix that the user has just made, and would then contradict the rest of the diagnosis.
    */
   async #findingsAbout(asset: Asset): Promise<Finding[]> {
     const target = this.#target;

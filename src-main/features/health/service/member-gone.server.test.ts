@@ -16,7 +16,8 @@ import { judgeHealth } from '../model/judge-health.ts';
 import { readSnapshot } from '../model/snapshot-file.ts';
 
 /*
- * These tests use real servers and their reports. Instead of waiting five minutes, they add that time to the reports.
+ * These tests use the reports of running servers. Instead of waiting five minutes, they make the times in the reports
+ * that much older.
  */
 const LONG_MS = 5 * 60_000;
 
@@ -25,7 +26,7 @@ async function snapshotOf(host: Host): Promise<ClusterSnapshot> {
   return readSnapshot(gunzipSync(Buffer.from(packed, 'base64')).toString(), 'the test');
 }
 
-/** The snapshot as it would be if the node had stayed away for five more minutes, and the leaders had stayed. */
+/** Returns the snapshot as it would be if the node had stayed down for five more minutes, with no change of leaders. */
 function later(snapshot: ClusterSnapshot, node: string): ClusterSnapshot {
   const aged: unknown = JSON.parse(JSON.stringify(snapshot), (key, value: unknown) => {
     if (key === 'leader_since' && typeof value === 'string') return new Date(Date.parse(value) - LONG_MS).toISOString();

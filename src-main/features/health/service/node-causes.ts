@@ -6,7 +6,10 @@ import { formatByActor } from '#features/timeline/model/format-actor.ts';
 
 const HOW = { 'never-started': 'was never started', stopped: 'was stopped', killed: 'was killed' } as const;
 
-/** Why a node of the lab does not work, judging by the state of its process. `null` if it runs and is ready. */
+/**
+ * Returns a finding that explains why a node of the lab does not work, judging by the state of its process; `null` if
+ * the node is running and ready.
+ */
 export function processCause(node: string, state: NodeState): Finding | null {
   const since = { label: 'Since', value: formatClock(state.since) };
   const start = command(`Start ${node}`, 'start', node);

@@ -14,7 +14,7 @@ import { askMore, NOTHING_MORE } from './ask-more.ts';
 
 /** The maximum number of requests that one audit sends to remote servers. */
 const MAX_REQUESTS = 40;
-/** The number of streams in one response. */
+/** The number of streams in one page of the JetStream API's stream list. */
 const PAGE = 256;
 const AT_ONCE = 8;
 const TIMEOUT_MS = 10_000;
@@ -63,10 +63,10 @@ function snapshotOf(target: Target, reported: Reported): Pick<ClusterSnapshot, '
 }
 
 /**
- * Reads every server's reports through the system account, with the connection's own login or with its second login.
- * Returns `null` if neither is in the system account.
+ * Reads every server's reports through the system account. Uses the connection's main login if that is in the system
+ * account, and otherwise the connection's separate system login. Returns `null` if neither gives access.
  *
- * @param options.isRefused the connection's own login was refused before, so this does not try it again
+ * @param options.isRefused whether the main login was refused before, so that it is not tried again
  */
 export async function pollServers(target: Target, { isRefused = false } = {}): Promise<Polled | null> {
   const connection = target.run.account.pick('an audit');
@@ -77,7 +77,8 @@ export async function pollServers(target: Target, { isRefused = false } = {}): P
       : target.status.nodes.flatMap((node) => target.run.monitorOf(node) ?? []);
   if (monitors.length === 0) return null;
   const nodes = await Promise.all(monitors.map(nodeOf));
-  // A login that gets answers to the ping is in the system account, which has no streams.
+  // If the servers answered the ping, the main login is itself in the system account. That account has no streams, so
+  // `ownAccount` is `null`.
   const ownAccount = servers.length > 0 ? null : await accountOf(connection, nodes);
   return { nodes, groups: systemGroups(nodes), ownAccount };
 }

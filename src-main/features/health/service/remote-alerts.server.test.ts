@@ -5,7 +5,7 @@ import { openWith } from '#features/connection/service/testing/open-with.ts';
 import type { ValueOf } from '#features/contracts.ts';
 import type { HealthReport } from '../model/report.ts';
 
-/** Longer than a finding must last before it causes an alert. */
+/** A time that is long enough for a finding to cause an alert. */
 const LASTING_MS = 20_000;
 
 test('a watched cluster gives no alert while one of three servers is silent, and one when its stream is lost', async () => {

@@ -258,7 +258,8 @@ test('a stream names the limit of its account, against which each replica counts
       );
   await until('the account is full', isRefused);
 
-  // Ask until the answering server knows the usage: servers exchange it with a delay.
+  // Repeat the diagnosis until the server that answers knows the account's storage usage. Servers exchange that figure
+  // with a delay.
   const full = await until('the diagnosis sees the usage', async () => {
     const { findings } = await limited.call('doctor.thing', { kind: 'stream', stream: 'BIG', watchMs: 300 });
     return findings.find(({ code }) => code === 'stream.account-full');

@@ -11,8 +11,9 @@ export interface Candidates {
 }
 
 /**
- * Which kinds of names complete an argument or an option's value. The pattern is matched against the command with the
- * argument's name or the option's flag: `stream info <name>`, `stepdown --prefer`. The first matching row is used.
+ * Lists which kinds of names the shell completion offers for each argument or option value. A row's pattern is matched
+ * against the command, followed by the argument's name or the option's flag: `stream info <name>`, `stepdown --prefer`.
+ * The first matching row is used.
  */
 const NAMED: readonly [place: RegExp, kinds: NameKind[], words?: string[]][] = [
   // These arguments name something new, so existing names are not offered.

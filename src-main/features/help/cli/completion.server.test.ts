@@ -6,7 +6,7 @@ import { until } from '#broker/testing/index.ts';
 import { CliLab } from '#cli/testing/run-cli.ts';
 import { LINE_VARIABLE, SET_UP } from '../model/shell-scripts.ts';
 
-/** A legal name of a stream that a shell would run, if it were inserted without quotes. */
+/** A valid stream name that a shell would execute as commands if the completion inserted it without quotes. */
 const ODD = "X$(id)`id`;'&";
 
 let lab: CliLab;

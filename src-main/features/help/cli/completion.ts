@@ -10,7 +10,10 @@ import { candidatesAt } from './candidates.ts';
 import { findCursor, type Cursor } from './cursor.ts';
 import { namesOf, type NameKind } from './names.ts';
 
-/** How long to wait for names. It is short, because the shell is blocked meanwhile. */
+/**
+ * How long the completion waits for the names of streams, nodes and the like. It is short, because the shell is blocked
+ * meanwhile.
+ */
 const NAMES_TIMEOUT_MS = 3_000;
 
 const HELP = `
@@ -18,7 +21,10 @@ jetlab must be on the PATH; in a clone, link bin/jetlab.mjs there as jetlab.
 Add the line of your shell to its start-up file:
 ${facts(Object.values(SET_UP).map(({ file, line }) => [`  ${file}`, line])).join('\n')}`;
 
-/** Defines the command `jetlab completion`. It prints the script of a shell, or the candidates when that script asks. */
+/**
+ * Defines the command `jetlab completion`. It prints the completion script for a shell. When that script calls it back
+ * with the line being typed, it prints the possible completions instead.
+ */
 export function completionCommand(completion: Command, cli: () => Cli): void {
   completion.registeredArguments[0]?.choices(SHELLS);
   completion.addHelpText('after', HELP).action(async (shell: Shell) => {
@@ -40,8 +46,8 @@ async function complete(cli: Cli, words: readonly string[]): Promise<string[]> {
 }
 
 /**
- * Lists names of one kind. Returns none without a lab or after the timeout, because an error would only spoil the
- * prompt.
+ * Lists the names of one kind, such as stream names. Returns an empty list if no lab is running or the timeout passes,
+ * because an error message would only garble the user's prompt.
  */
 async function namesInTime(cli: Cli, { values, args }: Cursor, kind: NameKind): Promise<string[]> {
   // The shell has not expanded `~` in a line that is still being typed.

@@ -1,6 +1,6 @@
 import type { Command, Option } from 'commander';
 
-/** What the words before the cursor say about the word that is being typed. */
+/** The context of the word that is being typed, derived from the words before it on the command line. */
 export interface Cursor {
   command: Command;
   /** The arguments that the command has got so far. */
@@ -9,7 +9,7 @@ export interface Cursor {
   option: Option | null;
   /** The values of the options so far, by their long flag. */
   values: Map<string, string>;
-  /** After `--`, the words belong to another program. */
+  /** Whether the cursor is after `--`, where the words belong to another program. */
   isAfterDashes: boolean;
 }
 

@@ -3,7 +3,10 @@ import { valueOf, withLab, type Lab } from '#cli/lab.ts';
 
 export type NameKind = keyof typeof ON_SERVERS | 'connection';
 
-/** How to list each kind of name. `stream` is the stream that the command line has named, if any. */
+/**
+ * A function for each kind of name that lists those names from the servers. Its parameter `stream` is the stream that
+ * the command line has already named, if any.
+ */
 const ON_SERVERS = {
   stream: streamNames,
   kv: (lab) => bucketNames(lab, 'KV_'),

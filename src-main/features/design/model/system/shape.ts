@@ -1,6 +1,6 @@
 import { svgText } from '#domain/text/svg-text.ts';
 
-/** An SVG element. The window turns it into a React element, and an export into text. */
+/** An SVG element. The window renders it as a React element; file exports serialize it with `shapeText`. */
 export interface Shape {
   tag: 'svg' | 'g' | 'a' | 'rect' | 'path' | 'text' | 'tspan' | 'title';
   attributes: Readonly<Record<string, string | number | undefined>>;
@@ -11,7 +11,10 @@ export function shape(tag: Shape['tag'], attributes: Shape['attributes'], childr
   return { tag, attributes, children };
 }
 
-/** Serializes a shape. Names are escaped, so they never become markup. */
+/**
+ * Returns the SVG markup of a shape. Escapes text and attribute values, so that a name from a design never becomes
+ * markup.
+ */
 export function shapeText({ tag, attributes, children }: Shape): string {
   const written = Object.entries(attributes).map(([name, value]) =>
     value === undefined ? '' : ` ${name}="${svgText(String(value))}"`,

@@ -6,10 +6,11 @@ export interface Stacked {
 }
 
 /**
- * Stacks boxes vertically in their order, each as near to its preferred centre as the others allow. Boxes that would
- * overlap become a block at the mean of their preferred centres (pool adjacent violators).
+ * Sets the `y` of each box, so that the boxes form a column in their order, each as near to its preferred centre as the
+ * others allow. Boxes that would overlap move as one block, to the weighted mean of their preferred positions (the
+ * "pool adjacent violators" algorithm).
  *
- * @param wishOf the preferred centre of a box, and its weight
+ * @param wishOf returns the preferred centre of a box, and the weight of the box in that mean
  */
 export function stack<T extends Stacked>(
   boxes: readonly T[],

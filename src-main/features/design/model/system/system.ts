@@ -70,8 +70,8 @@ export interface Service {
   isExternal: boolean;
   isUnplanned: boolean;
   /**
-   * Whether the design declares the service as a reader. If so, it is drawn in the column of readers even without any
-   * line.
+   * Whether the design declares the service as a reader. The system map draws such a service in the column of readers,
+   * even if no line leads to it.
    */
   isReader: boolean;
 }
@@ -79,7 +79,7 @@ export interface Service {
 /** A stream, or the stream of a bucket. */
 export interface Store {
   name: string;
-  /** The name to display. For a bucket, it lacks the prefix of the stream's name. */
+  /** The name to display. For a bucket, this is the bucket's name: `users` for the stream `KV_users`. */
   label: string;
   kind: 'stream' | 'KV bucket' | 'object bucket';
   config: PlannedStream;
@@ -148,7 +148,10 @@ export function systemOf(design: Design, observed: Observed = {}): System {
   };
 }
 
-/** The part of a system that involves these elements. */
+/**
+ * Reduces a system to the given elements, the routes and bucket uses that include them, and the other elements on those
+ * routes and uses.
+ */
 export function partOf(system: System, elements: readonly ElementId[]): System {
   const wanted = new Set(elements);
   const routes = system.routes.filter((route) => route.elements.some((element) => wanted.has(element)));
@@ -187,7 +190,8 @@ function servicesOf(
     ...(planned.subscribers ?? []).map(subscriberName),
   ];
   const known = new Set([...declared.keys(), ...design.subjects.flatMap(clientsOf)]);
-  // A command or request belongs to the service that handles it, not to its senders.
+  // Collect the owners of each service's subjects, to infer the service's owner. A command or request subject counts
+  // for its subscribers, which handle it. Any other subject counts for its publishers.
   const owned = Map.groupBy(
     subjects.flatMap(({ kind, owner, publishers = [], subscribers = [] }) => {
       const names = kind === 'command' || kind === 'request' ? subscribers.map(subscriberName) : publishers;

@@ -38,7 +38,7 @@ export function perSecond(amount: number, seconds: number): number {
   return Number.isInteger(rate * 1_000) ? rate : Number(rate.toPrecision(3));
 }
 
-/** The seconds in a unit such as `day`; `NaN` if it is not a unit of time. */
+/** Returns the length of a time unit such as `day` in seconds; `NaN` if `unit` is not a unit of time. */
 export function secondsOf(unit: string): number {
   if (/^months?$/i.test(unit)) return toMillis(nanos({ days: 30 })) / 1e3;
   try {

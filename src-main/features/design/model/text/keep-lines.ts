@@ -4,7 +4,7 @@ import { patchYaml } from './patch-yaml.ts';
 import { COMMENT_KEY } from './plain-yaml.ts';
 import { fieldLines, itemInFile, printDesign } from './print.ts';
 
-/** A text with the design that was read from it. */
+/** The text of a design file, together with the design that was parsed from it. */
 export interface DesignText extends Pick<ParsedDesign, 'locate'> {
   text: string;
   design: Design;
@@ -120,7 +120,10 @@ function itemLines(
   return [...lines.slice(own.head, starts[0]), ...items];
 }
 
-/** Patches the lines of a changed item. Returns `null` if the item must be printed from scratch. */
+/**
+ * Edits the original lines of a changed list item so that they have its new values. Returns `null` if the item must be
+ * printed from scratch.
+ */
 function patchedItem(list: DesignList, lines: readonly string[], before: unknown, after: unknown): string[] | null {
   const [old, next] = [before as Item, after as Item];
   return old[COMMENT_KEY] === next[COMMENT_KEY]
@@ -151,7 +154,9 @@ function isList(key: string): key is DesignList {
   return (DESIGN_LISTS as readonly string[]).includes(key);
 }
 
-/** The rank of a top-level key in the file. Fields come before lists. */
+/**
+ * Returns the sort position of a top-level key in the file. A key that is not a design list gets -1, so it comes first.
+ */
 function indexOf(key: string): number {
   return (DESIGN_LISTS as readonly string[]).indexOf(key);
 }

@@ -2,9 +2,10 @@ import { isAlias, isMap, isScalar, isSeq, type Document } from 'yaml';
 import type { KeyPositions } from '#domain/yaml/plain-data.ts';
 
 /**
- * The offsets of the keys in YAML documents. The content of an alias has the offset of its anchor.
+ * Returns the text offset of each key in YAML documents. A key that is reached through an alias gets the offset where
+ * it is written, under the anchor.
  *
- * @param values the values of the documents, in the same order
+ * @param values the parsed value of each document, in the order of `documents`
  */
 export function yamlPositions(documents: readonly Document[], values: readonly unknown[]): KeyPositions {
   const positions: KeyPositions = new Map();

@@ -31,8 +31,8 @@ export interface DesignProblem {
 
 export interface ParsedDesign {
   /**
-   * `null` if the text is not valid or not a design. Otherwise the design also carries the parts of the text that
-   * Jetlab did not understand, so that they can be written back.
+   * The parsed design; `null` if the text has a syntax error or is not a design. The design also carries the parts of
+   * the text that Jetlab did not understand, so that they can be written back.
    */
   design: Design | null;
   problems: DesignProblem[];

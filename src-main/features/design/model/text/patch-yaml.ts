@@ -3,7 +3,7 @@ import { parseTypedYaml } from '#domain/yaml/typed-yaml.ts';
 import { mapLines } from './print.ts';
 import { writeScalar } from './write-scalar.ts';
 
-/** Replaces a part of the text. Edits do not overlap. */
+/** A replacement of the text between two offsets. Edits do not overlap. */
 interface Edit {
   from: number;
   to: number;
@@ -16,8 +16,8 @@ type Named = { name: string };
 class TooMuch extends Error {}
 
 /**
- * Patches the lines of one value, and changes only those that the edit affects. Comments, quotes, empty lines and all
- * other formatting stay. `null` if that is not possible.
+ * Edits the YAML lines of one value so that they have the value `after`. Comments, quotes, empty lines and all other
+ * formatting stay. Returns `null` if editing only the affected lines cannot make the change.
  *
  * @param lines the lines of a field with its value, or of one item of a list
  * @param before the value that these lines have now, in its file form
@@ -126,7 +126,10 @@ class Patch {
     else throw new TooMuch();
   }
 
-  /** Patches a list. Maps with names are matched by name, and other items by equality. */
+  /**
+   * Patches a list. Pairs old and new items by their `name` field if all have one and the list is in block style.
+   * Otherwise compares the items by value.
+   */
   #list(node: YAMLSeq, before: readonly unknown[], after: readonly unknown[], isFlow: boolean): void {
     if (isFlow && (before.length === 0 || after.length === 0))
       return this.#edit(startOfNode(node), this.#endOf(node), flowText(after));
@@ -174,14 +177,15 @@ class Patch {
     );
   }
 
-  /** Patches a block list of maps with names, such as the services. */
+  /** Patches a block-style list whose items all have a `name` field, such as a design's `services`. */
   #namedList(node: YAMLSeq, before: readonly Named[], after: readonly Named[]): void {
     const has = (items: readonly Named[], item: Named | undefined): boolean =>
       items.some(({ name }) => name === item?.name);
     let next = 0;
     let last: unknown;
     for (const [at, item] of node.items.entries()) {
-      // Treat an item as renamed if its name no longer exists and a new name is at its position.
+      // Treat an item as renamed if its name is missing from the new list, and the item in its place has a name that
+      // the old list lacks.
       const isRenamed = !has(after, before[at]) && next < after.length && !has(before, after[next]);
       if (isRenamed || before[at]?.name === after[next]?.name) {
         this.value(item, before[at], after[next], false);

@@ -35,8 +35,8 @@ const ORDER: Record<DesignList, readonly string[]> = {
 const FLOW_WIDTH = 100;
 
 /**
- * The text of a design. The same design always gives the same text, with one field per line. Parts that were not
- * understood keep their place.
+ * Prints a design as YAML, with one field per line. The same design always gives the same text. Values that Jetlab
+ * could not read from the file are written back in their place.
  */
 export function printDesign(design: Design): string {
   const out: string[] = [];
@@ -167,12 +167,14 @@ function durations(value: unknown): unknown {
   }
   if (typeof value !== 'number' || !Number.isInteger(value) || value <= 0 || value >= 2 ** 63) return value;
   const text = writeDuration(nanosFromWire(value));
-  // Keep the number if the text would not parse back to it. Above 104 days, a JavaScript number is exact for whole
-  // seconds, but not for nanoseconds.
+  // Keep the nanoseconds as a number if the duration text would parse to a different value. Above 104 days, a
+  // JavaScript number holds whole seconds exactly, but not every count of nanoseconds.
   return parseDuration(text) === value ? text : value;
 }
 
-/** `start` is the text before the key: spaces, or the dash of a list. */
+/**
+ * Appends the YAML lines of a field to `out`. `start` is the text before the key: spaces, or the dash of a list item.
+ */
 function printField(out: string[], key: string, value: unknown, start: string, indent = start): void {
   printValue(out, `${start}${writeScalar(key)}:`, value, indent);
 }

@@ -203,7 +203,10 @@ function isPlainField(key: string, value: unknown): boolean {
   }
 }
 
-/** Turns durations into nanoseconds. Leaves other texts unchanged, so that the list of problems can name them. */
+/**
+ * Converts duration texts such as `7d` to nanoseconds. Leaves an invalid duration unchanged, so that it can be reported
+ * as a problem.
+ */
 function withNanos(item: Fields): Fields {
   const next: Fields = { ...item };
   for (const key of NANOS_FIELDS) {

@@ -1,14 +1,15 @@
 import { designError } from '../errors.ts';
 import type { DesignProblem } from './parse.ts';
 
-/** The lists that an apply uses. The others only describe the design. */
+/** The lists of a design that are applied to a cluster. The other lists only describe the system. */
 const APPLIED = ['streams', 'consumers', 'mappings', 'roles'];
 
 /**
- * Refuses a design if some of its values were not readable. A role without its permissions could do everything, and a
- * stream without its subjects would store different ones.
+ * Throws if some values in a design's file were invalid and are therefore missing from the design. Using such a design
+ * is unsafe: a role without its permissions could do everything, and a stream without its subjects would store
+ * different subjects.
  *
- * @param of `applied`: checks only the parts that an apply uses
+ * @param of `applied` checks only the lists that are applied to a cluster; `whole` checks everything
  * @throws JetlabError `design-incomplete`
  */
 export function requireComplete(name: string, problems: readonly DesignProblem[], of: 'whole' | 'applied'): void {

@@ -140,7 +140,10 @@ function failed(offset: number, text: string): WholeYaml {
   return { value: undefined, problems: [{ offset, text }], offsetOf: () => 0, writtenAt: () => null };
 }
 
-/** Finds brackets that are nested so deeply that they would exhaust the stack of the parser. */
+/**
+ * Returns the offset of the first bracket that is nested deeper than `DEPTH`; `null` if there is none. Very deep
+ * nesting would exhaust the parser's stack.
+ */
 function deepFlow(text: string): number | null {
   let depth = 0;
   for (let at = 0; at < text.length; at += 1) {

@@ -8,7 +8,7 @@ const AMBIGUOUS = /^(?:[-+.]?\d|[-+]?\.(?:inf|nan|\d)|(?:null|true|false|yes|no|
  * Matches durations such as `7d` and `1h30m`. They need no quotes, because both YAML 1.1 and 1.2 read them as strings.
  */
 const DURATION = /^(?:\d+(?:ns|us|ms|d|h|m|s))+$/;
-/** Matches a single line without characters that have a meaning in YAML. */
+/** Matches a single line of printable characters whose first character has no special meaning in YAML. */
 const PLAIN_BLOCK = /^[A-Za-z_$/(\u00a1-\ud7ff\ue000-\ufefe\uff00-\ufffd][^\p{Cc}\p{Cs}\p{Zl}\p{Zp}\ufeff]*$/u;
 
 function isPlain(text: string): boolean {
@@ -32,8 +32,8 @@ function writeNumber(value: number): string {
 }
 
 /**
- * Writes a double-quoted scalar. A JSON string is valid as one, once the characters that YAML 1.1 and some editors
- * treat as line breaks are escaped.
+ * Formats a text as a double-quoted YAML scalar. Uses JSON's quoting, which is valid YAML, and also escapes the
+ * characters that YAML 1.1 and some editors treat as line breaks.
  */
 function quoteDouble(text: string): string {
   return JSON.stringify(text).replace(

@@ -23,9 +23,10 @@ export function wantsText(issue: z.core.$ZodIssue): boolean {
 }
 
 /**
- * Replaces the numbers and booleans at these paths of `value` by the characters that are written there, such as `1.10`.
+ * Replaces each number or boolean at these paths of `value` with its source text: the number 1.1 becomes the string
+ * `1.10` if the file spells it so.
  *
- * @returns whether it has replaced any
+ * @returns whether any value was replaced
  */
 export function putWrittenTexts(
   value: unknown,

@@ -48,8 +48,8 @@ function isRecord(value: unknown): value is Record<string, unknown> {
 }
 
 /**
- * Whether a subject that a client publishes on or subscribes to overlaps with `row`, which is the subject of a
- * `TrafficRow`.
+ * Whether `subject` belongs to a `TrafficRow`, whose subject is `row`. A client's subscription can have wildcards, and
+ * then an overlap is enough.
  */
 export function isOfRow(row: string, subject: string): boolean {
   const pattern = toPattern(row);

@@ -2,7 +2,7 @@ import { isExactNumber, parseExactJson } from '#domain/text/exact-json.ts';
 
 type JsonType = 'null' | 'boolean' | 'integer' | 'number' | 'string' | 'object' | 'array';
 
-/** The types and fields of JSON values, never the values themselves. */
+/** The types and field names that were seen in a set of JSON values. It never stores the values themselves. */
 interface Shape {
   seen: number;
   types: Set<JsonType>;
@@ -61,7 +61,10 @@ export class PayloadShape {
   }
 }
 
-/** The fields of a schema as lines: `customer.id: string`, `items[].sku: string, sometimes`. */
+/**
+ * Describes each field of a JSON Schema in one line, such as `customer.id: string`. The line of an optional field ends
+ * with `, sometimes`.
+ */
 export function fieldLines(schema: Record<string, unknown>, path = '', isAlways = true): string[] {
   const { type, properties, items, required } = schema as {
     type?: string | string[];
@@ -97,8 +100,7 @@ function typeOf(value: unknown): JsonType {
   if (Array.isArray(value)) return 'array';
   if (typeof value === 'number') return Number.isInteger(value) ? 'integer' : 'number';
   if (typeof value === 'string' || typeof value === 'boolean') return typeof value as 'string' | 'boolean';
-  // Count a parsed integer that is too large for a double as an integer, although the parser represents it as an
-  // object.
+  // The parser represents an integer that is too large for a double as an object. Report its type as `integer`.
   return isExactNumber(value) ? 'integer' : 'object';
 }
 

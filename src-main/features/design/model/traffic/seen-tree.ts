@@ -7,7 +7,10 @@ export interface Seen {
   payloads: PayloadShape;
 }
 
-/** One node of the tree of observed subjects. Its children are the tokens that follow its path. */
+/**
+ * One node of the tree of observed subjects. It stands for a subject prefix, and has a child for each token that was
+ * seen after that prefix.
+ */
 export interface Level {
   children: Map<string, Level>;
   seen: Seen | null;
@@ -15,7 +18,7 @@ export interface Level {
   tokens: Set<string> | null;
 }
 
-/** The maximum number of distinct tokens at one level. With more, the level merges them into a single branch. */
+/** The maximum number of children of a node. If more distinct tokens occur, they are merged into one child, `*`. */
 const WIDEST = 200;
 const MAX_TOKENS = 1_000;
 const MAX_LEVELS = 50_000;
@@ -93,7 +96,7 @@ export function overlay(into: Level, from: Level): void {
   }
 }
 
-/** The tokens that were seen at a level. */
+/** Returns the child tokens of a node, or a sample of them if they were merged into `*`. */
 export function tokensOf({ tokens, children }: Level): string[] {
   return [...(tokens ?? children.keys())];
 }

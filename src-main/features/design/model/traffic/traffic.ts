@@ -55,17 +55,17 @@ export const TrafficReport = z.object({
       news: z.array(z.string()),
     }),
   ),
-  /** Planned subjects without a message. */
+  /** The planned subjects on which no message was observed. */
   silent: z.array(z.string()),
   /** The number of messages that are in no row, because Jetlab had reached its limit of remembered subjects. */
   left: count,
   /**
-   * `false` if the servers do not report publishers. `knowsSubscribers` is `false` if the login may not list
+   * Whether the servers report who publishes. Likewise, `knowsSubscribers` is true if Jetlab's login may list the
    * subscribers.
    */
   knowsPublishers: z.boolean(),
   knowsSubscribers: z.boolean(),
-  /** The text of a design with the observed subjects and the live assets. */
+  /** The text of a design that describes the observed subjects and the cluster's current streams and consumers. */
   text: z.string(),
   inferences: z.array(Inference),
 });

@@ -138,7 +138,7 @@ export function subjectsUnder(node: TokenNode): number[] {
   return found;
 }
 
-/** Whether the subject is the branch itself or below it. */
+/** Whether `subject` equals `path` or starts with its tokens: `orders.eu.created` is in the branch `orders.eu`. */
 export function isInBranch(subject: string, path: string): boolean {
   // Do the cheap length check first, because the tree calls this for each of its subjects.
   const endsThere = subject.length === path.length || subject.charCodeAt(path.length) === 46;

@@ -100,7 +100,7 @@ function configOf(design: Design, dir: string, password: string): string {
     'listen: "127.0.0.1:-1"',
     `ports_file_dir: ${JSON.stringify(dir)}`,
     `jetstream { store_dir: ${JSON.stringify(join(dir, 'store'))}, max_memory_store: 64MB, max_file_store: 64MB }`,
-    // Debug logging makes the server exit with Jetlab: if Jetlab is killed, the server tries to log the closed
+    // Debug logging keeps the server from outliving Jetlab. If Jetlab is killed, the server tries to log the closed
     // connections, fails to write, and exits.
     'debug: true',
     ...[...new Set(passwordVariables(design))].map((name) => `${name}: ${JSON.stringify(password)}`),

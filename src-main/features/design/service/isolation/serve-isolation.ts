@@ -5,7 +5,7 @@ import type { DesignReader } from '../design-reader.ts';
 import { tryAccesses } from './try-access.ts';
 
 /**
- * Serves `isolation.try`, which tries accesses on a real nats-server.
+ * Serves `isolation.try`, which tests on a running nats-server what a design's roles may publish and receive.
  *
  * @param where the context for finding the nats-server binary, the same as for the lab
  */

@@ -126,8 +126,8 @@ async function readStored(
   await api.deleteStream(stream.name);
   const asked = `${access.who} asked ${access.on}`;
   if (answer === null) return { isAllowed: false, evidence: refusal.text ?? `${asked}, and got no answer.` };
-  // A consumer and a direct get reply with the stored message itself. The other requests reply with JSON that contains
-  // it.
+  // A pull request and a direct get are answered with the stored message itself. Any other request is answered with
+  // JSON that has the message in its `message` field.
   const isMessage = answer.subject === subject || answer.string().includes('"message"') || answer.string() === SAMPLE;
   const got = isMessage ? `a message on ${subject} from ${stream.name}` : 'no message';
   return { isAllowed: isMessage, evidence: `${asked}, and got ${got}.` };
@@ -164,7 +164,10 @@ interface Refusal {
   text: string | null;
 }
 
-/** Keeps the first refusal that the server sends. */
+/**
+ * Watches a connection for errors, such as a permissions violation. The returned object gets the first error in its
+ * `text`.
+ */
 function watchRefusals(connection: NatsConnection): Refusal {
   const refusal: Refusal = { text: null };
   void (async () => {

@@ -20,7 +20,10 @@ interface PartitionOptions {
   journal: Journal;
 }
 
-/** Tries partitions in the lab, with workers that can be killed. One trial at a time. */
+/**
+ * Serves partition trials, one at a time. A trial runs a partitioned subject in the lab, with workers that the user can
+ * kill.
+ */
 export function servePartitions({ lab, extras, journal, servers, entry }: PartitionOptions): Served<typeof partition> {
   const value = new Cell<PartitionTrial | null>(null);
   let run: TrialRun | null = null;

@@ -6,13 +6,13 @@ import { emptyDesign, type PlannedStream } from '../../model/document.ts';
 import { proposePartitions, type PartitionPlan } from '../../model/partition/propose.ts';
 import type { TrialInput } from '../../model/partition/trial.ts';
 
-/** The prefix of the trial's subjects. No subject or stream of a user has these names. */
+/** The prefix of a partition trial's subjects. It keeps them apart from the user's subjects. */
 export const TRIAL_SUBJECT = 'jetlab-trial';
 const KEY = 'jetlabKey';
 const ORIGIN = 'JETLAB_TRIAL';
 /**
- * The ack wait of a trial. It is shorter than the proposed one, so that the message of a killed worker is redelivered
- * soon.
+ * The `ack_wait` of a trial's consumers. It is shorter than the value that `proposePartitions` recommends, so that the
+ * message of a killed worker is redelivered soon.
  */
 const ACK_WAIT = nanos({ seconds: 3 });
 const TIMEOUT_MS = 30_000;

@@ -29,21 +29,24 @@ interface Seat {
   state: PartitionTrial['members'][number]['state'];
   done: number;
   process: Member | null;
-  /** Called when this worker receives its next message. Set while a requested kill waits for that moment. */
+  /**
+   * Kills this worker when it receives its next message; `null` unless the user has requested a kill that is still
+   * pending.
+   */
   onTaken: ((message: Taken) => void) | null;
 }
 
 const WORK_MS = 20;
 /**
- * The minimum pause between two messages of a key. It is lengthened so that a partition is busy at most a quarter of
- * the time.
+ * The minimum pause between two messages with the same partition key. With many keys per partition, the publishers
+ * pause longer, so that a partition is busy at most a quarter of the time.
  */
 const PAUSE_MS = 500;
 const KILL_WITHIN_MS = 2_000;
 const START_MS = 60_000;
 /**
- * While the trial finishes, how long to wait for each further message to be processed: enough for an election and then
- * the ack wait.
+ * At the end of a trial, the longest wait for the workers to process one more of the remaining messages. It is long
+ * enough for a leader election followed by the ack wait.
  */
 const REST_MS = 20_000;
 const POLL_MS = 50;
@@ -56,7 +59,7 @@ const POLL_MS = 50;
  * A publisher numbers its messages, and sends the next only after the ack.
  */
 export class TrialRun {
-  /** Resolves when the lab is restored. Never rejects. */
+  /** Resolves when the trial has ended and its cleanup of the lab is over. Never rejects. */
   readonly ended: Promise<void>;
   readonly #options: TrialRunOptions;
   readonly #ledger: OrderLedger;

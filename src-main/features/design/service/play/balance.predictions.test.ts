@@ -163,7 +163,7 @@ function figuresOf({ balance }: PlayStatus): (Figures & { key: string })[] {
 
 /**
  * Builds the streams of a random design. A stream that sets `retention` gets at most one consumer, because a work queue
- * allows only one for each message. Only a stream without limits is mirrored or sourced by a second stream.
+ * allows only one consumer per message. Only a stream without limits is mirrored or sourced by a second stream.
  */
 function streamsOf({ streams }: Situation) {
   return streams.flatMap(({ config, place, copy, consumers }, at) => {

@@ -18,7 +18,7 @@ const NOT_FOUND = new Set([10014, 10059]);
 const AT_ONCE = 16;
 
 interface Step {
-  /** Completes "The server refuses to …". */
+  /** What the step does, worded to complete the error message "The server refuses to …". */
   title: string;
   run(): Promise<unknown>;
   undo(): Promise<unknown>;
@@ -38,7 +38,8 @@ export async function changeAssets(api: JetStreamApi, before: Assets, next: Asse
       const results = await Promise.allSettled(
         steps.map((step) => retry(step.run, isTransient, { timeoutMs: RETRY_MS, everyMs: 100 })),
       );
-      // Also count a step that got no response as done, so that it is undone too: the server may have executed it.
+      // If a step got no response, count it as done, so that the rollback undoes it too. The server may have executed
+      // it.
       done.push(...steps.filter((_, n) => results[n]?.status !== 'rejected' || isTransient(results[n].reason)));
       const failed = results.findIndex(({ status }) => status === 'rejected');
       if (failed === -1) continue;

@@ -41,8 +41,9 @@ export class PlayAccount {
   }
 
   /**
-   * Whether the account can be removed now. All cluster nodes must be running, because they can hold its streams. An
-   * edge node holds none, but it must not be paused, or it would miss the reload.
+   * Whether the account can be removed now. All cluster nodes must be running, because any of them can store the
+   * account's streams. Edge nodes store no such streams, but a paused edge node would miss the configuration reload, so
+   * none may be paused.
    */
   get canRemove(): boolean {
     const { status } = this.#lab;
@@ -83,8 +84,8 @@ export class PlayAccount {
   }
 
   /**
-   * Deletes the account's streams, and then the account if no node still stores any of them. A node that is down keeps
-   * its streams, and needs the account to delete them when it is back. Never rejects.
+   * Deletes the account's streams, and then the account, unless a node still stores one of the streams. A node that is
+   * down can delete its replicas only after it restarts, and only if the account still exists then. Never rejects.
    *
    * @returns whether the account is gone
    */
@@ -99,8 +100,8 @@ export class PlayAccount {
         () => deleted.resolve(false),
       );
       const isDeleted = await deleted.promise;
-      // The lab has stopped, so do not write its files: they may be saved or replaced now. The cleanup continues at the
-      // next start.
+      // If the lab has stopped meanwhile, do not write its configuration: the lab's files may be in the middle of being
+      // saved or replaced. The cleanup continues at the next start.
       if (signal.aborted) return false;
       await this.#reload(isDeleted && (await this.#isGoneFromAllNodes()) ? null : EMPTY);
     } catch {

@@ -41,8 +41,8 @@ interface ServiceState {
   knobs: Knobs;
   stoppedAt: number | null;
   /**
-   * The name from which the login of the user's program is derived; `null` if no program replaces the stand-in.
-   * Renaming the service does not change it.
+   * The service name that determines the login of the user's program; `null` if no program replaces the stand-in. It
+   * stays the same when the service is renamed.
    */
   login: string | null;
 }
@@ -142,8 +142,8 @@ export class PlayRun {
       const direct = servers.filter(({ node }) => links.some((link) => link.node === node));
       const [clientUrls, directUrls] = [links.map(({ url }) => url), direct.map(({ address }) => address)];
       const opened = this.#process.ask('open', { clientUrls, directUrls, login: logins.tenant(PLAY_ACCOUNT) });
-      // `opened` is awaited only after the streams are created, because its failure could otherwise start the cleanup
-      // while they are still being created. This `catch` prevents an unhandled rejection in the meantime.
+      // Await `opened` only after the streams are created. If it rejected earlier, the cleanup could start while
+      // streams are still being created. This `catch` prevents an unhandled rejection in the meantime.
       opened.catch(() => undefined);
       await account.withApi((api) => changeAssets(api, NO_ASSETS, this.#plan));
       await opened;

@@ -179,8 +179,8 @@ mappings:
 
   expect(play.row('consumer MEMORY/all').losses[0]?.cure).toMatchObject({ fields: { num_replicas: 3 } });
   await lab.waitForLab('all nodes', ({ nodes }) => nodes.every(({ state }) => state.at === 'ready'));
-  // Allow the remark about a mapping in `unchecked`: the kill can lose messages of split.a before any subscriber has
-  // seen which subject they were mapped to.
+  // Ignore one kind of entry in `unchecked`, the one about a mapping. The kill can lose messages of split.a before any
+  // subscriber has seen which subject the mapping chose for them.
   expect((await play.stop()).unchecked.filter((text) => !text.includes('out of a mapping'))).toEqual([]);
 });
 

@@ -16,7 +16,9 @@ import { PlayAccount } from './play-account.ts';
 import { PlayRun } from './play-run.ts';
 
 const CLEAN_UP_EVERY_MS = 1_000;
-/** How long stopping the lab waits for Play's account to be removed. Anything left is removed at the next start. */
+/**
+ * When the lab stops, the longest wait for Play's account to be removed. Anything left is removed at the next start.
+ */
 const LAB_STOP_TIMEOUT_MS = 2_000;
 
 interface PlayOptions {
@@ -29,7 +31,10 @@ interface PlayOptions {
   clientLinks(): LoadServer[];
 }
 
-/** Plays a design on the lab, one at a time, and removes what an earlier run has left there. */
+/**
+ * Serves the commands of Play, which runs one design at a time on the lab. Also removes the account and streams that an
+ * earlier run has left in the lab.
+ */
 export function servePlay({ lab, reader, labDir, entry, clientLinks }: PlayOptions): Served<typeof play> {
   const account = new PlayAccount(lab, join(labDir, ACCESS_FOLDER));
   const status = new Cell<PlayStatus | null>(null);
@@ -49,8 +54,8 @@ export function servePlay({ lab, reader, labDir, entry, clientLinks }: PlayOptio
   };
   const isIdle = (): boolean => run === null || run.state === 'ended';
   /**
-   * Retries removing the account until it is gone. That needs all nodes, so it may have to wait for the user to start
-   * one.
+   * Removes Play's account, and retries until it is gone. The removal needs all cluster nodes, so the retries may
+   * continue until the user starts a stopped node.
    */
   const cleanUp = (): void => {
     clearTimeout(cleanUpTimer);

@@ -23,8 +23,8 @@ export class Arrivals {
   }
 
   /**
-   * Compares this receiver with `all`, which has every message of the load run. Returns how many messages were
-   * expected, how many this receiver missed, and how many it got twice.
+   * Compares this receiver's messages with those of `all`, a receiver that has every message of the load run. Returns
+   * how many messages were expected, how many this receiver missed, and how many it got twice.
    */
   against(all: Arrivals, run: string): { expected: number; missed: number; twice: number } {
     const own = this.#runs.get(run) ?? new Map<number, number>();

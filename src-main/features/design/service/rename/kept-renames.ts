@@ -17,17 +17,20 @@ import {
 } from '../../model/rename/renaming.ts';
 import type { AppliedLog } from '../applied-log.ts';
 
-/** The plan and the live assets that an apply compares. */
+/**
+ * A design and the cluster's assets, both adapted to the subject renames that have begun, so that an apply can compare
+ * them.
+ */
 export interface FollowedPlan {
   design: Design;
-  /** The live assets, without the parts that belong to a rename. */
+  /** The cluster's assets, without what a rename in progress has added to them. */
   live: LiveAssets;
   renames: FollowedRename[];
 }
 
 /**
- * Knows which subject renames have begun on a cluster. All code that changes streams or mappings consults it, so that
- * no change undoes a rename.
+ * Knows which subject renames have begun on a cluster. All code that changes streams or mappings asks this class first,
+ * so that no change undoes a rename.
  */
 export class KeptRenames implements SubjectNames {
   readonly #log: AppliedLog;

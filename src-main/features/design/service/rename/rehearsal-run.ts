@@ -16,8 +16,8 @@ import type { Renamer } from './renamer.ts';
 export type RunningRehearsal = Exclude<Rehearsal, { at: 'idle' }>;
 
 /**
- * A stream that the rehearsal creates as a copy of an affected stream. `subject` is a literal subject that the copy
- * stores, in its form before the rename.
+ * A stream that a rehearsal (a trial run of a subject rename) creates in place of a stream that the rename affects.
+ * `subject` is a literal subject that the copy stores, with its old name.
  */
 export interface Copy {
   stream: string;
@@ -40,13 +40,13 @@ interface RehearsalOptions {
 }
 
 const SIZE = 128;
-/** The intended duration of the whole load, if the machine is fast enough. */
+/** How long a rehearsal publishes its messages, if the machine is fast enough. */
 const SECONDS = 25;
 const MIN_PER_SECOND = 400;
 const MAX_PER_SECOND = 4_000;
 const POLL_MS = 50;
 const ACK_EVERY = 50;
-/** How long the last messages may need to arrive everywhere. */
+/** How long a rehearsal waits for the last messages to reach all subscribers and consumers. */
 const ARRIVAL_MS = 30_000;
 /** The timeout of a phase. On a busy machine the consumer can need a long time to read the older messages. */
 const PHASE_MS = 300_000;

@@ -36,7 +36,7 @@ interface RehearsalServiceOptions {
 const PREFIX = 'jetlab-rehearsal';
 const MAX_COPIES = 8;
 
-/** A stub that takes no snapshots, because copies need none. */
+/** A stub that takes no snapshots, because a rehearsal changes only its own temporary streams. */
 const NO_SNAPSHOTS: StreamSnapshots = {
   undoFor: () => Promise.resolve({ can: 'undo', days: 0, bytes: 0 }),
   takeBefore: () => Promise.resolve(null),
@@ -44,7 +44,10 @@ const NO_SNAPSHOTS: StreamSnapshots = {
   has: () => false,
 };
 
-/** Rehearses a rename in the lab, on copies of streams, under load. One at a time. */
+/**
+ * Rehearses a subject rename in the lab, on temporary copies of the affected streams and under load. Only one rehearsal
+ * runs at a time.
+ */
 export class RehearsalService {
   readonly served: Served<typeof rehearsal>;
   readonly #options: RehearsalServiceOptions;
@@ -101,7 +104,10 @@ export class RehearsalService {
     }
   }
 
-  /** The intersection of each stream's subjects with the old name. */
+  /**
+   * Returns the subject patterns to rehearse with: the intersection of each stream's subjects with the pattern that is
+   * renamed.
+   */
   async #patternsOf(renaming: Renaming, connectionId: ConnectionId | null): Promise<string[]> {
     const origin = await this.#options.open(connectionId);
     try {

@@ -120,8 +120,8 @@ export class Renamer {
   }
 
   /**
-   * Whether the history of applies shows that a rename has ended. If the rename affects no stream, the account itself
-   * does not show that.
+   * Whether the history of applies has the `end` phase as the last one of this rename. The history is needed because a
+   * finished rename that affects no stream leaves no trace on the servers.
    */
   #hasEnded({ from, to }: Renaming): boolean {
     const begun = begunRenames(this.#options.applier.log?.now() ?? []);

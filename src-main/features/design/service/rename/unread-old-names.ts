@@ -5,7 +5,10 @@ import type { LiveAssets } from '../../model/cluster/live.ts';
 import { consumerFilters } from '../../model/document.ts';
 import { needsOldName, type Renaming } from '../../model/rename/renaming.ts';
 
-/** Returns a warning for each consumer that would skip messages if it dropped the old name now. */
+/**
+ * Returns a warning for each consumer that would skip unread messages if the old subject were removed from its filter
+ * now.
+ */
 export async function unreadOldNames(account: AccountSession, live: LiveAssets, renaming: Renaming): Promise<string[]> {
   const found = await Promise.all(
     live.consumers

@@ -2,7 +2,7 @@ import type { Msg, NatsConnection, Subscription } from '@nats-io/nats-core';
 import { takeUpTo } from '#platform/nats/take-up-to.ts';
 
 const EVERY_MS = 5_000;
-/** The maximum number of messages that a server sends in one interval. */
+/** The maximum number of messages that the listener lets the server send to it in one interval. */
 const MAX_MESSAGES = 5_000;
 const MAX_BYTES = 5_000_000;
 const MIN_MESSAGES = 50;

@@ -41,7 +41,7 @@ interface TrafficServiceOptions {
   target: Target;
   applier: Applier;
   reader: DesignReader;
-  /** Where the result of the last watch is kept. */
+  /** The file that stores the result of the last traffic watch. */
   file: string;
 }
 

@@ -8,7 +8,7 @@ import { timeOf } from '../format.ts';
 import { skipsSequences, streamBalance } from './stream-balance.ts';
 import { unreadCaveat, type Tally } from './tally.ts';
 
-/** The balance of a consumer: its message counts, shown after those of its stream. */
+/** Returns the message counts of a consumer (its balance). A verdict shows them after the counts of the stream. */
 export function consumerBalance(context: ConsumerCase): Figure[] {
   const { flow, of, now, first, second, apartMs } = context;
   const counted = tally(context);

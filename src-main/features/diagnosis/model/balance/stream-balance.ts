@@ -19,18 +19,18 @@ export const StreamFlow = z.object({
 });
 export type StreamFlow = z.infer<typeof StreamFlow>;
 
-/** The counters that say how many messages a stream has had and has. */
+/** The counters of a stream's state, from which follows how many messages it has stored and removed. */
 export interface Sequences {
   first_seq: number;
   last_seq: number;
   messages: number;
 }
 
-/** A stream above this share of `max_bytes` may have deleted messages for that limit. */
+/** If a stream uses more than this fraction of `max_bytes`, that limit may be why messages were deleted. */
 const NEARLY_FULL = 0.5;
 /**
- * How far a full stream can be below `max_bytes` after it has discarded one message. This is the largest `max_payload`
- * that nats-server accepts without a warning.
+ * The assumed size of the largest message: the largest `max_payload` that nats-server accepts without a warning. After
+ * discarding one message, a full stream can be this far below `max_bytes`.
  */
 const MAX_MESSAGE_BYTES = 8 * 2 ** 20;
 
@@ -45,8 +45,8 @@ export function skipsSequences({ mirror }: Partial<StreamConfig> = {}): boolean 
 }
 
 /**
- * Counts the sequences that the stream has used (`came`), those without a message (`gone`), and how many of the latter
- * come after its first stored message (`between`).
+ * Counts a stream's sequences. `came`: all that it has used. `gone`: those that no longer have a message. `between`:
+ * the part of `gone` that comes after the first stored message.
  */
 export function countSequences({ first_seq: first, last_seq: last, messages }: Sequences, start: number) {
   const came = Math.max(messages, last - start + 1);

@@ -4,16 +4,19 @@ import type { ConsumerConfig } from '#features/consumer/model/config/schema.ts';
 import type { ConsumerFigures } from '#features/consumer/model/consumer.ts';
 import { countSequences, type Sequences } from './stream-balance.ts';
 
-/** The counters of a consumer and of its stream. The stream was read first. */
+/** The counters of a consumer and of its stream. The stream's counters were read before the consumer's. */
 export interface TallyInput {
   config: ConsumerConfig;
   figures: ConsumerFigures;
   stream: Sequences & {
     /** The sequence of the first message that the stream ever stores. */
     start: number;
-    /** The subjects under which it stores messages; `null` if they are not all known. */
+    /** The subjects under which the stream stores messages; `null` if they are not all known. */
     subjects: readonly string[] | null;
-    /** Whether it is a mirror with a filter, which skips the sequences of the messages that it does not copy. */
+    /**
+     * Whether the stream is a mirror with a filter. Such a mirror skips the sequences of the messages that it does not
+     * copy.
+     */
     skipsSequences: boolean;
   };
   /**
@@ -37,13 +40,16 @@ export interface Tally {
   takesAll: boolean;
   /** How many messages are gone from the stream, whether or not they matched. */
   gone: number;
-  /** Deliveries of a message that was delivered before, provided that the consumer always had its present filter. */
+  /** The number of redeliveries, assuming that the consumer's filter was never changed. */
   repeats: number;
   /**
    * The part of `repeats` that is certain even if the consumer's filter was changed. No server reports such a change.
    */
   provenRepeats: number;
-  /** Whether `repeats` is exact, because nothing is gone and the consumer's start is known. */
+  /**
+   * Whether `repeats` is exact and not only a lower bound. That requires that the stream has removed no message, and
+   * that the consumer's start sequence is known.
+   */
   isExact: boolean;
   /**
    * The number of messages that are gone from the stream and were never delivered. They may have gone before the
@@ -82,8 +88,8 @@ export function tallyOf({ config, figures, stream, firstNewSeq, everMatching }: 
 }
 
 /**
- * Returns a clause that lists the harmless reasons why messages can seem to have been removed undelivered. It always
- * names a consumer reset, because Jetlab cannot see a reset by another client.
+ * Returns an ", unless …" clause for a finding about messages that were removed before delivery. The clause lists
+ * harmless explanations. It always includes a consumer reset, because Jetlab cannot see a reset by another client.
  */
 export function unreadCaveat({ lost, unread }: Tally, isMirror: boolean): string {
   const older = lost < unread ? ' or created later' : '';
@@ -109,8 +115,8 @@ function startOf(config: ConsumerConfig, stream: TallyInput['stream'], firstNewS
 }
 
 /**
- * A lower bound of the repeated deliveries, computed from the messages above the ack floor. It holds for any filter and
- * start.
+ * Returns a lower bound for the number of redeliveries, computed from the messages above the ack floor. The bound holds
+ * whatever the consumer's filter and start sequence are.
  */
 function repeatsAboveFloor(config: ConsumerConfig, figures: ConsumerFigures): number {
   const { delivered, ack_floor: floor, num_redelivered: redelivered } = figures;

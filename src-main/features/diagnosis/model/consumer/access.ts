@@ -65,8 +65,8 @@ export const denied: Rule<ConsumerCase> = {
 };
 
 /**
- * The maximum age of a relevant permission violation. An older one is unlikely to be from the client that is missing
- * now.
+ * Permission violations older than this are ignored. They are unlikely to come from the client that fails to pull,
+ * subscribe or ack now.
  */
 const RECENT_MS = 600_000;
 

@@ -46,8 +46,9 @@ function inspectBlocking({ oldest, stream }: ConsumerCase): Remedy[] {
 }
 
 /**
- * An upper bound for the redelivered messages that still wait for an ack. `num_redelivered` also counts messages that
- * reached `max_deliver`; only the consumer's state file distinguishes the two.
+ * Returns an upper bound for the number of redelivered messages that still wait for an ack. `num_redelivered` also
+ * counts messages that reached `max_deliver`, and only the consumer's state file (`held`) shows which messages are
+ * still waiting.
  */
 function retried({ second, held }: ConsumerCase): number {
   const recorded = held?.filter(({ deliveries }) => deliveries > 1).length ?? Infinity;
@@ -55,8 +56,8 @@ function retried({ second, held }: ConsumerCase): number {
 }
 
 /**
- * Returns more cautious texts for a finding about redeliveries if its messages may already have reached `max_deliver`;
- * otherwise `null`.
+ * If the redelivered messages may already have reached `max_deliver`, returns a `cause` and an `effect` that allow for
+ * this, to replace those of a finding. Otherwise returns `null`.
  */
 function ifMaybeGivenUp(context: ConsumerCase): Pick<Cause, 'cause' | 'effect'> | null {
   const {
@@ -156,7 +157,7 @@ export const lateAcks: Rule<ConsumerCase> = {
     if (standsStill(context) || isRefused || all < FEW || again < all * MANY || !goesOn) return null;
     return {
       severity: 'warning',
-      // The sentence leaves out the value of ack_wait, because earlier deliveries may have had another.
+      // Do not quote the value of ack_wait in the text, because it may have been changed since the earlier deliveries.
       cause: `At least ${formatCount(again)} of ${formatCount(all)} deliveries were repetitions: no ack came within ack_wait, or a client refused.`,
       since: null,
       evidence: [
@@ -187,8 +188,8 @@ export const full: Rule<ConsumerCase> = {
       return ruledOut('It is below its limit of messages without an ack.', counters);
     }
     const lastAck = timeOf(second.ack_floor.last_active);
-    // If nothing was redelivered yet, the clients may just be busy with long jobs, so report only `info`. Report a
-    // warning if ack_wait has passed too: only a delayed nak or in-progress acks can then have prevented a redelivery.
+    // Without redeliveries, the clients may just be busy with long jobs, so the severity is `info`. It is `warning` if
+    // ack_wait has passed without a redelivery, which only a delayed nak or in-progress acks can explain.
     const isOverdue = now - (lastDelivery(context) ?? now) > ackWaitMs(config) && (config.backoff ?? []).length === 0;
     const isAtWork = retried(context) === 0;
     const delayed = isOverdue && isAtWork && isAsked(context);
@@ -230,8 +231,8 @@ function holdMore(context: ConsumerCase): Remedy {
 }
 
 /**
- * Whether messages wait because `max_ack_pending` is reached. A message that is due for redelivery does not count,
- * because it waits for a client and not for an ack.
+ * Whether pending messages cannot be delivered because `max_ack_pending` is reached. This is not the case if a message
+ * is due for redelivery: the consumer then waits for a client, not for an ack.
  */
 function isBlocked(context: ConsumerCase): boolean {
   const { first, second } = context;
@@ -335,7 +336,10 @@ export const gaveUp: Rule<ConsumerCase> = {
   },
 };
 
-/** Reports given-up messages that only the advisories show, and not the counters. */
+/**
+ * Returns the finding for messages that reached `max_deliver` according to the advisories, but that the consumer's
+ * counters do not show.
+ */
 function gaveUpEarlier({ givenUp: count, config }: ConsumerCase): Cause {
   return {
     severity: 'info',

@@ -18,8 +18,8 @@ import { timeOf } from '../format.ts';
 import { Replica } from '../replicas.ts';
 
 /**
- * The facts about one consumer from which the diagnosis rules work. It has two samples of the consumer's counters,
- * taken a moment apart, because many counters indicate a problem only if they do not change.
+ * The facts about one consumer that the diagnosis rules judge. `first` and `second` are two samples of the consumer's
+ * counters, taken a moment apart, because many counters indicate a problem only if they do not change.
  */
 export const ConsumerCase = z.object({
   kind: z.literal('consumer'),
@@ -31,7 +31,7 @@ export const ConsumerCase = z.object({
   second: ConsumerFigures,
   /** Milliseconds between the two samples. */
   apartMs: z.number(),
-  /** Milliseconds since the epoch, by the clock of the servers. */
+  /** The time of the diagnosis, in milliseconds since the epoch, by the servers' clock. */
   now: z.number(),
   leader: z.string().nullable(),
   /** The replicas, without the leader. */
@@ -66,7 +66,10 @@ export const ConsumerCase = z.object({
     replicas: z.array(Replica),
     mirror: StreamCopy.nullable(),
     sources: z.array(StreamCopy),
-    /** The stream's mirror and sources, each compared with its origin. Missing in case files from older versions. */
+    /**
+     * The state of each origin that the stream mirrors or sources, and how far the stream has copied it. Missing in
+     * case files from older versions.
+     */
     copies: z.array(CopyFacts).optional(),
   }),
   /** Whether a stored message matches the consumer's filter; `null` if not checked. */
@@ -127,13 +130,16 @@ export const ConsumerCase = z.object({
   background: Background.optional(),
   /** The version of the server that Jetlab is connected to. */
   serverVersion: z.string().optional(),
-  /** This field and `everMatching` are inputs of the tally, and are described in `TallyInput`. */
+  /** `firstNewSeq` and `everMatching` are passed to `tallyOf`. See `TallyInput` for their meaning. */
   firstNewSeq: z.number().nullable().optional(),
   everMatching: z.number().nullable().optional(),
 });
 export type ConsumerCase = z.infer<typeof ConsumerCase>;
 
-/** What a client would get from a pull now. The findings explain this result and must not contradict it. */
+/**
+ * Predicts what a client would get if it pulled now. A diagnosis's findings explain this prediction and must not
+ * contradict it.
+ */
 export function nextOf(context: ConsumerCase): NextDelivery {
   const { second: figures, held = null, isOffered = null, now, config, isMatched } = context;
   const { last_seq: last, first_seq: first, messages } = context.of;
@@ -155,14 +161,14 @@ export function nextOf(context: ConsumerCase): NextDelivery {
   });
 }
 
-/** Whether a client would get nothing, for one of these reasons. */
+/** Whether a client that pulled now would get nothing, for one of the given `reasons`. */
 export function isWaiting(context: ConsumerCase, ...reasons: Waiting['because'][]): boolean {
   const next = nextOf(context);
   return next.gets === 'nothing' && reasons.includes(next.because);
 }
 type Waiting = Extract<NextDelivery, { gets: 'nothing' }>;
 
-/** Whether a new message can match the filter; `null` if unknown. */
+/** Whether the stream can ever store a new message that matches the consumer's filter; `null` if unknown. */
 export function mayMatch(context: ConsumerCase): boolean | null {
   const { subjects, mirror, sources, isOpen = mirror !== null || sources.length > 0, mappedAway = [] } = context.of;
   const own = filters(context);
@@ -200,7 +206,10 @@ export function isAsked(context: ConsumerCase): boolean {
   );
 }
 
-/** Milliseconds since the epoch of the last delivery; `null` if there was none, or the server lost it in a restart. */
+/**
+ * Returns the time of the last delivery, in milliseconds since the epoch; `null` if there was none, or the server
+ * forgot the time in a restart.
+ */
 export function lastDelivery({ second }: ConsumerCase): number | null {
   return timeOf(second.delivered.last_active);
 }
@@ -210,7 +219,10 @@ export function quietSince(context: ConsumerCase): number | null {
   return context.second.delivered.consumer_seq === 0 ? context.created : lastDelivery(context);
 }
 
-/** Whether the consumer only lacks a client: messages are available, and no client is known to be still working. */
+/**
+ * Whether the consumer has messages to deliver but no client: none pulls or subscribes, and none is known to be still
+ * working on a message.
+ */
 export function isAbandoned(context: ConsumerCase): boolean {
   const { gets } = nextOf(context);
   const isThere = gets === 'messages' || (gets === 'unknown' && owed(context) > 0);
@@ -218,8 +230,8 @@ export function isAbandoned(context: ConsumerCase): boolean {
 }
 
 /**
- * Whether a client holds messages whose ack wait has not expired. An in-progress ack restarts the wait, which only the
- * consumer's state file shows.
+ * Whether a client holds messages whose ack wait has not expired. An in-progress ack restarts the wait, and such a
+ * restart is visible only in the consumer's state file (`held`).
  */
 function isAtWork(context: ConsumerCase): boolean {
   if (context.second.num_ack_pending === 0) return false;
@@ -239,8 +251,8 @@ export function repeats({ second: { delivered, ack_floor: floor } }: ConsumerCas
 }
 
 /**
- * The newest recorded event that made the consumer forget its deliveries: a reset, or a restart of the only node that
- * has its state in memory.
+ * Returns the newest recorded event that made the consumer forget its deliveries: a reset, or a node restart if the
+ * consumer has one replica and keeps its state in memory.
  */
 export function lastStartOver({ background, config, flow, replicas, created }: ConsumerCase): RecentChange | undefined {
   const forgets = config.mem_storage === true && replicas.length === 0 && flow?.config.storage !== 'memory';
@@ -250,8 +262,8 @@ export function lastStartOver({ background, config, flow, replicas, created }: C
 }
 
 /**
- * The messages that reached `max_deliver`. After a reset, earlier advisories are ignored, because the consumer delivers
- * their messages again.
+ * Counts the messages that reached `max_deliver`. Ignores the advisories if the consumer has started over, as after a
+ * reset, because it then delivers those messages again.
  */
 export function givenUpOf(context: ConsumerCase): GivenUp {
   const { config, second, held } = context;
@@ -264,7 +276,7 @@ export function givenUpOf(context: ConsumerCase): GivenUp {
 
 export const filters = ({ config }: ConsumerCase): string[] => filtersOf(config);
 
-/** What the counters prove about repetitions and losses. */
+/** Counts the redeliveries and missed messages that the consumer's counters prove. */
 export function tally({ config, second: figures, of, flow, firstNewSeq, everMatching }: ConsumerCase): Tally {
   const isOpen = of.isOpen ?? (of.mirror !== null || of.sources.length > 0);
   return tallyOf({

@@ -61,8 +61,7 @@ const RULES: readonly Rule<ConsumerCase>[] = [
   storedTwice,
   wiped,
   streamFull,
-  // `passedOver` and `lost` can match the same case. `passedOver` must come first, because only its finding offers a
-  // remedy.
+  // `passedOver` and `lost` can both match. `passedOver` must come first, because only its finding offers a remedy.
   position.passedOver,
   position.lost,
   position.takenByOthers,
@@ -103,7 +102,10 @@ const MINOR = new Set(
 /** Findings that explain why deliveries repeat. Each replaces the finding `repeated`, which only counts them. */
 const EXPLAIN_REPEATS = new Set([acks.poison, acks.lateAcks, acks.backoff, acks.gaveUp].map(({ code }) => code));
 
-/** Findings that can explain missing or repeated messages even as `info`, so the answer must not say "No cause found". */
+/**
+ * The codes of findings that can explain missing or repeated messages, even with the severity `info`. If one of them is
+ * present, the verdict must not say "No cause found".
+ */
 const POSSIBLE_CAUSES = new Set(
   [
     repeatsAndLosses.missed,

@@ -57,8 +57,8 @@ export function edit(
 }
 
 /**
- * The lowest ack wait to propose, which is the server's default. If the user gave the wait in the wrong unit, ten times
- * that value would still be too short.
+ * The lowest ack wait to propose, which is the server's default. `moreTime` normally proposes ten times the current
+ * wait, but that is still too short if the user gave the wait in the wrong unit.
  */
 const MIN_ACK_WAIT_NS = 30e9;
 
@@ -80,7 +80,7 @@ export function moreTime(context: ConsumerCase, text: string): Remedy {
 /**
  * Returns the remedies that change the consumer's filter. The consumer must also be reset, because it has already
  * skipped the messages that only the new filter matches. A work-queue or interest stream would delete those messages
- * between the two steps, so there both steps are one command.
+ * between the edit and the reset, so for such a stream one command does both.
  */
 export function editFilter(context: ConsumerCase, text: string, filter: string): Remedy[] {
   const change = `filter_subject=${filter}`;
@@ -113,7 +113,7 @@ export function isResettable(context: ConsumerCase): boolean {
   return deliversAll(context) && (context.serverVersion === undefined || hasReset(context.serverVersion));
 }
 
-/** The clients whose pull requests were observed. */
+/** Returns evidence that names the clients whose pull requests were observed. */
 export function pullers({ pulls }: ConsumerCase): Evidence {
   const names = new Set((pulls ?? []).flatMap(({ client }) => (client === null ? [] : nameOfClient(client))));
   return [...names].map((value) => ({ label: 'Asks', value }));

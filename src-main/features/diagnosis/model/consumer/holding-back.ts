@@ -101,8 +101,7 @@ export const slowed: Rule<ConsumerCase> = {
   isFor: ({ config }) => (config.rate_limit_bps ?? 0) > 0 || config.replay_policy === 'original',
   judge(context) {
     const { rate_limit_bps: rate = 0 } = context.config;
-    // Detect waiting messages by the sequences too, not only by `num_pending`: the server has already subtracted a
-    // message that it is delaying from that counter.
+    // Compare the sequences too, because `num_pending` no longer includes a message that the server is delaying.
     const isBehind = context.second.num_pending > 0 || (context.newest?.seq ?? 0) > context.second.delivered.stream_seq;
     if (!isBehind || !isAsked(context) || isFull(context) || context.second.paused) return null;
     const limit = rate > 0 ? `at most ${rate} bits a second` : 'messages at the pace at which they were published';

@@ -134,7 +134,7 @@ function hasSkippedAll(context: ConsumerCase): boolean {
   return isUnused && deliversAll(context) && now - (newest?.at ?? now) > apartMs;
 }
 
-/** The longest time until a work queue deletes the messages that its consumer has passed. */
+/** The longest delay before a work queue deletes the messages that its consumer has skipped because of a change. */
 const WITHIN_MS = 180_000;
 
 export const lost: Rule<ConsumerCase> = {
@@ -184,8 +184,8 @@ export const takenByOthers: Rule<ConsumerCase> = {
 };
 
 /**
- * Whether the stream is empty and new messages may match the filter. Then a lack of matches says nothing about the
- * filter.
+ * Whether the stream is empty, but new messages may match the consumer's filter. In that state, finding no matching
+ * message does not show that the filter is wrong.
  */
 const isEmptied = (context: ConsumerCase): boolean => context.of.messages === 0 && mayMatch(context) !== false;
 
@@ -221,7 +221,8 @@ export const matchesNothing: Rule<ConsumerCase> = {
         { label: 'Matching messages', value: '0' },
       ],
       effect: canMatch ? 'It gets the first such message that is published.' : 'The consumer will never get anything.',
-      // Offer a command only for a typo. Any other filter could give the clients messages that are not meant for them.
+      // Offer a command only to correct a typo in the filter. A filter that Jetlab guessed otherwise could give the
+      // clients messages that are not meant for them.
       ways:
         corrected === undefined || alternatives.length > 0 || own.length > 1
           ? [
@@ -235,8 +236,9 @@ export const matchesNothing: Rule<ConsumerCase> = {
 };
 
 /**
- * Corrects the typo in a filter, and keeps its other tokens: `order.new.*` and `orders.>` give `orders.new.*`. Returns
- * `null` if the result would not match the subject.
+ * Corrects a typo in `filter` by comparing it with a subject of the stream. The filter `order.new.*` and the subject
+ * `orders.>` give `orders.new.*`. Returns `null` if the result would not overlap with the subject, or differs from the
+ * filter by more than a typo.
  */
 function correctFilter(filter: string, subject: string): string | null {
   if (!hasWildcard(filter)) return hasWildcard(subject) ? null : subject;

@@ -96,7 +96,10 @@ export const repeated: Rule<ConsumerCase> = {
   },
 };
 
-/** Finds a consumer that has forgotten its deliveries, so that its counters cannot show the messages that came again. */
+/**
+ * Finds a consumer that has forgotten its deliveries in a reset or a node restart. Its counters cannot show which
+ * messages it has delivered a second time since then.
+ */
 export const startedOver: Rule<ConsumerCase> = {
   code: 'consumer.started-over',
   isAside: true,
@@ -187,7 +190,10 @@ function skippedMeanwhile({ first, second, of, config }: ConsumerCase): number {
   return deliveries < 0 ? 0 : Math.max(0, moved - deliveries);
 }
 
-/** Finds messages that left the stream while a client still had them. The ack floor moves past them without an ack. */
+/**
+ * Finds messages that the stream deleted after their delivery but before their ack. The ack floor moves past such
+ * messages although nobody acked them.
+ */
 export const deletedUnacked: Rule<ConsumerCase> = {
   code: 'consumer.deleted-unacked',
   isAside: true,
@@ -206,7 +212,10 @@ export const deletedUnacked: Rule<ConsumerCase> = {
   },
 };
 
-/** Finds another push consumer with the same deliver subject, whose messages reach this one's clients too. */
+/**
+ * Finds another push consumer with the same deliver subject. Its messages also reach the clients of the diagnosed
+ * consumer.
+ */
 export const sharedSubject: Rule<ConsumerCase> = {
   code: 'consumer.shared-deliver-subject',
   isAside: true,
@@ -224,7 +233,10 @@ export const sharedSubject: Rule<ConsumerCase> = {
   },
 };
 
-/** Finds several subscribers outside a queue group. The server counts one delivery for all of them. */
+/**
+ * Finds a push consumer whose deliver subject has several subscribers outside a queue group. Each of them gets every
+ * message, but the server counts one delivery.
+ */
 export const fannedOut: Rule<ConsumerCase> = {
   code: 'consumer.several-subscribers',
   isAside: true,

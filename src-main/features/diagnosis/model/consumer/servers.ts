@@ -80,7 +80,7 @@ export const replicaBehind: Rule<ConsumerCase> = {
   },
 };
 
-/** Finds a mirror or a source that lacks messages of its origin, or has no contact with it. */
+/** Finds a stream that lacks messages of an origin that it mirrors or sources, or has no contact with that origin. */
 export const mirrorOrSourceBehind: Rule<ConsumerCase> = {
   code: 'stream.copy-stands-still',
   isAside: true,
@@ -103,8 +103,8 @@ export const mirrorOrSourceBehind: Rule<ConsumerCase> = {
 };
 
 /**
- * Returns the facts about the stream's mirror and sources. A case file from an older version has only what the stream
- * itself reports about them, so the state of their origins is unknown then.
+ * Returns the facts about what the stream mirrors or sources. A case file from an older version lacks `copies`. The
+ * facts then come only from the stream's own info, and the state of each origin is unknown.
  */
 function copiesOf({ copies, mirror, sources }: ConsumerCase['of']): CopyFacts[] {
   const unread = { filters: [], startSeq: 0, position: null, lacks: null };

@@ -3,8 +3,8 @@ import { countSequences, startOf } from '../balance/stream-balance.ts';
 import { deliversAll, filters, isCopyBehind, standsStill, type ConsumerCase } from './case.ts';
 
 /**
- * A lower bound of the stored messages that match the filter, and that the consumer counts neither as delivered nor
- * as waiting.
+ * Returns a lower bound for the number of stored messages that the consumer has skipped: they match its filter, but it
+ * counts them neither as delivered nor as pending.
  */
 export function countSkipped(context: ConsumerCase): number {
   const { flow, of, leader, config, first, second, everMatching } = context;
@@ -19,8 +19,8 @@ export function countSkipped(context: ConsumerCase): number {
   const own = filters(context);
   if (own.length === 0) return position > last ? 0 : Math.max(0, messages - (last - position) - deliveries);
 
-  // The count of matching messages comes from a separate request, and counts a message once for each filter. So use it
-  // only if nothing has changed and the filters do not overlap.
+  // `everMatching` comes from a separate request, and counts a message once for each filter that matches it. So use it
+  // only if the counters were the same in both samples, and the filters do not overlap.
   const isStill =
     standsStill(context) &&
     first.num_pending === second.num_pending &&

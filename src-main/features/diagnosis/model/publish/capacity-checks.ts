@@ -4,7 +4,7 @@ import { refuse, type Stored } from './outcome.ts';
 
 /**
  * Returns the bytes that a message takes in the store. File and memory storage have different record formats
- * (fileStoreMsgSize, memStoreMsgSize).
+ * (`fileStoreMsgSize` and `memStoreMsgSize` in nats-server).
  */
 export function storedBytes(
   { storage = 'file' }: Taken['config'],
@@ -83,8 +83,9 @@ const FULL = {
 };
 
 /**
- * Checks the limits of a stream with `discard: new`. A stream with one replica accepts a message that replaces the
- * oldest message on its subject. A replicated stream checks its limits before it deletes that old message.
+ * Checks the limits of a stream with `discard: new`. If the new message would replace the oldest one on its subject, a
+ * full stream with one replica can still accept it. A replicated stream cannot, because it checks its limits before it
+ * deletes the old message.
  */
 export const noCapacity: Check = (arrival) => {
   const { stream, minor, headers } = arrival;
@@ -121,6 +122,6 @@ export function deletedBy(arrival: Arrival): Stored['deletes'] | null {
   if (each > 0 && onSubject !== null && onSubject.messages >= each) return 'max_msgs_per_subject';
   if (config.discard === 'new' || state.messages === 0) return null;
   if (most > 0 && state.messages >= most) return 'max_msgs';
-  // Without a size, assume the smallest message.
+  // If the message's size is unknown, assume an empty payload.
   return bytes > 0 && state.bytes + neededBytes({ ...arrival, size: size ?? 0 }) > bytes ? 'max_bytes' : null;
 }

@@ -37,11 +37,17 @@ const TakenStream = z.object({
   mayForgetId: z.boolean().default(false),
   /** The id of the last message, empty if it has none; `null` if it could not be read. */
   lastId: z.string().nullable(),
-  /** What is stored on the subject whose schedule the message cancels; `null` if not looked up. */
+  /**
+   * For a message that cancels a schedule: what is stored on the subject that its `Nats-Scheduler` header names; `null`
+   * if not looked up.
+   */
   scheduler: z.enum(['schedule', 'other', 'nothing']).nullable().default(null),
   /** Whether the subject has a schedule that has not ended; `null` if not looked up. */
   hasSchedule: z.boolean().nullable().default(null),
-  /** For a schedule: the consumers whose acks remove messages from the stream; `null` if not looked up. */
+  /**
+   * If the published message is a schedule: the consumers whose acks remove messages from the stream; `null` if not
+   * looked up.
+   */
   removingConsumers: z
     .array(z.object({ name: z.string(), filters: z.array(z.string()).readonly() }))
     .nullable()
@@ -84,7 +90,10 @@ export const PublishCase = z.object({
    * use.
    */
   isNameTaken: z.boolean().optional(),
-  /** A mirror whose name equals the subject or the expected stream, and the mirror's origin. */
+  /**
+   * Set if the subject, or the stream in `Nats-Expected-Stream`, is the name of a mirror. `origin` is the stream that
+   * it mirrors.
+   */
   mirror: z.object({ name: z.string(), origin: z.string() }).nullable(),
   denied: z.array(Denial).nullable(),
   /** Limits of the account in bytes; `null` if they are not known. */
@@ -103,5 +112,5 @@ export const PublishCase = z.object({
 });
 export type PublishCase = z.infer<typeof PublishCase>;
 
-/** The facts about a publish, with its predicted outcome, for the case that a stream captures the subject. */
+/** A `PublishCase` in which a stream captures the subject, together with the predicted outcome of the publish. */
 export type TakenCase = PublishCase & { stream: Taken; outcome: PublishOutcome };

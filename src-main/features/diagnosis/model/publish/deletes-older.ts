@@ -10,7 +10,7 @@ import { subjectIn } from './predict.ts';
 
 const WHETHER = 'Whether it deletes an older message';
 
-/** Reports that a stream deletes older messages to store this one. */
+/** Reports that the stream deletes older messages to make room for the published one. */
 export const deletesOlder: Rule<TakenCase> = {
   code: 'publish.deletes-older',
   isAside: true,

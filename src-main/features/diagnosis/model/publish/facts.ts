@@ -8,12 +8,12 @@ import type { Arrival } from './header-checks.ts';
 import type { Refused } from './outcome.ts';
 import { subjectIn } from './predict.ts';
 
-/** The refusal, if the stream refuses the message with one of these codes. */
+/** Returns the predicted refusal if it has one of these error codes; otherwise `null`. */
 export function refusedWith({ outcome }: TakenCase, ...codes: readonly number[]): Refused | null {
   return outcome.at === 'refused' && codes.includes(outcome.code) ? outcome : null;
 }
 
-/** Bytes that the next message needs in the store. */
+/** Returns the bytes that the published message needs in the store. */
 export function neededFor(takenCase: TakenCase): number {
   return neededBytes(arrivalOf(takenCase));
 }

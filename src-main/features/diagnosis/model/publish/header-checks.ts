@@ -18,7 +18,10 @@ export interface Arrival {
   isInBatch: boolean;
 }
 
-/** A check that can stop a message from being stored. `null` lets it pass. */
+/**
+ * One of the server's checks on a published message. Returns the outcome that keeps the message from being stored, or
+ * `null` if the message passes.
+ */
 export type Check = (
   arrival: Arrival,
 ) => Omit<Refused, 'stream'> | { at: 'duplicate'; seq: number } | Extract<PublishOutcome, { at: 'unknown' }> | null;

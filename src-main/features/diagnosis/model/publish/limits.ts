@@ -183,8 +183,7 @@ export const serverFull: Rule<TakenCase> = {
 };
 
 /**
- * Returns the check result for a stream that does not refuse the message for being full: ruled out, not checked, or
- * `null`.
+ * Returns the result of the rule `full` when it finds no problem: "ruled out", "not checked", or `null` for no result.
  */
 function notFull({ stream: { config, state, onSubject }, size, outcome }: TakenCase): ReturnType<typeof full.judge> {
   const { discard = 'old', max_msgs = -1, max_bytes = -1, max_msgs_per_subject = -1 } = config;
@@ -206,7 +205,10 @@ function notFull({ stream: { config, state, onSubject }, size, outcome }: TakenC
   });
 }
 
-/** Remedies for one full subject. They delete nothing on other subjects. */
+/**
+ * Returns the remedies for a subject that has reached `max_msgs_per_subject`. None of them deletes messages on other
+ * subjects.
+ */
 function subjectRemedies({ stream }: TakenCase, subject: string): Remedy[] {
   const { name, deny_purge: deniesPurge } = stream.config;
   const text = `Delete the ${messages(stream.onSubject?.messages ?? 0)} on ${subject}. Other subjects keep theirs`;
@@ -217,8 +219,8 @@ function subjectRemedies({ stream }: TakenCase, subject: string): Remedy[] {
 }
 
 /**
- * Remedies for a full stream, besides a higher limit. None of them deletes from a work queue, because all its messages
- * are unfinished work.
+ * Returns the remedies for a full stream, other than raising its limit. Suggests no deletion for a work-queue or
+ * interest stream, because all its messages are unfinished work.
  */
 function streamRemedies(stream: Taken): Remedy[] {
   const { name, retention = 'limits', discard_new_per_subject: isPerSubject } = stream.config;

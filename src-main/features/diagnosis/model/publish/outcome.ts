@@ -10,10 +10,11 @@ export const PublishOutcome = z.discriminatedUnion('at', [
     /** The subject after the stream's transforms, with `*` for a token that is chosen at random. */
     subject: z.string(),
     /**
-     * The sequence that the message gets, unless another publisher is faster; `null` for a stream that is only planned.
+     * The sequence that the message gets, unless another publisher is faster; `null` if the stream exists only in a
+     * design.
      */
     seq: z.number().nullable(),
-    /** False if the stream sends no acks. */
+    /** Whether the stream acks the message, which it does unless it has `no_ack`. */
     isAcked: z.boolean(),
     /** Why the stream deletes the message at once; `null` if it keeps it. */
     goneFor: z.enum(['no-interest', 'max-bytes']).nullable(),

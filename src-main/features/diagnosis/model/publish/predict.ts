@@ -8,10 +8,10 @@ import { refuse, type PublishOutcome } from './outcome.ts';
 import { hasApiLevel, ttlSeconds } from './server-headers.ts';
 
 /*
- * Predicts what a publish does, by the rules of nats-server. The order of the checks decides which refusal the
- * publisher sees, and it has three variants. A stream with one replica checks a message while storing it
- * (processJetStreamMsg), a replicated stream before proposing it to the replicas (processClusteredInboundMsg), and a
- * batch is checked at its commit.
+ * Predicts what a publish does, by the rules of nats-server. The order of the server's checks decides which refusal the
+ * publisher sees, and there are three orders. A stream with one replica checks a message while storing it
+ * (`processJetStreamMsg`). A replicated stream checks it before proposing it to the replicas
+ * (`processClusteredInboundMsg`). A batch is checked at its commit.
  */
 
 const sealed: Check = ({ stream }) => (stream.config.sealed === true ? refuse(10109) : null);
@@ -139,8 +139,9 @@ type Staged = Extract<PublishOutcome, { at: 'staged' }>;
 const MAX_BATCH_SIZE = 1_000;
 
 /**
- * Predicts the outcome for a message of a batch. The last message of a batch commits the others. Only the first message
- * can be predicted on its own. Its batch id counts as new, because no server reports which batches are open.
+ * Predicts the outcome for a message of an atomic batch, which is stored when the batch's last message commits it. Only
+ * the first message of a batch can be predicted on its own. Its batch id is assumed to be new, because no server
+ * reports which batches are open.
  */
 function batched(arrival: Arrival): ReturnType<Check> | Staged {
   const { headers, stream } = arrival;
@@ -189,8 +190,8 @@ function goneFor(arrival: Arrival): 'no-interest' | 'max-bytes' | null {
 }
 
 /**
- * Returns the TTL that the message gets. The server raises a TTL that is shorter than that of the stream's subject
- * delete markers.
+ * Returns the TTL that the message gets. The server raises a `Nats-TTL` that is below the stream's
+ * `subject_delete_marker_ttl` to that value, unless the stream keeps only one message per subject.
  */
 function ttlOf({ headers, stream: { config } }: Arrival): number | null {
   const ttl = ttlSeconds(headers['Nats-TTL']) ?? 0;

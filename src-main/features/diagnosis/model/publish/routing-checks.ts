@@ -146,7 +146,10 @@ function createFor(subject: string, isNameTaken: boolean): Remedy {
   return command('Create a stream', 'stream', 'add', name, '--subjects', subject);
 }
 
-/** Reports clients that subscribe to a subject of a stream. A request to them gets the stream's ack as its answer. */
+/**
+ * Reports clients that subscribe to a subject that a stream also captures. Whoever sends them a request can get the
+ * stream's ack in place of their reply.
+ */
 export const subscribed: Rule<TakenCase> = {
   code: 'publish.also-subscribed',
   isAside: true,
@@ -209,8 +212,8 @@ export const offline: Rule<TakenCase> = {
         : noLeaderFor(name, stream.replicas),
       since: sinceSilent(stream.replicas, now),
       evidence: [
-        // If the stream does not answer and its replicas are unknown, its configuration is only a placeholder, so leave
-        // it out.
+        // Leave out `num_replicas` if the stream does not answer and its replicas are unknown. `stream.config` is then
+        // only a placeholder.
         ...(stream.isUp || stream.replicas.length > 0
           ? [{ label: 'num_replicas', value: String(stream.isUp ? replicas : stream.replicas.length) }]
           : []),

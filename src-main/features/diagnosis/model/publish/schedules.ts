@@ -7,7 +7,7 @@ import { ttlSeconds } from './server-headers.ts';
 
 const isSchedule = ({ headers }: TakenCase): boolean => (headers['Nats-Schedule'] ?? '') !== '';
 
-/** Finds a schedule that the stream acks, and then removes before it fires. */
+/** Finds a schedule message that the stream accepts with an ack, but removes before the schedule fires. */
 export const neverFires: Rule<TakenCase> = {
   code: 'publish.schedule-lost',
   isAside: true,

@@ -32,8 +32,8 @@ const SINCE: Readonly<Record<string, number>> = {
 };
 
 /**
- * The headers on which a server of this version acts. Names are case-sensitive, so `nats-ttl` is an ordinary header. Of
- * two headers with the same name, the server reads the first.
+ * Returns those of a message's headers that a server of this minor version acts on. Names are case-sensitive, so the
+ * server ignores `nats-ttl`. Of two headers with the same name, it reads the first.
  */
 export function serverHeaders(
   headers: readonly (readonly [string, string])[],
@@ -43,7 +43,10 @@ export function serverHeaders(
   return Object.fromEntries(acting.toReversed().map(([name, value]) => [name, value.trim()]));
 }
 
-/** Restores the letter case of header names, which were in lower case before version 2 of the case files. */
+/**
+ * Restores the letter case of the header names in an old case file. Before format version 2, case files stored them in
+ * lower case.
+ */
 export function namesOfOldCase(headers: Record<string, string>): Record<string, string> {
   const names = new Map(Object.keys(SINCE).map((name) => [name.toLowerCase(), name]));
   return Object.fromEntries(Object.entries(headers).map(([name, value]) => [names.get(name) ?? name, value]));
@@ -56,7 +59,10 @@ export function headerBlockBytes(headers: readonly (readonly [string, string])[]
   return utf8Length(['NATS/1.0\r\n', ...lines, '\r\n'].join(''));
 }
 
-/** Seconds that a message lives: 0 without a TTL, -1 for `never`; `null` if the server refuses the value (parseMessageTTL). */
+/**
+ * Parses a `Nats-TTL` header into seconds, as `parseMessageTTL` in nats-server does. Returns 0 without a TTL, -1 for
+ * `never`, and `null` if the server refuses the value.
+ */
 export function ttlSeconds(value = ''): number | null {
   if (value === '') return 0;
   if (value.toLowerCase() === 'never') return -1;
@@ -65,7 +71,10 @@ export function ttlSeconds(value = ''): number | null {
   return /^\d+$/.test(value) ? Number(value) : null;
 }
 
-/** Parses an expected sequence. The server treats anything but digits as a sequence that never matches. */
+/**
+ * Parses the sequence in a `Nats-Expected-…` header; `null` if the header is empty. Returns `Infinity` for anything but
+ * digits, because the server treats that as a sequence that never matches.
+ */
 export function expectedSequence(value = ''): number | null {
   if (value === '') return null;
   return /^\d+$/.test(value) ? Number(value) : Infinity;

@@ -9,7 +9,7 @@ import { editStream, neededFor, formatNeeded } from './facts.ts';
 import { subjectIn } from './predict.ts';
 import { ttlSeconds } from './server-headers.ts';
 
-/** Reports a message that is stored under another subject. */
+/** Reports that the stream's subject transform stores the message under a different subject. */
 export const transformed: Rule<TakenCase> = {
   code: 'publish.transformed',
   isAside: true,
@@ -38,8 +38,8 @@ const RESERVED = ['$JS.>', '$JSC.>', '$NRG.>', '$SYS.>'];
 const EVENTS = ['$JS.EVENT.>', '$SYS.ACCOUNT.>'];
 
 /**
- * Returns the remedy that turns off a stream's `no_ack`. If its subjects overlap with the server's API, the server
- * would refuse that, so the remedy is to narrow them.
+ * Returns the remedy that turns off a stream's `no_ack`. The server refuses that change if the stream's subjects
+ * overlap with `RESERVED`. In that case the remedy is the advice to narrow the subjects.
  */
 export function acksRemedy(stream: Pick<Taken, 'config'>): Remedy {
   const isReserved = (own: string): boolean =>

@@ -32,8 +32,8 @@ export function explainGone({ config, state }: Pick<StreamDetail, 'config' | 'st
 }
 
 /**
- * Lists the settings that can have deleted the message automatically. `isInterior` means that older messages remain,
- * which rules out `max_msgs` and `max_bytes`, because they delete only the oldest.
+ * Lists the settings that may have deleted the message automatically. `isInterior` is true if the stream still has
+ * older messages. That rules out `max_msgs` and `max_bytes`, which always delete the oldest message.
  */
 function automaticCauses({ config, state }: Pick<StreamDetail, 'config' | 'state'>, isInterior: boolean): string[] {
   const { max_msgs: most = -1, max_bytes: bytes = -1, max_msgs_per_subject: each = -1, max_age: age = 0 } = config;

@@ -31,8 +31,8 @@ export interface RetentionCase {
  */
 export function explainRetention(retentionCase: RetentionCase): Retention {
   const { config, message, now } = retentionCase;
-  // Conclude that a consumer in `readers` keeps the message only if all consumers answered. Otherwise the message may
-  // be kept for a consumer that did not answer.
+  // An interest or work-queue stream keeps a message only while some consumer needs it. That consumer is certainly in
+  // `readers` only if all consumers answered.
   const isKeptByReaders = retentionCase.unanswered === null && (config.retention ?? 'limits') !== 'limits';
   const waiting = holdersOf(retentionCase.readers, message, isKeptByReaders);
   const ends = [

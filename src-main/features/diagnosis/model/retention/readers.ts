@@ -8,7 +8,7 @@ export interface Reader {
   filters: readonly string[];
   ackFloor: number;
   delivered: number;
-  /** `num_ack_pending`. */
+  /** The consumer's `num_ack_pending`. */
   inFlight: number;
   givenUp: GivenUp;
   /** What the consumer's state file says of the message; `null` if it was not read, or does not list the message. */
@@ -32,9 +32,9 @@ export interface Holder {
 }
 
 /**
- * The consumers that match the message, except those whose counters show that they have acked it.
+ * Returns the consumers whose filter matches the message, except those whose counters show that they have acked it.
  *
- * @param isKeptByReaders whether the stream keeps the message only for a missing ack of one of these consumers
+ * @param isKeptByReaders whether the message can be in the stream only because one of `readers` has not acked it
  */
 export function holdersOf(
   readers: readonly Reader[],

@@ -22,7 +22,7 @@ export const End = z.object({
    * count is unknown.
    */
   after: z.number().nullable(),
-  /** What happens, as a sentence. */
+  /** A sentence that describes the deletion for the user. */
   text: z.string(),
 });
 export type End = z.infer<typeof End>;

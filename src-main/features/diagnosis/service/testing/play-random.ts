@@ -100,7 +100,7 @@ interface PlayContext {
   manager: JetStreamManager;
   name: string;
   origin: string;
-  /** The filter with which the origin is copied; empty for all messages. */
+  /** The subject filter with which the stream copies its origin; empty if it copies all messages. */
   part: string;
   /** Put before each published subject: `in.` if a subject mapping leads to the stream, or else empty. */
   prefix: string;
@@ -125,7 +125,7 @@ const isGone = ({ manager, name }: PlayContext, seq: number): Promise<boolean> =
     () => true,
   );
 
-/** Publishes one new message on each subject. Returns `false` if the stream refuses one, or keeps none. */
+/** Publishes one new message on each subject. Returns whether the stream has stored all that were meant for it. */
 export async function publishNext(
   connection: NatsConnection,
   name: string,

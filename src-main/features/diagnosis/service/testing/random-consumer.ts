@@ -18,9 +18,9 @@ export const headerOf = (name: WithHeader): readonly [string, string] => HEADERS
 export type Step =
   | { does: 'publish'; to: 'a' | 'b' | 'c'; count: number; header?: WithHeader }
   | { does: 'pull'; count: number; client: 'ack' | 'nak' | 'delay' | 'term' | 'leave' | 'working' }
-  /** A client that lacks a permission. */
+  /** A client tries to consume as a user that lacks the permission to pull, to subscribe to its inbox, or to ack. */
   | { does: 'forbidden'; user: 'no-pull' | 'no-inbox' | 'no-ack' }
-  /** Another tool changes the consumer. */
+  /** `filter`, `reset` and `tune` change the consumer, as a tool other than Jetlab would. */
   | { does: 'filter'; filters: string[] }
   | { does: 'reset'; to: number }
   | { does: 'tune'; change: Pick<ConsumerConfig, 'max_ack_pending' | 'max_deliver'> }
@@ -38,8 +38,8 @@ export type Step =
 export interface RandomConsumer {
   stream: Partial<StreamConfig>;
   /**
-   * Whether and how the stream copies from an origin, to which the steps then publish: all messages, only those on
-   * subject `a`, or under new subjects.
+   * Whether and how the stream copies from an origin stream. If it does, the steps publish to the origin. `mirror` and
+   * `source` copy all messages, `part` sources only subject `a`, and `renamed` sources with a subject transform.
    */
   copies: 'nothing' | 'mirror' | 'source' | 'part' | 'renamed';
   /** Whether messages are published on other subjects, which an account mapping rewrites to those of the stream. */
@@ -48,8 +48,8 @@ export interface RandomConsumer {
   before: number;
   consumer: Partial<ConsumerConfig>;
   /**
-   * When the consumer's pause ends, in milliseconds after its creation. `startAfterMs` gives its start time in the same
-   * way.
+   * When the consumer's pause ends, in milliseconds after its creation. `startAfterMs` is its `opt_start_time`, also in
+   * milliseconds after its creation.
    */
   pauseMs?: number;
   startAfterMs?: number;
@@ -203,7 +203,9 @@ const Steps = fc.array(
   { minLength: 1, maxLength: 8 },
 ) as fc.Arbitrary<Step[]>;
 
-/** Situations that a server accepts: fields that exclude each other are left out. */
+/**
+ * Generates random situations that a server accepts: it never combines configuration fields that exclude each other.
+ */
 const Any: fc.Arbitrary<RandomConsumer> = fc
   .record({
     stream: Stream,

@@ -28,7 +28,7 @@ const flag = (percent: number) =>
   fc.oneof({ weight: percent, arbitrary: fc.constant(true) }, { weight: 100 - percent, arbitrary: fc.constant(false) });
 const oneOf = <const T>(...values: readonly T[]) => fc.constantFrom(...values);
 
-/** Any configuration that a server accepts. */
+/** Generates a random stream configuration that a server accepts. */
 const config: fc.Arbitrary<Partial<StreamConfig>> = fc
   .record({
     storage: oneOf('file', 'memory'),

@@ -27,7 +27,10 @@ export interface Servers {
 
 export type Question = Parameters<Served<typeof diagnosis>['doctor.case']['handler']>[0];
 
-/** How to set up a situation: ten messages in a stream of its own, with a consumer `c`. */
+/**
+ * One test case of the diagnosis: its setup, and the expected finding. By default it has a stream of its own with ten
+ * messages, and a consumer `c`.
+ */
 export interface Situation {
   /** The expected code of the first finding. */
   is: string;
@@ -41,7 +44,10 @@ export interface Situation {
   arrange?: (at: SituationContext) => Promise<unknown>;
   /** For the diagnosis of a publish: the subject, size and headers of the message. */
   publish?: { subject?: string; size?: number; headers?: Record<string, string> };
-  /** Marks a situation that needs what only the lab has: connections, logs, users and mappings. */
+  /**
+   * Set if the situation needs what Jetlab has only in the lab: the list of connections, the logs, or the users and
+   * mappings.
+   */
   onLab?: true;
 }
 
@@ -108,7 +114,9 @@ export class SituationContext implements AsyncDisposable {
     await Promise.all(got.map(take));
   }
 
-  /** A client that waits for messages until the end of the test. */
+  /**
+   * Starts a client that consumes from the consumer `c` until the end of the test, and calls `take` for each message.
+   */
   async consume(take: (message: JsMsg) => unknown, options: object = {}): Promise<void> {
     const consumer = await jetstream(this.servers.connection).consumers.get(this.stream, 'c');
     const messages = await consumer.consume({ expires: 30_000, ...options });

@@ -209,8 +209,8 @@ export const CONSUMERS: Record<string, Situation> = {
       await at.manager.consumers.update(at.stream, 'c', { filter_subject: '', filter_subjects: [] });
       await at.ask({ batch: 1_000, expires: seconds(300) });
       await until('the client has the first messages', async () => (await delivered()) === 10);
-      // Keep publishing until a message stays undelivered. One is not enough: the pull request above makes the server
-      // look for messages once, and on a busy machine that can happen late enough to find a new message.
+      // Keep publishing until a message stays undelivered. One publish is not enough: the pull request above makes the
+      // server look for messages once, and on a busy machine that can happen late enough to deliver the new message.
       await until('a message stays behind', async () => (await at.publish('new')).seq > (await delivered()));
     },
   },

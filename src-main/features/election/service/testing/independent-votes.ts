@@ -39,7 +39,10 @@ export class IndependentVotes implements AsyncDisposable {
     return votes;
   }
 
-  /** The votes in groups of streams since the last call: "n2 to n1, term 3: yes", sorted. */
+  /**
+   * Returns the votes cast in the Raft groups of streams since the last call, as sorted lines such as "n2 to n1, term
+   * 3: yes".
+   */
   take(): string[] {
     const votes = this.#votes.flatMap(({ inbox, voter, answer }) => {
       const asked = this.#asked.get(inbox);

@@ -86,7 +86,10 @@ function* checkSubjects({ stream, publishers }: ExperimentFile): Generator<Wrong
   }
 }
 
-/** Checks that every Raft group that a fault aims at belongs to this experiment. */
+/**
+ * Checks that every Raft group that a fault targets is that of the experiment's own stream or consumers, or the meta
+ * group.
+ */
 function checkAims(value: unknown, path: PropertyKey[], file: ExperimentFile): Wrong[] {
   if (typeof value !== 'object' || value === null) return [];
   const { by, group } = value as Partial<NodeAim> & { group?: string };

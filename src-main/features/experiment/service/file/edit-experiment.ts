@@ -5,10 +5,10 @@ import { parseTypedYaml } from '#domain/yaml/typed-yaml.ts';
 export type FilePath = readonly (string | number)[];
 
 /**
- * Changes, adds or removes one value in the text (`undefined` removes it). Keeps comments and order. If one plain value
- * replaces another, nothing else changes. Otherwise the spacing inside single-line lists and maps may change.
+ * Changes, adds or removes one value in an experiment's text (`undefined` removes it). Keeps comments and order. If one
+ * scalar replaces another, nothing else changes. Otherwise the spacing inside single-line lists and maps may change.
  *
- * @param value as it is written in the file: `20s`, not 20000
+ * @param value the new value in the form that it has in the file: `20s`, not 20000
  */
 export function editExperiment(text: string, path: FilePath, value: unknown): string {
   const document = parseTypedYaml(text);

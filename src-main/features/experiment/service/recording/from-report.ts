@@ -9,13 +9,16 @@ import type { Reports } from '#features/recording/service/reports.ts';
 import { reportEvents } from './report-events.ts';
 
 const EVERY_MS = 250;
-/** Maximum number of frames. A run lasts minutes, so a real report has fewer. */
+/**
+ * The maximum number of frames in a replay that is made from a report. A run lasts only minutes, so a genuine report
+ * stays below it.
+ */
 const MAX_FRAMES = 20_000;
 const FRAMES_PER_CHUNK = 240;
 
 /**
- * The hooks with which the recording feature opens an experiment's report as a replay, and reduces an experiment's
- * chart data before recording it.
+ * Two hooks for the recording feature. `read` opens an experiment's report as a replay. `shortened` reduces an
+ * experiment's chart data before it is recorded.
  */
 export const experimentReports: Reports = { read: replayOfReport, shortened };
 

@@ -92,7 +92,7 @@ function markEvent({ kind, at, title, group, leader }: ExperimentRun['marks'][nu
   }
 }
 
-/** `stream/ORDERS` -> "ORDERS". */
+/** Converts a group's id to its display name: `stream/ORDERS` -> "ORDERS". */
 function labelOf(group: string | null): string {
   return group?.split('/').at(-1) ?? 'a group';
 }

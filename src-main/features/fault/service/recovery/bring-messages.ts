@@ -19,11 +19,11 @@ const AGAIN_MS = 250;
 const NO_RESPONDER_CODES = new Set<string>(['no-leader', 'stream-offline', 'no-stream-listens']);
 
 /**
- * Republishes the former stream's messages after the sequence `upTo`, so that the stream that now has their subjects
- * stores them. Skips a message if that stream already has its id, which means that the client got no ack and sent it
- * again.
+ * After a failover, republishes the messages of the original stream (`from`) after the sequence `upTo`, so that the
+ * stream that now has their subjects (`into`) stores them. Skips a message if `into` already has its id, which means
+ * that the client got no ack and sent it again.
  *
- * @throws JetlabError the refusal of the first message that was not stored; the rest can be retried
+ * @throws JetlabError the publish error of the first message that was not stored; the rest can be retried
  */
 export async function bringMessages(options: {
   account: AccountSession;

@@ -43,8 +43,8 @@ import { RegionSession, rescue } from './region-session.ts';
 /** How long to wait for the copy to get the last messages before it takes over. */
 const LEVEL_MS = 30_000;
 /**
- * How long to wait in a failover until the former stream has released its subjects. The former stream's region may be
- * unreachable and unable to confirm that update, but the meta leader still applies it.
+ * In a failover, how long to wait for the original stream's subjects to become free. That stream's region may be
+ * unreachable and unable to confirm the update that frees them, but the meta leader still applies it.
  */
 const FREE_MS = 10_000;
 /**
@@ -156,10 +156,10 @@ export class RecoveryService {
   }
 
   /**
-   * Renews the rescue of a cut-off region. The reduced meta quorum expires after 5 minutes, which would leave the
-   * region without a leader again. The servers refuse another rescue while the region has a leader, so this retries
-   * until they accept. It sends no request while any servers of the two regions are connected, because the request
-   * would reach both regions.
+   * Renews the rescue of a cut-off region, which is the reduced meta quorum that lets it elect a meta leader alone. A
+   * rescue expires after 5 minutes, which would leave the region without a leader again. The servers refuse another
+   * rescue while the region has a leader, so this method retries until they accept. It sends no request while any
+   * gateway between the regions works, because the request would reach both regions.
    */
   #renewRescue(): void {
     const run = this.#lab.runOrNull;
@@ -170,9 +170,9 @@ export class RecoveryService {
   }
 
   /**
-   * Ends a rescue by restarting the rescued region, as soon as the regions are connected. A rescued server uses the
-   * reduced meta quorum for 5 minutes, or until it restarts. After another cut in that time there would be two meta
-   * leaders, and the regions would delete each other's streams.
+   * Ends a rescue (a reduced meta quorum) by restarting the rescued region's servers, as soon as the regions are
+   * connected. Without a restart, the servers keep the reduced quorum for 5 minutes. After another cut in that time
+   * there would be two meta leaders, and the regions would delete each other's streams.
    */
   async #endRescue({ name, nodes }: LabSite): Promise<void> {
     const { status, run } = this.#lab;
@@ -315,8 +315,8 @@ export class RecoveryService {
   }
 
   /**
-   * Recreates the durable consumers on the copy. Both streams have the same sequences, so each consumer continues where
-   * it was.
+   * Recreates the original stream's durable consumers on the copy. Both streams have the same sequences, so each
+   * consumer continues where it was.
    */
   async #moveConsumers(account: AccountSession, stream: string, copy: string): Promise<number> {
     const held = holdings(this.#lab.watch.answers).get(stream) ?? [];
@@ -368,7 +368,10 @@ async function untilAside(account: AccountSession, stream: string): Promise<Stre
   return found;
 }
 
-/** Turns the mirror into a stream with the subjects of the former one. Returns the last sequence that it had copied. */
+/**
+ * Turns the mirror `copy` into a normal stream with the subjects of the original stream, `former`. Returns the last
+ * sequence that the mirror had copied.
+ */
 async function promote(account: AccountSession, copy: string, former: ReportedStream): Promise<number> {
   const attempt = async (): Promise<number> => {
     const { config, state } = await readStream(account, copy);

@@ -12,7 +12,9 @@ const CONNECT_MS = 5_000;
 const POLL_MS = 50;
 const ASK_MS = 5_000;
 
-/** Connections to the servers of one region only, so that requests work while the regions are apart. */
+/**
+ * Connections to the servers of one region only, so that requests work while the regions are cut off from each other.
+ */
 export class RegionSession implements AsyncDisposable {
   readonly account: AccountSession;
 
@@ -50,8 +52,10 @@ export class RegionSession implements AsyncDisposable {
 
 /**
  * Asks the servers of a region to elect a meta leader without the other region's servers. Returns whether any server
- * accepts. A server refuses while it knows a leader, and one that accepts can become that leader at once, so this waits
- * for every response.
+ * accepts.
+ *
+ * Waits for every response, because a refusal is not final: a server that accepts can become the leader at once, and
+ * the others then refuse because they know a leader.
  *
  * @throws JetlabError `no-server`
  */

@@ -25,7 +25,8 @@ export const consumerDeliveries: Check = {
         ? inconclusive('with a filter, the sequences do not show how many messages were delivered')
         : passes({ Deliveries: deliveries, Sequences: messages, num_redelivered: detail.num_redelivered });
     return {
-      // The counters do not tell which messages were repeated: those below the ack floor count too.
+      // The text gives only a count, because the counters do not tell which messages were repeated. Some may be below
+      // the ack floor by now.
       cause: `At least ${formatCount(deliveries - messages)} of the last ${formatCount(deliveries)} deliveries of ${stream}/${name} repeated a message.`,
       evidence: { Deliveries: deliveries, 'Without an ack since': `sequence ${floor.stream_seq + 1}` },
       effect: `Clients refuse a message, or do not ack it within ${(config.backoff ?? []).length > 0 ? 'the step of its backoff' : 'ack_wait'}, and so get it again.`,

@@ -6,7 +6,7 @@ import { lastContact } from '../last-contact.ts';
 import { labRemedies, remoteRemedies } from '../member-remedies.ts';
 import { groupsOn, type View } from '../view.ts';
 
-/** A restart or an upgrade of a server takes less than this. */
+/** How long a server must be gone before it is reported. A restart or an upgrade takes less time. */
 const LONG_MS = 5 * 60_000;
 
 export const memberGone: Check = {

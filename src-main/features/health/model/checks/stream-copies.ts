@@ -73,8 +73,8 @@ function reportedErrors(
 type Copy = StreamSnapshot & { detail: StreamDetail };
 
 /**
- * Derives the facts about a mirror or source from the figures of both streams alone. `jetlab why` also reads messages,
- * and so knows more about filters and sources.
+ * Derives the facts about a mirror or source from the counters of the copying stream and of its origin. It reads no
+ * messages, so it knows less about filtered copies and sources than `jetlab why` does.
  */
 function factsOf({ config, detail, account, accounts, reportedAt }: Copy, from: StreamSource, view: View): CopyFacts {
   const reports = [detail.mirror ?? [], detail.sources].flat().map(({ name, lag, active, error }) => ({
@@ -116,20 +116,20 @@ function factsOf({ config, detail, account, accounts, reportedAt }: Copy, from: 
     return { ...own, origin: reported, position: last_seq, lacks: false };
   const facts = { ...own, origin: reported, position };
   if (position !== null && position >= last_seq) return { ...facts, lacks: false };
-  // Check whether the origin's last message certainly exists and should be copied. That is so only if the copy has no
-  // filters and no start time, and the origin has no deleted messages.
+  // `isPlain`: the origin's last message certainly exists and should be copied. That is so only if the copy has no
+  // filters and no start time, and the origin has no gaps from deleted messages.
   const isPlain =
     own.filters.length === 0 &&
     own.startSeq <= last_seq &&
     !from.opt_start_time &&
     messages > 0 &&
     messages === last_seq - first_seq + 1;
-  // Check that this origin is the stream's only input. With other sources or subjects of its own, the stream may have
-  // dropped the origin's message as a duplicate.
+  // `isAlone`: this origin is the stream's only input. A stream with other sources, or with subjects of its own, may
+  // have dropped the origin's message as a duplicate.
   const isAlone = originsIn(config).length === 1 && !config.subjects?.length;
-  // Conclude that the copy lacks messages only if `isPlain` and `isAlone` both hold; otherwise that is unknown. A
-  // source stamps each message with its time of arrival, so its newest message must also be older than the origin's by
-  // a margin.
+  // Whether the copy lacks messages is unknown unless `isPlain` and `isAlone` both hold. If its position in the origin
+  // is unknown, as for a source, compare times instead: the copy's newest message must be older than the origin's by
+  // `LASTING_MS`.
   if (!isPlain || !isAlone || (position === null && Math.min(storedAt, reportedAt) - copiedAt < LASTING_MS))
     return { ...facts, lacks: null };
   return { ...facts, lacks: { forMs: Math.max(reportedAt - storedAt, Math.min(storedAt, reportedAt) - copiedAt) } };

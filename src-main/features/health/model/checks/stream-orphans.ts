@@ -43,9 +43,9 @@ export const streamOrphans: Check = {
     );
     const was = earlier?.oldest?.[inAccount(account, name)];
     const hasStayed = was?.seq === state.first_seq && reportedAt - was.at > APART_MS;
-    // Skip a busy queue whose oldest message has changed since the earlier sample. If there is no earlier sample,
-    // report the condition anyway. That makes an audit take a second sample, and the condition becomes a finding only
-    // if it lasts.
+    // Skip a busy queue unless its oldest message is the same as in the earlier sample. Without an earlier sample,
+    // report the condition anyway: an audit then takes a second sample, and the condition becomes a finding only if it
+    // lasts.
     if (!isQuiet && !hasStayed && earlier !== null) return BUSY;
     return {
       cause: `${name} is a work queue with messages that none of its consumers takes.`,

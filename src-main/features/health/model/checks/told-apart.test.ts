@@ -4,7 +4,10 @@ import type { ClusterSnapshot } from '../cluster-snapshot.ts';
 import { earlierOf, judgeHealth } from '../judge-health.ts';
 import { snapshotOf } from '../testing/consumer-snapshot.ts';
 
-/* Tests the checks that compare two assets whose leaders respond at different moments. */
+/*
+ * Tests the checks that compare two assets, such as a mirror and its origin, when their figures were polled at
+ * different moments.
+ */
 const START = 1_800_000_000_000;
 const time = (ms: number): string => new Date(ms).toISOString();
 

@@ -25,7 +25,7 @@ interface Held {
 
 const STEP = 0.1;
 
-/** What is known of a consumer in one second. */
+/** The state of the simulated consumer at the second `at`, as a diagnosis would read it. */
 export interface Moment {
   at: number;
   first: ConsumerFigures;

@@ -3,8 +3,8 @@ import type { PlanLine, PlayPlan } from '../../../model/play/plan.ts';
 import type { StandIn } from './stand-in.ts';
 
 /**
- * Detects consumers that had no reader for longer than their `inactive_threshold`. A real server would delete them, but
- * Play creates them without that field.
+ * Detects consumers that had no reader for longer than their `inactive_threshold`. In production the server would
+ * delete such a consumer. In Play it survives, because Play creates consumers without that field.
  */
 export class AbsenceWatch {
   #lines: readonly PlanLine[] = [];
@@ -25,8 +25,8 @@ export class AbsenceWatch {
   check(standIns: ReadonlyMap<string, StandIn>, now: number): void {
     for (const { key, readers, consumer } of this.#lines) {
       const inactiveMs = consumer?.inactiveMs ?? Infinity;
-      // A reader also counts as absent if one message takes longer than the threshold, because it does not pull
-      // meanwhile.
+      // A reader also counts as absent if handling one message takes longer than `inactive_threshold`, because the
+      // reader does not pull meanwhile.
       const isReading = ({ knobs, instances }: StandIn): boolean =>
         knobs.isOwnProgram || (knobs.handleMs < inactiveMs && instances.some(({ isConnected }) => isConnected));
       if (readers.flatMap((name) => standIns.get(name) ?? []).some(isReading)) {

@@ -12,8 +12,8 @@ export interface Composed {
   subject: string;
   payload: Uint8Array | string;
   /**
-   * For an object: its only chunk, which is published before the metadata. Chunk and metadata replace the object's
-   * previous version.
+   * Set for a put into an object store: the object's only chunk, which is published before the metadata in `payload`.
+   * Together they replace the object's previous version.
    */
   chunk?: { subject: string; payload: Uint8Array };
 }

@@ -71,7 +71,10 @@ export class Instance {
     return this.connection.info?.server_name ?? null;
   }
 
-  /** Subscribes to these lines, and to no others. */
+  /**
+   * Makes the instance read the messages of exactly these lines: subscribes for new lines, and unsubscribes for lines
+   * that are not in the list.
+   */
   read(lines: readonly LineLedger[]): void {
     for (const [line, { subscription }] of this.#reads) {
       if (lines.includes(line)) continue;

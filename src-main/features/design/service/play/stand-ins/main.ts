@@ -2,7 +2,10 @@ import { sendToParent, serveParent } from '#broker/forked/serve-parent.ts';
 import { Player } from './player.ts';
 import type { FromStandIns, ToStandIns } from './protocol.ts';
 
-/* The process that plays a design. It is separate from the host, so that a busy window does not change the figures. */
+/*
+ * The entry point of the process that runs Play's stand-ins. The process is separate from the host, so that a host that
+ * is busy serving a window does not distort the measurements.
+ */
 
 const send = (message: FromStandIns): void => sendToParent(message);
 const player = new Player(send);

@@ -24,8 +24,8 @@ import { StreamWatch } from './stream-watch.ts';
 const TICK_MS = 10;
 const POLL_TIMEOUT_MS = 2_000;
 /**
- * If the design has more subjects, or more streams and consumers, than these limits, the figures are collected once a
- * second instead of four times.
+ * The figures are normally collected four times a second. A design with more subjects, or more streams and consumers,
+ * than these limits gets them only once a second.
  */
 const MAX_SUBJECTS_AT_FULL_PACE = 100;
 const MAX_ASSETS_AT_FULL_PACE = 30;
@@ -38,13 +38,16 @@ const MAX_WAITING = 1_000_000;
 const HOLD_TIMEOUT_MS = 250;
 const TRACE_TIMEOUT_MS = 2_000;
 /**
- * How long `sendOne` waits to learn which subject a mapping chose. It is longer than the ledger needs to count the
- * message as dropped.
+ * How long `sendOne` waits to learn which subject a mapping chose. It is longer than the time after which the ledger
+ * counts such a message as dropped.
  */
 const MAPPING_TIMEOUT_MS = 10_000;
 /** How long the readers may catch up after the last publish. */
 const CATCH_UP_MS = 1_000;
-/** The name of the stand-in that publishes the subjects without a planned publisher. No service can have this name. */
+/**
+ * The name of Jetlab's own stand-in, which publishes on subjects that have no publisher in the design. No service can
+ * have this name.
+ */
 const JETLAB = '';
 
 type InputOf<Name extends keyof Requests> = Parameters<Requests[Name]>[0];
@@ -196,7 +199,8 @@ export class Player implements Requests {
         unchecked.push(`${name} has grown beyond its max_bytes, which is not played.`);
       }
     }
-    // Skip `findUnplayed` if a user's program takes part, because the ledger does not see all its messages.
+    // Skip `findUnplayed` if a user's program replaces a stand-in, because the ledger does not see all of that
+    // program's messages.
     const hasOwnProgram = [...this.#standIns.values()].some(({ knobs }) => knobs.isOwnProgram);
     unchecked.push(...absences, ...this.#plan.unplayed, ...(hasOwnProgram ? [] : findUnplayed(ledger, this.#plan)));
     return { figures, unchecked };

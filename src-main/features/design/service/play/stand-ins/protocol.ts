@@ -6,8 +6,8 @@ import type { Knobs, MessageTrace, PlayedService, PlayStatus } from '../../../mo
 /** The header with the id by which the ledger knows a message. */
 export const ID_HEADER = 'Jetlab-Play';
 /**
- * Marks the acks of a stand-in, so that they are not counted for the user's program. They can still be in transit after
- * that program has replaced the stand-in.
+ * The header that marks an ack as sent by a stand-in. Such an ack can still be in transit after the user's program has
+ * replaced the stand-in, and must not be counted for the program.
  */
 export const STAND_IN_ACK_HEADER = 'Jetlab-Stand-In';
 
@@ -28,7 +28,10 @@ export interface Figures extends Pick<
   services: Pick<PlayedService, 'name' | 'sent' | 'sentPerSecond' | 'handled' | 'handledPerSecond'>[];
 }
 
-/** What the host can ask of the process. The process works on one request at a time, except for `sendOne`. */
+/**
+ * The requests that the host sends to the stand-ins' process. The process handles one request at a time, except for
+ * `sendOne`.
+ */
 export interface Requests {
   open(endpoints: Endpoints): Promise<null>;
   /** Pauses the publishers until the next `play`, so that no message is on its way while the servers are changed. */
@@ -53,5 +56,5 @@ export type FromStandIns =
   | { type: 'answer'; id: number; value: unknown }
   | { type: 'refusal'; id: number; reason: string }
   | { type: 'figures'; figures: Figures }
-  /** Sent when more messages are waiting than the process can track. */
+  /** Sent when the ledger has more undelivered or unhandled messages than the process can track. */
   | { type: 'full'; waiting: number };

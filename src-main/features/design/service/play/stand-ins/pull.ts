@@ -3,7 +3,10 @@ import { apiSubjects } from '#domain/api-subjects.ts';
 import { isLimit, type PlanConsumer } from '../../../model/play/plan.ts';
 
 const EXPIRES_MS = 1_000;
-/** How long after its expiry a pull request is given up. A request to a leader that has died never gets a response. */
+/**
+ * How long past its `expires` a pull request may stay unanswered before it is abandoned. A request to a leader that has
+ * died never gets a response.
+ */
 const LATE_MS = 500;
 const AFTER_REFUSAL_MS = 100;
 

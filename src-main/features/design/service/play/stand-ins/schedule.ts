@@ -38,7 +38,10 @@ export class Schedule {
   publications: PacedPublication[] = [];
   readonly #ledger: Ledger;
   readonly #sender: Sender;
-  /** The virtual time that the pacers use. It advances at `#share` times real time, and stands still during a pause. */
+  /**
+   * The virtual time by which publishes are scheduled, in milliseconds. It advances at `#share` times real time, and
+   * stands still while publishing is paused.
+   */
   #clock = 0;
   #tickedAt: number | null = null;
   #wanted = 0;

@@ -14,8 +14,8 @@ import type { StandIn } from './stand-in.ts';
 const MAX_UNACKED = 2_000;
 const MIN_GAP_MS = 1_000;
 /**
- * The error codes that report a temporary condition and not a refusal of the message: no responders, JetStream is not
- * available or not enabled yet, or an earlier attempt is still in process.
+ * The error codes that report a temporary condition, and so do not mean that the stream refuses the message. They stand
+ * for: no responders; JetStream is not available or not enabled yet; an earlier attempt is still in process.
  */
 const NO_REFUSAL = new Set([503, 10008, 10039, 10076, 10158]);
 const TOO_LARGE = { isRefusal: true, text: 'the message is larger than max_payload of the server' };
@@ -63,7 +63,7 @@ export class Sender {
     return this.#queues.reduce((sum, { outbox }) => sum + outbox.inFlight, 0);
   }
 
-  /** Whether a stream answers, but more slowly than its publishers send. */
+  /** Whether some stream still acks, but more slowly than its publishers send. */
   get isOverloaded(): boolean {
     const now = epochNow();
     return this.#queues.some(({ outbox, gaps }) => outbox.inFlight > MAX_UNACKED / 2 && gaps.openGap(now) === null);
@@ -109,7 +109,10 @@ export class Sender {
     return queue.stream;
   }
 
-  /** Handles a stream's reply to a publish. The tokens are the numbers of the queue, the message and the attempt. */
+  /**
+   * Handles a stream's reply to a publish. The first argument has the last tokens of the reply subject: the numbers of
+   * the queue, the message and the attempt.
+   */
   onReply([number, seq, attempt]: string[], reply: Msg): void {
     const queue = this.#queues[Number(number)];
     if (queue === undefined) return;

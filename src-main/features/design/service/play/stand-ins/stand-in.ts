@@ -31,7 +31,10 @@ export class StandIn implements InstanceOwner {
   knobs = DEFAULT_KNOBS;
   /** How many of its publishes wait for their ack. */
   unacked = 0;
-  /** Whether it was just started, and waits for its first connection. Its planned messages are not due until then. */
+  /**
+   * Whether the stand-in was just started and is waiting for its first connection. None of its messages is due until it
+   * has connected.
+   */
   isStarting = false;
   readonly instances: Instance[] = [];
   readonly #connect: StandInOptions['connect'];

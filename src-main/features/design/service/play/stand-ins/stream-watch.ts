@@ -157,7 +157,8 @@ export class StreamWatch {
     tracked.unidentified(reading, 1);
     const origins = [mirror ?? [], sources ?? []].flat();
     if (origins.every(({ lag, active, error }) => lag === 0 && !error && active >= 0 && active < MAX_SILENCE_NS)) {
-      // If an origin is itself a mirror or has sources, it may be behind too, so take its `copiedAt` into account.
+      // This stream has caught up with the streams that it copies from. If one of those is itself a mirror or has
+      // sources, it may still lag, so its own `copiedAt` limits this stream's.
       const upstream = tracked.stream.origins.flatMap(({ name }) => this.#ledger.streams.get(name) ?? []);
       const times = upstream.map(({ stream, copiedAt }) => (stream.origins.length > 0 ? copiedAt : Infinity));
       tracked.copiedAt = Math.min(tracked.indexedAt, ...times) - MAX_SILENCE_NS / 1e6;

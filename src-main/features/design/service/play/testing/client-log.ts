@@ -14,7 +14,10 @@ export interface Seen {
   body: string;
 }
 
-/** `connection` names one TCP connection. It is `null` while the client has none. */
+/**
+ * One entry of the log. `connection` identifies the client's TCP connection, and is `null` while the client is
+ * disconnected.
+ */
 type Entry = { connection: string | null } & ({ kind: 'published' | 'received'; message: Seen } | { kind: 'broken' });
 
 export interface ClientLog {

@@ -10,8 +10,9 @@ const SUBJECTS = ['data.>', '_INBOX.>', '$JS.ACK.>', '$JS.EVENT.ADVISORY.CONSUME
 
 /**
  * Computes a balance independently of the ledger, by subscribing to the account's traffic and reading the streams. The
- * design's subjects must begin with `data`, and its core NATS subjects must be requests. If a node dies before it
- * forwards a message, no subscriber receives that message. The witness takes such messages from the client library's
+ * design's subjects must begin with `data`, and its core NATS subjects must be requests.
+ *
+ * The witness misses a message if a node dies before forwarding it. It takes such messages from the stand-ins' client
  * log, but only for connections that broke.
  */
 export class Witness {
@@ -62,7 +63,9 @@ export class Witness {
 }
 
 class Evidence {
-  /** The publishes that were lost with a connection. */
+  /**
+   * The messages that a stand-in published but the witness never received, because the publisher's connection broke.
+   */
   readonly unheard: readonly Seen[];
   readonly #manager: JetStreamManager;
   readonly #messages: readonly Seen[];

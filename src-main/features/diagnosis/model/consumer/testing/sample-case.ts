@@ -36,7 +36,10 @@ export const stream = {
 };
 export const replica = { current: true, isDown: false, revive: null, lag: 0, silentMs: 200 };
 
-/** Diagnoses that consumer with other counters and facts. */
+/**
+ * Diagnoses a sample consumer. `now` and `before` override its counters in the second and the first sample, and `more`
+ * overrides its other facts.
+ */
 export function diagnoseSample(
   now: Partial<ConsumerFigures>,
   more: Partial<ConsumerCase> = {},
