@@ -23,7 +23,10 @@ export const history = {
     input: z.object({ thing: assetId, from: time, to: time, steps: z.number().int().min(1).max(1_000) }),
     output: z.object({ from: time, stepMs: z.number(), figures: z.array(z.array(z.number().nullable())) }),
   }),
-  /** What changed in a period. With `things`, only these assets are searched for a sudden change of their rate. */
+  /**
+   * Lists what changed in a period. `things` limits only the search for sudden rate changes to these assets. Other
+   * kinds of change are listed for all assets.
+   */
   'history.changes': command({
     effect: 'read',
     input: z.object({ from: time, to: time, things: z.array(assetId).optional() }),

@@ -38,13 +38,13 @@ export const labState = {
     output: Done.extend({ state: LabState }),
   }),
   /**
-   * Replaces the data of the lab with a saved state, and starts the lab. The replaced data is saved as a new state,
-   * unless `keepsBefore` is `false`. In that case it is lost, so `confirm` must be the name of the state to restore.
+   * Replaces the data of the lab with a saved state, and starts the lab. The old data is saved as a new state. If
+   * `keepsBefore` is `false`, the old data is deleted instead, and `confirm` must be the name of the state to restore.
    */
   'labState.restore': command({
     effect: 'write',
     input: z.object({ id: LabStateId, keepsBefore: z.boolean(), confirm: z.string() }),
-    /** `loginChange` describes how the state changed the logins; `null` if they are the same. */
+    /** `loginChange` describes how the restore changed the lab's logins; `null` if it did not. */
     output: Done.extend({ kept: z.array(LabState), loginChange: z.string().nullable() }),
   }),
   /** Like `labState.restore`, with a ready-made state that comes with Jetlab. */
@@ -61,7 +61,7 @@ export const labState = {
     effect: 'write',
     input: z.object({
       size: PlainShape,
-      /** The streams of the account LAB that do not get more replicas when a single node becomes a cluster. */
+      /** The streams of the account LAB that keep their replica count when a single node becomes a cluster. */
       keepReplicas: z.array(z.string()).optional(),
     }),
     output: Done.extend(Resized.shape),

@@ -23,8 +23,8 @@ export const limits = {
   'limits.conflicts': command({ effect: 'read', input: z.object({ values: Limits }), output: z.array(z.string()) }),
   /**
    * Replaces all limits. For each limit that changes, `origin` records where the new value came from. The servers
-   * reload their configuration, or restart one by one if `sync_interval` changes. While the lab is off, limits that
-   * would have to be checked against its streams cannot be added or lowered.
+   * reload their configuration, or restart one by one if `sync_interval` changes. Adding or lowering a limit on streams
+   * or consumers needs a running lab, because the existing ones must be checked against it.
    */
   'limits.write': command({
     effect: 'write',
@@ -41,7 +41,7 @@ export const limits = {
     input: z.object({ id: ConnectionId, tier: z.string().nullable() }),
     output: z.object({
       values: Limits,
-      /** Sentences about what could not be read, or was converted. */
+      /** Sentences about limits that could not be read, or that were converted to fit the lab. */
       remarks: z.array(z.string()),
     }),
   }),

@@ -4,7 +4,9 @@ import { LoginHelp } from '#features/codegen/model/login/login-help.ts';
 import { command, topic } from '#platform/protocol/contract.ts';
 import { ListenerName, ListenerProblems, ListenerState } from './model/state.ts';
 
-/** The contract for the lab's listeners: WebSocket, MQTT and the network. */
+/**
+ * The contract for the lab's listeners: WebSocket, MQTT, and the network listener, which lets other machines connect.
+ */
 export const listener = {
   'listener.state': topic({ past: 'none', params: z.null(), value: ListenerState }),
   /**
@@ -16,7 +18,10 @@ export const listener = {
     input: Listeners.partial(),
     output: z.object({ how: z.enum(['unchanged', 'kept', 'reloaded', 'restarted']), state: ListenerState }),
   }),
-  /** Why each listener that is switched on does not work now. For MQTT, it compares the limits with the streams. */
+  /**
+   * Lists, for each listener that is switched on, the reasons why it does not work now. For MQTT, it checks whether the
+   * account's limits allow the streams and consumers that MQTT needs.
+   */
   'listener.problems': command({ effect: 'read', input: z.null(), output: ListenerProblems }),
   /**
    * What a client of this listener needs to log in; `user: null` is the default user. In operator mode, the `password`

@@ -4,7 +4,10 @@ import { command, topic } from '#platform/protocol/contract.ts';
 
 /** Adds, evacuates, removes and replaces nodes of the running lab, and moves its replicas and leaders. */
 export const member = {
-  /** What a change would do, from what the servers report now. An impossible change has a `refusal`. */
+  /**
+   * Returns what a membership change would do, based on what the servers report now. If the change is impossible, the
+   * plan has a `refusal`.
+   */
   'member.preview': command({ effect: 'read', input: z.object({ change: MemberChange }), output: MemberPlan }),
   /**
    * Makes a change, and returns when it has ended. If the change's plan has a `confirm` text, the input must repeat it.
@@ -15,7 +18,10 @@ export const member = {
     input: z.object({
       change: MemberChange,
       confirm: z.string().optional(),
-      /** The ids of the groups whose loss the preview showed. If given, a change that would lose another is refused. */
+      /**
+       * The ids of the Raft groups for which the preview showed a loss of data. If given, the change is refused if any
+       * other group would lose data.
+       */
       mayLose: z.array(z.string()).optional(),
     }),
     output: MemberOperation,

@@ -4,7 +4,7 @@ import { MetricsAddress } from './model/address.ts';
 
 export const metrics = {
   'metrics.address': topic({ past: 'live', params: z.null(), value: MetricsAddress }),
-  /** Opens or closes the HTTP endpoint for Prometheus. Without a port it keeps the previous one. */
+  /** Opens or closes the HTTP endpoint for Prometheus. If `port` is omitted, the previous port is used. */
   'metrics.serve': command({
     effect: 'local',
     input: MetricsAddress.pick({ isOn: true, port: true }).partial({ port: true }),

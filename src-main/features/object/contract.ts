@@ -78,8 +78,8 @@ export const object = {
   }),
 
   /**
-   * Begins an upload. `replaces` is the revision of the object that the user has seen under this name; 0 for a new
-   * name. Refused if the object was written since.
+   * Begins an upload. `replaces` is the revision of the existing object with this name, as the user last saw it, or 0
+   * if the name is unused. The upload is refused if that object has changed since.
    */
   'object.putBegin': command({
     effect: 'write',
@@ -98,8 +98,8 @@ export const object = {
   'object.putEnd': command({ effect: 'write', input: transfer, output: ObjectEntry }),
 
   /**
-   * Saves an object to a file on this machine. Never overwrites a file, and gives the file its final name only after
-   * checking the digest.
+   * Saves an object to a file on this machine. Never overwrites a file. The file has a temporary name until the
+   * object's digest has been checked.
    */
   'object.save': command({
     effect: 'read',
@@ -153,7 +153,7 @@ export const object = {
     input: target.extend({ to: z.object({ bucket: ObjectBucketName, name: ObjectName.nullable() }) }),
     output: ObjectEntry,
   }),
-  /** Chunks that belong to no object, for example after a client has crashed. */
+  /** Finds chunks that belong to no object, such as those of a client that crashed during an upload. */
   'object.orphans': command({
     effect: 'read',
     input: z.object({ bucket: ObjectBucketName }),

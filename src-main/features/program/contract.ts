@@ -15,11 +15,15 @@ export const program = {
    * value arrives when the parsing has started.
    */
   'program.list': topic({ past: 'live', params: z.null(), value: z.array(WatchedProgram) }),
-  /** What happened to the programs' messages while `program.list` had a subscriber. Reads the streams. */
+  /**
+   * Judges what happened to the programs' messages, by comparing the observed traffic with what the streams have
+   * stored. Traffic is observed only while `program.list` has a subscriber.
+   */
   'program.verdict': command({ effect: 'read', input: Question, output: ProgramVerdict }),
   /**
-   * Gives a verdict for each of several periods, from one reading of the streams and the traffic of all periods. The
-   * verdict is `null` for a period that is older than the ledger or the messages that were read.
+   * Returns a verdict for each of several periods. It reads the streams only once, and takes the traffic of all periods
+   * into account. A verdict is `null` if its period reaches further back than the ledger, or than the messages that
+   * were read.
    */
   'program.audit': command({
     effect: 'read',
@@ -27,8 +31,8 @@ export const program = {
     output: z.array(ProgramVerdict.nullable()),
   }),
   /**
-   * Returns the messages that the programs acked in a period. If they acked none, returns instead their publishes that
-   * a stream acked.
+   * Returns the delivered messages that the programs acked in a period. If there are none, returns the messages that
+   * the programs published and a stream acked.
    */
   'program.inputs': command({
     effect: 'read',

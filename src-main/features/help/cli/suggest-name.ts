@@ -5,8 +5,8 @@ import { valuesOf } from './candidates.ts';
 import { namesOf } from './names.ts';
 
 /**
- * Returns the existing name that an argument of the command is probably a misspelling of: `ORDERS` for `orders`.
- * `null` if none is near, or the names cannot be listed.
+ * Returns the existing name that the user probably meant by a misspelled argument, such as `ORDERS` for `orders`.
+ * Returns `null` if no name is similar, or if the names cannot be listed.
  */
 export async function suggestName(cli: Cli, command: Command): Promise<string | null> {
   for (const [at, argument] of command.registeredArguments.entries()) {

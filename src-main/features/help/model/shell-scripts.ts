@@ -7,7 +7,7 @@ export type Shell = (typeof SHELLS)[number];
  */
 export const LINE_VARIABLE = 'JETLAB_COMPLETE_LINE';
 
-/** The line that loads the script, for each shell's start-up file. */
+/** For each shell: its start-up file, and the line to add there so that the completion script is loaded. */
 export const SET_UP: Record<Shell, { file: string; line: string }> = {
   bash: { file: '~/.bashrc', line: 'eval "$(jetlab completion bash)"' },
   zsh: { file: '~/.zshrc', line: 'eval "$(jetlab completion zsh)"' },

@@ -2,7 +2,7 @@ import { parseGroupId } from '#domain/lab/raft-view.ts';
 
 export type AssetKind = 'stream' | 'consumer' | 'node';
 
-/** An asset with a history, by its id: `stream/ORDERS`, `consumer/ORDERS/billing`, `node/n1`. */
+/** An asset with a history, parsed from an id such as `stream/ORDERS`, `consumer/ORDERS/billing` or `node/n1`. */
 export interface Asset {
   kind: AssetKind;
   stream: string | null;

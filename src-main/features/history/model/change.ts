@@ -10,7 +10,7 @@ export const SeenChange = z.object({
   at: z.number(),
   /** The time of the previous sample, after which the change happened; `null` if `at` is exact. */
   after: z.number().nullable(),
-  /** The field of the configuration under its wire name; `null` unless `what` is `config`. */
+  /** The configuration field that changed, as the JetStream API names it; `null` unless `what` is `config`. */
   field: z.string().nullable(),
   /** `from` and `to` are the old and new value as JSON, or the old and new version of a node. */
   from: z.string().nullable(),
@@ -35,7 +35,7 @@ export const ChangeReport = z.object({
   /** The periods in which Jetlab took samples. The report says nothing about other times. */
   looked: z.array(z.object({ from: z.number(), to: z.number() })),
   changes: z.array(Change),
-  /** The number of all changes. `changes` contains only the newest. */
+  /** The total number of changes in the period. `changes` may contain only the newest of them. */
   total: z.number().int(),
 });
 export type ChangeReport = z.infer<typeof ChangeReport>;

@@ -14,12 +14,12 @@ import { formatFigure } from './figures.ts';
 import type { RateBreak } from './rate-breaks.ts';
 
 /**
- * The tolerance for matching a timeline event to a change. The event that caused the change can be a little older than
- * the previous sample, because a request takes a while.
+ * How much older than the previous sample a timeline event may be and still count as the cause of a change. The margin
+ * is needed because a request takes a while to have its effect.
  */
 const BEFORE_POLL_MS = 10_000;
 const MINUTE_MS = 60_000;
-/** If one cause moved more leaders than this, they are summarized in one line. */
+/** If one cause triggered more leader changes than this, the report summarizes them in one line. */
 const MAX_LEADERS = 3;
 
 /** Describes an observed change, and who made it if the timeline knows. */
@@ -166,8 +166,8 @@ function changeOf(
 /**
  * Describes a sudden change of a rate: "Publish rate of ORDERS: about 120/s before, 0 from 02:14:00 on."
  *
- * @param when the first time with the new rate. If data is missing before that time, its `after` is the last time with
- * the old rate
+ * @param when `at` is the first time with the new rate. If data is missing just before `at`, then `when.after` is the
+ * last time with the old rate
  */
 export function describeBreak(
   assetId: string,

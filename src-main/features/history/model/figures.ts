@@ -56,15 +56,15 @@ export const UNKNOWN_VALUES: Values = [null, null, null, null];
 export interface Reported {
   /** The time of the report, by the clock of the server, in milliseconds. */
   at: number;
-  /** The asset's time of creation. A change means that its counters were reset. */
+  /** The asset's time of creation. If it differs between two reports, the asset's counters were reset. */
   born: string;
   /** The raw values, before counters become rates. */
   values: Values;
 }
 
 /**
- * The values for the history. Counters become rates since the previous report. A rate is unknown after the first
- * report, and after a counter was reset.
+ * Converts a server's report to the values that the history stores. Counters become rates since the previous report. A
+ * rate is unknown if there is no previous report, or if the counter was reset.
  */
 export function valuesOf(kind: AssetKind, before: Reported | null, now: Reported): Values {
   return FIGURES[kind].map((figure, i) => {
@@ -76,7 +76,9 @@ export function valuesOf(kind: AssetKind, before: Reported | null, now: Reported
   });
 }
 
-/** Rounds a rate to about three digits. That is precise enough, and a steady rate then changes less often. */
+/**
+ * Rounds a rate to about three digits. That is precise enough, and it hides the small fluctuations of a steady rate.
+ */
 export function rounded(rate: number): number {
   return rate >= 100 ? Math.round(rate) : Number(rate.toPrecision(3));
 }

@@ -46,7 +46,10 @@ test('writes figures with their units, and an unknown one never as zero', () => 
   expect(formatFigure({ unit: 'count' }, 0)).toBe('0');
 });
 
-/** Samples one stream every 5 s. `undefined`: no sample was taken; `null`: the stream did not exist. */
+/**
+ * Feeds a `Resolution` with one stream's message counts, 5 s apart, and returns what it would store. In `looks`,
+ * `undefined` means that no sample was taken, and `null` that the stream did not exist.
+ */
 function keep(looks: readonly (number | null | undefined)[]): Kept[] {
   const kept: Kept[] = [];
   const resolution = new Resolution((one) => kept.push(one));

@@ -7,9 +7,9 @@ export interface RateBreak {
   after: number;
 }
 
-/** The number of values that must agree on each side of a break. */
+/** The number of values on each side of a possible break that are compared. */
 const SIDE = 6;
-/** A rate with more breaks than this counts as unsteady, and none is reported. */
+/** A rate with more breaks than this counts as unsteady, and none of its breaks is reported. */
 const MAX_BREAKS = 4;
 /** The factor by which a rate must change to count as a break. */
 const MIN_RATIO = 2;

@@ -9,8 +9,8 @@ const HOUR = 60 * MINUTE;
 export const POLL_MS = 5_000;
 
 /**
- * The resolutions in which the history is stored, and how long each is kept. Each one aggregates `of` samples of the
- * previous resolution into one, which gives 5 seconds, a minute and 10 minutes.
+ * The resolutions in which the history is stored: one sample per 5 seconds, per minute and per 10 minutes. `of` is the
+ * number of samples of the previous resolution that are aggregated into one. `keptMs` is how long samples are kept.
  */
 export const RESOLUTIONS = [
   { of: 1, keptMs: HOUR },

@@ -4,8 +4,8 @@ import { diffStreamConfig, StreamConfig } from '#features/stream/model/config/in
 type Config = Readonly<Record<string, unknown>>;
 
 /**
- * Returns the fields that differ between two configurations, with their values as JSON. It is fast if none differs,
- * because it runs for thousands of configurations.
+ * Returns the fields that differ between two configurations, with their values as JSON. Equal configurations return
+ * early, because thousands of them are compared.
  */
 export function configChanges(
   kind: 'stream' | 'consumer',

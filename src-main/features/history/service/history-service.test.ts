@@ -12,7 +12,10 @@ const BEGAN = Date.UTC(2026, 0, 1);
 const SECOND = 1_000;
 const CONFIG = { subjects: ['x'], retention: 'limits', storage: 'file', num_replicas: 1 };
 
-/** A lab with one node, whose streams have these last sequences and limits. The test advances the clock. */
+/**
+ * Creates a history service on a fake lab with one node. `streams` gives the last sequence and the limits of each
+ * stream. The test advances the clock.
+ */
 function labWith(streams: Record<string, { last: number; max_msgs?: number; created?: string }>) {
   const folder = tempFolder();
   const { database } = openDatabase(join(folder.path, 'jetlab.db'));

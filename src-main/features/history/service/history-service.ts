@@ -14,10 +14,7 @@ import { inSteps, stretchesOf, type Span, type Stretch } from '../model/stretche
 import { configChanges } from './config-changes.ts';
 import { sampleLab, type SampleSource, type Seen } from './sample-lab.ts';
 
-/**
- * The collected samples are written after every `WRITE_EVERY` samples, and old ones are deleted after every
- * `PRUNE_EVERY`.
- */
+/** Collected data is written to the store every `WRITE_EVERY` ticks. Old data is deleted every `PRUNE_EVERY` ticks. */
 const WRITE_EVERY = 12;
 const PRUNE_EVERY = 120;
 /**
@@ -80,8 +77,8 @@ export class HistoryService implements Disposable {
   #ticks = 0;
   #changing: [number, number] = [0, 0];
   /**
-   * Whether every node has responded since the lab started. Before that, a missing stream can be on a node that starts
-   * late.
+   * Whether every node has responded since the lab started. Until then, a missing stream does not count as deleted,
+   * because it may be on a node that starts late.
    */
   #isWhole = false;
 
@@ -202,7 +199,7 @@ export class HistoryService implements Disposable {
     return next;
   }
 
-  /** Records that an asset is new or was recreated, or that a node has another version. */
+  /** Records that an asset is new or was recreated, or that a node's server version has changed. */
   #meet(assetId: string, isNode: boolean, about: string, now: number): void {
     const kept = this.#assets.get(assetId);
     if (kept?.goneAt === null && kept.about === about) return;
@@ -256,7 +253,7 @@ export class HistoryService implements Disposable {
     );
   }
 
-  /** Splits the range into parts, oldest first, each in the finest resolution that is kept for its time. */
+  /** Splits a time range into parts, oldest first. Each part uses the finest resolution that is still stored for it. */
   #parts({ from, to }: Span): Part[] {
     const now = this.#now();
     return RESOLUTIONS.map(({ keptMs }, resolution) => {

@@ -21,7 +21,7 @@ export interface SampleSource {
 export interface Seen {
   /** The creation time of a stream or consumer, or the version of a node. */
   about: string;
-  /** `null` while the node, or the leader, does not answer. */
+  /** The latest figures; `null` while the node, or the leader of the stream or consumer, does not respond. */
   reported: Reported | null;
   config: Readonly<Record<string, unknown>> | null;
 }
@@ -63,7 +63,10 @@ export function sampleLab({ status, watch }: SampleSource, now: number): Map<str
   return seen;
 }
 
-/** The number of messages that the slowest replica lacks; `null` if no replica reports it, or there is only one. */
+/**
+ * Returns the number of messages that the slowest follower lacks; `null` if no follower's lag is known, or if the group
+ * has no followers.
+ */
 function lagOf({ members }: RaftGroup): number | null {
   const lags = members.flatMap(({ role, behind }) => (role === 'leader' || behind === null ? [] : [behind]));
   return lags.length === 0 ? null : Math.max(...lags);

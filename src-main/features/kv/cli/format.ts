@@ -21,7 +21,8 @@ export interface KeyLine {
 }
 
 /**
- * A bucket with the number of its keys that have a value, and of its deleted keys; `null` if they could not be counted.
+ * A bucket with two counts: `keys` that have a value, and `markers` of deleted keys. Both are `null` if the keys could
+ * not be counted.
  */
 export type CountedBucket = KvBucketSummary & { keys: number | null; markers: number | null };
 
@@ -126,7 +127,7 @@ export function nameLines(plan: KvImportPlan): string[] {
     : [];
 }
 
-/** The result of a bulk write. */
+/** Formats the result of a bulk job: the counts, then the keys that failed or got no ack. */
 export function jobLines(job: KvJob, style: Style): string[] {
   const parts = [
     formatWritten(job),

@@ -9,7 +9,7 @@ import { parseDuration } from '#domain/text/duration.ts';
 import { jobOver } from '../contract/job-over.ts';
 import { jobLines } from './format.ts';
 
-/** `jetlab kv compact`. It writes no message, so it also works on a full bucket. */
+/** Defines `jetlab kv compact`. The command writes no message, so it also works on a full bucket. */
 export function addKvCompactCommand(kv: Command, cli: () => Cli): void {
   kv.command('compact <bucket>')
     .description('remove the markers and old revisions of deleted keys; keys with a value stay; you cannot undo this')

@@ -9,13 +9,13 @@ const PARALLEL_COUNTS = 8;
  */
 const DEADLINE_MS = 2_000;
 
-/** Adds to each bucket how many of its subjects are keys with a value, and how many are deleted keys. */
+/** Adds two counts to each bucket: the keys that have a value, and the deleted keys. */
 export async function withKeyCounts(lab: Lab, buckets: readonly KvBucketSummary[]): Promise<CountedBucket[]> {
   const counted = buckets.map((bucket): CountedBucket => {
     const known = bucket.messages === 0 && !bucket.stale ? 0 : null;
     return { ...bucket, keys: known, markers: known };
   });
-  // Skip buckets without a leader, because counting needs a consumer, which cannot be created then.
+  // Skip buckets without a leader: counting needs a consumer, and creating a consumer needs the leader.
   const queue = counted.filter(({ keys, stale }) => keys === null && !stale);
   const deadline = performance.now() + DEADLINE_MS;
   const work = async (): Promise<void> => {

@@ -220,8 +220,8 @@ async function watch(lab: Lab, cli: Cli, bucket: string, pattern: string, all: b
     for (const item of items) {
       if (item.kind === 'problem') {
         const error = JetlabError.fromData(item.error as never);
-        // Keep watching during an outage: when the lab changes its size or login mode, a bucket is missing until it has
-        // been restored.
+        // Keep watching during an outage. When the lab is resized or changes its login mode, the bucket is missing
+        // until Jetlab has restored it.
         if (item.isFinal && !(isListed && outage.isOn)) failed.reject(error);
         else outage.note(error, true);
       }

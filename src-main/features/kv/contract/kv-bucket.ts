@@ -11,11 +11,11 @@ const bucket = KvBucketName;
 export const kvBucket = {
   'kv.buckets': topic({ past: 'none', params: z.null(), value: z.array(KvBucketSummary) }),
   /**
-   * Counts the keys with a value and the deleted ones, by reading the headers of every key. `null` if that is refused
-   * or takes more than two seconds.
+   * Counts the keys with a value and the deleted keys, by reading the headers of every key. Returns `null` if the read
+   * is refused or takes more than two seconds.
    */
   'kv.countKeys': command({ effect: 'read', input: z.object({ bucket }), output: KeyCounts.nullable() }),
-  /** Fails if a bucket with this name exists. The error names the differences. */
+  /** Creates a bucket. If one with this name exists, fails with an error that lists the options that differ. */
   'kv.createBucket': command({
     effect: 'write',
     input: KvBucketDraft,

@@ -14,7 +14,7 @@ import {
 } from '../model/kv-bulk.ts';
 import { KvPattern as pattern } from '../model/kv-entry.ts';
 
-/** Many keys at once: import, copy, removal and export. */
+/** The contract for working on many keys at once: import, copy, removal and export. */
 export const kvBulk = {
   'kv.uploadBegin': command({ effect: 'write', input: z.null(), output: z.object({ upload: z.string() }) }),
   'kv.uploadPart': command({
@@ -65,7 +65,7 @@ export const kvBulk = {
   /** The running jobs and the last ten that ended. */
   'kv.jobs': topic({ past: 'none', params: z.null(), value: z.array(KvJob) }),
   'kv.cancelJob': command({ effect: 'read', input: z.object({ job: z.string() }), output: z.null() }),
-  /** Tries the failed, unknown and remaining keys again. Each value is stored only once. */
+  /** Retries the keys of a job that failed, got no ack or were not tried. No value is stored twice. */
   'kv.retryJob': command({
     effect: 'write',
     input: z.object({ job: z.string() }),
@@ -77,7 +77,7 @@ export const kvBulk = {
       bucket,
       pattern: pattern.default('>'),
       format: KvExportFormat,
-      /** Only for NDJSON: every revision, oldest first, with markers. */
+      /** Whether to export every revision, oldest first, including delete and purge markers. Only for NDJSON. */
       history: z.boolean().default(false),
     }),
     item: z.object({

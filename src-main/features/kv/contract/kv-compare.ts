@@ -4,7 +4,7 @@ import { KvBucketName as bucket } from '../model/kv-bucket.ts';
 import { KvComparison, KvOther, KvTaken } from '../model/kv-compare.ts';
 import { KvPattern } from '../model/kv-entry.ts';
 
-/** Differences between a bucket and a file or another bucket. */
+/** The contract for comparing a bucket with a file or with another bucket. */
 export const kvCompare = {
   'kv.compare': command({
     effect: 'read',

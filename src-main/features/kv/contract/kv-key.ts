@@ -65,8 +65,8 @@ export const kvKey = {
     output: z.object({ stored: z.boolean(), revision: KvRevisionNumber.nullable() }),
   }),
   /**
-   * Deletes a key by adding a delete marker. The returned `undo` id restores the value. If `expect` is `any`, a key
-   * that does not exist is refused.
+   * Deletes a key by adding a delete marker. Pass the returned `undo` id to `kv.undo` to restore the value. If `expect`
+   * is `any`, the command fails for a key that does not exist.
    */
   'kv.delete': command({
     effect: 'write',
@@ -102,7 +102,8 @@ export const kvKey = {
     }),
   }),
   /**
-   * Demonstrates a write conflict: two clients write the same key of the bucket at the same time, on the real servers.
+   * Demonstrates a write conflict: two clients write the same key at the same time. The writes are not simulated, so
+   * they change the bucket.
    */
   'kv.race': command({
     effect: 'write',

@@ -14,7 +14,10 @@ const catalogue = {
     message: `You cannot make this change to ${d.bucket}. ${d.reasons.join(' ')}`,
     help: 'Undo these choices and save again. Nothing was changed.',
   }),
-  /** `why` is the operation of the key's delete marker, `no revision`, or `null` if the key has no message at all. */
+  /**
+   * `why` is `no revision` or `null` if the key has no message. Otherwise it is the reason to show, such as the
+   * operation of the key's marker (`delete`).
+   */
   'key-not-found': (d: { bucket: string; key: string; why: string | null }) =>
     d.why === null || d.why === 'no revision'
       ? {

@@ -6,7 +6,10 @@ export const EXPORT_FORMATS = ['json', 'ndjson', 'yaml', 'env'] as const;
 export const IMPORT_FORMATS = [...EXPORT_FORMATS, 'properties', 'csv', 'ini'] as const;
 type ImportFormat = (typeof IMPORT_FORMATS)[number];
 
-/** The size limit for each format, in bytes. YAML that needs the full parser takes 100 times its size in memory. */
+/**
+ * The size limit for each format, in bytes. The limit for YAML is low, because parsing complex YAML takes 100 times the
+ * size of the text in memory.
+ */
 const MAX_TEXT: Record<ImportFormat, number> = {
   ndjson: 64_000_000,
   json: 32_000_000,

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 
-/** The numbers of a bucket's keys that have a value and that are deleted. */
+/** How many of a bucket's keys have a value, and how many are deleted. */
 export const KeyCounts = z.object({
   /** Keys that have a value. */
   keys: z.number(),

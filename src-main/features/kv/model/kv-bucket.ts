@@ -15,11 +15,12 @@ export const KvBucketSummary = z.object({
   /** Only for a mirror with a subject transform: the prefix under which it stores the keys. */
   keyPrefix: z.string().optional(),
   /**
-   * The number of subjects in the bucket's stream, which is the number of keys, including deleted ones whose marker
-   * still exists. `null` if a source without a transform may have added subjects that are not keys of this bucket.
+   * The number of subjects in the bucket's stream. That is the number of keys, including deleted keys that still have a
+   * marker. `null` if the stream has a source without a subject transform, because the subjects from that source are
+   * not keys of this bucket.
    */
   subjects: z.number().nullable(),
-  /** Revisions, including markers. */
+  /** The number of stored revisions, including delete and purge markers. */
   messages: z.number(),
   bytes: z.number(),
   lastRevision: z.number(),

@@ -63,7 +63,7 @@ export const KvJob = z.object({
   id: z.string(),
   kind: z.enum(['import', 'copy', 'move', 'delete', 'purge', 'markers']),
   bucket,
-  /** "Import of 1,204 keys into fleet". */
+  /** The title for display, such as "Import of 1,204 keys into fleet". */
   title: z.string(),
   at: z.enum(['running', 'cancelling', 'done', 'cancelled']),
   startedAt: time,
@@ -71,7 +71,10 @@ export const KvJob = z.object({
   total: z.number(),
   /** The number of keys that a quorum has stored. */
   stored: z.number(),
-  /** How many of `stored` are deletions, in an import or in changes from a comparison. */
+  /**
+   * How many of the `stored` keys were deleted and not given a value. Set for a job that can do both: an import, or one
+   * that applies the differences from a comparison.
+   */
   deleted: z.number().optional(),
   /** The number of keys left unchanged on purpose: the value was the same, or the user wanted to keep it. */
   skipped: z.number(),

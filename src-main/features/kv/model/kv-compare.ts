@@ -8,7 +8,7 @@ import { KvKey as key } from './kv-entry.ts';
 export const KvOther = z.union([
   z.object({
     bucket,
-    /** The target of the other bucket: `null` for the lab, omitted for the same target. */
+    /** The target that has the other bucket: `null` for the lab. If omitted, both buckets are on the same target. */
     site: ConnectionId.nullable().optional(),
   }),
   z.object({
@@ -23,7 +23,10 @@ export type KvOther = z.infer<typeof KvOther>;
 export const KvDifference = z.object({
   key: z.string(),
   state: z.enum(['differs', 'only-here', 'only-there']),
-  /** The beginning of the value; `null` if there is none, or if it is not text. */
+  /**
+   * The beginning of the value in this bucket; `null` if there is no value, or if it is not text. `there` is the same
+   * for the other bucket or file.
+   */
   here: z.string().nullable(),
   there: z.string().nullable(),
   /** For two JSON documents: the fields that differ, as JSON Pointers, with their values as JSON. */
@@ -38,7 +41,7 @@ export const KvComparison = z.object({
   /** The first 1,000 differences, sorted by key. */
   differences: z.array(KvDifference),
   remarks: z.array(z.string()),
-  /** Whether the bucket keeps the earlier values of a key. If not, a deletion is permanent. */
+  /** Whether the bucket keeps the earlier values of a key. Without a history, a deletion is permanent. */
   keepsHistory: z.boolean().optional(),
 });
 export type KvComparison = z.infer<typeof KvComparison>;

@@ -14,7 +14,7 @@ const Source = z.object({
 export const KvBucketDraft = z.object({
   bucket: z.string(),
   description: z.string().default(''),
-  /** Number of revisions for each key. */
+  /** The maximum number of revisions that are kept for each key. */
   history: z.number().int().default(1),
   /** The maximum age of a value in nanoseconds; 0 keeps values for ever. */
   ttl: z.number().default(0),
@@ -23,7 +23,7 @@ export const KvBucketDraft = z.object({
    * have its own TTL. 0 turns off both these markers and per-key TTLs.
    */
   markerTtl: z.number().default(0),
-  /** Bytes; -1 means no limit. */
+  /** The size limit of one value in bytes; -1 means no limit. */
   maxValueSize: z.number().int().default(-1),
   /** Size limit of the whole bucket in bytes; -1 means no limit. The server refuses writes beyond it. */
   maxBytes: z.number().default(-1),
@@ -106,14 +106,14 @@ function transformTail(keys: string): string {
 }
 
 /**
- * The prefix under which a mirror's subject transform stores the keys, such as `$KV.copy.`. Returns `undefined` if the
- * stream is no mirror or keeps the subjects of its origin.
+ * Returns the prefix under which a mirror's subject transform stores the keys, such as `$KV.copy.`. Returns `undefined`
+ * if the stream is not a mirror, or if it keeps the subjects of its origin.
  */
 export function renamedKeyPrefix({ mirror }: StreamConfig): string | undefined {
   return (mirror?.subject_transforms ?? []).flatMap(({ dest }) => dest?.match(/^\$KV\.[\w-]+\./) ?? [])[0];
 }
 
-/** The options of a bucket from a stream's configuration; `null` if the stream is not a bucket. */
+/** Converts a stream's configuration to the options of a bucket; `null` if the stream is not a bucket. */
 export function kvDraftOf(config: StreamConfig): KvBucketDraft | null {
   const bucket = kvBucketOf(config.name);
   if (bucket === null) return null;
@@ -148,8 +148,8 @@ export function kvDraftOf(config: StreamConfig): KvBucketDraft | null {
 }
 
 /**
- * Whether a source copies messages under the subjects of its origin. Such messages are stored, but are not keys of the
- * bucket.
+ * Whether the stream has a source without a subject transform. The messages from such a source keep their original
+ * subjects, so they are stored but are not keys of the bucket.
  */
 export function hasForeignSubjects({ sources }: StreamConfig): boolean {
   return (sources ?? []).some(({ subject_transforms: transforms }) => (transforms ?? []).length === 0);

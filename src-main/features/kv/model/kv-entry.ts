@@ -9,7 +9,10 @@ export const KvBase64 = z.base64().max(90_000_000);
 export const KvRevisionNumber = z.number().int().nonnegative();
 const time = z.number().describe('milliseconds since the epoch');
 
-/** `expired`: the server's own marker for a key whose TTL has ended. Clients report it as a purge. */
+/**
+ * The operation of a revision. `expired` is the marker that the server writes when a key's TTL ends. Client libraries
+ * report that marker as a purge.
+ */
 export const KvOperation = z.enum(['put', 'delete', 'purge', 'expired']);
 export type KvOperation = z.infer<typeof KvOperation>;
 
@@ -22,7 +25,7 @@ export const KvReadSource = z.object({
   /** The node that responded; `null` if it is unknown. */
   node: NodeName.nullable(),
   leader: NodeName.nullable(),
-  /** Why Jetlab asked the leader although any replica would have been enough. */
+  /** Why Jetlab read from the leader although the caller allowed any replica. */
   because: z.string().optional(),
 });
 export type KvReadSource = z.infer<typeof KvReadSource>;
@@ -54,7 +57,7 @@ const Rows = {
   times: z.array(z.number()),
   /** Size of the value in bytes. */
   sizes: z.array(z.number()),
-  /** `p` put, `d` delete, `g` purge, `x` expired. */
+  /** One letter for each key: `p` put, `d` delete, `g` purge, `x` expired. */
   operations: z.string(),
 };
 
@@ -71,11 +74,11 @@ export const KvKeysItem = z.discriminatedUnion('kind', [
     /** The node whose replica sends the list; `null` if unknown. */
     node: NodeName.nullable(),
     /**
-     * How the keys are read. `scan`: the stream has no leader, so Jetlab read one replica directly, and changes follow
-     * only once there is a leader.
+     * How the keys are read. `scan` means that the stream has no leader, so Jetlab reads one replica directly. The feed
+     * then reports no changes until a leader is elected.
      */
     via: z.enum(['consumer', 'scan']),
-    /** The bucket was recreated, so earlier events no longer count. */
+    /** `true` if the bucket was recreated. The receiver must then discard the earlier events of this feed. */
     anew: z.boolean(),
   }),
   z.object({
@@ -117,7 +120,7 @@ export const KvTapeMessage = z.object({
   time,
   /** Whether the message is a rollup, which deleted every earlier message of its subject. */
   rollup: z.boolean(),
-  /** The newest message of its subject, which a read returns. */
+  /** Whether this is the newest message of its subject, and so the one that a read of the key returns. */
   isNewest: z.boolean(),
 });
 
@@ -128,6 +131,6 @@ export const KvRaceStep = z.object({
   does: z.enum(['read', 'send', 'stored', 'refused']),
   revision: KvRevisionNumber,
   value: z.string(),
-  /** The server's answer. */
+  /** The outcome for display, such as "stored as revision 7". For a refused write, it is the server's error. */
   words: z.string(),
 });

@@ -28,8 +28,8 @@ export function checkKey(key: string): string | null {
 }
 
 /**
- * A valid key that is close to the given one: `order:42` -> `order.42`, `user@example.com` -> `user-example.com`. `null` if
- * there is none.
+ * Returns a valid key that is similar to an invalid one: `order:42` -> `order.42`, `user@example.com` ->
+ * `user-example.com`. Returns `null` if there is none.
  */
 export function proposeKey(key: string): string | null {
   const tokens = key

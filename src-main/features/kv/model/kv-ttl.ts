@@ -3,8 +3,8 @@ import { nanos, parseDuration, toMillis, writeDuration } from '#domain/text/dura
 import { goDurationMs } from '#domain/text/go-duration.ts';
 
 /**
- * Converts a typed TTL, such as `90 days`, to a form that the server reads: whole seconds, `never` or a Go duration. A
- * text that is not a duration is passed on unchanged, and the server refuses it.
+ * Converts a TTL as the user typed it, such as `90 days`, to a form that the server accepts: whole seconds, `never` or
+ * a Go duration. A text that is not a duration is passed on unchanged, and the server refuses it.
  */
 export function ttlHeader(typed: string): string {
   const text = typed.trim();
@@ -17,7 +17,7 @@ export function ttlHeader(typed: string): string {
   }
 }
 
-/** A stored TTL as a person writes it: `3600` and `1h0m0s` -> `1h`. Empty if the value never expires. */
+/** Formats a stored TTL for display: both `3600` and `1h0m0s` become `1h`. Empty if the value never expires. */
 export function ttlText(stored: string | null): string {
   const millis = ttlMillis(stored ?? '');
   return millis === null ? '' : writeDuration(nanos({ millis }));

@@ -11,7 +11,10 @@ import { checkKey, kvStreamName, kvSubjectPrefix } from '../model/kv-key.ts';
 export interface BucketInfo {
   bucket: string;
   stream: string;
-  /** The prefix of the keys' subjects, such as `$KV.fleet.`. A mirror has that of its origin, or of its transform. */
+  /**
+   * The prefix of the keys' subjects, such as `$KV.fleet.`. A mirror uses the prefix of the mirrored bucket, unless its
+   * subject transform sets another.
+   */
   prefix: string;
   config: KvBucketDraft;
 }
@@ -33,7 +36,11 @@ export async function findBucket(
   return bucketInfoOf(draft, renamedKeyPrefix(raw));
 }
 
-/** @param keyPrefix the result of `renamedKeyPrefix` for the bucket's stream */
+/**
+ * Builds the `BucketInfo` from a bucket's options.
+ *
+ * @param keyPrefix the result of `renamedKeyPrefix` for the bucket's stream
+ */
 export function bucketInfoOf(config: KvBucketDraft, keyPrefix?: string): BucketInfo {
   const { bucket, mirror } = config;
   return { bucket, stream: kvStreamName(bucket), prefix: keyPrefix ?? kvSubjectPrefix(mirror ?? bucket), config };
@@ -72,8 +79,8 @@ export function writeSubject(bucketInfo: BucketInfo, key: string): string {
 }
 
 /**
- * Returns the subject for changing an existing key. Unlike `writeSubject`, it accepts names that clients do not allow,
- * which other programs may have written.
+ * Returns the subject for changing an existing key. Unlike `writeSubject`, it accepts keys that client libraries
+ * reject, because other programs may have written such keys.
  */
 export function existingSubject(bucketInfo: BucketInfo, key: string): string {
   const { mirror, bucket } = bucketInfo.config;
@@ -81,7 +88,11 @@ export function existingSubject(bucketInfo: BucketInfo, key: string): string {
   return readSubject(bucketInfo, key);
 }
 
-/** @throws JetlabError `key-illegal` if the key is not a valid subject, or has wildcards */
+/**
+ * Returns the subject for reading a key.
+ *
+ * @throws JetlabError `key-illegal` if the key is not a valid subject, or has wildcards
+ */
 export function readSubject(bucketInfo: BucketInfo, key: string): string {
   const [problem] = checkSubject(key);
   if (problem) throw kvError('key-illegal', { key, reason: describeSubjectProblem(problem) });

@@ -19,10 +19,11 @@ import { readConfig } from './bucket-info.ts';
 const TIMEOUT_MS = 12_000;
 
 /**
- * Creates a bucket. Refuses if one exists; the client library would silently use the existing bucket with its own
- * options.
+ * Creates a bucket, and throws if one with that name exists. The client library, in contrast, would return the existing
+ * bucket and ignore the new options.
  *
- * @throws JetlabError `bucket-exists` with the differences, `invalid-config`, `no-quorum`, and the errors of a creation
+ * @throws JetlabError `bucket-exists` with the options that differ, `invalid-config`, `no-quorum`, and the errors of
+ * creating a stream
  */
 export async function createBucket(
   account: AccountSession,

@@ -23,8 +23,8 @@ export function purgeItems(tools: KeyTools, bucketInfo: BucketInfo, keys: Iterab
 }
 
 /**
- * Returns the items of a bulk job that deletes these keys. They keep the deleted values for an undo, up to a size
- * limit.
+ * Returns the items of a bulk job that deletes these keys. As the items run, they collect the deleted values in
+ * `shelved` for an undo, up to `MAX_KEPT_BYTES`.
  */
 export function deleteItems(
   tools: KeyTools,

@@ -59,7 +59,7 @@ export class KvBulkService {
       'kv.uploadBegin': () => ({ upload: this.#uploads.begin() }),
       'kv.uploadPart': ({ upload, text }) => this.#uploads.add(upload, text),
       'kv.planImport': async ({ upload, bucket, format, delimiter, profile, ...o }) => {
-        // Taking the text removes the upload, so a client that retries after a refusal must upload it again.
+        // `take` discards the upload, so a client that retries after an error must upload the text again.
         const parts = this.#uploads.take(upload);
         const length = parts.reduce((sum, part) => sum + part.length, 0);
         const text = await readKeyText(this.#importWorker, parts, { format, options: { delimiter, profile } });

@@ -7,7 +7,7 @@ import { checkKeyPattern } from '../model/kv-key.ts';
 import type { BucketInfo } from './bucket-info.ts';
 import { operationOf } from './kv-message.ts';
 
-/** The existing keys of a selection, and whether each one has its own TTL. */
+/** Returns the keys in `chosen` that currently have a value, and whether each value has its own TTL. */
 export async function chosenKeys(
   account: AccountSession,
   bucketInfo: BucketInfo,

@@ -40,8 +40,8 @@ async function countWithTtls(account: AccountSession, { stream, prefix }: Bucket
 }
 
 /**
- * Like `countKeys`, but takes a stream configuration and also counts `expiring`. Returns `null` for a stream that is
- * not a key-value bucket.
+ * Like `countKeys`, but takes a stream configuration, and also counts the keys that have their own TTL. Returns `null`
+ * for a stream that is not a key-value bucket.
  */
 export async function countKeysOfStream(account: AccountSession, config: StreamConfig): Promise<KeyCounts | null> {
   const bucket = kvDraftOf(config);

@@ -14,9 +14,9 @@ import { operationOfStored } from './kv-message.ts';
 const MAX_TRIES = 20;
 
 /**
- * Deletes a value with a marker. Returns the value so that the deletion can be undone, because a bucket with a history
- * of 1 no longer has it. The marker is written only if the key still has the revision that was read, so that a newer
- * value is never lost.
+ * Deletes a key by writing a delete marker. Returns the old value for an undo, because a bucket with a history of 1
+ * does not keep it. The marker is written only if the key is unchanged since that value was read, so a newer value is
+ * never lost.
  *
  * @param options.onRead called with the value before each attempt, because an attempt without an ack may have deleted
  * it

@@ -63,7 +63,7 @@ export class EndedKeys {
         if (last === null) this.#notify.ended(message);
       }
     } catch {
-      // Ignore the error, because the reader reports problems of the stream.
+      // Ignore the error, because the key feed's own consumer reports problems with the stream.
     } finally {
       this.#isLooking = false;
     }

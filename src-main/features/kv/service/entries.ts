@@ -26,7 +26,11 @@ export interface KeyTools {
 const MAX_HISTORY = 1_000;
 const DIRECT_OFF = 'this bucket does not allow direct reads';
 
-/** @throws JetlabError `key-illegal`, `server-timeout` if no server can answer */
+/**
+ * Reads one revision of a key, by default the newest.
+ *
+ * @throws JetlabError `key-illegal`; `server-timeout` if no server can answer
+ */
 export async function getEntry(
   tools: KeyTools,
   bucketInfo: BucketInfo,
@@ -106,8 +110,10 @@ export async function readHistory(
 }
 
 /**
+ * Writes the value of a key if the condition `expect` holds.
+ *
  * @throws JetlabError `key-illegal`, `read-only-bucket`, `revision-conflict`, `value-too-large`, `ttl-not-allowed`, and
- *   the errors of a write
+ * the errors of a write
  */
 export async function putEntry(
   { account }: KeyTools,
@@ -134,10 +140,11 @@ export async function putEntry(
 }
 
 /**
- * Writes a value if `expect` holds. For `absent`, it first expects sequence 0 (the key never existed); if the key turns
- * out to have a delete marker, it retries with the marker's revision. A revision conflict counts as success if it was
- * caused by an earlier attempt of the same write whose ack was lost. That can happen with one replica, where the server
- * checks the revision before it detects the duplicate.
+ * Writes a value if the condition `expect` holds. For `absent`, it first expects sequence 0 (the key never existed). If
+ * the key turns out to have a delete marker, it retries with the marker's revision.
+ *
+ * A revision conflict counts as success if an earlier attempt of the same write was stored and only its ack was lost.
+ * Such a conflict occurs with one replica, where the server checks the revision before it detects the duplicate.
  */
 async function storeExpecting(account: AccountSession, bucketInfo: BucketInfo, write: Write, expect: KvExpect) {
   const guarded = (revision: number) =>
@@ -178,7 +185,7 @@ function fullRefusal(error: unknown, { bucket, config }: BucketInfo): JetlabErro
   return kvError('bucket-full', { bucket, limit: config.maxBytes, used: null, needed: null }, { cause });
 }
 
-/** Adds a marker. The marker of a purge also deletes every earlier revision. */
+/** Writes a delete or purge marker for a key. A purge marker also deletes every earlier revision. */
 export async function markEntry(
   { account }: KeyTools,
   bucketInfo: BucketInfo,

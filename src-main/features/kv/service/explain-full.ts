@@ -6,7 +6,10 @@ import { kvError } from '../model/errors.ts';
 import type { BucketInfo } from './bucket-info.ts';
 import { countKeys } from './count-keys.ts';
 
-/** Runs a write. If the bucket refuses it as full, the error says whether markers of deleted keys use the space. */
+/**
+ * Runs a write. If it fails because the bucket is full, adds advice to the error that says whether markers of deleted
+ * keys take up space.
+ */
 export async function explainingFull<T>(
   account: AccountSession,
   bucketInfo: BucketInfo,

@@ -27,9 +27,9 @@ const SCAN_BATCH = 500;
 const RETRY_LOOKUP_MS = 1_000;
 
 /**
- * Returns a feed of a bucket's keys: first all keys, then each change. Both come from one consumer (last per subject,
- * headers only), so no change can get lost between them. While the stream has no leader, the keys are read directly
- * from one replica instead.
+ * Returns a feed of a bucket's keys: first a list of all keys, then each change. One consumer (last per subject,
+ * headers only) delivers both, so no change is lost after the list. While the stream has no leader, the keys are read
+ * directly from one replica instead.
  */
 export function keyFeed(parts: KeyFeedParts, query: { pattern: string; contains: string }): ItemSource<KvKeysItem> {
   return {
@@ -55,7 +55,8 @@ class Following {
   #isListed = false;
   #isScanning = false;
   /**
-   * Whether a replica has been read directly. Once is enough, because a replica without a leader gets no new messages.
+   * Whether the keys were already read directly from a replica. One such read is enough, because a stream without a
+   * leader gets no new messages.
    */
   #isScanned = false;
   #pending = 0;
@@ -211,7 +212,7 @@ class Following {
       this.#isScanned = true;
       this.#emit({ kind: 'listed', listed: this.#listed, tookMs: Math.round(performance.now() - this.#beganAt) });
     } catch {
-      // Ignore the error: the problem is already reported, and the reader keeps trying.
+      // Ignore the error. The feed has already reported a problem, and it keeps trying to read through a consumer.
     } finally {
       this.#isScanning = false;
     }

@@ -7,7 +7,7 @@ export const TTL_NOT_ALLOWED = 'The key has a TTL, but the bucket does not allow
 const MAX_SHOWN = 500;
 const ORDER: readonly KvPlannedKey['action'][] = ['refused', 'overwrite', 'create', 'keep', 'same'];
 
-/** The plan of a bulk write, key by key. */
+/** Collects the plan of a bulk write key by key: the number of keys for each action, and the first keys as examples. */
 export class KeyPlan {
   readonly #counts: KvImportPlan['counts'] = { create: 0, overwrite: 0, same: 0, keep: 0, refused: 0 };
   /** The first planned keys for each action. */

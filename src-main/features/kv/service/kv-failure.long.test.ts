@@ -36,7 +36,8 @@ test('stores an edit once although the leader was killed and the edit was sent a
     (error: { code: string }) => ({ code: error.code }),
   );
 
-  // The write may succeed under the new leader. If it fails, the error must be one of an unreachable server or leader.
+  // The write may succeed under the new leader. If it fails, the error must say that a server or the leader is
+  // unreachable.
   if ('code' in first)
     expect(['server-timeout', 'no-leader', 'server-disconnected', 'no-server']).toContain(first.code);
   const again = await until('the write is acked', () => lab.call('kv.put', write).catch(() => null), { everyMs: 200 });

@@ -7,8 +7,8 @@ interface Headers {
 }
 
 /**
- * Returns the KV operation that a message's headers express (ADR-8). The markers that the server writes for expired
- * keys are recognised by `Nats-Marker-Reason`; clients report them as purges.
+ * Returns the KV operation that a message's headers express (ADR-8). The server's marker for an expired key is
+ * recognised by its `Nats-Marker-Reason` header. Client libraries report that marker as a purge.
  */
 export function operationOf(headers: Headers | undefined): KvOperation {
   if (headers === undefined) return 'put';
@@ -25,10 +25,10 @@ export function operationOfStored({ headers }: StoredMessage): KvOperation {
   return operationOf({ get: (name) => headers.get(name)?.[0] });
 }
 
-/** A value with its headers and TTL, to copy or restore it. */
+/** A value with its headers and TTL: everything that is needed to copy or restore it. */
 export interface StoredValue {
   value: Uint8Array;
-  /** Headers of the application. */
+  /** The headers that the writing application set, without those of NATS and the KV protocol. */
   headers?: Readonly<Record<string, readonly string[]>> | undefined;
   /** The TTL that the value was written with. When the value is copied or restored, the TTL starts again in full. */
   ttl?: string | undefined;

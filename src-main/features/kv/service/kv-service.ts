@@ -38,7 +38,7 @@ import { readRecentMessages } from './recent-messages.ts';
 import { toDeletedKey, UndoBuffer } from './undo-buffer.ts';
 import { undoDelete } from './undo-delete.ts';
 
-/** Key-value buckets of the running lab: the list, and the actions on buckets and keys. */
+/** Serves the list of a target's key-value buckets, and the commands for buckets and keys. */
 export class KvService {
   readonly served: Served<typeof kvBucket & typeof kvKey & typeof kvBulk & typeof kvCompare>;
   readonly #target: Target;
@@ -56,7 +56,7 @@ export class KvService {
   constructor(options: {
     target: Target;
     snapshots: Pick<SnapshotService, 'deleteWithSnapshot'>;
-    /** Opens remote servers, or the lab for `null`. */
+    /** Opens the target with this connection id; `null` opens the lab. */
     open(targetId: ConnectionId | null): Promise<OpenedTarget>;
     /** The entry file of the worker thread that parses long import files. */
     importWorker: string;
@@ -67,7 +67,8 @@ export class KvService {
     this.#listener = options.listener ?? noListener;
     this.#buckets = new BucketTracker(options.target, kvBuckets);
     this.#tools = {
-      // Look up the current run each time, because a job can be retried after the lab has restarted.
+      // Look up the account session on each use, because a job can be retried after a restart of the lab has replaced
+      // it.
       get account() {
         return options.target.run.account;
       },
@@ -205,7 +206,7 @@ export class KvService {
   }
 }
 
-/** The key-value buckets by name, as the monitor ports report them. */
+/** Lists the key-value buckets, from the responses of the monitor ports. */
 function kvBuckets(
   groups: readonly RaftGroup[],
   answers: readonly NodeAnswer[],

@@ -13,9 +13,9 @@ const MAX_POLLS = 400;
 const POLL_MS = 25;
 
 /**
- * Two clients add one to a counter at the same time: both read, then both write. With the expected revision, the server
- * refuses the second write, and that client reads again. Without it, one of the two additions is lost. All of this
- * happens on the real servers.
+ * Demonstrates a write conflict. Two clients add one to a counter at the same time: both read, then both write. If the
+ * writes carry the expected revision, the server refuses the second write, and that client reads again. Otherwise one
+ * of the two additions is lost. The writes are not simulated, so they change the bucket.
  */
 export async function raceForKey(
   tools: KeyTools,

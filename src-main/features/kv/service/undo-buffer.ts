@@ -13,15 +13,15 @@ export interface DeletedKey extends StoredValue {
 export interface DeletedKeys {
   bucket: string;
   keys: DeletedKey[];
-  /** Deleted keys whose values were too large to keep. */
+  /** The number of deleted keys whose values were too large to keep. */
   notKept: number;
 }
 
 const MAX_BYTES = 64_000_000;
 
 /**
- * Keeps deleted values so that a deletion can be undone. With a history of 1, the delete marker replaces the value in
- * the stream, so this is the only copy. Limited in bytes; the oldest values are dropped first.
+ * Keeps deleted values so that a deletion can be undone. If a bucket has a history of 1, the delete marker replaces the
+ * value in the stream, so this buffer has the only copy. When the buffer is full, it drops the oldest values.
  */
 export class UndoBuffer {
   readonly #deleted = new Map<string, DeletedKeys & { bytes: number }>();

@@ -41,7 +41,11 @@ export function resizeCommand(command: Command, cli: () => Cli): void {
     });
 }
 
-/** @throws JetlabError `bad-input` with the problems of the file, each with its line */
+/**
+ * Parses the argument of `resize` into a shape: a number of nodes, `regions`, `edge`, or the path of a YAML file.
+ *
+ * @throws JetlabError `bad-input`, which lists the problems of a file with their line numbers
+ */
 async function readShape(wanted: string): Promise<PlainShape> {
   const size = LabSize.safeParse(Number(wanted));
   if (size.success) return size.data;

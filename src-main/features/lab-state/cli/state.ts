@@ -103,8 +103,8 @@ export function stateCommand(states: Command, cli: () => Cli): void {
 }
 
 /**
- * Asks for confirmation if replacing the lab's data would lose messages of memory streams, which the automatically
- * saved state cannot hold. Does nothing with `--no-keep`, which has its own confirmation.
+ * Asks for confirmation if replacing the lab's data would lose messages of memory streams. Jetlab saves the old data as
+ * a state, but a state cannot hold those messages. Does nothing with `--no-keep`, which has its own confirmation.
  */
 async function confirmReplacing(lab: Lab, cli: Cli, name: string, { keep, confirm }: Replacing): Promise<void> {
   if (!keep) return;

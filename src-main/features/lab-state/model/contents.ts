@@ -3,7 +3,7 @@ import type { LabState } from './lab-state.ts';
 
 type Listed = Pick<LabState, 'streams' | 'size'>;
 
-/** Counts what a restore of the state brings back. */
+/** Counts the streams and messages that the lab would have after restoring this saved state. */
 export function contentsOf({ streams, size }: Listed): { streams: number; messages: number } {
   const onDisk = streams.filter(({ inMemory }) => !inMemory);
   return {
@@ -24,7 +24,8 @@ export function describeLacks({ streams, size }: Listed): string | null {
 }
 
 /**
- * Returns a sentence that names the saved state with the replaced data, and says what it lacks.
+ * Returns a sentence that says under which name the lab's replaced data was saved, and which memory streams lost their
+ * messages.
  *
  * @param subject the start of the sentence, such as "The earlier lab"
  */

@@ -15,7 +15,7 @@ const StateStream = z.object({
   consumers: z.number().int().nullable(),
   /** Whether the stream uses memory storage, so that stopping the lab deletes it. */
   inMemory: z.boolean(),
-  /** For a stream in memory: the messages that it had, and that the state lacks. */
+  /** For a memory stream: the number of messages that it had. The saved state does not contain them. */
   lostMessages: z.number().optional(),
 });
 
@@ -25,7 +25,7 @@ export const LabState = z.object({
   name: LabStateName,
   /** A one-line note, shown in the list of states. */
   note: LabStateNote,
-  /** The presenter's notes for this state. */
+  /** Longer notes for somebody who presents this state to an audience. */
   notes: z.string().max(20_000),
   savedAt: z.number(),
   /** `saved`: the user saved this state. `before`: Jetlab saved it automatically before it restored another state. */
@@ -61,11 +61,15 @@ export const LabStateWork = z.discriminatedUnion('at', [
     at: z.literal('working'),
     doing: z.enum(['save', 'restore', 'make', 'resize']),
     name: z.string(),
-    /** The current work: "stopping the lab", "copying 812 MB", "starting". */
+    /**
+     * The current step. `swapping` replaces the data folders, `making` creates streams and their content in the new
+     * lab, and `returning` goes back to the old data after a failure.
+     */
     step: z.enum(['stopping', 'copying', 'swapping', 'starting', 'making', 'returning']),
     startedAt: z.number(),
     /**
-     * The progress, in bytes for a copy or in parts for a ready-made state. `done` and `total` are 0 for other steps.
+     * The progress of the step, out of `total`: bytes for `copying`, and a count of tasks for `making`. Both are 0 for
+     * other steps.
      */
     done: z.number(),
     total: z.number(),

@@ -12,13 +12,18 @@ export const Resized = z.object({
    */
   emptied: z.array(z.string()),
   /**
-   * The streams that stayed behind because the new lab does not have their edge. They exist only in the saved state.
+   * The streams that were not moved, because they were on an edge site that the new lab does not have. They exist only
+   * in the saved state.
    */
   left: z.array(z.string()),
-  /** The memory streams whose edge the new lab does not have. A saved state cannot hold them, so they are deleted. */
+  /**
+   * The memory streams that were on an edge site that the new lab does not have. A saved state cannot hold memory
+   * streams, so they are deleted.
+   */
   lost: z.array(z.string()).optional(),
   /**
-   * The streams that will copy their sources from the start again, because they were empty and so lost their position.
+   * The streams that will copy their sources from the start again. They were empty, so they had no message that records
+   * how far they had copied.
    */
   recopied: z.array(z.string()).optional(),
 });

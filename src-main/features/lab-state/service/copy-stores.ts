@@ -10,8 +10,8 @@ interface CopyProgress {
 
 /**
  * Copies a folder and everything in it. Uses copy on write if the file system supports it (Btrfs, XFS, APFS). Never
- * uses hard links: nats-server writes into existing blocks when it erases a message or appends to the last one, and
- * both copies would change. A missing folder becomes an empty one. `from` must not be written during the copy.
+ * uses hard links: nats-server writes into existing block files when it erases or appends a message, so both copies
+ * would change. If `from` does not exist, `to` is created empty. Nothing may write to `from` during the copy.
  */
 export async function copyStore(from: string, to: string, { signal, onBytes }: CopyProgress = {}): Promise<void> {
   await mkdir(to, { recursive: true, mode: 0o700 });

@@ -10,14 +10,18 @@ import {
 import { DATA_FILE } from '#features/stream/service/snapshot/backup-folder.ts';
 import { frameS2, S2Reader } from '#features/stream/service/snapshot/s2-file.ts';
 
-/** The header of a sourced message: origin, sequence, filter, transform, subject, and the origin's identity. */
+/**
+ * Matches the `Nats-Stream-Source` header of a sourced message. Its fields are the origin stream, sequence, filter,
+ * transform, subject, and the origin's identity (a hash of its creation time).
+ */
 const SOURCE_HEADER = /(\r\nNats-Stream-Source: ([^ \r]+)(?: [^ \r]+){4}) [^ \r]+(?=\r\n)/;
 
 /**
- * Removes the origin's identity from the sourced messages in a stream's backup, so that the restored stream does not
- * copy its origins again. Since 2.15, each sourced message carries that identity, a hash of the origin's creation time.
- * A restore changes the creation time, so the server would mistake the origin for a new stream. Without an identity,
- * the server trusts the sequence, as it does for messages that older servers have stored.
+ * Edits a stream's backup so that the restored stream does not copy its sources again.
+ *
+ * Since nats-server 2.15, each sourced message carries the identity of its origin stream: a hash of the origin's
+ * creation time. A restore changes that time, so the server would mistake the origin for a new stream. This function
+ * removes the identity. The server then trusts the sequence, as it does for messages that older servers have stored.
  *
  * @param createdAt when each origin was created. A message stored before that time came from a former stream of that
  * name, so it keeps its identity.

@@ -44,7 +44,7 @@ export async function replaceData(
   }
 }
 
-/** Builds the description of a state that is being saved now. */
+/** Builds the metadata of a state that is being saved now. */
 export function describeState(
   context: LabStateContext,
   options: Pick<LabState, 'name' | 'note' | 'kind' | 'persistence' | 'streams'>,
@@ -69,13 +69,13 @@ export function listStreams(context: LabStateContext, by: Actor): Promise<LabSta
   return streamsNow(context.hostFor(by), context.streams(), context.lab.runOrNull !== null);
 }
 
-/** @throws JetlabError if `bytes` more would exceed the limit for all saved states */
+/** Throws if `bytes` additional bytes would exceed the size limit for all saved states together. */
 export function requireBudget(context: LabStateContext, what: string, bytes: number): void {
   const freeBytes = context.budget - context.savedStates.bytes;
   if (bytes > freeBytes) throw tooLarge(what, bytes, freeBytes, 'budget');
 }
 
-/** The record that marks this state as the lab's current one. */
+/** Returns the record that says that this state was the last one saved or restored. */
 export function currentOf({ id, name }: LabState, kind: 'saved') {
   return { kind, id, name, since: Date.now() };
 }

@@ -31,7 +31,10 @@ interface LabStateServiceOptions {
   /** The folder of the states that come with Jetlab. */
   readyMadeDir: string;
   streams(): readonly StreamSummary[];
-  /** Returns a host, which is used to create ready-made states and to check for running work. */
+  /**
+   * Returns the host's API for this actor. It is used to create ready-made states, and to check whether the lab is
+   * busy.
+   */
   hostFor(actor: Actor): Host;
   listener?: LabListener;
   budget?: number;
@@ -116,7 +119,10 @@ export class LabStateService {
     await this.#context.work.close();
   }
 
-  /** Applies a change of logins that renames accounts on the servers, so that the streams must be moved. */
+  /**
+   * Applies new login settings that rename accounts on the servers. Streams belong to an account, so they are backed up
+   * and restored under the new names.
+   */
   async changeAccess(next: Pick<LabSettings, 'account' | 'access'>, by: Actor): Promise<{ emptied: string[] }> {
     return moveStreams(this.#context, { kind: 'access.restart', by }, 'other logins', {
       ...settingsOf(this.#context),

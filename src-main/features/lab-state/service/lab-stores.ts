@@ -25,7 +25,7 @@ export class LabStores {
     return this.#lab.status.allNodes;
   }
 
-  /** The nodes that have their data in one kind of storage. */
+  /** Returns the nodes of the lab that uses this kind of storage, persistent or ephemeral. */
   nodesIn(persistence: Persistence): NodeName[] {
     return nodesOf(this.#lab.shapes.of(persistence));
   }

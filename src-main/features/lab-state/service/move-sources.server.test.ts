@@ -15,8 +15,8 @@ test('sources and mirrors continue where they were when the lab is resized', asy
   await host.call('stream.create', { name: 'PURGED', sources: [{ name: 'A' }], num_replicas: 3 });
   const texts: string[] = [];
   /**
-   * Publishes the texts, and checks that each copying stream has each of its messages exactly once. A source copies in
-   * order, so any duplicate has arrived by the time the new messages have.
+   * Publishes the texts, and checks that BOTH, CHAIN and MIRROR have each expected message exactly once. Streams copy
+   * in order, so any duplicate arrives before the new messages.
    */
   const expectEachOnce = async (...added: string[]) => {
     for (const text of added) await publish(host, text.charAt(0), text);

@@ -16,10 +16,13 @@ import { retryDuringElection } from '#platform/nats/retry-during-election.ts';
 import { keepSourcePositions } from './keep-source-positions.ts';
 import type { WorkTracker } from './work-tracker.ts';
 
-/** The connections to the JetStream of the regions, and to that of each edge. */
+/** The JetStream connections of a lab: `account` for all regions, and `edges` with one for each edge site. */
 type Accounts = Pick<LabRun, 'account' | 'edges'>;
 
-/** A stream that is being moved: its backup, or only its configuration if it is in memory on an old server. */
+/**
+ * A stream that is being moved. `folder` has its backup. It is `null` for a memory stream on a server that is too old
+ * to back it up; then only the configuration moves.
+ */
 interface Packed {
   /** The edge that holds the stream; `null` if it is in a region. */
   edge: string | null;
@@ -30,8 +33,8 @@ interface Packed {
 }
 
 /**
- * Backs up the streams of a lab with their consumers, and restores them on servers with empty storage. The storage of a
- * lab of another shape cannot be reused: a server that joins a cluster deletes the streams that it had alone.
+ * Backs up the streams of a lab with their consumers, and restores them on servers with empty storage. The data folders
+ * cannot be reused for another shape: a standalone server that joins a cluster deletes its earlier streams.
  */
 export class StreamMove {
   readonly #dir: string;
@@ -47,11 +50,12 @@ export class StreamMove {
   readonly emptied: string[] = [];
 
   /**
-   * The streams that stayed behind because the new lab does not have their edge. They exist only in the saved state.
+   * The streams that were not moved, because they were on an edge site that the new lab does not have. They exist only
+   * in the saved state.
    */
   readonly left: string[] = [];
 
-  /** Like `left`, for streams in memory, which the saved state lacks. */
+  /** The memory streams that were on an edge site that the new lab does not have. The saved state lacks them too. */
   readonly lost: string[] = [];
 
   /** The empty streams that will copy the messages of their sources again. */
@@ -96,7 +100,11 @@ export class StreamMove {
     }
   }
 
-  /** @param keepReplicas the streams that must not get more replicas */
+  /**
+   * Restores the backed-up streams in the new lab, with replicas and placement adapted to the shape `to`.
+   *
+   * @param keepReplicas the streams that must not get more replicas
+   */
   async unpack(
     { account, edges }: Accounts,
     from: LabShape,

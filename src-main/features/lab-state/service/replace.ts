@@ -31,11 +31,13 @@ interface Replacement {
   /** The folder with the new data for each node. It is moved, not copied. */
   from: string;
   after: LabSettings;
-  /** Where to keep the old data; `null` deletes it. */
+  /**
+   * Describes the saved state that the old data of this kind of storage becomes. Returns `null` to delete that data.
+   */
   keepAs(persistence: Persistence): KeptState | null;
   /** Whether the new stores are empty, and get their data from `fill`. */
   isEmpty: boolean;
-  /** Fills the new lab after its start. If that fails, the former lab is restored. */
+  /** Creates the content of the new lab once it has started. If that fails, the former lab is restored. */
   fill(): Promise<void>;
   /** Called as soon as the replacement can no longer be rolled back. */
   onReplaced(): void;
@@ -113,8 +115,8 @@ export async function finishSwap(context: ReplaceContext): Promise<SwapOutcome> 
 
 async function planSwap(context: ReplaceContext, options: Replacement, before: LabSettings): Promise<Swap> {
   const { stores, savedStates } = context;
-  // The kinds of storage whose data must be moved aside. One is the kind that gets the new data. The other is ephemeral
-  // storage, if the lab uses it now, because its data is deleted when the lab stops.
+  // The kinds of storage whose data must be moved aside. The storage that gets the new data always counts. Ephemeral
+  // storage also counts if the lab uses it now, because its data is deleted when the lab stops.
   const going = new Set<Persistence>([
     ...(before.persistence === 'ephemeral' ? (['ephemeral'] as const) : []),
     options.after.persistence,

@@ -3,8 +3,8 @@ import type { LabService } from '#features/cluster/service/lab-service.ts';
 import { WRITING_COMMANDS } from '#features/contract-names.ts';
 
 /**
- * The writing commands that may run while a resize moves the streams, by name or by first word. All others are refused,
- * including commands that are added later.
+ * The writing commands that may run while a resize moves the streams. An entry is a full command name, or the part
+ * before the dot, which allows the whole group. All other writing commands are refused, including any added later.
  */
 const ALLOWED = new Set([
   // These commands either control the lab, or write only through the client links, which are blocked during a move.
@@ -35,7 +35,7 @@ const ALLOWED = new Set([
   'sample',
   'template',
   'trial',
-  // These only end running work.
+  // These commands only stop work that is already running.
   'copy.cancel',
   'design.stopSimulation',
   'playground.close',
@@ -48,8 +48,8 @@ const REFUSED = new Set<string>(
 );
 
 /**
- * Refuses a command whose effect would be lost because the streams are being moved. The block on clients does not stop
- * such commands, because Jetlab's own connections bypass the links.
+ * Refuses a command whose effect would be lost because the streams are being moved. The client links are blocked during
+ * a move, but that does not stop these commands, because Jetlab's own connections bypass the links.
  *
  * @throws JetlabError `not-allowed`
  */

@@ -17,7 +17,7 @@ import { requireIdle } from './require-idle.ts';
 import type { LabSettings } from './swap.ts';
 import { untilLed } from './until-led.ts';
 
-/** The folder of the packed streams while they move to a lab of another shape. */
+/** The name of the folder that holds the backups of the streams while they move to a lab of another shape. */
 export const MOVING = 'moving';
 
 /**
@@ -86,8 +86,8 @@ export async function moveStreams(
 }
 
 /**
- * Throws if the disk is too small for a move, which needs one packed copy of the streams, and a copy for each of their
- * new replicas.
+ * Throws if the disk has too little free space to move the streams. A move needs room for one backup of each stream,
+ * and for each of its new replicas.
  */
 async function requireDiskForMove(context: LabStateContext, name: string, from: LabShape, to: LabShape): Promise<void> {
   const { stores, savedStates } = context;

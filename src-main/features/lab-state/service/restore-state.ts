@@ -104,7 +104,8 @@ export async function loadReadyMade(
         name,
         by,
         from: savedStates.unfinishedPath(`next-${plan.id}`),
-        // Ready-made states have streams with three replicas, so a lab that cannot replicate gets the default size.
+        // Ready-made states have streams with three replicas. So a lab that allows only one replica is resized to the
+        // default size.
         after: {
           persistence,
           versions,

@@ -9,13 +9,19 @@ import { LabVersions } from '#domain/lab/server-version.ts';
 import { labStateError } from '../model/errors.ts';
 import { LabState } from '../model/lab-state.ts';
 
-/** Mappings and users in the configuration of the servers, which are not part of the stored data. */
+/**
+ * The subject mappings and users of a saved lab. They come from the servers' configuration, so the data folders do not
+ * contain them.
+ */
 export const StateAccount = z
   .object({ mappings: z.array(PlannedMapping), roles: z.array(PlannedRole) })
   .nullable()
   .catch(null);
 
-/** `access` is how clients log in; `null` in states saved before logins existed, which allow every client. */
+/**
+ * The content of a saved state's `state.json`. `access` is how clients log in. It is `null` in states saved before
+ * Jetlab had logins, and such a state accepts every client.
+ */
 export const KeptState = z.object({
   state: LabState,
   account: StateAccount,
@@ -91,7 +97,10 @@ export class SavedStateStore {
     return join(this.dir, `${UNFINISHED_PREFIX}${name}`);
   }
 
-  /** Renames a complete folder to its final name. From then on it is on the list, even after a crash. */
+  /**
+   * Adds a saved state by renaming its complete folder to the final name. From then on the state is listed, even after
+   * a crash.
+   */
   async put(kept: KeptState, from: string): Promise<void> {
     await writeWhole(join(from, STATE_FILE), kept);
     await move(from, this.storesOf(kept.state.id));
@@ -116,7 +125,7 @@ export class SavedStateStore {
     await rm(going, { recursive: true, force: true, maxRetries: 5, retryDelay: 100 });
   }
 
-  /** Deletes the folders of interrupted work. */
+  /** Deletes the temporary folders that interrupted operations have left behind. */
   async clear(): Promise<void> {
     const left = readdirSync(this.dir).filter((name) => name.startsWith(UNFINISHED_PREFIX));
     await Promise.all(left.map((name) => rm(join(this.dir, name), { recursive: true, force: true, maxRetries: 5 })));
@@ -144,7 +153,7 @@ function readState(file: string, id: string): KeptState[] {
   }
 }
 
-/** Writes the file atomically, even if the process is killed. */
+/** Writes `value` to a JSON file atomically, so that a killed process leaves no partial file at `path`. */
 export async function writeWhole(path: string, value: unknown): Promise<void> {
   const part = `${path}.part`;
   await mkdir(join(path, '..'), { recursive: true, mode: 0o700 });

@@ -3,14 +3,15 @@ import type { StreamSummary } from '#features/stream/model/stream.ts';
 import type { LabState } from '../model/lab-state.ts';
 
 /**
- * The maximum number of streams that a state lists, and the maximum number that are queried for their current counts.
+ * A saved state lists at most `MAX_STREAMS` streams. The leaders are asked for current counts only if there are at most
+ * `MAX_ASKED` streams.
  */
 const MAX_STREAMS = 2_000;
 const MAX_ASKED = 60;
 
 /**
- * Lists the streams of the lab with their current counts from the leaders. Uses the last known counts for a stream
- * without a leader, and if there are too many streams to query.
+ * Lists the streams of the lab with their current counts from the leaders. Falls back to the last known counts if a
+ * stream has no leader, or if there are too many streams to query.
  */
 export async function streamsNow(
   host: Host,

@@ -15,7 +15,10 @@ const settings = {
   current: null,
 };
 
-/** Three stores that contain `old`, and three new ones that contain `new`. */
+/**
+ * Creates three node stores with a file that says `old`, and three replacements with a file that says `new`. Returns
+ * the journal entry for swapping them.
+ */
 function stores(root: string): Swap {
   const at = (place: string, node: string) => join(root, place, node);
   for (const node of NODES) {

@@ -15,7 +15,7 @@ export const LabSettings = z.object({
   persistence: Persistence,
   /** The lab's shape. Missing in a journal written by an earlier Jetlab version. */
   size: LabShape.default(DEFAULT_SIZE),
-  /** The shape of the persistent lab; set while an ephemeral lab with other members is used in its place. */
+  /** The shape of the persistent lab. Set only while an ephemeral lab with different nodes runs in its place. */
   persistentSize: LabShape.optional(),
   versions: LabVersions.default(DEFAULT_VERSIONS),
   account: StateAccount,
@@ -35,8 +35,8 @@ export type LabSettings = z.infer<typeof LabSettings>;
  */
 export const Swap = z.object({
   /**
-   * `forth`: move the new data in. `back`: the servers did not start, so move the old data back. `settle`: the servers
-   * are running, so save or delete the old data.
+   * The phase. `forth`: move the new data in. `back`: the servers did not start, so move the old data back. `settle`:
+   * the servers have started, so save or delete the old data.
    */
   towards: z.enum(['forth', 'back', 'settle']),
   /**
@@ -45,7 +45,7 @@ export const Swap = z.object({
    */
   filling: z.string().optional(),
   moves: z.array(z.object({ from: z.string(), to: z.string() })),
-  /** What to do with the old data when the servers are running: save it as states, or delete it. */
+  /** The folders with old data that become saved states once the servers have started. Other old data is deleted. */
   kept: z.array(z.object({ folder: z.string(), state: KeptState })),
   settings: z.object({ before: LabSettings, after: LabSettings }),
 });
@@ -81,9 +81,9 @@ export class SwapJournal {
 }
 
 /**
- * Does the remaining renames.
+ * Performs the folder renames of a journal entry that are not done yet.
  *
- * @param beforeEach called before each rename; tests stop here
+ * @param beforeEach called before each rename; tests throw from it to simulate a crash
  */
 export async function makeMoves(swap: Swap, beforeEach: () => void = () => {}): Promise<void> {
   if (swap.towards === 'settle') return;

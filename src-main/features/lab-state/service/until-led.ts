@@ -8,7 +8,7 @@ import { whenTopic } from '#platform/protocol/when-topic.ts';
  */
 const LEADERS_TIMEOUT_MS = 30_000;
 
-/** Resolves when every group has a leader and a quorum, or after the time limit. */
+/** Resolves once the meta group and the given streams each have a leader and a quorum, or after the time limit. */
 export async function untilLed(host: Host, streams: readonly string[]): Promise<void> {
   const what = `leaders of ${streams.join(', ')}`;
   let isSingle = false;

@@ -46,7 +46,7 @@ export class WorkTracker {
     }
   }
 
-  /** Begins a new step. `total` is in bytes or parts; 0 if there is nothing to count. */
+  /** Begins a new step. `total` is the number of bytes to copy or of tasks to do; 0 if there is nothing to count. */
   step(step: Working['step'], total = 0): void {
     this.#change({ step, done: 0, total });
   }

@@ -119,7 +119,7 @@ function yamlLines(values: Limits): string[] {
   return ['lab:', '  limits:', ...setLimits(values).map((name) => `    ${name}: ${writeLimit(values, name)}`)];
 }
 
-/** @throws JetlabError `invalid-config` */
+/** Parses arguments of the form `LIMIT=VALUE`. @throws JetlabError `invalid-config` */
 function parseAssignments(words: readonly string[]): WrittenLimits {
   const entries = words.map((word) => {
     const [key = '', ...rest] = word.split('=');

@@ -11,7 +11,10 @@ export function restartsFor(before: Limits, after: Limits): boolean {
   return before.sync_interval !== after.sync_interval;
 }
 
-/** The limits that are new or lower, and that a stream or a consumer can break. */
+/**
+ * Returns the limits that are new or lower, and so must be checked against existing streams and consumers. Leaves out
+ * `max_payload` and `sync_interval`, which those cannot violate.
+ */
 export function tightenedLimits(before: Limits, after: Limits): Limits {
   const isLower = (name: LimitName): boolean => Number(after[name]) < Number(before[name] ?? Infinity);
   const names = setLimits(after).filter((name) => name !== 'max_payload' && name !== 'sync_interval' && isLower(name));

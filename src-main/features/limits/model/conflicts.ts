@@ -39,7 +39,10 @@ export function findConflicts(streams: readonly HeldStream[], limits: Limits): C
     });
 }
 
-/** Returns one sentence for each limit: the reason of its first conflict, and the names of the others. */
+/**
+ * Returns one sentence for each violated limit. It explains the first conflict, and names the other streams or
+ * consumers that violate the limit.
+ */
 export function summarizeConflicts(conflicts: readonly Conflict[]): string[] {
   return [...Map.groupBy(conflicts, ({ limit }) => limit).values()].map(([first, ...others]) => {
     const names = others.slice(0, MAX_NAMED).map(({ asset }) => asset);

@@ -8,8 +8,8 @@ import type { HeldStream } from '../model/conflicts.ts';
 import { limitsError } from '../model/errors.ts';
 
 /**
- * The timeout of a list request. It is longer than the 4 s for which the meta leader waits for streams and consumers
- * without a leader.
+ * The timeout of a request that lists streams or consumers. It must exceed 4 s, because the meta leader waits that long
+ * for any of them that has no leader.
  */
 const LIST_TIMEOUT_MS = 8_000;
 
@@ -67,7 +67,7 @@ export async function storedStreams(stores: readonly string[], accountId: string
         continue;
       }
       const config = parseJson(Consumer, text);
-      // The consumers of mirrors and sources do not count towards a limit.
+      // The internal consumers that feed mirrors and sources do not count towards a limit.
       if (config !== null && !config.direct && !config.sourcing) consumers.set(path, { stream, name, ...config });
     }
   }

@@ -52,7 +52,7 @@ export class LimitsService {
   constructor(options: LimitsServiceOptions) {
     this.#options = options;
     this.#state = new Cell(this.#read());
-    // Read the limits again when a saved state is restored, because it brings its own.
+    // Read the limits again when a saved state is restored, because the state includes limits.
     options.lab.storage.onReplaced(() => this.#state.set(this.#read()));
     options.lab.beforeServers(() => this.#fitToStores());
     this.served = serve(limitsPart, {
@@ -86,8 +86,9 @@ export class LimitsService {
     if (changedLimits(before.values, next.values).length === 0) await this.#apply(next, false, by);
     else
       await withTimeline(listener, { kind: 'limits.write', by }, async () => {
-        // Reload the limits, then check the streams again, because a program can create one between the first check and
-        // the reload. A new sync_interval needs a restart, so it is applied only after that second check.
+        // Make the servers reload the limits, then check the streams again, because a program can create a stream
+        // between the first check and the reload. A new sync_interval needs a restart, so it is applied only after that
+        // second check.
         await this.#apply(
           { ...next, values: { ...next.values, sync_interval: before.values.sync_interval } },
           false,
@@ -122,7 +123,11 @@ export class LimitsService {
       await Promise.all([account, ...edges.values()].map((session) => session.refreshMessageLimits()));
   }
 
-  /** @throws JetlabError `limits-conflict`, `limits-unchecked`, `lab-not-running` */
+  /**
+   * Throws unless all existing streams and consumers fit these limits.
+   *
+   * @throws JetlabError `limits-conflict`, `limits-unchecked`, `lab-not-running`
+   */
   async #requireFit(limits: Limits): Promise<void> {
     const conflicts = await this.#conflicts(limits);
     if (conflicts.length === 0) return;

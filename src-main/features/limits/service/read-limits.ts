@@ -11,10 +11,11 @@ interface ReadLimits {
 }
 
 /**
- * Reads the limits of other servers as a client of the account sees them, in the form that the lab can take.
+ * Reads the limits of remote servers, as far as a client of the account can see them, and converts them to limits for
+ * the lab.
  *
- * @param tier the tier to take if the account has tiers; `null` takes R3, or else the last one
- * @throws JetlabError `tier-unknown`, and the reason if the account's limits cannot be read
+ * @param tier the tier to use if the account has tiers. With `null` it is R3, or the last tier if there is no R3
+ * @throws JetlabError `tier-unknown`, or the error of the request for the account's limits
  */
 export async function readLimits(account: AccountSession, tier: string | null): Promise<ReadLimits> {
   const answer = await account.api.accountInfo({ request: 'the limits of the account' });

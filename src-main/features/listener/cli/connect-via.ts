@@ -15,7 +15,11 @@ export interface Via extends ListenerHelp {
   problems: string[];
 }
 
-/** Reads the URLs, the login and the sample of a listener. @throws JetlabError `listener-closed`, `network-with-tls` */
+/**
+ * Reads the URLs, the login and the sample code for a listener.
+ *
+ * @throws JetlabError `listener-closed`, `network-with-tls`
+ */
 export async function readVia(lab: Lab, name: ListenerName, user: string | null): Promise<Via> {
   const state = await valueOf(lab, 'listener.state', null);
   if (!isOpen(state, name)) throw listenerError('listener-closed', { name });
@@ -26,7 +30,7 @@ export async function readVia(lab: Lab, name: ListenerName, user: string | null)
   return { state, login, problems, ...listenerHelp(state, name, login) };
 }
 
-/** Prints the addresses and the login of a listener, or only its sample. */
+/** Prints the addresses and the login for a listener. With `onlySample`, prints only its sample code. */
 export function printVia({ out }: Cli, name: ListenerName, via: Via, onlySample: boolean): void {
   const { state, login, urls, sample } = via;
   const { envLines } = connectionHelp(urls, login);

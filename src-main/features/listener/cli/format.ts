@@ -24,7 +24,7 @@ export function listenersLines(state: ListenerState, problems: ListenerProblems,
   ];
 }
 
-/** One listener: its setting, its addresses, and the command that prints a sample. */
+/** Formats one listener: its setting, its addresses, and the command that prints sample code for it. */
 export function listenerLines(
   state: ListenerState,
   name: ListenerName,

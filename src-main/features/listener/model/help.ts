@@ -5,12 +5,12 @@ import { urlsOf, type ListenerName, type ListenerState } from './state.ts';
 
 /** What a client of one listener needs in order to connect. */
 export interface ListenerHelp {
-  /** The URLs of all nodes. For the network, these are the NATS URLs on the first of its addresses. */
+  /** The URLs of all nodes. For the network listener, these are NATS URLs with the first address in `state.hosts`. */
   urls: string[];
   sample: { fileName: string; code: string };
 }
 
-/** Returns the URLs and a sample for a listener. */
+/** Returns the URLs and the sample code for connecting to a listener. */
 export function listenerHelp(state: ListenerState, name: ListenerName, login: LoginHelp): ListenerHelp {
   if (name === 'network') {
     const { address = ALL_ADDRESSES } = state.network ?? {};

@@ -11,21 +11,29 @@ export const LISTENER_TITLES: Record<ListenerName, string> = {
   network: 'Network',
 };
 
-/** The lab's listeners as windows and commands show them. It has no secret. */
+/** The state of the lab's listeners, as windows and commands show it. It contains no passwords. */
 export const ListenerState = Listeners.extend({
   /** The ports of the client links for each protocol, in the order of the nodes. */
   ports: z.record(ClientProtocol, z.array(z.number())),
   /** The IPv4 addresses of this computer besides loopback, with the name of their interface. */
   interfaces: z.array(z.object({ name: z.string(), address: z.string() })),
-  /** The address on which the lab listens for the network now; `null` while it is stopped or closed to the network. */
+  /**
+   * The address on which the network listener is open now; `null` while the lab is stopped or that listener is closed.
+   */
   openOn: z.string().nullable(),
-  /** Whether the network listener is switched on, but the running lab did not find its address at the start. */
+  /**
+   * Whether the network listener is switched on but not open, because this computer did not have the configured address
+   * when the lab started.
+   */
   lacksAddress: z.boolean(),
   /** The concrete addresses that `network.address` resolves to. Other machines connect to these. */
   hosts: z.array(z.string()),
   /** Why the network listener does not work although it is switched on. */
   problems: z.array(z.string()),
-  /** The latest refused connections since the lab was started, newest first. Equal ones are counted together. */
+  /**
+   * The latest refused connections since the lab was started, newest first. Identical refusals share one entry, with a
+   * `count`.
+   */
   refusals: z.array(Refusal.extend({ at: z.number(), count: z.number() })),
 });
 export type ListenerState = z.infer<typeof ListenerState>;

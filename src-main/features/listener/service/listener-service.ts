@@ -98,7 +98,8 @@ export class ListenerService {
     const password = before.password || (network === null ? '' : randomBytes(18).toString('base64url'));
     const next = { websocket, mqtt, network, password };
     const run = lab.runOrNull;
-    // Check that the running lab has the network listener: it starts without one if the address was missing.
+    // Unchanged settings must still be applied if the running lab differs from them. The lab starts without its network
+    // listener if this computer lacks the configured address.
     const isCurrent = run === null || change.network === undefined || isDeepStrictEqual(run.cluster.listeners, next);
     if (isDeepStrictEqual(before, next) && isCurrent) return { how: 'unchanged', state: this.#read() };
     this.#requirePossible(next, change.network);
@@ -161,7 +162,10 @@ export class ListenerService {
     this.#state.set({ ...this.#state.value, refusals: this.#refusals }, 'measure');
   }
 
-  /** Publishes the state, and keeps the notice about the network listener current. */
+  /**
+   * Publishes the listeners' state, and updates the notice that warns that the network listener is open or has a
+   * problem.
+   */
   #changed(): void {
     const state = this.#read();
     this.#state.set(state);

@@ -19,7 +19,7 @@ const lab = forAllTests(async () =>
 );
 const state = () => lab.topic('listener.state', null).value;
 
-/** Runs the MQTT sample as it is shown, and returns its output. */
+/** Runs the MQTT sample code exactly as Jetlab shows it to users, and returns its output. */
 async function runMqttSample(): Promise<string> {
   const login = await lab.call('listener.login', { name: 'mqtt', user: null });
   const { code } = listenerHelp(state(), 'mqtt', login).sample;

@@ -34,7 +34,7 @@ export function readState(lab: LabService, setup: LabSetupStore): Omit<ListenerS
   };
 }
 
-/** The ports of the nodes that have the listeners: those of the first region. */
+/** Returns the ports of the nodes in the first region. Only those nodes have the listeners. */
 export function nodePorts({ status: { sites, block } }: LabService): NodePorts[] {
   return (sites[0]?.nodes ?? []).flatMap((node) => block.nodes[node] ?? []);
 }

@@ -42,8 +42,8 @@ export function loadCommand(command: Command, cli: () => Cli): void {
 
 async function runLoad(lab: Lab, cli: Cli, stream: string, options: LoadOptions): Promise<void> {
   const plan = await planOf(lab, stream, options);
-  // Estimate the number of messages, to warn if they would make a stream delete stored ones. Add a second, because the
-  // load runs a moment longer than --for. Without --for, the number is unlimited.
+  // Estimate how many messages the load will publish, to warn if a stream would delete stored messages to make room.
+  // Add a second, because the load runs a moment longer than --for. Without --for, the number is unlimited.
   const count = options.for === undefined ? Number.MAX_SAFE_INTEGER : plan.rate * (options.for / 1_000 + 1);
   const effect = (await limitLosses(lab, cli, plan.subjects, { count, bytes: count * plan.size })).join(' ');
   if (effect !== '') await confirmLoss(cli, { name: stream, effect }, options.confirm);

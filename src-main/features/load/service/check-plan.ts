@@ -5,11 +5,12 @@ import { natsError } from '#domain/nats-errors.ts';
 import { checkSubject, describeSubjectProblem, hasWildcard, subjectMatches } from '#domain/subject/subject.ts';
 import type { StreamSummary } from '#features/stream/model/stream.ts';
 
-/** The fields of a stream that the check needs. */
+/** The fields of a stream that `checkPlan` needs. */
 export type PlannedStream = Pick<StreamSummary, 'name' | 'subjects'>;
 
 /**
- * Refuses a plan if the stream would not store its messages.
+ * Refuses a load plan if its stream would not store the load's messages, or if it names an unknown node.
+ *
  * @throws JetlabError `stream-not-found`, `invalid-config` (names the field), `node-unknown`
  */
 export function checkPlan(plan: LoadPlan, streams: readonly PlannedStream[], nodes: readonly NodeName[]): void {
@@ -33,7 +34,7 @@ export function checkPlan(plan: LoadPlan, streams: readonly PlannedStream[], nod
 /** Room for the header with the message id, which counts towards max_payload. */
 const HEADER_BYTES = 64;
 
-/** Refuses a plan whose messages the servers would not take. @throws JetlabError `invalid-config` */
+/** Refuses a load plan whose messages would exceed max_payload. @throws JetlabError `invalid-config` */
 export function checkSize({ size }: LoadPlan, maxPayload = Infinity): void {
   if (size + HEADER_BYTES <= maxPayload) return;
   const reason = `A message with its header must fit max_payload. Choose ${maxPayload - HEADER_BYTES} bytes or less`;

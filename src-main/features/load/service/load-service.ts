@@ -13,23 +13,24 @@ import { checkPlan, checkSize, type PlannedStream } from './check-plan.ts';
 import { RunRecord, type RunStatus } from './run-record.ts';
 
 /**
- * How long to wait for the load to stop when the host shuts down. Messages still in flight then count as indeterminate.
+ * How long to wait for the load to stop when the host shuts down. After that, the outcome of messages still in flight
+ * counts as unknown.
  */
 const CLOSE_MS = 1_000;
 
-/** Receives the events of load runs, for the timeline. Its methods are called at once, and are not awaited. */
+/** Receives the events of load runs, for the timeline. Its methods are called synchronously, and are not awaited. */
 export interface LoadListener {
   onRunStarted(run: RunStatus, by: Actor): void;
   /**
-   * Called when a gap (a period without acks) begins or ends. One that ended before Jetlab noticed it is reported only
-   * as `closed`.
+   * Called when a gap (a period without acks) begins or ends. A gap that ended before Jetlab noticed it is reported
+   * only as `closed`.
    */
   onGap(run: RunStatus, change: 'opened' | 'closed', gap: AckGap): void;
   onRunEnded(run: RunStatus): void;
 }
 
 export interface LoadServiceOptions {
-  /** The file of the load process. */
+  /** The entry file of the child process that generates the load. */
   entry: string;
   /**
    * Returns the addresses at which clients connect to the running lab.
@@ -55,7 +56,7 @@ export class LoadService {
   readonly #status = new Cell<LoadStatus>({ at: 'idle' });
   #run: { record: RunRecord; handle: LoadHandle } | null = null;
   #latest: LoadHandle | null = null;
-  /** The stream of a run whose plan is still being checked, so that it has no process yet. */
+  /** While `start` is checking a plan and has not launched the process yet: the plan's stream. Otherwise `null`. */
   #starting: string | null = null;
 
   constructor(options: LoadServiceOptions) {
@@ -77,7 +78,11 @@ export class LoadService {
     return this.#status.value;
   }
 
-  /** @throws JetlabError `load-already-running`, and the refusals of `checkPlan` */
+  /**
+   * Checks the plan and starts a load run.
+   *
+   * @throws JetlabError `load-already-running`, `lab-not-running`, `stream-not-found`, `invalid-config`, `node-unknown`
+   */
   async start(plan: LoadPlan, by: Actor): Promise<{ runId: string }> {
     const running = this.#run?.record.status.plan.stream ?? this.#starting;
     if (running !== null) throw loadError('load-already-running', { stream: running });
@@ -118,7 +123,7 @@ export class LoadService {
     await this.stop().finally(() => clearTimeout(force));
   }
 
-  /** Kills the load process at once. Messages in flight count as indeterminate. */
+  /** Kills the load process at once. The outcome of messages in flight counts as unknown. */
   kill(): void {
     this.#run?.handle.kill();
   }

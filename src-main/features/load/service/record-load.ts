@@ -20,7 +20,8 @@ export class LoadRecorder implements LoadListener {
   #gap: { startedAt: number; id: number; timer: NodeJS.Timeout } | null = null;
 
   /**
-   * @param leaderOf returns the current leader of a Raft group, whose failure may be the cause of a period without acks
+   * @param leaderOf returns the current leader of a Raft group. The stream's leader is recorded with each gap, because
+   * its failure may be the cause
    */
   constructor(recorder: Recorder, leaderOf: (group: string) => NodeName | null) {
     this.#recorder = recorder;

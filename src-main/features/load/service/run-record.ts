@@ -10,7 +10,8 @@ const HISTORY = 240;
 const GAPS = 1_000;
 
 /**
- * Collects the reports of the load process about a run. Each change creates a new value; earlier ones do not change.
+ * Builds the status of a run from the reports of the load process. Each report creates a new status object, so earlier
+ * ones are never mutated.
  */
 export class RunRecord {
   #status: RunStatus;

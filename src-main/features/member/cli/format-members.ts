@@ -10,10 +10,10 @@ import {
 } from '#domain/member/format.ts';
 import type { MemberOperation, MemberPlan, PlannedGroup, PlannedStep } from '#domain/member/member-change.ts';
 
-/** The maximum number of listed groups that have no problem. `--json` has all. */
+/** The maximum number of Raft groups without a problem that are listed. `--json` lists all of them. */
 const MAX_LISTED = 20;
 
-/** The preview of a change: its groups, its notes and its steps. */
+/** Formats the preview of a membership change: the affected Raft groups, the notes and the steps. */
 export function formatPlan(plan: MemberPlan, style: Style): string[] {
   return [
     style.strong(`${formatChange(plan.change)}: the lab will have ${plan.nodesAfter.join(', ')}.`),
@@ -25,7 +25,7 @@ export function formatPlan(plan: MemberPlan, style: Style): string[] {
   ];
 }
 
-/** What a change will do to each group. */
+/** Formats what a membership change will do to each Raft group. */
 export function formatGroups({ groups }: MemberPlan, style: Style): string[] {
   const isPlain = ({ outcome }: PlannedGroup): boolean => ['moves', 'fills', 'leads'].includes(outcome);
   return listed(groups, isPlain, (group) => (isPlain(group) ? String : style.bad)(formatOutcome(group)));
@@ -37,7 +37,10 @@ export function formatStep(mark: string, { title, command, request }: PlannedSte
   return [`${mark} ${title}`, ...(command === null ? [] : [style.faint(`   ${command}${account}`)])];
 }
 
-/** The members that the servers report after a change, and the verdict on the load. */
+/**
+ * Formats the result of a membership change: the members that the servers report, and the verdict on any load that ran
+ * during the change.
+ */
 export function formatOperation({ result, load }: MemberOperation, style: Style): string[] {
   if (result === null) return [];
   const { leader, members, absent } = result.meta;

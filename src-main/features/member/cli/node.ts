@@ -80,7 +80,11 @@ async function changeMembers(lab: Lab, cli: Cli, change: MemberChange, options: 
   out.answer(ended, (style) => formatOperation(ended, style));
 }
 
-/** Asks a user at a terminal, if the change loses data. A script must give `--confirm`. @throws JetlabError `not-allowed` */
+/**
+ * If the change loses data, asks the user at the terminal to confirm it. A script must pass `--confirm` instead.
+ *
+ * @throws JetlabError `not-allowed` if the loss is not confirmed
+ */
 async function askForLoss(cli: Cli, { confirm, groups }: MemberPlan): Promise<string | null> {
   if (confirm === null || (await askYes(cli, 'This loses data. You cannot undo it. Continue?'))) return confirm;
   const [first, ...others] = groups.filter(losesData).map(({ label }) => label);

@@ -15,8 +15,8 @@ const PART = { messages: 5_000, bytes: 16 * 1024 ** 2 };
 export type JudgeLoad = (operation: MemberOperation) => Promise<LoadVerdict | null>;
 
 /**
- * Call this before a change. After the change, call the returned function, which checks that the stream still has the
- * messages that were acked to the load.
+ * Starts watching the load; call it before a membership change. Call the returned function after the change. It checks
+ * that the stream still has every message for which the load got an ack.
  */
 export function watchLoad(load: LoadService, account: AccountSession): JudgeLoad {
   const before = load.status;
@@ -64,7 +64,7 @@ interface History {
 /**
  * Looks up the load's acked messages in the stream, and counts how many were checked (`acked`) and how many of those
  * are `missing`. Skips messages that a limit or an earlier purge may have deleted. Returns `null` if the stream's
- * settings could explain any missing message.
+ * settings can delete any message, as work-queue retention does, so that a missing one proves nothing.
  */
 async function countMissing(account: AccountSession, run: RunStatus, ranges: AckRange[], history: History) {
   const { stream, size } = run.plan;

@@ -29,8 +29,8 @@ export function memberLab(lab: LabService, lastSeen: () => readonly SeenStream[]
 }
 
 /**
- * Removes from the lab a node whose removal was in progress when Jetlab exited, because the servers may already have
- * removed it. Call this before the lab starts.
+ * If Jetlab exited in the middle of removing a node, drops that node and its data from the lab, because the servers may
+ * already have removed it. Call this before the lab starts.
  */
 export async function dropLeaving(lab: LabService): Promise<void> {
   const { shape, allNodes } = lab.status;

@@ -19,7 +19,7 @@ export interface MemberServiceOptions {
   lab: LabService;
   load: LoadService;
   seenStreams(): readonly SeenStream[];
-  /** The name of the experiment that is running. */
+  /** Returns the name of the running experiment; `null` if none is running. */
   experiment(): string | null;
   /** Puts a change on the timeline. Call the returned function when it has ended. */
   record(operation: MemberOperation, by: Actor): (ended: MemberOperation) => void;
@@ -110,8 +110,8 @@ export class MemberService {
     this.#stopping = stopping;
     this.#changes = new MemberChanges(memberLab(lab, seenStreams));
     this.#operation.set(null);
-    // Finish an interrupted removal during the start. A Raft group that still counts the removed node may have no
-    // majority until then.
+    // Finish an interrupted node removal while the lab is still starting. Until the removal is finished, a Raft group
+    // that still counts the removed node may have no majority.
     this.#finishing = this.#changes.finishRemoval({ by: 'supervisor', signal: stopping.signal }).then(
       (node) => {
         if (node === null) return;
@@ -122,7 +122,10 @@ export class MemberService {
     );
   }
 
-  /** Dismisses the notice that asks to repeat an interrupted change, once the change is done or its node has left. */
+  /**
+   * Dismisses the notice that asks the user to repeat an interrupted change. That notice is outdated once the change is
+   * done, or its node has left the lab.
+   */
   #dismissInterrupted(done: MemberChange): void {
     const { status } = this.#options.lab;
     const outdated =

@@ -6,7 +6,7 @@ const UTF8 = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
 interface Content {
   headers: readonly (readonly [string, string])[];
-  /** Base64. */
+  /** The payload in base64. */
   payload: string;
 }
 
@@ -19,7 +19,10 @@ export function textOf(payload: string): string | null {
   }
 }
 
-/** The headers and the payload of a message, indented. Control characters are shown, so that they cannot act on the terminal. */
+/**
+ * Formats the headers and the payload of a message as indented lines. Control characters are made visible, so that the
+ * terminal does not execute them.
+ */
 export function contentLines({ headers, payload }: Content, style: Style): string[] {
   const text = textOf(payload);
   const size = formatBytes(Buffer.byteLength(payload, 'base64'));

@@ -102,7 +102,10 @@ function requireOrdered(command: Command): void {
   if (since > until) refuse('the time of --since is after the time of --until');
 }
 
-/** Prints the parsed times with their dates, because a time of day that is later than now means yesterday. */
+/**
+ * Prints how `--since` and `--until` were understood, with the date. A time of day that is later than now means
+ * yesterday, which may surprise the user.
+ */
 function remarkTimes({ out }: Cli, { since, until }: Options): void {
   const times = Object.entries({ since, until }).flatMap(([name, time]) =>
     time === undefined ? [] : `${name} ${formatDateAndClock(time)}`,
@@ -122,7 +125,8 @@ async function rangeOf(
   const from = Math.max(1, first, options.since === undefined ? (options.from ?? 1) : await firstAt(options.since));
   const to = Math.min(last, options.until === undefined ? (options.to ?? last) : (await firstAt(options.until)) - 1);
   if (options.last === undefined) return { stream, filter, from, to };
-  // Sequences have gaps, so the start of the newest messages is found by counting backwards.
+  // Find the first of the last N messages by counting backwards. Subtracting N would not work, because sequences have
+  // gaps.
   let start = to + 1;
   for (let left = options.last, seq = to; left > 0 && seq >= from;) {
     const limit = Math.min(left, PAGE);
@@ -144,9 +148,9 @@ async function rangeOf(
 }
 
 /**
- * Prints the messages of a range, and returns their number.
+ * Prints the messages of a range, and returns how many it printed.
  *
- * @param onPrinted gets each printed message, so that a caller can go on after a failed read
+ * @param onPrinted called with each printed message, so that the caller knows where to resume after a failed read
  */
 async function print(
   { host }: Lab,

@@ -7,8 +7,8 @@ import { arrivalsOf, type Arrival } from '#features/stream/model/arrivals.ts';
 import type { StreamDetail } from '#features/stream/model/stream.ts';
 
 /**
- * The most bytes that a stream stores for a message besides subject and payload: its record, and the headers of a
- * republish or a source.
+ * An upper bound for the bytes that a stream stores for a message besides its subject and payload. It covers the
+ * storage record, and the headers that a republish or a source adds.
  */
 const OVERHEAD_BYTES = 300;
 
@@ -59,8 +59,8 @@ export async function limitLosses(lab: Lab, cli: Cli, subjects: readonly string[
 }
 
 /**
- * Returns the non-empty streams that pass `isAtRisk` and would store messages from these subjects. Leaves out streams
- * that do not respond, because the publish itself reports that.
+ * Returns the non-empty streams that pass `isAtRisk` and would store messages from these subjects. Leaves out a stream
+ * that does not respond, because the publish will then report the error.
  */
 async function reachedStreams(
   lab: Lab,

@@ -151,8 +151,8 @@ function draftOf(subject: string, options: Options): PublishDraft {
 }
 
 /**
- * Reads the file as base64. A large file is checked against the server's limit first, because it can also be too large
- * for Jetlab.
+ * Reads the file as base64. A large file is first checked against max_payload here, because it may be too large even to
+ * send to the host for that check.
  */
 async function readBody(lab: Lab, path: string): Promise<string> {
   const file = readBytes(path, PAYLOAD_FILE);
@@ -218,7 +218,9 @@ async function sendMany(lab: Lab, cli: Cli, plan: PublishPlan): Promise<void> {
   if (run.refused + run.indeterminate > 0) process.exitCode ??= EXIT.refused;
 }
 
-/** Rewrites an error to name the CLI option, because the host names the form field: `options.ttl`. */
+/**
+ * Rewrites an error so that it names the CLI option (`--ttl`). The host's error names the form field (`options.ttl`).
+ */
 function namingOption(error: unknown): unknown {
   if (!isJetlabError(error, 'invalid-config')) return error;
   const name = error.details.field?.replace(/^options\./, '') ?? '';

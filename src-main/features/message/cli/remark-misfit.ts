@@ -6,8 +6,8 @@ import { formatMisfit } from '../model/format-schema.ts';
 const MAX_BYTES = 600_000;
 
 /**
- * Warns if a payload does not match the schema of its subject. It is sent anyway, because users test with wrong
- * payloads.
+ * Warns if a payload does not match the schema of its subject. The message is still sent, because users send wrong
+ * payloads on purpose in tests.
  */
 export async function remarkMisfit(
   { out }: Cli,

@@ -47,7 +47,8 @@ export function subscribeCommand(command: Command, cli: () => Cli): void {
           left -= printed;
           if (hasMore || left === 0) continue;
         } catch (error) {
-          // Drop a session that the host closed when the lab stopped, so that the next round opens a new one.
+          // The host closes a session when the lab stops. Forget that session, so that the next iteration opens a new
+          // one.
           if (isJetlabError(error, 'live-session-unknown')) {
             session?.unwatch();
             session = null;
@@ -91,7 +92,7 @@ async function printNext(
   return { printed: messages.length, hasMore: session.next < end };
 }
 
-/** Prints the subject and the payload's first line together, then its other lines and the headers. */
+/** Prints the subject and the payload's first line on one line, then the rest of the payload and the headers. */
 function printMessage({ out }: Cli, { row, headers, payload }: OutputOf<'live.message'>): void {
   const text = textOf(payload);
   // The field `headers` stays the number of headers, because scripts rely on that. The list is `headerList`.

@@ -34,7 +34,10 @@ export const live = {
   /** Clears the session's buffered messages. The counters continue. */
   'live.clear': command({ effect: 'read', input: z.object({ id: LiveId }), output: nothing }),
   'live.status': topic({ past: 'none', params: z.object({ id: LiveId }), value: LiveStatus }),
-  /** Returns the session's buffered messages that match its filter, as rows: from an index on, or the newest ones. */
+  /**
+   * Returns the session's buffered messages that match its filter, as rows. The caller asks either for the rows from a
+   * given index, or for the newest rows.
+   */
   'live.rows': command({
     effect: 'read',
     input: z.object({
@@ -49,7 +52,10 @@ export const live = {
     input: z.object({ id: LiveId, index: z.number().int().min(0) }),
     output: LiveMessage,
   }),
-  /** Returns whole messages from an index on: at least one if there is any, and about 1 MiB of them at most. */
+  /**
+   * Returns complete messages, starting at row index `from`. Returns at most about 1 MiB, but always at least one
+   * message if there is any.
+   */
   'live.messages': command({
     effect: 'read',
     input: z.object({ id: LiveId, from: z.number().int().min(0), count: z.number().int().min(1).max(500) }),

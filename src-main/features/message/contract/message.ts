@@ -30,7 +30,9 @@ export const message = {
       filter: SubjectFilter,
       limit: z.number().int().min(1).max(500),
       columns: z.array(z.string().max(200)).max(8),
-      /** Whether rows include a `preview`; otherwise it is `null`. Previews make up half the size of a page. */
+      /**
+       * Whether rows include a `preview` of the payload. If not, `preview` is `null`, which halves the size of a page.
+       */
       withPreview: z.boolean(),
     }),
     output: MessagePage,
@@ -76,8 +78,8 @@ export const message = {
     output: z.null(),
   }),
   /**
-   * Returns the id of the search, or why the query is not valid. The search runs in the host; watch it with
-   * `message.search`.
+   * Starts a search in the host and returns its id, or the reason why the query is invalid. The topic `message.search`
+   * reports the progress.
    */
   'message.startSearch': command({
     effect: 'read',

@@ -16,7 +16,10 @@ export const payload = {
       source: PayloadSource,
       form: z.union([PayloadForm, z.literal('auto')]),
       packing: z.union([Packing, z.literal('auto')]),
-      /** Spaces per level for nested formats. 0 means one line (for JSON: the stored text). */
+      /**
+       * The number of spaces per nesting level. 0 puts everything on one line, except that JSON is shown exactly as
+       * stored.
+       */
       indent: z.number().int().min(0).max(8),
       type: TypeName,
       maxChars: z.number().int().min(1).max(4_000_000),
@@ -35,8 +38,8 @@ export const payload = {
     output: z.object({ base64: z.string(), size: z.number() }),
   }),
   /**
-   * Validates a payload against the schema of its subject; `null` if there is none. With `hasFields`, template fields
-   * are filled in first.
+   * Validates a payload against the schema of its subject; `null` if the subject has no schema. With `hasFields`,
+   * template fields such as `{{n}}` are filled in first.
    */
   'payload.check': command({
     effect: 'read',
@@ -56,7 +59,8 @@ export const payload = {
     output: z.string().nullable(),
   }),
   /**
-   * Validates published messages while a window subscribes: against all known schemas, or only against those in `only`.
+   * Validates each published message for as long as a window watches this topic. Uses the schemas in `only`, or all
+   * known schemas if `only` is `null`.
    */
   'payload.traffic': topic({ past: 'none', params: z.object({ only: JsonSchemas.nullable() }), value: TrafficCheck }),
   /** The .proto files kept in the workspace. */

@@ -13,7 +13,10 @@ import {
 const nothing = z.null();
 
 export const publish = {
-  /** Returns the server's current size limit and version, for `checkPublish`. The input is the size of the message. */
+  /**
+   * Returns the server's current max_payload and version, which `checkPublish` needs. `bytes` is the size of the
+   * message to be published.
+   */
   'publish.place': command({
     effect: 'read',
     input: z.object({ bytes: z.number().nonnegative() }),
@@ -29,15 +32,15 @@ export const publish = {
     output: PublishResult,
   }),
   /**
-   * Sends a request, and collects its answers until the timeout. `leftOut` counts those after the first 1,000.
-   * `failure` is set if the request could not be sent or had no responders.
+   * Sends a request, and collects replies until the timeout. Returns the first 1,000 replies; `leftOut` counts the
+   * rest. `failure` is set if the request could not be sent or had no responders.
    */
   'publish.gather': command({
     effect: 'write',
     input: PublishDraft,
     output: z.object({ replies: z.array(Reply), leftOut: z.number(), failure: PublishResult.nullable() }),
   }),
-  /** Publishes all messages or none, in one stream (2.12). */
+  /** Publishes an atomic batch to one stream: either all messages are stored or none. Needs nats-server 2.12. */
   'publish.batch': command({
     effect: 'write',
     input: z.object({ messages: z.array(PublishDraft).min(2).max(1_000) }),

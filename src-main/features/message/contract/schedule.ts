@@ -6,9 +6,9 @@ const stream = z.string().min(1).max(255);
 
 export const schedule = {
   /**
-   * Lists the schedules of a stream, the next to fire first. The server has no such list, so Jetlab reads the first
-   * message of each subject, up to a limit. `unread` counts the subjects beyond that limit; `filter` narrows the
-   * subjects to read.
+   * Lists the message schedules of a stream, sorted by when they fire next. The server has no such list, so Jetlab
+   * reads the first message of each subject that matches `filter`. The number of subjects read is limited, and `unread`
+   * counts the rest.
    */
   'schedule.list': command({
     effect: 'read',

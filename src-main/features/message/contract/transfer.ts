@@ -44,7 +44,7 @@ export const transfer = {
     input: z.object({
       file: FileName,
       stream: z.string().min(1),
-      /** Leaves out headers that control the server: expectations, rollups, schedules, batches, TTL. */
+      /** Whether to drop the headers that the server acts on: expectations, rollups, schedules, batches and TTL. */
       leaveOutActing: z.boolean(),
       /**
        * Generates each message id from the file and the line number, so that importing the file again within the

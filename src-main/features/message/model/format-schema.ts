@@ -16,8 +16,8 @@ export function schemaName({ from, type }: SchemaVerdict): string {
 }
 
 /**
- * Returns the subject under which a bucket stores a key. The schemas for a bucket's values are matched against this
- * subject.
+ * Returns the subject under which a bucket stores a key. Jetlab uses this subject to find the schema for the key's
+ * value.
  */
 export function subjectOfKey(bucket: string, key: string): string {
   return `$KV.${bucket}.${key}`;

@@ -46,7 +46,9 @@ export const LiveSourceState = z.object({
   source: LiveSource,
   received: z.number(),
   perSecond: z.number(),
-  /** Number of messages for each member of the queue group; one entry without a group. */
+  /**
+   * The number of messages that each member of the queue group has received. Without a queue group, it has one entry.
+   */
   members: z.array(z.number()),
   /** Why there are no messages, if known. */
   problem: z.string().nullable(),
@@ -85,8 +87,8 @@ export const LiveStatus = z.object({
   /** Messages in each of the last 60 seconds, oldest first. */
   history: z.array(z.number()),
   /**
-   * The buffered messages that match the filter have the row indexes from `first` up to, but not including, `end`. Both
-   * only grow.
+   * The range of row indexes of the buffered messages that match the filter: `first` inclusive, `end` exclusive.
+   * Neither number ever decreases.
    */
   view: z.object({ first: z.number(), end: z.number(), isComplete: z.boolean() }),
   subjects: z.object({
@@ -148,7 +150,7 @@ export const LiveExchange = z.object({
 });
 export type LiveExchange = z.infer<typeof LiveExchange>;
 
-/** A queue group of any application, from the servers' list of subscriptions. */
+/** A queue group as the servers list it among their subscriptions. Its members can belong to any application. */
 export const QueueGroup = z.object({
   subject: z.string(),
   group: z.string(),
@@ -158,7 +160,7 @@ export const QueueGroup = z.object({
       cid: z.number(),
       sid: z.string(),
       name: z.string().nullable(),
-      /** Messages for this member since it subscribed. */
+      /** The number of messages that this member has received since it subscribed. */
       messages: z.number(),
       isOwn: z.boolean(),
     }),

@@ -1,10 +1,10 @@
 /**
- * Message templates: texts with fields that get a new value for each message, such as `{{uuid}}`, `{{n}}` and `{{choice
- * red green}}`. A backslash before the braces keeps them as text. The caller provides randomness and time, so the same
- * message can be created again.
+ * Message templates: texts with fields that get a new value for each message, such as `{{uuid}}`, `{{n}}` and
+ * `{{choice red green}}`. A backslash before the braces makes them literal text. The caller provides the random numbers
+ * and the time, so that it can reproduce a message.
  */
 export interface TemplateProblem {
-  /** Position of the field in characters. */
+  /** The offset in the template at which the invalid field starts, in characters. `to` is where it ends. */
   from: number;
   to: number;
   text: string;
@@ -156,7 +156,10 @@ function sized(given: readonly string[], length: number, alphabet: string): Part
   );
 }
 
-/** Builds the text in blocks, because a string for each character is many times slower. */
+/**
+ * Returns `size` random characters from `alphabet`. Converts them to a string in blocks, because appending single
+ * characters is many times slower.
+ */
 function randomText(alphabet: string, size: number, random: () => number): string {
   const letters = Uint8Array.from(alphabet, (letter) => letter.charCodeAt(0));
   const codes = new Uint8Array(size);

@@ -15,9 +15,12 @@ export const MessageRow = z.object({
   size: z.number(),
   headers: z.number().int(),
   headerBytes: z.number(),
-  /** The first characters as one line; `null` if the bytes are not text. */
+  /** The first characters of the payload as one line; `null` if the payload is not text. */
   preview: z.string().nullable(),
-  /** The text for each selected column; `null` if its path finds nothing. */
+  /**
+   * For each column that the user has added, the value that its JSONPath selects in the payload; `null` if it selects
+   * nothing.
+   */
   columns: z.array(z.string().nullable()),
   /** Why the payload does not match the schema of its subject; missing if no mismatch is known. */
   misfit: z.string().optional(),
@@ -66,10 +69,12 @@ export const StreamFacts = z.object({
   keeps: z.enum(['sealed', 'deny_delete', 'mirror']).nullable(),
   leader: NodeName.nullable(),
   replicas: z.array(NodeName),
-  /** `false`: there is no leader, and the figures are the last known ones of a replica. */
+  /**
+   * Whether the figures come from the stream's leader. Without a leader, they are the last known figures of a replica.
+   */
   isLive: z.boolean(),
   positions: z.array(ConsumerPosition),
-  /** The number of further consumers that `positions` leaves out, because its length is limited. */
+  /** The number of consumers that are missing from `positions`, because that list has a maximum length. */
   morePositions: z.number().int(),
 });
 export type StreamFacts = z.infer<typeof StreamFacts>;
@@ -129,7 +134,7 @@ export const SearchState = z.object({
   total: z.number(),
   /** The next sequence to check. */
   nextSeq: z.number(),
-  /** The exact number of matches. `rows` holds only the first ones. */
+  /** The exact number of matches. `rows` may hold only the first of them. */
   found: z.number(),
   rows: z.array(MessageRow),
   /** Messages whose payload could not be checked (not JSON, or larger than 4 MB). */

@@ -1,6 +1,6 @@
 import { patternAccepts } from './token-pattern.ts';
 
-/** Returns an index from 0 to `from - 1`. */
+/** Picks an index from 0 to `from - 1`. */
 type Pick = (from: number) => number;
 /** How many repetitions a sample may have beyond the minimum that a quantifier requires. */
 const MORE = 3;
@@ -9,8 +9,8 @@ const CLASSES: Record<string, string> = { d: '0123456789', w: 'abcdefghijklmnopq
 const ANY = 'abcdefghijklmnopqrstuvwxyz0123456789';
 
 /**
- * Generates a token for a regular expression from its parts: letters, classes, groups, alternatives and repetitions.
- * `null` if the expression has other parts, or if the result does not match.
+ * Generates a sample text that matches a regular expression. Supports literals, character classes, groups, alternatives
+ * and repetitions. Returns `null` if the expression uses anything else, or if the generated text does not match.
  */
 export function patternSample(pattern: string, random: () => number): string | null {
   const text = new Reader(pattern, (from) => Math.min(from - 1, Math.floor(random() * from))).whole();

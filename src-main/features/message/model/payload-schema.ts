@@ -24,10 +24,13 @@ export const SchemaVerdict = z.object({
 });
 export type SchemaVerdict = z.infer<typeof SchemaVerdict>;
 
-/** A field of a JSON Schema, for forms and completion. In a list of fields, an object is followed by its own fields. */
+/**
+ * One field of a JSON Schema, for forms and completion. Nested fields form a flat list, in which the fields of an
+ * object come right after that object.
+ */
 export const SchemaField = z.object({
   path: z.array(z.string()),
-  /** `json` is anything else, such as a list. */
+  /** The field's type. `json` stands for every type that is not listed here, such as an array. */
   type: z.enum(['string', 'number', 'integer', 'boolean', 'object', 'json']),
   isRequired: z.boolean(),
   choices: z.array(z.json()),

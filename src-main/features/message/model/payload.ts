@@ -1,11 +1,14 @@
 import { z } from 'zod';
 
 /**
- * The source of the bytes: the request itself, or a stream from which the host reads them (a KV revision is the message
- * with that sequence).
+ * Where a payload's bytes come from: the call to the host contains them, or the host reads them from a stream. To read
+ * a KV revision, use the revision as the sequence.
  */
 export const PayloadSource = z.discriminatedUnion('at', [
-  /** The bytes in the request itself, which is limited to a million bytes. Larger payloads are read from the stream. */
+  /**
+   * The call to the host contains the bytes. A call is limited to a million bytes, so a larger payload must be read
+   * from its stream.
+   */
   z.object({ at: z.literal('inline'), base64: z.string().max(900_000) }),
   z.object({ at: z.literal('message'), stream: z.string(), seq: z.number().int().positive() }),
 ]);
@@ -25,15 +28,18 @@ export const DecodedPayload = z.object({
   text: z.string(),
   /** Set if `text` does not show the whole payload. */
   isCut: z.boolean(),
-  /** Bytes as stored. */
+  /** The size of the payload as stored, in bytes, before any decompression. */
   size: z.number(),
   /**
-   * The size after unpacking; `null` if the payload was not compressed. If unpacking stopped at the size limit,
+   * The size after decompression; `null` if the payload was not compressed. If decompression stopped at the size limit,
    * `isUnpackedCut` is set.
    */
   unpackedSize: z.number().nullable(),
   isUnpackedCut: z.boolean(),
-  /** Why the payload does not have the chosen format. `text` then shows as much as possible. */
+  /**
+   * Why the payload is not valid in the chosen format; `null` if it is valid. With a problem, `text` shows as much as
+   * possible.
+   */
   problem: z.string().nullable(),
 });
 export type DecodedPayload = z.infer<typeof DecodedPayload>;

@@ -1,11 +1,11 @@
 import { z } from 'zod';
 
-/** Why a schedule will never fire, or may not. */
+/** Why a message schedule will never fire, or is at risk of never firing. */
 export const ScheduleLoss = z.object({
   cause: z.enum(['expires', 'acked', 'no-interest', 'overwritten']),
   /**
-   * `critical` if the loss is certain, `warning` if it is possible, and `info` if the stream's consumers seem to be set
-   * up to prevent it.
+   * `critical` if the schedule will certainly not fire, and `warning` if it may not. `info` if it may not, but the
+   * stream's consumers seem to be set up to keep it stored.
    */
   severity: z.enum(['critical', 'warning', 'info']),
   /** A sentence about the schedule: "It will not fire: …". */

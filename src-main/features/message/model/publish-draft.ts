@@ -26,7 +26,7 @@ export const PublishDraft = z.object({
    */
   how: z.enum(['jetstream', 'core', 'request']),
   timeoutMs: z.number().int().min(10).max(120_000),
-  /** Reply subject; only for core. */
+  /** The reply subject. Used only if `how` is `core`. */
   reply: z.string().max(4_096),
   options: z.object({
     messageId: z.string().max(1_024),
@@ -43,7 +43,7 @@ export const PublishDraft = z.object({
     scheduleTarget: z.string().max(4_096),
     scheduleTtl: z.string().max(64),
     rollup: z.enum(['', 'sub', 'all']),
-    /** For counters: `+1`, `-5`. */
+    /** The amount to add to a counter in a counter stream, such as `+1` or `-5`. */
     increment: z.string().max(64),
   }),
 });
@@ -92,8 +92,8 @@ export function checkPublish(draft: PublishDraft, context: PublishCheckContext):
 }
 
 /**
- * Explains why consumers will get fewer scheduled messages than were acked; `null` if they get all. A stream keeps one
- * schedule for each subject, so several on the same subject replace each other.
+ * Returns a warning if the draft was published several times as a schedule on one subject; otherwise `null`. A stream
+ * keeps only one schedule per subject, so only the last one fires although all were acked.
  */
 export function whyFewerCome(draft: PublishDraft, acked: number): string | null {
   const { subject, how } = draft;

@@ -13,7 +13,10 @@ const StoredAck = z.object({
   value: z.string().nullable(),
   /** Number of messages in the atomic batch. */
   batchCount: z.number().nullable(),
-  /** The retention of the stream has already deleted the message; missing if it has not, or if that was not checked. */
+  /**
+   * Set if the stream's retention policy has already deleted the message. Missing if the message is still stored, or if
+   * Jetlab did not check.
+   */
   isGone: z.literal(true).optional(),
   /** The TTL that the server applied, if it differs from the publisher's. */
   ttl: z.string().optional(),
@@ -38,11 +41,11 @@ export const PublishResult = z.discriminatedUnion('at', [
     ackOf: z.string().optional(),
     /** The number of further replies that arrived soon after this one; missing if Jetlab did not wait for them. */
     others: z.number().int().optional(),
-    /** The headers of the first few further replies; missing if there are none. */
+    /** The headers of the first few replies that arrived after this one; missing if no more arrived. */
     otherHeaders: z.array(z.array(z.tuple([z.string(), z.string()]))).optional(),
   }),
   z.object({ at: z.literal('refused'), tookMs: z.number(), error: ErrorValue }),
-  /** No answer, so the message may be stored or not. */
+  /** No response arrived, so it is unknown whether the message was stored. */
   z.object({ at: z.literal('indeterminate'), tookMs: z.number(), reason: z.string() }),
 ]);
 export type PublishResult = z.infer<typeof PublishResult>;

@@ -6,8 +6,8 @@ import type { ScheduleLoss } from './pending-schedule.ts';
 
 /*
  * Predicts whether a stream removes a schedule before it fires. A schedule is a message, and fires only while that
- * message is stored. The rules were measured on nats-server 2.15.1; `schedules.server.test.ts` compares them with the
- * server.
+ * message is stored. The rules in this file come from experiments with nats-server 2.15.1, and
+ * `schedules.server.test.ts` checks them against a running server.
  */
 
 /** A consumer with its subject filters. Without a filter it gets every subject. */

@@ -43,9 +43,10 @@ export function isSchedule(text: string): boolean {
 }
 
 /**
- * When a schedule fires next, in UTC; `null` if its text is not valid. A time in the past means at once.
+ * Returns when a schedule fires next, with cron fields read as UTC; `null` if its text is not valid. A result in the
+ * past means that it fires at once. All times are milliseconds since the epoch.
  *
- * @param since when it was stored, or was due last. All times are milliseconds since the epoch
+ * @param since when the schedule was stored, or was last due
  */
 export function nextTime(text: string, since: number, now: number): number | null {
   if (!isSchedule(text)) return null;
@@ -77,8 +78,8 @@ function nextOfCron(text: string, now: number): number | null {
 }
 
 /**
- * Whether both the day of the month and the day of the week must match. That is so only if one of the two is a star;
- * otherwise cron fires when either matches.
+ * Whether both the day of the month and the day of the week must match. Cron requires that if at least one of the two
+ * fields is `*`. Otherwise it fires when either matches.
  */
 function needsBothDays(parts: readonly string[]): boolean {
   return [parts[3], parts[5]].some((part) => /(^|,)[*?](\/1)?(,|$)/.test(part ?? ''));

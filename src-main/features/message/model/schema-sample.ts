@@ -23,8 +23,8 @@ const FORMATS: Record<string, string> = {
 };
 
 /**
- * Returns a value that fits a JSON Schema. It follows types, enums, bounds, formats, patterns and references, and the
- * first alternative of a choice. It does not follow `not` and conditions.
+ * Returns a sample value for a JSON Schema. It respects types, enums, bounds, formats, patterns and `$ref`, and takes
+ * the first alternative of `oneOf` or `anyOf`. It ignores `not` and conditions such as `if`.
  *
  * @param named the schemas of the design, which `#/components/schemas/NAME` refers to
  */

@@ -7,8 +7,8 @@ const KEPT = 200;
 const known = new Map<string, RE2JS | string>();
 
 /**
- * Whether the whole token matches the regular expression of a `pattern` placeholder; `null` if the expression is not
- * valid. Uses RE2, whose time grows only with the length of the token, so no expression can block Jetlab.
+ * Whether the whole subject token matches the regular expression; `null` if the expression is not valid. Uses RE2,
+ * whose matching time is linear in the length of the token, so no expression can block Jetlab.
  */
 export function patternAccepts(pattern: string, token: string): boolean | null {
   const read = readPattern(pattern);

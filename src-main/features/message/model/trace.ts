@@ -2,7 +2,7 @@ import { z } from 'zod';
 import { NodeName } from '#domain/lab/node.ts';
 import { PublishResult } from './publish.ts';
 
-/** What one server did with the message, in order (message tracing, nats-server 2.11). */
+/** One thing that a server did with a traced message (message tracing, nats-server 2.11). */
 export const TraceStep = z.discriminatedUnion('at', [
   /** The message arrived: from a client, over a route, or from JetStream. */
   z.object({
@@ -46,7 +46,10 @@ export const TraceReport = z.discriminatedUnion('at', [
   z.object({ at: z.literal('unsupported'), version: z.string() }),
   z.object({
     at: z.literal('traced'),
-    /** `true`: nothing was stored or delivered. This is the path that the message would take. */
+    /**
+     * Whether the message was only traced, and neither stored nor delivered. The hops then show the path that it would
+     * take.
+     */
     isOnlyTraced: z.boolean(),
     tookMs: z.number(),
     hops: z.array(TraceHop),
@@ -60,7 +63,10 @@ export const TraceReport = z.discriminatedUnion('at', [
       z.object({
         name: z.string(),
         filters: z.array(z.string()),
-        /** `delivered` to a client, or still waiting; `null` if nothing was stored. */
+        /**
+         * Whether the consumer has `delivered` the message, still has it `pending`, or is `paused`; `null` if the
+         * message was not stored.
+         */
         state: z.enum(['delivered', 'pending', 'paused']).nullable(),
       }),
     ),

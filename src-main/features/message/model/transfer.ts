@@ -16,7 +16,7 @@ export const ImportReport = z.object({
   notTaken: z.number(),
   /** Headers that control the server, such as Nats-Rollup, and how many messages have them. */
   acting: z.array(z.object({ header: z.string(), messages: z.number() })),
-  /** Fields that an import leaves out, and how many messages have them. */
+  /** The fields in the file that an import ignores, and how many messages have them. */
   others: z.array(z.object({ field: z.string(), messages: z.number() })).default([]),
 });
 export type ImportReport = z.infer<typeof ImportReport>;

@@ -26,7 +26,10 @@ export interface DirectRead {
   by: 'replica' | 'leader';
   /** The server that received the request. It responds itself if it has a replica. */
   server: string | null;
-  /** `false` if a server found no message and there is no leader to confirm that. */
+  /**
+   * Whether the result is certain. It is uncertain only if a server answered "not found" and no leader could confirm
+   * that.
+   */
   isSure: boolean;
 }
 
@@ -47,16 +50,16 @@ const SILENCE_MS = 5_000;
 const TRIES = 3;
 
 /**
- * Reads without a consumer (ADR-31, DIRECT.GET). Send direct reads through this function, because it checks who
- * responded. A response from a replica of the stream is accepted. A mirror may have a filter or be late, so after a
- * response from a mirror another server is asked. A "not found" response does not name its sender, so the leader is
- * asked to confirm it.
+ * Reads messages with a direct get (ADR-31, DIRECT.GET). Send all direct reads through this function, because it checks
+ * who responded. It accepts a response from a replica of the stream. If a mirror responds, it asks another server,
+ * because a mirror may be filtered or behind. A "not found" response does not name its sender, so the leader is asked
+ * to confirm it.
  *
  * If a server fails in the middle of a batch, the read ends early with `pending: null`.
  *
  * @param first the nodes to ask first
- * @throws JetlabError `no-leader` if direct reads of the stream have no responders: they are off, or no replica is
- *   running; `server-timeout`, `server-refused`, `no-server`
+ * @throws JetlabError `no-leader` if nobody responds, because `allow_direct` is off or no replica is running;
+ * `server-timeout`, `server-refused`, `no-server`
  */
 export async function readDirectly(
   servers: Servers,
@@ -120,8 +123,8 @@ function ask(
     callback(error, message) {
       if (error) return fail(error);
       lastReceivedAt = performance.now();
-      // After the first message, treat anything with a payload as a message, without parsing its headers, which is the
-      // slowest part. A status never has a payload.
+      // After the first message, skip parsing the headers, which is the slowest part. A response with a payload must be
+      // a stored message, because a status response never has one.
       if (count > 0 && message.data.length > 0) return take(message);
       const { headers } = message;
       // Recognise a message by its sequence header, because a stored message can have a status header of its own.
@@ -142,8 +145,8 @@ function ask(
       }
     },
   });
-  // Start the timer only after subscribing. If subscribing threw, an earlier timer would reject a promise that nobody
-  // awaits, and that would end Jetlab.
+  // Start the timer only after subscribing. If the timer were already running when subscribing throws, it would reject
+  // a promise that nobody awaits, and that would crash the process.
   const timer = setInterval(() => {
     if (!isLive()) fail(natsError('server-disconnected', context));
     if (performance.now() - lastReceivedAt > silenceMs)
@@ -187,7 +190,10 @@ export interface Batch extends DirectRead {
   messages: StoredMessage[];
 }
 
-/** Reads consecutive messages. An empty batch means that there are none. @throws like `readDirectly` */
+/**
+ * Reads a batch of consecutive messages with a direct get. An empty batch means that no message matches. Throws the
+ * same errors as `readDirectly`.
+ */
 export async function readBatch(
   servers: Servers,
   stream: string,
@@ -213,8 +219,8 @@ const DIRECT_HEADERS = new Set([
 
 /**
  * Converts the response to a direct read into a stored message; `null` if the response is not a message. The server
- * adds its headers after those of the message, so if a name occurs in both, the last one is the server's. Makes only
- * one pass over the headers, because a page has hundreds of messages.
+ * appends its headers to the message's own, so the last value of a repeated name is the server's. Makes only one pass
+ * over the headers, because a page has hundreds of messages.
  */
 export function storedMessage(headers: MsgHdrs | undefined, data: Uint8Array): StoredMessage | null {
   if (!headers) return null;

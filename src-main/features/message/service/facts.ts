@@ -9,9 +9,9 @@ import type { ConsumerPosition, StreamFacts } from '../model/message.ts';
 const MAX_POSITIONS = 200;
 
 /**
- * Returns the facts about a stream from the last responses of the monitor ports, so that a stream without a leader
- * cannot delay the list. Uses the leader's response, or that of the replica with the most messages. `null` if no
- * responding node has the stream.
+ * Returns a stream's state and settings from the last responses of the monitor ports. It sends no request, so a stream
+ * without a leader cannot delay the message list. Uses the leader's response, or else that of the replica with the most
+ * messages. Returns `null` if no responding node has the stream.
  */
 export function streamFacts(
   stream: string,
@@ -45,7 +45,8 @@ export function streamFacts(
 }
 
 /**
- * Updates the facts with the leader's latest response. `known` is `null` for a stream that is newer than the last poll.
+ * Updates a stream's polled state (`known`) with a fresh stream info from its leader. `known` is `null` for a stream
+ * that was created after the last poll.
  */
 export function withDetail(known: StreamFacts | null, { config, created, state }: StreamDetail): StreamFacts {
   return {

@@ -3,8 +3,8 @@ import { isJetlabError, JetlabError } from '#domain/errors.ts';
 import type { DirectQuery, Servers, StoredMessage } from './stored-message.ts';
 
 /**
- * Reads one message from the stream's leader (MSG.GET), so the answer is current. Each message needs a request. `null`
- * if there is none.
+ * Reads one message from the stream's leader (MSG.GET), so the result is current. Returns `null` if no message matches.
+ * This API has no batches: each message needs its own request.
  *
  * @throws JetlabError `stream-not-found`, `no-leader`, `server-timeout`, `no-server`
  */

@@ -41,7 +41,7 @@ export class MessageService {
   readonly #searches: Searches;
   readonly #watched = new Map<string, Cell<StreamFacts | null>>();
 
-  /** @param options.searchEntry the file of the search thread */
+  /** @param options.searchEntry the entry file of the worker thread that runs searches */
   constructor(options: {
     target: Target;
     schemas: () => SchemaRegistry;
@@ -140,15 +140,15 @@ export class MessageService {
 
   /**
    * Reads the stream's current state from its leader, because the polled state (`#facts`) is seconds old, and on remote
-   * servers up to minutes. Falls back to the polled state in two cases: if the stream has no leader but a replica can
-   * still be read, and if the login may only list streams.
+   * servers up to minutes. Falls back to the polled state if the stream has no leader, or if the login may list streams
+   * but not read their info.
    *
    * @throws JetlabError `stream-not-found`
    */
   async #presentFacts(stream: string): Promise<StreamFacts | null> {
     const known = this.#facts(stream);
-    // Skip the request only if the stream is known to be down. A stream without a known leader may have elected one
-    // since.
+    // Skip the request only if the stream is known to be down. A stream that had no leader at the last poll may have
+    // elected one since.
     if (whyDown(this.#target.status.groups.value, stream) !== null) return known;
     try {
       return withDetail(known, await readStream(this.#target.run.account, stream));
@@ -188,7 +188,10 @@ export class MessageService {
     return page;
   }
 
-  /** Reads from a replica if the stream allows it, otherwise each message from the leader. */
+  /**
+   * Runs `read` with a reader that uses direct gets, if the stream allows them. Otherwise the reader asks the leader
+   * for each message.
+   */
   async #read<T>(
     facts: StreamFacts | null,
     read: (reader: StreamReader) => Promise<T>,

@@ -13,7 +13,7 @@ export interface ReadMessage {
   seq: number;
   /** Milliseconds since the epoch. */
   time: number;
-  /** How many messages were left when the server sent this one. */
+  /** The number of matching messages that were still undelivered when the server sent this one. */
   pending: number;
   headers: MsgHdrs | undefined;
   /** Empty if the reader asked only for headers. */
@@ -22,8 +22,8 @@ export interface ReadMessage {
 
 export interface ReaderOptions {
   /**
-   * Returns the current connection to the account, or a variant that uses the reader's own connection. May throw if the
-   * lab is not running.
+   * Returns the current account session. A caller can override its `pick` to choose the connection that receives the
+   * messages. May throw if the lab is not running.
    */
   account: () => Pick<AccountSession, 'api' | 'pick'>;
   stream: string;
@@ -32,9 +32,9 @@ export interface ReaderOptions {
   headersOnly: boolean;
   onMessage(message: ReadMessage): void;
   /**
-   * Called when the consumer has been created. `pending` is the number of messages left, and `node` the consumer's
-   * leader. `anew`: the stream was recreated, so the reader starts from the beginning. `missed`: sequences that the
-   * stream deleted before they could be read.
+   * Called each time the consumer has been created. `pending` is the number of messages still to read, and `node` is
+   * the consumer's leader. `how` is `anew` if the stream was recreated, so that the reader starts from the beginning.
+   * `missed` is the range of sequences that the stream deleted before they could be read.
    */
   onOpen(open: {
     pending: number;
@@ -44,8 +44,9 @@ export interface ReaderOptions {
     missed: { from: number; to: number } | null;
   }): void;
   /**
-   * Called when no messages can arrive. The reader retries until it is closed. `isFinal` means that only an outside
-   * action, such as recreating the stream, can solve the problem. Each final problem is reported only once.
+   * Called when a problem keeps messages from arriving. The reader retries until it is closed. `isFinal` means that
+   * only an outside action, such as recreating the stream, can solve the problem. Each final problem is reported only
+   * once.
    */
   onProblem(error: JetlabError, isFinal: boolean): void;
 }
@@ -60,11 +61,12 @@ const CONNECTION_LOST = 'the connection was lost';
 const POLICIES = { 'last-per-subject': 'last_per_subject', all: 'all', last: 'last', new: 'new' } as const;
 
 /**
- * Reads a stream in order with its own consumer until it is closed. Never leaves out a message: after a gap in the
- * sequences, a silence or a lost connection, it recreates the consumer after the last message that it has seen.
+ * Reads a stream in order through its own consumer, until `close` is called. It never skips a message: after a gap in
+ * the sequences, missed heartbeats or a lost connection, it creates a new consumer that starts after the last message
+ * seen.
  *
- * Does not use the ordered consumer of the client library, which does not report its node, does not notice when the
- * stream was created again, and is too slow for a list of a million keys.
+ * It does not use the client library's ordered consumer. That one does not report its node, does not notice when the
+ * stream is recreated, and is too slow for a list of a million keys.
  */
 export class OrderedReader {
   readonly #options: ReaderOptions;
@@ -120,8 +122,8 @@ export class OrderedReader {
     const isFirst = this.#created === null;
     const isAnew = !isFirst && this.#created !== created;
     this.#created = created;
-    // With the policy `new`, remember where the stream ends now. Otherwise messages that arrive before a replacement
-    // consumer exists would be lost.
+    // With the deliver policy `new`, remember where the stream ends now. If the consumer is lost before its first
+    // message, its replacement starts from there and misses nothing.
     if (isFirst && from === 'new') this.#next = lastSeq + 1;
     if (isAnew) this.#next = from === 'last-per-subject' ? null : 1;
     const missed =

@@ -7,11 +7,11 @@ const MAX_MS = 10_000;
 interface Kept {
   page: MessagePage;
   at: number;
-  /** Number of deletions in the stream when the page was read. */
+  /** The stream's count of deleted messages when the page was read. The page is outdated once that count changes. */
   deleted: number;
 }
 
-/** Recently read pages, for windows that scroll back and forth. */
+/** Caches recently read pages of messages, so that scrolling back and forth in a list does not read them again. */
 export class PageCache {
   readonly #kept = new Map<string, Kept>();
 

@@ -4,7 +4,10 @@ import { readPage } from './read-page.ts';
 import type { StoredMessage } from './stored-message.ts';
 import type { StreamReader } from './stream-reader.ts';
 
-/** A stream in memory that answers like a server: forwards, only matching messages, at most `count`. */
+/**
+ * Returns a fake reader for a stream with these sequences. Like a server, it reads forwards, and returns at most
+ * `count` matching messages.
+ */
 function reader(seqs: readonly number[], matches = (_: number) => true): StreamReader & { reads: number } {
   const messages = seqs.map((seq): StoredMessage => ({
     seq,

@@ -16,7 +16,7 @@ export interface ReadPage {
   messages: StoredMessage[];
 }
 
-/** The first and last sequence of the stream before the page was read. */
+/** The first and last sequence that the stream had just before the page was read. */
 export interface Bounds {
   first: number;
   last: number;
@@ -38,7 +38,8 @@ async function readNewer(reader: StreamReader, request: PageRequest, bounds: Bou
 }
 
 /**
- * With a filter, the first range to read backwards is this many times the page size, because only some messages match.
+ * With a subject filter, a backward read first tries a range of this many times the page size, because only some
+ * messages match.
  */
 const FILTERED_STEP = 8;
 const WIDER = 8;
@@ -46,8 +47,8 @@ const WIDER = 8;
 const MAX_TRIES = 80;
 
 /**
- * Reads a page backwards. The server can only read forwards, so this searches for a start sequence `from`, and reads
- * from there to `seq`. It lowers `from` until the range has messages, and raises it again if the range has more than a
+ * Reads the page that ends at `seq`. The server can only read forwards, so this searches for a good start sequence,
+ * `from`. It lowers `from` until the range up to `seq` has messages, and raises `from` if the range has more than a
  * page. The search keeps two bounds for `from`: starting at `full` gives more than a page, and starting at `empty`
  * gives too few messages.
  */

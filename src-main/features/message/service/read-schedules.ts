@@ -15,7 +15,10 @@ import type { StoredMessage } from './stored-message.ts';
 const MAX_SUBJECTS = 5_000;
 const AT_ONCE = 32;
 
-/** Lists the stored schedules of a stream, the next to fire first. `unread` counts the subjects beyond the limit. */
+/**
+ * Lists the stored schedules of a stream, sorted by when they fire next. `unread` counts the subjects that were not
+ * checked because of `MAX_SUBJECTS`.
+ */
 export async function listSchedules(
   account: AccountSession,
   config: StreamConfig,
@@ -41,7 +44,7 @@ export async function listSchedules(
   };
 }
 
-/** The consumers whose acks remove messages from the stream: none with limits retention. */
+/** Returns the consumers whose acks remove messages from the stream. A stream with limits retention has none. */
 export async function consumersThatRemove(
   account: AccountSession,
   { name, retention = 'limits' }: StreamConfig,
@@ -52,8 +55,8 @@ export async function consumersThatRemove(
 }
 
 /**
- * Reads the schedule on a subject; `null` if there is none. It is the subject's first message, because a schedule
- * replaces all earlier ones.
+ * Reads the schedule on a subject; `null` if there is none. A schedule is always its subject's first message, because
+ * storing it removes all earlier messages on that subject.
  */
 export async function storedSchedule(
   account: AccountSession,
@@ -63,8 +66,8 @@ export async function storedSchedule(
   const message = await readFromLeader(account, stream, { seq: 1, next_by_subj: subject });
   if (message === null || headerOf(message, 'Nats-Schedule') === '') return null;
   const last = await readFromLeader(account, stream, { last_by_subj: subject });
-  // Only a plain message ends the schedule. A message that another schedule has published here has the header
-  // `Nats-Scheduler`, and does not count as plain.
+  // A later ordinary message on the subject ends the schedule. A message that another schedule has published to this
+  // subject does not; it has the header `Nats-Scheduler`.
   const isPlain = last !== null && headerOf(last, 'Nats-Schedule') + headerOf(last, 'Nats-Scheduler') === '';
   return { message, isOverwritten: isPlain };
 }
@@ -83,7 +86,7 @@ async function scheduleOn(
   const known = { subject, seq: message.seq, schedule, target };
   if (stored.isOverwritten) return { ...known, nextAt: null, loss: OVERWRITTEN };
   const [storedAt, now] = [Date.parse(message.time), Date.now()];
-  // For a repeating schedule, read the last message that it has published, which states the next time.
+  // For a repeating schedule, read the last message that it has published, which says when the schedule fires next.
   const fired = schedule.startsWith('@at ')
     ? null
     : await readFromLeader(account, config.name, { last_by_subj: target });

@@ -10,7 +10,7 @@ import type { StreamFacts } from '../model/message.ts';
 const NOT_THERE = [10043, 10057, 10037];
 
 /**
- * Deletes one message. You cannot undo this. `secure` also overwrites its bytes on disk.
+ * Deletes one message permanently. `secure` also overwrites its bytes on disk.
  *
  * @throws JetlabError `message-kept`, `message-not-found`, `stream-not-found`, `no-leader`, `server-timeout`
  */

@@ -12,7 +12,10 @@ const SHORT_AGE = 5e9;
 
 interface Case {
   config?: Partial<Pick<StreamConfig, 'max_age' | 'allow_msg_ttl' | 'retention'>>;
-  /** The last token of each consumer's filter. The first consumer acks the schedule if it gets it. */
+  /**
+   * One entry for each consumer to create: the last token of its filter. The first consumer acks the schedule message
+   * if it receives it.
+   */
   filters?: string[];
   ttl?: string;
   isOverwritten?: boolean;

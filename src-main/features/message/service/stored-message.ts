@@ -8,7 +8,7 @@ export interface StoredMessage {
   time: string;
   /** Headers of the message itself, in order; names can occur several times. */
   headers: readonly (readonly [name: string, value: string])[];
-  /** Size of the headers in the protocol. */
+  /** The size of the headers on the wire, in bytes. */
   headerBytes: number;
   data: Uint8Array;
 }

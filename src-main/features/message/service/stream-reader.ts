@@ -16,7 +16,7 @@ export interface StreamReader {
   read(stream: string, from: number, filter: string | null, count: number): Promise<Reading>;
 }
 
-/** Size limit of a page. With large messages a page is shorter. */
+/** The size limit of a page, in bytes. If messages are large, a page has fewer of them than requested. */
 const MAX_BYTES = 1_048_576;
 
 /** Reads with direct gets, which a replica answers with one batch per request. The stream needs `allow_direct`. */
@@ -92,9 +92,9 @@ export class LeaderReader implements StreamReader {
   }
 
   /**
-   * Reads these sequences, and leaves out deleted messages. The leader answers parallel requests in any order. So if
-   * one sequence was not found but a higher one was, the missing message may have been stored just after its request
-   * was answered. It is therefore requested again.
+   * Reads the messages with these sequences, leaving out deleted ones. The leader answers parallel requests in any
+   * order. So a sequence that was not found is requested again if a higher one was found: its message may have been
+   * stored between the two answers.
    */
   async #readEach(stream: string, seqs: readonly number[]): Promise<StoredMessage[]> {
     const read = (seq: number) => readFromLeader(this.#account, stream, { seq });

@@ -4,7 +4,10 @@ import type { StoredMessage } from './stored-message.ts';
 /** The limit for the payload bytes in one response. The first message is always returned, even if it is larger. */
 export const MAX_RESPONSE_BYTES = 1_048_576;
 
-/** Converts as many of the messages as fit into one response to the client, starting with the first. */
+/**
+ * Converts stored messages to the form that the host sends to clients. Takes only as many, from the first one on, as
+ * fit into one response.
+ */
 export function wholeMessages(messages: readonly StoredMessage[]): WholeMessage[] {
   const whole: WholeMessage[] = [];
   let bytes = 0;

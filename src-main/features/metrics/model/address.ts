@@ -1,7 +1,10 @@
 import { z } from 'zod';
 import { ErrorValue } from '#domain/error-value.ts';
 
-/** The port of `prometheus-nats-exporter`, which most scrape configurations name. */
+/**
+ * The default port for the metrics. `prometheus-nats-exporter` uses the same one, so most existing scrape
+ * configurations work unchanged.
+ */
 export const METRICS_PORT = 7777;
 
 /** Whether Prometheus can read the metrics, and where. */

@@ -42,7 +42,7 @@ const CASES: Case[] = [
   {
     alert: 'NatsStreamWithoutLeader',
     fires: { [`jetstream_stream_last_seq{${ofStream},stream_leader="",is_stream_leader="false"}`]: '0+0x20' },
-    // A server without a cluster names no leader either, but must not fire the alert.
+    // A standalone server also reports an empty leader name, but it must not fire the alert.
     isSilent: { [`jetstream_stream_last_seq{${ofStream},stream_leader="",is_stream_leader="true"}`]: '0+0x20' },
     labels: { severity: 'critical', account: 'LAB', stream_name: 'ORDERS' },
     says: 'ORDERS has no leader, so it stores nothing.',

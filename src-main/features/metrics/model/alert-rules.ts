@@ -1,14 +1,14 @@
 import { NEAR } from '#features/health/model/share.ts';
 
 /**
- * The redelivery alert fires above this share of deliveries, with at least `FEW` redelivered messages. The health
- * checks use the same values; a test compares them.
+ * The redelivery alert fires if more than this share of deliveries are redeliveries, and at least `FEW` messages were
+ * redelivered. Jetlab's health checks use the same two values, which a test verifies.
  */
 const OFTEN = 0.1;
 const FEW = 10;
 /**
- * The backlog alert fires above this number of pending messages. The health check uses twice the consumer's
- * max_ack_pending; the metrics lack that setting, so this is twice its default.
+ * The backlog alert fires above this number of pending messages. Jetlab's own health check uses twice the consumer's
+ * max_ack_pending. The metrics do not include that setting, so the alert uses twice its default of 1,000.
  */
 const BACKLOG = 2_000;
 
@@ -75,7 +75,7 @@ const RULES: readonly AlertRule[] = [
   },
 ];
 
-/** A rule file for Prometheus. */
+/** Returns the alert rules as the text of a Prometheus rule file. */
 export function alertRules(): string {
   const rules = RULES.map(
     ({ alert, expr, lasts, severity, summary }) => `      - alert: ${alert}

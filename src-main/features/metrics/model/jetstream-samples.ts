@@ -124,7 +124,10 @@ function samplesOf(
   }));
 }
 
-/** Returns the labels that name the leader. A stream that belongs to no cluster is led by its own server. */
+/**
+ * Returns the labels that name the leader and say whether it is this node. `of` is the prefix of the labels, such as
+ * `stream`. Without a cluster, the node itself counts as the leader.
+ */
 function leaderOf(of: string, cluster: unknown, node: string): Labels {
   const leader = textOf(cluster, 'leader');
   return { [`${of}_leader`]: leader, [`is_${of}_leader`]: String(cluster === undefined || leader === node) };

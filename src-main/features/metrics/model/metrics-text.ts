@@ -16,8 +16,8 @@ export const ENDPOINTS = {
 export type NodeReports = { node: string } & Record<keyof typeof ENDPOINTS, Report | null>;
 
 /**
- * The metrics of a cluster for Prometheus, with the names and labels of `prometheus-nats-exporter`. A server that does not
- * answer has only `gnatsd_healthz_status_value`, which is 0.
+ * Formats the metrics of a cluster for Prometheus, with the names and labels of `prometheus-nats-exporter`. For a
+ * server that does not respond, the only sample is `gnatsd_healthz_status_value` with the value 0.
  */
 export function metricsText(nodes: readonly NodeReports[]): string {
   return writeSamples(
@@ -35,8 +35,8 @@ export function metricsText(nodes: readonly NodeReports[]): string {
 }
 
 /**
- * Fills in the JetStream figures of `/varz` from `/jsz`. If a server's first `/varz` request came before JetStream was
- * on, its `/varz` never reports these figures.
+ * Fills in the JetStream figures of `/varz` from `/jsz` if they are missing. nats-server never reports them in `/varz`
+ * if it got its first `/varz` request before JetStream had started.
  */
 function withJetStream(varz: Report, jsz: Report | null): Report {
   if (jsz === null || fieldOf(varz, 'jetstream.config') !== undefined) return varz;

@@ -40,7 +40,7 @@ export function numbersOf(endpoint: string, report: Report, labels: Labels, path
 
 const SUMS = ['pending_bytes', 'subscriptions', 'in_msgs', 'in_bytes', 'out_msgs', 'out_bytes'];
 
-/** Returns samples with the totals of a server's client connections, and none for single clients. */
+/** Returns samples with the totals over all client connections of a server. There are no samples per connection. */
 export function connectionSamples(connz: Report, labels: Labels): Sample[] {
   const connections = listOf(connz, 'connections');
   return [
@@ -61,8 +61,8 @@ export function connectionSamples(connz: Report, labels: Labels): Sample[] {
 }
 
 /**
- * Returns the two health series. As in `prometheus-nats-exporter`, a healthy server has the value 0 in one series and 1
- * in the other.
+ * Returns the two health series that `prometheus-nats-exporter` has. For a healthy server, `gnatsd_healthz_status` is 0
+ * and `gnatsd_healthz_status_value` is 1.
  */
 export function healthSamples(healthz: Report | null, labels: Labels): Sample[] {
   const status = healthz === null ? 'unreachable' : textOf(healthz, 'status');

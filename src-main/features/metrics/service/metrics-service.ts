@@ -9,12 +9,15 @@ import { METRICS_PORT, type MetricsAddress } from '../model/address.ts';
 import { ENDPOINTS, metricsText, type NodeReports } from '../model/metrics-text.ts';
 import { writeSamples, type Sample } from '../model/sample.ts';
 
-/** The timeout for one node. Prometheus waits for all nodes, for at most its scrape interval. */
+/**
+ * The timeout for polling one node. It is short because a scrape waits for all nodes, and Prometheus gives up after its
+ * scrape interval at the latest.
+ */
 const TIMEOUT_MS = 2_000;
-/** How often to try again while another program uses the port. */
+/** The time between attempts to open the metrics port while another program is using it. */
 const RETRY_MS = 15_000;
 
-/** Polls the nodes for their metrics, only when the metrics are requested. */
+/** Serves the lab's metrics for Prometheus. It polls the nodes on each request, never in the background. */
 export class MetricsService implements AsyncDisposable {
   readonly served: Served<typeof metricsPart>;
   readonly #lab: LabService;
@@ -44,7 +47,7 @@ export class MetricsService implements AsyncDisposable {
     if (this.#wanted.isOn) void this.#open();
   }
 
-  /** Registers a source of samples besides the nodes. If `read` rejects, its samples are left out. */
+  /** Registers a function whose samples are added to the nodes' metrics. If it rejects, its samples are left out. */
   alsoRead(read: () => Promise<Sample[]>): void {
     this.#others.push(read);
   }

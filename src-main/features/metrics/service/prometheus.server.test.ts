@@ -14,7 +14,7 @@ import { alertRules } from '../model/alert-rules.ts';
 /** Whether `promtool` and `prometheus` are installed. They do not come with Jetlab's dependencies. */
 const hasPrometheus = ['promtool', 'prometheus'].every((name) => spawnSync(name, ['--version']).status === 0);
 const lab = forAllTests(() => TestCore.ready({ elections: 'quick' }));
-/** A free port for the metrics: it lies in one of the lab's ranges of ten ports, of which the lab uses only three. */
+/** Returns a free port for the metrics. The lab reserves this range of ten ports, but uses only three of them. */
 const port = (): number => lab.firstPort + 3_005;
 
 beforeAll(async () => {

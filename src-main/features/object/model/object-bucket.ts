@@ -18,7 +18,7 @@ export const ObjectBucketDraft = z.object({
 });
 export type ObjectBucketDraft = z.infer<typeof ObjectBucketDraft>;
 
-/** Returns the initial values of the form. */
+/** Returns the default options that the form for a new object bucket starts with. */
 export function newObjectBucketDraft(): ObjectBucketDraft {
   return {
     bucket: '',
@@ -33,7 +33,7 @@ export function newObjectBucketDraft(): ObjectBucketDraft {
   };
 }
 
-/** The options of a bucket from a stream's configuration; `null` if the stream is not an object store. */
+/** Converts a stream's configuration to the options of a bucket; `null` if the stream is not an object store. */
 export function objectDraftOf(config: StreamConfig): ObjectBucketDraft | null {
   if (!config.name.startsWith('OBJ_')) return null;
   const { name, description, storage, num_replicas, max_age, max_bytes, compression, metadata, placement } =
@@ -51,7 +51,7 @@ export function objectDraftOf(config: StreamConfig): ObjectBucketDraft | null {
   };
 }
 
-/** The stream of a bucket, as every client creates it (ADR-20). */
+/** Builds the configuration of a bucket's stream, the same as the client libraries do (ADR-20). */
 export function objectStreamConfig(draft: ObjectBucketDraft): StreamConfig & { subjects: string[] } {
   const { bucket, placement, description, ...rest } = draft;
   const isPlaced = placement.cluster !== '' || placement.tags.length > 0;

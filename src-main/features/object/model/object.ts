@@ -8,7 +8,10 @@ export const ObjectName = z.string().min(1).max(3_000);
 export const ObjectRevision = z.number().int().nonnegative();
 export const ObjectTransferId = z.string().max(64);
 
-/** One bucket on the list, with figures from its leader, or from a replica if there is none (`stale`). */
+/**
+ * One bucket in the list of object buckets. Its figures come from its leader. Without a leader they come from a
+ * replica, and `stale` is set.
+ */
 export const ObjectBucketSummary = z.object({
   config: ObjectBucketDraft,
   stream: z.string(),
@@ -33,7 +36,7 @@ export const ObjectEntry = z.object({
   chunks: z.number(),
   /** Milliseconds since the epoch. */
   time: z.number(),
-  /** `SHA-256=` and base64url, as stored; empty for a link. */
+  /** The digest as stored: `SHA-256=` followed by the hash in base64url. Empty if the object is a link to another. */
   digest: z.string(),
   headers: z.record(z.string(), z.array(z.string())),
   metadata: z.record(z.string(), z.string()),
@@ -43,7 +46,10 @@ export const ObjectEntry = z.object({
   revision: ObjectRevision,
   /** The subject of the object's meta message. */
   subject: z.string(),
-  /** Whether the object's meta message is stored under a subject where other clients do not look for it. */
+  /**
+   * Whether the object's meta message is on a non-standard subject, so that other clients do not find the object by its
+   * name.
+   */
   isOddlyNamed: z.boolean(),
 });
 export type ObjectEntry = z.infer<typeof ObjectEntry>;
@@ -94,13 +100,13 @@ export const Transfer = z.object({
   path: z.string().nullable(),
   /** Damaged objects, at most 200. */
   faults: z.array(ObjectFault),
-  /** Additional notices: unused chunks, changed names. */
+  /** Notices for the user, such as about unused chunks or about names that had to be changed. */
   remarks: z.array(z.string()),
   error: ErrorValue.nullable(),
 });
 export type Transfer = z.infer<typeof Transfer>;
 
-/** A deleted object whose chunks still exist. */
+/** A deleted object whose chunks Jetlab still keeps, so that the deletion can be undone. */
 export const RemovedObject = z.object({
   id: ObjectTransferId,
   bucket: z.string(),

@@ -2,8 +2,8 @@ import { z } from 'zod';
 import { formatCountOf } from '#domain/text/count.ts';
 
 /**
- * The chunks of an object store that belong to none of its objects, and the number and size of its objects for
- * comparison.
+ * Counts the chunks of an object store that belong to no object. For comparison, it also has the number and total size
+ * of the store's objects.
  */
 export const UnusedChunks = z.object({
   chunks: z.number(),

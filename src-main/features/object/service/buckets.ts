@@ -20,7 +20,7 @@ interface WireInfo {
   cluster?: { leader?: string; replicas?: { name: string }[] };
 }
 
-/** The object buckets by name, as the monitor ports report them. */
+/** Lists the object buckets, from the responses of the monitor ports. */
 export function objectBuckets(
   groups: readonly RaftGroup[],
   answers: readonly NodeAnswer[],
@@ -78,7 +78,7 @@ export async function updateBucket(account: AccountSession, draft: ObjectBucketD
   await account.api.updateStream(stream, updatedStream(objectKind, config, now, draft), context);
 }
 
-/** Seals the bucket. You cannot undo this. @throws JetlabError `stream-not-found` … */
+/** Seals the bucket permanently. @throws JetlabError `stream-not-found` … */
 export async function sealBucket(account: AccountSession, bucket: string): Promise<void> {
   const stream = streamOf(bucket);
   const context = { request: `the sealing of ${bucket}`, stream, timeoutMs: CHANGE_MS };

@@ -7,7 +7,7 @@ import type { ObjectEntry } from '../model/object.ts';
 import { readMeta, type MetaMessage } from './meta.ts';
 import { metaSubject, streamOf } from './names.ts';
 
-/** The parsed meta message of an object name. It also exists for a deleted object. */
+/** The parsed meta message of an object. A deleted object has one too, which marks it as deleted. */
 export type FoundMeta = NonNullable<ReturnType<typeof readMeta>>;
 
 /**
@@ -28,9 +28,9 @@ export async function findMeta(
 }
 
 /**
- * Returns the expected revision for storing a new object under a name. If the name's last meta message marks its object
- * as deleted or expired, that is the message's sequence. Otherwise it is 0, so the server refuses the write if an
- * object has the name.
+ * Returns the expected last sequence for a write that must succeed only if an object name is unused. If the name's last
+ * meta message marks a deletion or an expiry, the result is that message's sequence. Otherwise it is 0, so the server
+ * refuses the write if an object has the name.
  */
 export async function freeRevision(account: AccountSession, bucket: string, subject: string): Promise<number> {
   const message = await lastOf(account, bucket, subject, 'leader');
@@ -40,8 +40,8 @@ export async function freeRevision(account: AccountSession, bucket: string, subj
 }
 
 /**
- * Returns the meta subject that an upload writes. A replacement keeps the subject of the old object, so that the client
- * that stored the old object also finds the new one.
+ * Returns the subject for the meta message of an upload. If the upload replaces an object, it keeps that object's
+ * subject, which may be non-standard. The client that stored the old object then also finds the new one.
  */
 export async function subjectToWrite(
   account: AccountSession,
@@ -82,9 +82,10 @@ function odd(bucket: string, name: string): string {
 const MAX_LINKS = 8;
 
 /**
- * Follows links, also to other buckets, until it finds an object.
+ * Follows object links, also into other buckets, until it reaches an object with data.
  *
- * @throws JetlabError `object-link-broken` if the target does not exist, is a bucket, or is part of a circle
+ * @throws JetlabError `object-link-broken` if a link points to a missing object or a whole bucket, or the links form a
+ * cycle
  */
 export async function resolveObject(
   account: AccountSession,

@@ -66,8 +66,8 @@ function lacksChunks(counts: ReadonlyMap<string, number>): (object: Entry) => bo
 }
 
 /**
- * Returns the suspects that still exist and lack chunks when the bucket is read again. An object that was uploaded or
- * deleted during the first reading only seemed incomplete.
+ * Reads the bucket again, and returns those of the seemingly incomplete objects (`suspects`) that still exist and still
+ * lack chunks. An object that was uploaded or deleted during the first read can look incomplete by mistake.
  */
 async function confirmIncomplete(account: AccountSession, bucket: string, suspects: Entry[]): Promise<Entry[]> {
   if (suspects.length === 0) return [];

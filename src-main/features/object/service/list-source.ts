@@ -9,16 +9,16 @@ import { metaFilter, streamOf } from './names.ts';
 
 const FLUSH_MS = 100;
 /**
- * The maximum number of entries in one delivery to a subscriber, which keeps it far below the size limit of one message
- * from the host.
+ * The maximum number of objects in one item of the feed. It keeps an item far below the size limit for a message from
+ * the host.
  */
 const MAX_CONCURRENT = 1_000;
 
 /**
- * Returns a feed of the objects of a bucket, followed by each change. Each subscriber has its own reader. While the
- * bucket has no leader, the feed sends the objects of one replica once.
+ * Returns a feed of a bucket's objects: first a list of all objects, then each change. Each subscriber gets its own
+ * consumer. While the bucket has no leader, the list is read once from a replica.
  *
- * @param isLed `false` if the bucket has no leader, as far as Jetlab knows
+ * @param isLed returns whether the bucket has a leader, as far as Jetlab knows
  */
 export function objectList(
   account: () => AccountSession,
@@ -130,8 +130,9 @@ export function objectList(
 }
 
 /**
- * Tracks which name owns which chunks. Every client renames an object by writing the new name and purging the old one,
- * and a purge sends no message. Only the nuid shows that it is the same object.
+ * Tracks which object name owns which chunks, in order to detect renames. Clients rename an object by writing the new
+ * name and purging the old one, and a purge sends no message. Only the unchanged nuid (the id of the chunks) shows that
+ * it is the same object.
  */
 class NuidOwners {
   readonly #nuids = new Map<string, string>();

@@ -63,7 +63,9 @@ export function readMeta(
   };
 }
 
-/** Serializes a meta message to the same bytes as other clients, which leave out optional fields that are empty. */
+/**
+ * Serializes a meta message to the same bytes that other clients write. Like them, it leaves out empty optional fields.
+ */
 export function writeMeta(
   bucket: string,
   entry: Omit<ObjectEntry, 'time' | 'revision' | 'subject' | 'isOddlyNamed'>,

@@ -1,14 +1,15 @@
 const META = 'M';
 const CHUNK = 'C';
 
-/** The stream behind a bucket (ADR-20). */
+/** Returns the name of the stream that stores a bucket (ADR-20). */
 export function streamOf(bucket: string): string {
   return `OBJ_${bucket}`;
 }
 
 /**
- * The subject for the name of an object: its UTF-8 bytes in base64url with padding, like the Go client and others.
- * `@nats-io/obj` 3.4 uses Latin-1 bytes for letters up to U+00FF and refuses other letters.
+ * Returns the subject of an object's meta message. The name is encoded as UTF-8 and then as base64url with padding, as
+ * the Go client and others do. `@nats-io/obj` 3.4 differs: it uses Latin-1 for characters up to U+00FF, and refuses the
+ * rest.
  */
 export function metaSubject(bucket: string, name: string): string {
   return `$O.${bucket}.${META}.${base64url(Buffer.from(name, 'utf8'))}`;
@@ -31,7 +32,7 @@ export function nuidOf(subject: string): string {
   return subject.split('.').slice(3).join('.');
 }
 
-/** The digest in the format of all clients. */
+/** Formats a SHA-256 hash as an object's digest, in the form that all clients use. */
 export function digestText(hash: Buffer): string {
   return `SHA-256=${base64url(hash)}`;
 }

@@ -41,8 +41,8 @@ export class ObjectJobs {
   }
 
   /**
-   * Saves one object to a file. Never overwrites a file, and gives the file its final name only after checking the
-   * digest.
+   * Saves one object to a file. Never overwrites a file. The file has a temporary name until the object's digest has
+   * been checked.
    */
   async save(from: ObjectAddress, to: { directory: string | null; fileName: string | null }): Promise<string> {
     const account = this.#account();
@@ -73,7 +73,10 @@ export class ObjectJobs {
     return running.id;
   }
 
-  /** Saves every object of a bucket to a new folder. An object's name cannot make it write outside that folder. */
+  /**
+   * Saves every object of a bucket to a new folder. No file is written outside that folder, whatever an object is
+   * named.
+   */
   async exportBucket(bucket: string, directory: string | null): Promise<string> {
     const account = this.#account();
     const objects = await listObjects(account, bucket, 'any');
@@ -160,7 +163,7 @@ export class ObjectJobs {
     return running.id;
   }
 
-  /** Copies an object to another bucket or name, and checks its bytes on the way. */
+  /** Copies an object to another bucket or name, and verifies its size and digest while reading it. */
   async copy(from: ObjectAddress, to: ObjectAddress, replaces: number): Promise<string> {
     const account = this.#account();
     const { bucket, entry } = await resolveObject(account, from.bucket, from.name);

@@ -22,7 +22,11 @@ const FEW_CHUNKS = 16;
 export class ChunkMaps {
   readonly #kept = new Map<string, Promise<PlacedChunk[]>>();
 
-  /** @throws JetlabError `stream-not-found`, `server-timeout` */
+  /**
+   * Returns the sequence and size of each chunk of an object.
+   *
+   * @throws JetlabError `stream-not-found`, `server-timeout`
+   */
   of(account: AccountSession, bucket: string, entry: ObjectEntry): Promise<PlacedChunk[]> {
     const known = this.#kept.get(entry.nuid);
     if (known) return known;
@@ -77,7 +81,7 @@ export async function readRange(
   return Buffer.concat(parts);
 }
 
-/** Reads the sequence and size of each chunk. Only headers are requested, which include the size. */
+/** Reads the sequence and size of each chunk. It requests only headers, to which the server adds the payload size. */
 async function readChunkPositions(account: AccountSession, bucket: string, entry: ObjectEntry): Promise<PlacedChunk[]> {
   const chunks: PlacedChunk[] = [];
   const filter = chunkSubject(bucket, entry.nuid);

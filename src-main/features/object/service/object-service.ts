@@ -70,7 +70,7 @@ export class ObjectService {
     this.served = this.#serve();
   }
 
-  /** Stops transfers, and deletes incomplete objects while the lab is still running. */
+  /** Cancels all transfers, and deletes the chunks of unfinished uploads. It must run before the lab stops. */
   async #endTransfers(): Promise<void> {
     this.#tracker.cancelAll();
     await this.#uploads.close();
@@ -216,7 +216,10 @@ export class ObjectService {
     return null;
   }
 
-  /** Deletes the leftover chunks of an earlier host. Called when the lab is ready. */
+  /**
+   * Deletes the chunks that an earlier host process left behind, from failed uploads and deleted objects. Called once
+   * the lab is ready.
+   */
   async #sweep(): Promise<void> {
     for (let tries = 0; tries < SWEEP_TRIES; tries += 1) {
       try {

@@ -23,7 +23,7 @@ interface ReadOptions {
   onResume?: () => void;
 }
 
-/** Chunks per request. The next request starts when the last of them has arrived. */
+/** The number of chunks in one request. The next request is sent once all of them have arrived. */
 const BATCH = 64;
 const BATCH_BYTES = 8 * 1024 * 1024;
 const REQUEST_MS = 4_000;
@@ -105,7 +105,10 @@ export async function* readVerified(options: ReadOptions): AsyncGenerator<Chunk>
   }
 }
 
-/** Compares digests, with or without padding, and also in the plain base64 that old clients use. */
+/**
+ * Whether a stored digest matches a hash. Accepts base64url with or without padding, and the plain base64 that old
+ * clients write.
+ */
 export function isSameDigest(written: string, hash: Buffer): boolean {
   const plain = (text: string) =>
     text
@@ -116,7 +119,10 @@ export function isSameDigest(written: string, hash: Buffer): boolean {
   return plain(written) === plain(digestText(hash));
 }
 
-/** Compares the leader's count of the object's chunks with the expected number. Returns `short` if some are missing. */
+/**
+ * Asks the leader how many chunks of the object are stored. Returns `short` if chunks are missing and all stored ones
+ * have been read, and `unknown` if the request fails.
+ */
 async function isComplete(
   account: AccountSession,
   bucket: string,

@@ -7,14 +7,14 @@ import type { ObjectEntry, RemovedObject } from '../model/object.ts';
 import { removeOrphaned } from './remove-chunks.ts';
 import { writeDeleted, writeEntry } from './write-name.ts';
 
-/** How long you can undo a deletion. After this time Jetlab deletes the bytes. */
+/** How long the deletion of an object can be undone. After that, Jetlab deletes the object's chunks. */
 const UNDO_MS = 10 * 60_000;
 const POLL_MS = 15_000;
 
 /**
- * Makes the deletion of an object undoable, by keeping its chunks for a while. For every client the object is deleted
- * at once. Jetlab deletes the chunks in three cases: when the undo period is over and the bucket has a leader, on
- * request, or at the next start of the host.
+ * Makes the deletion of an object undoable, by keeping its chunks for a while. Clients see the object as deleted at
+ * once. Jetlab deletes the chunks once the undo period is over and the bucket has a leader. It deletes them earlier if
+ * the user asks, or when the host starts again.
  */
 export class Removals {
   readonly list = new Cell<RemovedObject[]>([]);
@@ -33,12 +33,16 @@ export class Removals {
     setInterval(() => void this.#freeOld(), POLL_MS).unref();
   }
 
-  /** Nuids whose chunks are kept for an undo. */
+  /** Returns the nuids (chunk ids) of the bucket's deleted objects whose chunks are kept for an undo. */
   nuids(bucket: string): string[] {
     return [...this.#entries.values()].filter((entry) => entry.bucket === bucket).map((entry) => entry.entry.nuid);
   }
 
-  /** @throws JetlabError `object-changed`, `object-not-found`, `bucket-sealed` … */
+  /**
+   * Marks an object as deleted, and keeps its chunks for an undo.
+   *
+   * @throws JetlabError `object-changed`, `object-not-found`, `bucket-sealed` …
+   */
   async remove(bucket: string, entry: ObjectEntry): Promise<RemovedObject> {
     await writeDeleted(this.#account(), bucket, entry);
     const id = randomUUID();
@@ -49,19 +53,19 @@ export class Removals {
     return removed;
   }
 
-  /** Undoes a removal by writing the object's entry again. Refused if the name is in use again. */
+  /** Undoes a removal by writing the object's meta message again. Fails if another object has taken the name. */
   undo(id: string): Promise<ObjectEntry> {
     return this.#settle(id, ({ bucket, entry }) => writeEntry(this.#account(), bucket, entry, 0, null, entry.subject));
   }
 
-  /** Deletes the chunks now. */
+  /** Deletes the chunks of a removed object now, so that the removal can no longer be undone. */
   purge(id: string): Promise<void> {
     return this.#settle(id, async ({ bucket, entry: { nuid, chunks, subject } }) => {
       if (chunks > 0) await removeOrphaned(this.#account(), { bucket, nuid, subject });
     });
   }
 
-  /** Deletes the chunks that an earlier host kept for an undo, which is no longer possible. */
+  /** Deletes the chunks that an earlier host process kept for an undo. Those removals can no longer be undone. */
   async sweep(): Promise<void> {
     const kept = new Set([...this.#entries.values()].map((entry) => entry.entry.nuid));
     for (const chunks of this.#store.read('object-removals') ?? [])

@@ -5,7 +5,7 @@ import { findMeta } from './find-object.ts';
 import { chunkSubject, streamOf } from './names.ts';
 import { ACK_MS } from './write-errors.ts';
 
-/** Deletes the chunks of a nuid. Retries during elections. @param signal stops waiting for a leader */
+/** Deletes all chunks with this nuid. Retries while the bucket has no leader, until `signal` is aborted. */
 export async function purgeChunks(
   account: AccountSession,
   bucket: string,
@@ -20,7 +20,7 @@ export async function purgeChunks(
   return typeof answer['purged'] === 'number' ? answer['purged'] : 0;
 }
 
-/** Identifies chunks that may no longer belong to an object, with the meta subject at which that can be checked. */
+/** Identifies chunks that may no longer belong to an object. The meta message on `subject` shows whether they do. */
 export interface OrphanedChunks {
   bucket: string;
   nuid: string;
@@ -29,19 +29,19 @@ export interface OrphanedChunks {
 }
 
 /**
- * Deletes chunks that no object uses any more. First asks the leader for the object's meta message, and checks that it
- * does not refer to the chunks. Jetlab may not know of that message, if it was written just before the host exited or
- * its ack was lost. Does nothing if the bucket no longer exists.
+ * Deletes chunks unless their object still uses them. It first reads the object's meta message from the leader, because
+ * Jetlab may have written one without knowing: the ack was lost, or the host exited just after the write. Does nothing
+ * if the bucket no longer exists.
  *
- * @throws any other error; the caller must then keep its record of the chunks
+ * @throws if the check or the deletion fails; the caller must then keep its record of the chunks
  */
 export async function removeOrphaned(
   account: AccountSession,
   { bucket, nuid, subject }: OrphanedChunks,
   signal: AbortSignal | null = null,
 ): Promise<void> {
-  // Without the meta subject, it cannot be checked whether an object uses the chunks. Leave them to the search for
-  // orphans.
+  // Without the meta subject, Jetlab cannot check whether an object uses the chunks. Keep them; if they are unused, the
+  // command `object.orphans` finds them.
   if (subject === undefined) return;
   try {
     const now = await retryDuringElection(signal, () => findMeta(account, bucket, subject, 'leader'));

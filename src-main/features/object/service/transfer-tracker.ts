@@ -9,7 +9,10 @@ const KEPT = 50;
 /** The time over which the transfer rate is computed. */
 const RATE_WINDOW_MS = 2_000;
 
-/** A running transfer: its figures, and the pause and cancel state that its work checks before each step. */
+/**
+ * A running transfer: its progress, and whether it is paused or cancelled. The code that does the transfer checks this
+ * before each step.
+ */
 export class RunningTransfer {
   readonly id: string;
   readonly signal: AbortSignal;
@@ -24,7 +27,7 @@ export class RunningTransfer {
     this.signal = this.#end.signal;
   }
 
-  /** Resolves at once, or when the transfer is no longer paused. @throws the reason of a cancellation */
+  /** Waits while the transfer is paused. If the transfer is cancelled, throws the reason of the cancellation. */
   async mayGoOn(): Promise<void> {
     this.signal.throwIfAborted();
     await this.#gate?.promise;

@@ -38,7 +38,9 @@ export class UnnamedChunks {
     this.#remember();
   }
 
-  /** Ends an unfinished upload. @returns a notice if some chunks could not be deleted now */
+  /**
+   * Aborts an unfinished upload and deletes its chunks. Returns a notice for the user if some could not be deleted now.
+   */
   async abort(upload: ObjectUpload): Promise<string | null> {
     const { left } = await upload.abort();
     const entry = this.#all.get(upload.nuid);

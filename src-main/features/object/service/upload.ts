@@ -46,7 +46,10 @@ interface Sent {
 
 /** The chunk size that every client uses by default. */
 export const DEFAULT_CHUNK = 128 * 1024;
-/** Unacked bytes in flight. Limits the memory of an upload, and is large enough to hide the delay of the acks. */
+/**
+ * The maximum number of unacked bytes in flight. It limits the memory of an upload, but is large enough that waiting
+ * for acks does not slow the upload down.
+ */
 const WINDOW_BYTES = 4 * 1024 * 1024;
 const MAX_IN_FLIGHT = 64;
 /** The time limit for deleting the chunks after a cancellation. If there is no leader, Jetlab deletes them later. */
@@ -55,11 +58,12 @@ const ABORT_TIMEOUT_MS = 3_000;
 /**
  * Uploads one object to a bucket.
  *
- * It publishes the bytes in chunks, with a limited number waiting for their ack. When all chunks are stored, it
- * publishes the object's metadata message with compare-and-set; no client sees the object before that.
+ * It publishes the bytes in chunks, of which only a limited number may wait for their ack. Once all chunks are stored,
+ * it publishes the object's meta message with compare-and-set. No client sees the object before that.
  *
- * Chunks stay in order: after a missing ack it asks the leader which chunks are stored, and then sends the others
- * again. Ends with `finish` or `abort`. `abort` deletes all chunks, or returns how many are left.
+ * Chunks stay in order: after a missing ack, it asks the leader which chunks are stored, and sends the others again.
+ * The caller must end the upload with `finish` or `abort`. `abort` deletes the chunks, and returns how many it could
+ * not delete.
  */
 export class ObjectUpload {
   readonly nuid = nuids.next();

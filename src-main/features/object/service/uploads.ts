@@ -21,7 +21,7 @@ interface Open {
 /** An upload is aborted after this time without data, which happens when the Jetlab window that sends it is closed. */
 const SILENCE_MS = 60_000;
 const POLL_MS = 5_000;
-/** Space for headers, because the server's size limit includes them. */
+/** The bytes of max_payload to reserve for a chunk's headers, which count towards that limit. */
 const HEADROOM = 4_096;
 
 /** Uploads whose data comes in pieces from a window or the command line. */
@@ -46,7 +46,11 @@ export class Uploads {
     setInterval(() => this.#poll(), POLL_MS).unref();
   }
 
-  /** @throws JetlabError `stream-not-found`, `invalid-config` if the server would refuse chunks of this size */
+  /**
+   * Begins an upload, and returns the id of its transfer.
+   *
+   * @throws JetlabError `stream-not-found`; `invalid-config` if the server would refuse chunks of the requested size
+   */
   async begin(input: InputOf<'object.putBegin'>): Promise<string> {
     const { bucket, name, replaces, description, headers, metadata, size } = input;
     const account = this.#account();

@@ -11,9 +11,9 @@ import { metaSubject } from './names.ts';
 import { ACK_MS, translateWrite } from './write-errors.ts';
 
 /**
- * Writes an object's meta message if its subject still has the expected revision. Without a response, repeats the
- * request with the same message id. If the server refuses the repeat, reads the meta message, because the first request
- * may have worked.
+ * Writes an object's meta message if its subject still has the expected revision. If no ack arrives, it retries with
+ * the same message id. If the server then reports a conflict, it reads the stored meta message to see whether the first
+ * attempt succeeded.
  *
  * @param replaces the revision of the object that has the name now; 0 if the name is free, also after a deletion
  * @throws JetlabError `object-changed`, `bucket-sealed` …

@@ -18,7 +18,7 @@ Each line of the input is a question, and the end of the input ends the watch:
   verdict   what became of the program's messages since the watch began; an empty line asks the same
   answers   what it answered to each delivery: ack, nak and its delay, term`;
 
-/** How long a program that has just connected may take to appear in the list. */
+/** How long a program that has just connected may take to appear in the topic `program.list`. */
 const LISTED_MS = 2_000;
 
 interface Watch {
@@ -87,7 +87,10 @@ async function answer(question: string, { program, from, patienceMs }: Watch, la
   ]);
 }
 
-/** Throws if Jetlab has not observed the program, because the verdict would then find no harm, whatever it did. */
+/**
+ * Throws if Jetlab has not observed the program. Without observations, the verdict would always be that no harm was
+ * done.
+ */
 async function requireWatched(name: string, { host }: Lab): Promise<void> {
   let all: WatchedProgram[] = [];
   const listed = Promise.withResolvers<void>();

@@ -12,7 +12,7 @@ const TWICE_BECAUSE: Partial<Record<MistakeKind, string>> = {
 /**
  * Describes the effect of a gap, a period in which a program's publishes got no ack: "orders-api: 23 publishes had no
  * ack for 4.6 s. 21 are stored, 2 are not. It sent 2 again: 1 is stored twice, because it had no Nats-Msg-Id." Without
- * a verdict it says only what the link has seen.
+ * a `verdict`, the text has only what was observed on the client link, and nothing about what is stored.
  */
 export function describeGap(program: string, gap: ProgramGap, verdict: ProgramVerdict | null): string {
   const length = gap.endedAt === null ? null : gap.endedAt - gap.startedAt;

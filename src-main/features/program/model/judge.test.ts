@@ -273,7 +273,10 @@ test('does not claim an exact loss if a program that reuses ids also had a faile
 
 const SIX = [1, 2, 3, 4, 5, 6];
 
-/** A stored result of the input `n`, which repeats its id. */
+/**
+ * Builds the ledger entry of a result that a worker published for input `n`. The result is stored at `sequence`, and
+ * contains the input's id.
+ */
 const result = (at: number, n: number, sequence: number, subject = 'orders.new') =>
   sent(at, sequence, sequence, { subject, gist: sequence, marks: [n] });
 

@@ -6,13 +6,13 @@ import type { ProgramRecorder } from '#features/timeline/service/record-programs
 import { describeGap } from '../model/format-gap.ts';
 
 /**
- * The delays before reading the streams after a period without acks. The streams are read soon and then again later,
- * because the program may still be retrying.
+ * The delays between the checks of which messages are stored after a gap (a period without acks). The check is repeated
+ * because the program may still be retrying its publishes.
  */
 const READINGS_AFTER_MS = [1_000, 3_000, 5_000];
 /**
- * The delays of further readings, made only while an affected message is not stored. A worker publishes that message
- * again when its input is redelivered, by default after 30 s.
+ * The delays between further checks of the streams, which are made only while a message from the gap is still not
+ * stored. A worker publishes such a message again when its input is redelivered, by default after 30 s.
  */
 const LATE_READINGS_AFTER_MS = [10_000, 15_000, 15_000];
 /**
@@ -42,7 +42,10 @@ export class GapStories {
     this.#signal = signal;
   }
 
-  /** Returns the program's current figures, with the description of its latest period without acks. */
+  /**
+   * Records a program's new or changed gaps on the timeline. Returns the program with `story`, the description of its
+   * latest gap.
+   */
   take(program: Program): WatchedProgram {
     const before = this.#reported.get(program.name);
     const all = program.gaps.map((gap) => {

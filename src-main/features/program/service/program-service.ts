@@ -18,7 +18,8 @@ import { GapStories } from './gap-stories.ts';
 const POLL_MS = 250;
 
 /**
- * Makes the client links observe the user's programs while there is a subscriber, and reports what faults did to them.
+ * Observes the user's programs through the client links while `program.list` has a subscriber, and reports how faults
+ * affected those programs.
  */
 export class ProgramService implements Disposable {
   readonly served: Served<typeof program>;
@@ -60,7 +61,7 @@ export class ProgramService implements Disposable {
     this.#list.set(run === null && this.#list.isWatched ? [] : null);
     if (run === null || !this.#list.isWatched) return;
     const { signal } = this.#watch;
-    // Ignore the error: it means that the broker host has exited, and the programs' connections with it.
+    // Ignore the error: it means that the broker host has exited, which has also closed the programs' connections.
     void this.#follow(run, AbortSignal.any([signal, run.over.signal]))
       .catch(() => undefined)
       .then(() => signal.aborted || this.#list.set([]));
@@ -90,8 +91,8 @@ async function subscriptionsOf(lab: LabService, name: string): Promise<string[]>
   const programs = (await lab.run.host.programs.list()).filter(({ nodes }) => nodes.length > 0);
   const nodes = new Set(programs.find((item) => item.name === name)?.nodes);
   const clients = (await Promise.all([...nodes].map((node) => clientsOf(lab, node)))).flat();
-  // Jetlab tells unnamed programs apart by their client language, which `clients` lacks. So connections without a name
-  // can be assigned to a program only if there is a single unnamed program.
+  // Jetlab tells unnamed programs apart by their client library's language, but the entries in `clients` do not include
+  // it. So connections without a name can be assigned to a program only if there is a single unnamed program.
   const unnamed = programs.filter((item) => item.name.startsWith('unnamed '));
   const isUnnamed = unnamed.length === 1 && unnamed[0]?.name === name;
   const own = clients.filter((client) => client.type === 'nats' && client.name === (isUnnamed ? null : name));

@@ -121,7 +121,9 @@ async function open(cli: Cli, file: string, options: { to?: string; open: boolea
   ]);
 }
 
-/** Waits until the new lab has the data of the case. Rejects with the reason if it cannot start. */
+/**
+ * Waits until the lab of an opened case has loaded the case's data. Rejects with the reason if the lab cannot start.
+ */
 function arrivalIn(cli: Cli): Promise<CaseArrival> {
   return withLab(cli, async (lab) => {
     const failed = Promise.withResolvers<never>();

@@ -9,13 +9,15 @@ import type { StreamSummary } from '#features/stream/model/stream.ts';
 import type { RequestFile } from '../model/request/request-file.ts';
 import { callOther, valueOfOther } from '../service/call-other.ts';
 
-/** What an experiment did while requests were sent. */
+/** The outcome of an experiment that ran while the project's requests were being sent. */
 export interface ExperimentEnd {
   name: string;
   verdict: { word: string } | null;
   /** The titles of its faults, such as "n2 killed". */
   faults: string[];
-  /** The streams that the requests use. `isHit`: a fault was on the node that led the stream when the run began. */
+  /**
+   * The streams that the requests use. `isHit` is true if a fault hit the node that led the stream when the run began.
+   */
   streams: { name: string; leader: NodeName | null; isHit: boolean }[];
 }
 
@@ -64,9 +66,13 @@ export async function duringExperiment(
   };
 }
 
-/** Moves the leader of each stream to one common node, if it has a replica there. Returns the resulting leaders. */
+/**
+ * Moves the leaders of the streams to one common node. A stream without a replica on that node keeps its leader.
+ * Returns the resulting leaders.
+ */
 async function gatherLeaders({ host }: Lab, used: readonly StreamSummary[]) {
-  // Chooses the leader of the stream with the fewest replicas, because that stream can move to the fewest nodes.
+  // As the common node, take the leader of the stream with the fewest replicas, because that stream has the fewest
+  // nodes to choose from.
   const leader = used.toSorted((a, b) => a.num_replicas - b.num_replicas)[0]?.leader ?? undefined;
   const moved = used.map(async ({ name, replicas, leader: own }) => {
     if (leader === undefined || own === leader || !replicas.includes(leader)) return { name, leader: own };

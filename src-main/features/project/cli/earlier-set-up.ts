@@ -29,7 +29,8 @@ export function findEarlierSetUp(folder: string): string | null {
 }
 
 /**
- * Reads a Compose file with its override, its `.env` and the server configuration that it mounts, or a server configuration alone.
+ * Reads an existing NATS set-up: either a server configuration, or a Compose file. With a Compose file, it also reads
+ * the override file, the `.env` and the mounted server configuration.
  *
  * @throws JetlabError `file-unreadable`, `project-file-invalid`, `bad-input`
  */
@@ -60,8 +61,8 @@ function composeTexts(path: string): ComposeTexts {
 }
 
 /**
- * Reads a mounted server configuration. If that fails, it is listed as not imported, and the rest of the Compose file
- * is still used.
+ * Reads a server configuration that a Compose file mounts. An error does not stop the import of the Compose file: it is
+ * only listed in `left`, among the things that were not imported.
  */
 function readMounted(folder: string, path: string): ServerSetUp {
   try {

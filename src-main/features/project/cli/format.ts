@@ -39,7 +39,7 @@ export function totalLine(all: readonly Sent[], style: Style): string {
   return `${failed === 0 ? `${total} as expected.` : style.bad(`${failed} of ${total} not as expected.`)} ${counted}`;
 }
 
-/** The results of the requests while an experiment ran: a line for each file. */
+/** Formats the results of the requests that were sent during an experiment, with one line for each request file. */
 export function duringLines(run: ExperimentEnd, all: readonly Sent[], style: Style): string[] {
   const files = new Map<string, Sent[]>();
   for (const sent of all) files.set(sent.file, [...(files.get(sent.file) ?? []), sent]);

@@ -83,7 +83,11 @@ function print({ out }: Cli, now: RunningMock, before: RunningMock | undefined):
     );
 }
 
-/** @throws JetlabError `project-missing`, `mock-missing` */
+/**
+ * Reads the mock files at these paths, or those of the project if no path is given.
+ *
+ * @throws JetlabError `project-missing`, `mock-missing`
+ */
 function mocksAt(paths: readonly string[], cli: Cli): MockText[] {
   const project = paths.length > 0 ? null : readProjectForUser(cli);
   if (paths.length === 0 && project === null) throw projectError('project-missing', { folder: process.cwd() });

@@ -47,7 +47,8 @@ test('`jetlab up` follows the limits and the callout of a project, in the order 
   expect((await jetlab('limits', 'remove', 'max_streams')).out).not.toContain('max_streams');
   expect((await jetlab('up', '--detach')).out).toContain('max_payload');
 
-  // The server would also refuse a new stream with this config, so the error must not suggest deleting the old one.
+  // The server would also refuse this config for a new stream, so the error must not suggest deleting and recreating
+  // the stream.
   pull('limits: { max_streams: 3 }', `${A}, max_bytes: 10MB`, B, C);
   const mistake = await jetlab('up', '--apply');
   expect(mistake.err).toMatch(/cannot update the stream A.*\nCorrect the file/);

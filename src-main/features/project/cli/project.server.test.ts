@@ -51,7 +51,8 @@ test('somebody who gets the folder of a project has its lab, its requests and it
   await until('the mock answers', () => mock.output.out.includes('Payments answers'), {
     lastSeen: () => mock.output.err,
   });
-  // Run the programs from the checkout and not from the clone, so that they find the checkout's npm packages.
+  // Run the example's programs from this repository, not from the test's clone of the example, so that they find the
+  // installed npm packages.
   const programs = ['orders.mjs', 'worker.mjs'].map((name) => start([join(EXAMPLE, name)], { NATS_URL: urls }));
   await until('the order service listens', async () => (await jetlab('request', 'run')).code === 0, { everyMs: 500 });
 

@@ -2,8 +2,9 @@ import { join } from 'node:path';
 import type { Cli } from '#cli/cli.ts';
 
 /**
- * Call this after a server has failed to start. Writes the project's current server settings to the lab, if the lab has
- * different ones. The set-up would do that too, but only once the lab runs.
+ * Writes the project's current server settings to the stopped lab, if the lab has different ones. Call it after a
+ * server has failed to start, because the old settings may be the cause. The project's set-up would update them too,
+ * but it needs a running lab.
  *
  * @returns whether another start is worth a try
  */
@@ -15,8 +16,8 @@ export async function renewServerSettings(cli: Cli): Promise<boolean> {
     import('../service/set-up/record.ts'),
     import('#features/cluster/cli/write-stopped-config.ts'),
   ]);
-  // Replace the lab's server settings only if they came from the project. Otherwise they are the user's own, and no
-  // file has a copy of them.
+  // Replace the lab's server settings only if they came from the project. Otherwise the user entered them by hand, and
+  // replacing them would lose the only copy.
   if (!new SetUpRecord(cli.workspaceDir, { isReadOnly: true }).items.includes('config')) return false;
   const { folder, lab } = readProject(cli.project);
   if (!(await writeStoppedConfig(cli, lab.config === undefined ? '' : readText(join(folder, lab.config)))))

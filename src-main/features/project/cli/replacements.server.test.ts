@@ -55,17 +55,17 @@ test('one `up --apply` makes changes that depend on each other', async () => {
   expect(await jetlab('up', '--apply')).toMatchObject(succeeded);
   expect(await pending('B')).toEqual({ c: 0 });
 
-  // The new consumer of an interest stream keeps the message, so nothing is lost.
+  // In an interest stream, the new consumer r2 keeps the message stored, so deleting r1 loses nothing.
   pull({ reader: 'r2' });
   expect(await jetlab('up', '--apply')).toMatchObject(succeeded);
   expect(await pending('NEWS')).toEqual({ r2: 1 });
 
-  // A consumer that starts at new messages does not keep it, so the deletion still needs a confirmation.
+  // r3 starts at new messages, so it does not keep the stored message. Deleting r2 therefore needs a confirmation.
   pull({ reader: 'r3, deliver_policy: new' });
   expect(await jetlab('up', '--apply')).toMatchObject({ code: 1, out: expect.stringContaining('deletes 1 message') });
   expect(await pending('NEWS')).toEqual({ r2: 1, r3: 0 });
 
-  // Consumers without a max_ack_pending get the limit, as in a new lab.
+  // An existing consumer that sets no max_ack_pending gets the account's limit as its value, as it would in a new lab.
   pull({ limits: 'max_ack_pending: 100' });
   expect(await jetlab('up', '--apply', '--confirm', 'NEWS/r2')).toMatchObject(succeeded);
   expect((await manager.consumers.info('B', 'c')).config.max_ack_pending).toBe(100);

@@ -24,7 +24,11 @@ async function projectOfOneNode(computer: Awaited<ReturnType<typeof cloneShop>>)
   return { jetlab, pull };
 }
 
-/** @param out the output of `up`, which has the addresses of the lab */
+/**
+ * Waits until ORDERS has three current replicas, and checks that it stores a second message.
+ *
+ * @param out the output of `up`, which has the addresses of the lab
+ */
 async function expectThreeReplicas(out: string): Promise<void> {
   await using client = await connect({ servers: out.match(/nats:\/\/[\d.:]+/g) ?? [] });
   const manager = await jetstreamManager(client, { checkAPI: false });
@@ -51,7 +55,7 @@ test('a project grows from one node to three, and later gives its stream three r
 test('`up` succeeds only if a stream gets its replicas', async () => {
   await using computer = await cloneShop();
   const { jetlab, pull } = await projectOfOneNode(computer);
-  // This restores the stream with three replicas, and the next `up` scales it down.
+  // The resize gives the stream three replicas, and the next `up` scales it down to one.
   expect((await jetlab('resize', '3')).code).toBe(0);
   pull(3, 1);
   expect((await jetlab('up', '--apply')).code).toBe(0);
@@ -59,7 +63,8 @@ test('`up` succeeds only if a stream gets its replicas', async () => {
   pull(3, 3);
   const { code, out, err } = await jetlab('up', '--apply');
 
-  // nats-server 2.15.1 stalls here until a node is restarted. With a server that does not stall, skip the restart.
+  // nats-server 2.15.1 does not finish scaling the stream up until a node is restarted. Other versions may not need the
+  // restart.
   if (code !== 0) {
     expect(err).toMatch(/design\.yaml: ORDERS should have 3 replicas, but is still only on n\d/);
     expect((await jetlab('why', 'ORDERS')).out).toMatch(/It is still only on n\d/);

@@ -132,7 +132,10 @@ function pathsOr(paths: readonly string[], project: Project | null): readonly st
   return [relative(process.cwd(), project.requests) || '.'];
 }
 
-/** Returns the request files at these paths, and prints a note for each file in their folders that is not sent. */
+/**
+ * Returns the request files at these paths. Prints a note for each skipped file: one that is not a request, is a link,
+ * or is hidden.
+ */
 function requestsAt(paths: readonly string[], { out }: Cli): { path: string; text: string }[] {
   const found = paths.map(requestFilesAt);
   for (const path of found.flatMap(({ others }) => others))
@@ -173,8 +176,8 @@ function remember(workspace: string, outcomes: Outcomes): void {
   for (const file of new Set(outcomes.map((outcome) => outcome.file))) {
     const path = nameIn(folder, resolve(file));
     const runs = outcomes.flatMap((outcome) => (outcome.file === file ? [outcome.outcome] : []));
-    // If a request was sent many times and some runs failed, keep only the failed runs, because they are the most
-    // useful.
+    // If a request was sent many times and some runs failed, save only the failed runs, because the user is most likely
+    // to need those.
     const failed = runs.filter(({ isMet }) => !isMet);
     if (isBelow(folder, resolve(file))) history.add(path, (failed.length > 0 ? failed : runs).toReversed());
   }

@@ -19,12 +19,12 @@ export async function setUpProject(cli: Cli, host: Host, options: UpOptions): Pr
     return null;
   };
   const result = await setUp(host, options).catch(fail);
-  // Ask what was read from outside the project even if the set-up failed, because it may have read something before the
-  // failure.
+  // Ask the host which variables, secrets and files it read from outside the project. Do so even if the set-up failed,
+  // because it may have read some before the failure.
   const read = await host.call('project.outsideReads', null);
   const readLines = read.map(formatOutsideRead);
-  // Print these lines to stderr if there is no result to show them in, and also with --json, because nobody sees the
-  // JSON output when `jetlab try` starts the lab.
+  // Print the outside reads to stderr if the set-up has no result that would show them. Do the same with --json,
+  // because nobody sees the JSON output when `jetlab try` starts the lab.
   if (out.isJson || result === null) for (const line of readLines) out.remark(line);
   if (result === null) return;
   out.item({ project: { ...result, read } }, (style) => setUpLines(result, readLines, style));

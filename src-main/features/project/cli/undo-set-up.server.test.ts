@@ -31,8 +31,8 @@ test('after `design undo`, `up` knows what came back, and neither reports a loss
   design('name: OLD');
   expect(await succeeds('up')).toContain('OLD/c');
   await succeeds('up', '--apply', '--confirm', 'OLD/c');
-  // The set-up has deleted the consumer that it had created. If the user creates a consumer with the same name, the
-  // next set-up must leave that one alone.
+  // The set-up created the consumer OLD/c, and has now deleted it. If the user creates a consumer with the same name,
+  // the next set-up must leave the user's consumer alone.
   await succeeds('consumer', 'add', 'OLD', 'c');
   expect(await succeeds('up')).not.toContain('OLD/c');
 

@@ -5,8 +5,8 @@ import { CaseAbout, CaseContents, CaseWish } from '../model/case.ts';
 const path = z.string().min(1).max(4_096);
 
 /**
- * The contract for cases. A case is one file with the project, its lab's data, the recording and the results of the
- * requests.
+ * The contract for cases. A case is one file that contains a project, the data of its lab, a recording of the lab, and
+ * the results of the project's requests.
  */
 export const cases = {
   /** What `case.save` would write, and what it would do to this lab. Changes nothing. */
@@ -14,7 +14,10 @@ export const cases = {
     effect: 'read',
     input: CaseWish,
     output: CaseContents.extend({
-      /** Whether saving the case restarts the lab, and which memory streams lose their messages then. */
+      /**
+       * `restarts` is true if saving the case restarts the lab. `loses` lists the memory streams that then lose their
+       * messages.
+       */
       restarts: z.boolean(),
       loses: z.array(z.string()),
     }),
@@ -28,7 +31,7 @@ export const cases = {
     input: CaseWish.extend({ path: path.nullable() }),
     output: z.object({ path: z.string(), bytes: z.number(), contents: CaseContents }),
   }),
-  /** The description that a case file contains. @throws `case-file-unreadable` */
+  /** Reads the description (`case.json`) from a case file. @throws `case-file-unreadable` */
   'case.read': command({ effect: 'local', input: z.object({ path }), output: CaseAbout }),
   /** Unpacks the case into a new folder, which `project.known` then lists. @throws `case-file-unreadable` */
   'case.open': command({

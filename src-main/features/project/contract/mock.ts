@@ -3,7 +3,7 @@ import { command, topic } from '#platform/protocol/contract.ts';
 import { MockEntry, RunningMock } from '../model/mock/mock.ts';
 import { Checked, path, text } from './request.ts';
 
-/** Mocks: Jetlab answers in place of services that are not running. */
+/** The contract for mocks. A mock answers requests in place of a service that is not running. */
 export const mock = {
   'mock.running': topic({ past: 'none', params: z.null(), value: z.array(RunningMock) }),
   /** The mock files of the project, or of the workspace if it has no project. */
@@ -21,7 +21,10 @@ export const mock = {
     output: z.object({ version: z.string() }),
   }),
   'mock.check': command({ effect: 'local', input: z.object({ text }), output: Checked }),
-  /** Gives a running mock a new text. If the text has a mistake, the mock answers as before and reports a `problem`. */
+  /**
+   * Replaces the definition of a running mock with new file text. If the text has a mistake, the mock answers as before
+   * and reports a `problem`.
+   */
   'mock.reload': command({ effect: 'write', input: z.object({ id: z.string(), text }), output: z.null() }),
   /**
    * Starts a mock from a text, or from a file of `mock.files`. A mock from a file is reloaded when the file changes.

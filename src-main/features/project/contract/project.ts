@@ -7,8 +7,8 @@ export const project = {
   /** The workspace's project; `null` if it has none. */
   'project.value': topic({ past: 'live', remoteValue: null, params: z.null(), value: ProjectView.nullable() }),
   /**
-   * The known projects: the lab without a project first, then the projects by name. Projects whose folder is gone are
-   * left out.
+   * Lists the known projects, sorted by name. The first entry is the default lab, which has no project. Projects whose
+   * folder is gone are left out.
    */
   'project.known': command({ effect: 'local', input: z.null(), output: z.array(KnownProject) }),
   /**
@@ -20,7 +20,7 @@ export const project = {
     input: z.object({
       workspace: z.string(),
       how: z.enum(['here', 'window']),
-      /** The screen to show. */
+      /** The route of the screen to show in the opened workspace. */
       path: z.string().regex(/^\/[^\s#?]*$/),
     }),
     output: z.object({ url: z.string().nullable() }),

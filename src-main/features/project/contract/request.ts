@@ -4,7 +4,7 @@ import { RequestOutcome } from '../model/request/outcome.ts';
 import { MAX_REQUEST_CHARACTERS } from '../model/request/request-file.ts';
 import { SECRET_FIELD_NAME } from '../model/request/secret-fields.ts';
 
-/** A file below the folder of requests or mocks: `orders/create.yaml`. */
+/** The path of a file, relative to the folder of requests or of mocks: `orders/create.yaml`. */
 export const path = z
   .string()
   .max(1_000)
@@ -28,7 +28,9 @@ export const request = {
       files: z.array(z.string()),
       /** The environments of the project. */
       environments: z.array(z.object({ name: z.string(), context: z.string().nullable() })),
-      /** Counts the changes of the folder, so that a window knows when to read a file again. */
+      /**
+       * A counter that increases when the folder of requests changes, so that a window knows when to read a file again.
+       */
       change: z.number().int(),
     }),
   }),
@@ -85,9 +87,9 @@ export const request = {
     output: RequestOutcome,
   }),
   /**
-   * Sends the saved requests of a folder, such as `orders/`; an empty name means all folders. Later files can use the
-   * values that earlier ones save with `keep`. `others` lists the folder's YAML files that are not requests, and
-   * `unread` its symbolic links and hidden files. Sends nothing if a file has a mistake.
+   * Sends the saved requests of a folder, such as `orders/`; an empty name means all folders. A file can use the values
+   * that earlier files have saved with `keep`. Sends nothing if any file has a mistake. The result lists the skipped
+   * files: `others` are YAML files that are not requests, and `unread` are symbolic links and hidden files.
    */
   'request.runFolder': command({
     effect: 'write',
@@ -98,7 +100,10 @@ export const request = {
       unread: z.array(z.string()),
     }),
   }),
-  /** The results of a request on these servers, from the window or the command line: the last 20 runs, newest first. */
+  /**
+   * The results of the last 20 runs of a request file on this target, newest first. It includes runs from the window
+   * and from the command line.
+   */
   'request.outcomes': topic({ past: 'live', params: z.object({ path }), value: z.array(RequestOutcome) }),
   /**
    * Counts the saved templates of the Publish form in this workspace. For a project, also counts the templates of the

@@ -20,8 +20,8 @@ export const service = {
     output: z.array(z.object({ endpoint: z.string(), subject: z.string(), points: z.array(EndpointPoint) })),
   }),
   /**
-   * Returns the fields of a request to an endpoint, and where they come from: the schema of the subject, or the schema
-   * that the service reports.
+   * Returns the fields for a form that builds a request to an endpoint. They come from the schema of the subject, or
+   * from the schema that the service reports; `from` says which.
    */
   'service.form': command({
     effect: 'read',

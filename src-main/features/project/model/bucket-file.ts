@@ -5,7 +5,7 @@ import { parseDuration } from '#domain/text/duration.ts';
 import { KvBucketDraft } from '#features/kv/model/kv-config.ts';
 import { newObjectBucketDraft, type ObjectBucketDraft } from '#features/object/model/object-bucket.ts';
 
-/** The number of replicas for a bucket that does not specify one, unless the lab has fewer nodes. */
+/** The default number of replicas for a bucket. In a lab with fewer nodes, the default is the number of nodes. */
 const USUAL_REPLICAS = 3;
 
 export const Path = z.string().min(1).max(1_000).describe('a path, from the folder of jetlab.yaml');
@@ -79,7 +79,10 @@ export function objectDraftFor(store: ProjectObjectStore, nodes: number): Object
   };
 }
 
-/** Reads a value with its unit, and reports the parser's error as a problem of the field. */
+/**
+ * Returns a schema for a value that is written with a unit, such as a size or a duration. An error from `parse` becomes
+ * a validation problem of the field.
+ */
 function withUnit(written: z.ZodType<string | number, string | number>, parse: (text: string) => number) {
   return written.transform((value, context) => {
     try {

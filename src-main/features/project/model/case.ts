@@ -13,12 +13,12 @@ export const CaseContents = z.object({
   parts: z.array(z.object({ what: z.string(), bytes: z.number().nullable() })),
   /** The files of the project. */
   files: z.array(z.object({ path: z.string(), bytes: z.number() })),
-  /** The requests whose last run was not as expected, with the reasons. */
+  /** The requests that failed an expectation in their last run, with the reasons. */
   failures: z.array(z.object({ path: z.string(), reasons: z.array(z.string()) })),
   masks: z.array(z.string()),
   /** The locations of values that look like secrets, never the values themselves. */
   secrets: z.array(z.string()),
-  /** What is left out or different, as sentences. */
+  /** Sentences for the user about what the case leaves out, and about secrets that it may contain unnoticed. */
   notes: z.array(z.string()),
 });
 export type CaseContents = z.infer<typeof CaseContents>;
@@ -40,7 +40,7 @@ export const CaseWish = z.object({
 });
 export type CaseWish = z.infer<typeof CaseWish>;
 
-/** The progress of loading a case's data and recording into its lab. */
+/** The progress of filling a new lab from an opened case, which has the lab's data and a recording. */
 export const CaseArrival = z.object({
   savedAt: z.number(),
   isOver: z.boolean(),

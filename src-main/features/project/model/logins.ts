@@ -39,7 +39,7 @@ export interface LoginItem {
   name: string;
   /** The values that a project can set, by field. */
   values: Record<string, unknown>;
-  /** Its path below `logins` in jetlab.yaml. */
+  /** The path of the item below `logins` in jetlab.yaml, such as `['users', 0]`. */
   path: (string | number)[];
   /** Adds the item, or replaces the one with the same name. */
   putInto: (access: Access) => Access;
@@ -56,7 +56,10 @@ export function declaredItems(logins: ProjectLogins | undefined): LoginItem[] {
   return itemsOf({ accounts, shares: logins.shares });
 }
 
-/** Splits logins into their items. The account LAB always exists, and its mappings belong to the design. */
+/**
+ * Splits login settings into items that can be changed separately. The account LAB yields only its users: the account
+ * itself always exists, and its mappings are defined in the design.
+ */
 export function itemsOf({ accounts, shares }: Pick<Access, 'accounts' | 'shares'>): LoginItem[] {
   const items = accounts.flatMap(({ name, users, mappings }, index) => {
     const path = index === 0 ? [] : ['accounts', index - 1];

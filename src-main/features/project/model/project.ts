@@ -1,14 +1,14 @@
 import { z } from 'zod';
 import { CaseArrival } from './case.ts';
 
-/** What a window shows of the project of its workspace. */
+/** The workspace's project, as a window shows it. */
 export const ProjectView = z.object({
   name: z.string(),
   /** The path of its `jetlab.yaml`. */
   file: z.string(),
   /** The errors in `jetlab.yaml`. If there are any, the whole file is ignored. */
   problems: z.array(z.object({ line: z.number(), column: z.number(), text: z.string() })),
-  /** Probable mistakes in `jetlab.yaml`, and the schemas that cannot be used, as sentences. */
+  /** Sentences about probable mistakes in `jetlab.yaml`, and about payload schemas that cannot be used. */
   remarks: z.array(z.string()),
   /** The id of the project's design among the designs of the workspace; `null` if it has none. */
   design: z.string().nullable(),
@@ -16,7 +16,7 @@ export const ProjectView = z.object({
   version: z.string(),
   /** How many set-ups this host has finished. */
   setUps: z.number().int(),
-  /** The progress of loading the case; `null` unless the project was unpacked from a case. */
+  /** For a project that was unpacked from a case file: the progress of loading the case's data. Otherwise `null`. */
   arrival: CaseArrival.nullable(),
 });
 export type ProjectView = z.infer<typeof ProjectView>;

@@ -2,9 +2,9 @@ import { shellWord } from '#domain/text/shell-word.ts';
 import type { ProjectChange } from './set-up.ts';
 
 /**
- * Returns instructions for an update that the server refuses, such as a change of `storage`: the commands that recreate
- * the asset, and those that preserve its data. `null` for any other change, or if the server would refuse the new asset
- * too.
+ * For an update that the server refuses, such as a change of `storage`, returns instructions for the user: how to
+ * delete and recreate the asset, and how to keep its data. Returns `null` for any other change, or if the server would
+ * also refuse to create the asset with the new configuration.
  */
 export function recreateSteps({ kind, name, does, refused, isInvalid }: ProjectChange): string | null {
   if (does !== 'update' || refused.length === 0 || isInvalid) return null;

@@ -16,8 +16,8 @@ export const SetUpOptions = z.object({
   /** The names of the changes that the user has confirmed. Only changes with a `question` need confirmation. */
   confirm: z.array(z.string()).default([]),
   /**
-   * The caller's values of the environment variables that `project.variables` lists. The host's own environment may be
-   * outdated.
+   * The values of the environment variables that `project.variables` lists, from the caller's environment. The host
+   * keeps running between commands, so its own environment may be outdated.
    */
   variables: z.record(z.string(), z.string()).optional(),
 });
@@ -28,7 +28,7 @@ export const SetUpPlan = z.object({
   changes: z.array(ProjectChange),
   /** Probable mistakes in the files, and what was left out, as sentences. */
   remarks: z.array(z.string()),
-  /** What could not be compared or done. Each message begins with its file. */
+  /** The errors for whatever could not be compared or changed. Each message begins with the file that it is about. */
   failures: z.array(ErrorValue),
 });
 export type SetUpPlan = z.infer<typeof SetUpPlan>;
@@ -49,7 +49,10 @@ export function titleOf({ kind, name }: Pick<ProjectChange, 'kind' | 'name'>): s
   return name === '' ? `the ${kind}` : `the ${kind} ${name}`;
 }
 
-/** Whether the designer applies this change, and can therefore undo it. */
+/**
+ * Whether the user can undo this change. That is so for changes that are applied through Jetlab's designer, which keeps
+ * a history of them.
+ */
 export function isUndoable({ kind, does }: ProjectChange): boolean {
   const isBucket = kind === 'bucket' || kind === 'object store';
   return isBucket ? does === 'update' : /^(?:stream|consumer|mapping|role)$/.test(kind);
@@ -60,7 +63,7 @@ export function sourceOf({ file, line }: Pick<ProjectChange, 'file' | 'line'>): 
   return line === null ? file : `${file}, line ${line}`;
 }
 
-/** A change that is not made yet, as one sentence. */
+/** Describes a pending change in one sentence. */
 export function describeChange(change: ProjectChange): string {
   const { does, fields, file, refused } = change;
   const title = titleOf(change);

@@ -7,7 +7,7 @@ import { checkKeyPattern } from '../../model/kv-key.ts';
 import type { BucketInfo } from '../bucket-info.ts';
 import { applicationHeaders, operationOf, type StoredValue } from '../kv-message.ts';
 
-/** The size limit for the values of one bucket, because a comparison holds both sides in memory. */
+/** The size limit for all values of one bucket together. A comparison holds the values of both sides in memory. */
 const MAX_BYTES = 100_000_000;
 
 export type Valued = StoredValue & { revision: number };

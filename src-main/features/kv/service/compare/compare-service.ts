@@ -100,8 +100,8 @@ export class KvCompareService {
       const options = { delimiter, profile };
       const parts = this.#options.uploads.take(upload);
       const { keys, remarks } = await readKeyText(this.#options.importWorker, parts, { format, options });
-      // Store only each key's index in the table, because a million values as objects would keep the garbage collector
-      // busy.
+      // Map each key to its index in the `KeyTable`, not to its value, because a million values as objects would keep
+      // the garbage collector busy.
       const indexes = new Map<string, number>();
       const refused: string[] = [];
       let index = -1;

@@ -30,7 +30,7 @@ export class ImportItems implements BulkItems {
   /**
    * Adds the item for one key.
    *
-   * @param indexes the table indexes of the key's values, in the order of the text
+   * @param indexes the indexes of the key's values in the `KeyTable`, in the order of the imported file
    */
   add(key: string, indexes: readonly number[], verdict: Verdict): void {
     this.#keys.push(key);

@@ -53,13 +53,13 @@ export class KeyTable implements Iterable<ParsedKey> {
     return this.#bytes.toString('utf8', this.#end(i * 3 - 1), this.#end(i * 3));
   }
 
-  /** Throws a RangeError if there is no such key. */
+  /** Returns the key at index `i`. Throws a RangeError if there is none. */
   at(i: number): ParsedKey {
     const line = this.columns.lines[i];
     if (line === undefined) throw new RangeError(`there is no key ${i}`);
     const [from, to, end] = [this.#end(i * 3), this.#end(i * 3 + 1), this.#end(i * 3 + 2)];
     const rest = end === to ? {} : (JSON.parse(this.#bytes.toString('utf8', to, end)) as Partial<ParsedKey>);
-    // Copy the value, so that keeping it does not keep the whole table in memory.
+    // Copy the value, because a view into the buffer would keep the whole table in memory.
     const value = new Uint8Array(this.#bytes.subarray(from, to));
     return { key: this.nameAt(i), does: 'put', value, line: line === 0 ? null : line, ...rest };
   }

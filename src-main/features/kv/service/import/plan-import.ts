@@ -93,7 +93,7 @@ function shownValue(value: Uint8Array): { value?: string } {
   return text === null ? {} : { value: text.length > MAX_SHOWN ? `${text.slice(0, MAX_SHOWN)}…` : text };
 }
 
-/** Maps each key to the table indexes of its values. */
+/** Maps each key to the indexes of its values in the `KeyTable`. A key can occur several times in a file. */
 async function groupByKey(
   keys: KeyTable,
   options: { prefix: string; oddNames: KvOddNames },

@@ -11,7 +11,7 @@ import type { ParsedKey } from './parsed-key.ts';
 
 interface Present {
   operation: KvOperation;
-  /** `null` if the values were not read. */
+  /** The key's current value; `null` if the bucket is so large that only the headers were read. */
   value: Uint8Array | null;
   headers: Record<string, string[]>;
   hasTtl: boolean;
@@ -21,14 +21,14 @@ interface Present {
 const MAX_COMPARED_BYTES = 256_000_000;
 
 /**
- * The per-message overhead in memory storage, in bytes (`memStoreMsgSize`). File storage (`fileStoreMsgSize`) takes 14
- * more.
+ * The per-message overhead in memory storage, in bytes (`memStoreMsgSize` in nats-server). File storage takes 14 bytes
+ * more (`fileStoreMsgSize`).
  */
 const MESSAGE_BYTES = 16;
 /** The size of the headers of each write of a job, not counting the name of the stream. */
 const HEADER_BYTES = `NATS/1.0\r\nNats-Msg-Id: ${'-'.repeat(38)}\r\nNats-Expected-Stream: \r\n\r\n`.length;
 
-/** The current values of the given keys, for the plan of a bulk write. */
+/** Reads the current values of the `wanted` keys. Returns functions that tell what a planned write would change. */
 export async function presentValues(
   account: AccountSession,
   bucketInfo: BucketInfo,

@@ -22,7 +22,7 @@ export interface KeyText {
   remarks: string[];
 }
 
-/** A text up to this length is parsed without a thread, because it takes only a few milliseconds. */
+/** A text up to this length is parsed on the main thread, because that takes only a few milliseconds. */
 const AT_ONCE = 50_000;
 const TIMEOUT_MS = 60_000;
 const THREAD_MEMORY_MB = 2_048;

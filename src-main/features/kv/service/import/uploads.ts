@@ -39,7 +39,11 @@ export class Uploads {
     return id;
   }
 
-  /** @throws JetlabError `upload-unknown`, `not-allowed` if all uploads together are too large */
+  /**
+   * Appends a part of the text to an upload.
+   *
+   * @throws JetlabError `upload-unknown`; `not-allowed` if all uploads together are too large
+   */
   add(id: string, text: string): void {
     const upload = this.#find(id);
     upload.at = Date.now();
@@ -58,7 +62,7 @@ export class Uploads {
     upload.length += text.length;
   }
 
-  /** Returns the parts of the text and forgets them. @throws JetlabError `upload-unknown` */
+  /** Returns the parts of an uploaded text, and discards the upload. @throws JetlabError `upload-unknown` */
   take(id: string): string[] {
     const { parts } = this.#find(id);
     this.forget(id);

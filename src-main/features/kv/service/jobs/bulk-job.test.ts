@@ -5,7 +5,7 @@ import { BulkJob, refusedItem, type BulkItem } from './bulk-job.ts';
 const about = { kind: 'delete', bucket: 'b', title: 'Delete' } as const;
 const noAck = () => natsError('server-timeout', { request: 'the write', ms: 1 });
 
-/** A key whose first write is stored although its ack is lost. */
+/** Returns a job item whose first write is stored, but whose ack is lost. */
 function storedWithoutAck(): { item: BulkItem; runs: string[] } {
   const runs: string[] = [];
   const item: BulkItem = {

@@ -15,7 +15,7 @@ export interface BulkItem {
   key: string;
   /** Whether the write deletes the key, in a job that also puts values. */
   deletes?: boolean;
-  /** @returns `skipped` if it left the key unchanged on purpose */
+  /** Performs the operation. Returns `skipped` if it left the key unchanged on purpose. */
   run(writeId: string): Promise<'stored' | 'skipped'>;
   /** Whether an earlier attempt with this id was stored after all. Checked before a retry. */
   wasStored(writeId: string): Promise<boolean>;
@@ -35,8 +35,8 @@ const TIMEOUT_MS = 30_000;
 const RETRY_MS = [100, 250, 500, 1_000];
 const MAX_REPORTED = 500;
 /**
- * An item takes roughly this many times more memory as an object than in the compact list of an import. So `#letGo`
- * turns the unfinished items into objects only if at most 1 in `LARGE_PART` items is unfinished.
+ * `#letGo` copies the unfinished items and drops the list only if at most 1 in this many items is unfinished. With
+ * more, it would save no memory: a copied item takes roughly this many times as much as one in an import's list.
  */
 const LARGE_PART = 8;
 

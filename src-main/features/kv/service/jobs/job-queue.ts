@@ -10,7 +10,7 @@ import { BulkJob, type BulkItems } from './bulk-job.ts';
 const MAX_ENDED = 10;
 const NOTIFY_MS = 250;
 
-/** The running bulk writes and the last ones that ended. */
+/** Runs bulk jobs, and publishes the list of the running jobs and the most recently ended ones. */
 export class JobQueue {
   readonly cell = new Cell<KvJob[]>([], { onWatched: (isWatched) => isWatched && this.#publishNow() });
   readonly #jobs = new Map<string, BulkJob>();
@@ -41,7 +41,7 @@ export class JobQueue {
     this.#find(id).cancel();
   }
 
-  /** Tries the failed, unknown and remaining keys again. @throws JetlabError `job-unknown` */
+  /** Retries the keys of a job that failed, got no ack or were not tried. @throws JetlabError `job-unknown` */
   retry(id: string, by: Actor): string {
     const before = this.#find(id);
     if (!before.isOver) return id;
@@ -81,7 +81,10 @@ export class JobQueue {
     return job;
   }
 
-  /** Publishes the job list: at once if the job has ended, otherwise throttled, because every write changes the job. */
+  /**
+   * Publishes the job list at once if `job` has ended. Otherwise the update is throttled, because a running job changes
+   * with every write.
+   */
   #notify(job: BulkJob): void {
     if (job.isOver) this.#endEvent(job);
     if (job.isOver) this.#publishNow();

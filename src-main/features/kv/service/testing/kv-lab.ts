@@ -6,14 +6,14 @@ import { newKvDraft } from '../../model/kv-config.ts';
 
 /** The current state of a subscription to a bucket's keys. */
 interface SeenKeys {
-  /** The newest operation of each key, as its letter. */
+  /** The newest operation of each key: `p` put, `d` delete, `g` purge, `x` expired. */
   readonly keys: ReadonlyMap<string, string>;
   /** The number of listed keys; `null` until all keys have arrived. */
   readonly listed: number | null;
   readonly changes: number;
 }
 
-/** A lab, and an application that uses the official client. */
+/** A lab for KV tests, with a nats.js client that acts as a user's application. */
 export class KvLab implements AsyncDisposable {
   readonly lab: TestCore;
   readonly call: TestCore['call'];

@@ -14,7 +14,10 @@ const DELIVERY_TIMEOUT_MS = 20_000;
 /** Limit for one request to a consumer. */
 const PULL_MS = 10_000;
 
-/** Creates what the file describes, with the same commands as a user. The lab must be empty and running. */
+/**
+ * Creates the content of a ready-made state, with the same commands that a user would use. The lab must be empty and
+ * running.
+ */
 export async function makeState(
   host: Host,
   file: ReadyMadeFile,
@@ -75,7 +78,7 @@ function isSameRun(status: PublishRunStatus, before: PublishRunStatus | undefine
   return status.at !== 'idle' && before !== undefined && before.at !== 'idle' && status.startedAt === before.startedAt;
 }
 
-/** Pulls messages from a consumer and replies to each of them in the same way. */
+/** Pulls messages from a consumer, and gives each one the reply that `options.answer` names, such as an ack. */
 async function deliver(host: Host, options: ReadyMadeFile['deliveries'][number]): Promise<void> {
   const { id } = await host.call('playground.open', { stream: options.stream, consumer: options.consumer });
   try {

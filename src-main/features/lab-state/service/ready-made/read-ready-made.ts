@@ -6,12 +6,15 @@ import type { ReadyMadeState } from '../../model/lab-state.ts';
 import { ReadyMadeFile } from './ready-made-file.ts';
 
 export interface ReadyMade {
-  /** The name of the file: `three-streams`. */
+  /** The file name without its extension, such as `three-streams`. */
   id: string;
   file: ReadyMadeFile;
 }
 
-/** The states that come with Jetlab, by title. Throws if a file is not valid; a test reads them all. */
+/**
+ * Reads the states that come with Jetlab, sorted by title. Throws if a file is invalid, which a test catches by reading
+ * all of them.
+ */
 export function readReadyMade(dir: string): ReadyMade[] {
   if (!existsSync(dir)) return [];
   return readdirSync(dir)

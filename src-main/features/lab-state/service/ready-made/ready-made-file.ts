@@ -13,13 +13,15 @@ export const ReadyMadeFile = z.strictObject({
   title: z.string().min(1).max(70),
   about: z.string().min(1).max(400),
   streams: z.array(StreamConfig).max(20).default([]),
-  /** Stores the advisories about messages that reach max_deliver. Created before the first delivery. */
+  /**
+   * A stream that stores the advisories about messages that reach max_deliver. It is created before the first delivery.
+   */
   dead_letters: z.strictObject({ stream: z.string(), replicas: z.number().int().min(1).max(3) }).optional(),
   consumers: z
     .array(z.strictObject({ stream: z.string(), config: ConsumerConfig }))
     .max(20)
     .default([]),
-  /** Subject and text can have fields such as `{{n}}`. */
+  /** The messages to publish. `subject` and `text` can contain template fields such as `{{n}}`. */
   messages: z
     .array(z.strictObject({ subject: z.string(), text: z.string(), count }))
     .max(20)

@@ -23,7 +23,10 @@ export async function publish(host: Host, subject: string, ...texts: string[]): 
   }
 }
 
-/** The texts of all messages of a stream, in order. Asks again while a new leader after a restart does not answer. */
+/**
+ * Returns the texts of all messages of a stream, in order. Retries until the stream responds, because its leader may
+ * not be ready after a restart.
+ */
 export async function textsOf(host: Host, stream: string): Promise<string[]> {
   const { state } = await until(`${stream} answers`, () => host.call('stream.get', { name: stream }));
   const texts: string[] = [];

@@ -5,8 +5,8 @@ import mqtt from 'mqtt';
 import { until } from '#broker/testing/index.ts';
 
 /*
- * A program in a network namespace of its own. Each line of its input is a `Request`, which it answers with one line.
- * Run by lab-in-namespace.ts.
+ * This script acts as a client in a container. lab-in-namespace.ts runs it in a separate network namespace. It reads
+ * one `Request` per input line, and answers each with one output line.
  */
 export interface Request extends Pick<ConnectionOptions, 'user' | 'pass'> {
   url: string;

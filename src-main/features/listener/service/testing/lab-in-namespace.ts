@@ -8,8 +8,9 @@ import { Access } from '#domain/access/access.ts';
 import type { Request } from './container.ts';
 
 /*
- * Runs a lab in this process's own network namespace, and a program in a second one. A virtual cable joins the two, as
- * it joins a container to its host. Prints what was seen as JSON. Run by network.server.test.ts.
+ * This script runs a lab in its own network namespace, and a client (container.ts) in a second one. A veth pair joins
+ * the namespaces, as it joins a container to its host. The script prints its results as JSON for
+ * network.server.test.ts, which runs it.
  */
 const HOST = '10.77.0.1';
 

@@ -5,7 +5,10 @@ import type { TestCore } from '#core/testing/test-core.ts';
 import type { MemberChange, MemberOperation } from '#domain/member/member-change.ts';
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
 
-/** Returns helpers for tests that change a lab's members. Their clients connect only to the lab's original address. */
+/**
+ * Returns helpers for tests that change a lab's members. The helpers connect only to the address that the lab had at
+ * its start.
+ */
 export function onLab(lab: TestCore) {
   const snapshot = lab.topic('lab.snapshot', null);
   const groups = lab.topic('raft.groups', null);
@@ -27,7 +30,7 @@ export function onLab(lab: TestCore) {
     leaderOf: (id: string) => until(`a leader of ${id}`, () => group(id)?.leader),
     membersOf: (id: string) => group(id)?.members.map(({ node }) => node),
 
-    /** Creates a stream on the subject of its name, with a durable consumer `c` and some messages. */
+    /** Creates a stream whose subject is its name, with a durable consumer `c` and some messages. */
     async addStream(name: string, config: Partial<StreamConfig>, messages = 20, bytes = 16): Promise<void> {
       await using app = await client();
       // Uses Jetlab's own command, which retries while a new meta leader still considers a node offline.
@@ -47,7 +50,7 @@ export function onLab(lab: TestCore) {
   };
 }
 
-/** The members of each group in the result of a change, by its label. */
+/** Returns the members of each Raft group after a change, keyed by the group's label. */
 export function membersAfter({ result }: MemberOperation): Record<string, string> {
   const groups = result?.groups.map(({ label, members }) => [label, members.join(' ')]) ?? [];
   return Object.fromEntries([['meta', result?.meta.members.join(' ')], ...groups]);

@@ -3,7 +3,10 @@ import { payloadHead } from './payload-head.ts';
 
 /** How many requests to remember, with or without a reply. */
 const MAX_EXCHANGES = 2_000;
-/** After this time without a reply, a request counts as `silent`. If a reply still arrives, it counts as `answered`. */
+/**
+ * After this time without a reply, a request counts as `silent`. If a reply arrives later, the request counts as
+ * `answered`.
+ */
 const SILENT_AFTER_MS = 30_000;
 
 export interface Seen {
@@ -23,8 +26,8 @@ export class Exchanges {
   /** Records a request, which is any message with a reply subject. */
   asked(request: Seen, reply: string): void {
     this.#asked++;
-    // A second request with the same reply subject begins a new exchange. Keep the old exchange under another key of
-    // the map.
+    // A request that reuses a reply subject begins a new exchange. Move the old exchange to a unique map key, so that
+    // it stays listed but gets no further replies.
     const old = this.#byReply.get(reply);
     if (old !== undefined) {
       this.#byReply.delete(reply);

@@ -7,15 +7,15 @@ const SLICE = 10_000;
 const ASCII = /^[\x20-\x7e]*$/;
 
 /**
- * The buffered messages of a live session that match a filter, as rows whose indexes only grow. After the filter
- * changes, it checks the buffer in small steps, so that it does not block the event loop.
+ * Presents the buffered messages of a live session that match a filter as numbered rows. Row indexes only grow. After
+ * the filter changes, the view rechecks the buffer in small steps, so that it does not block the event loop.
  */
 export class FilteredView {
   readonly #ring: MessageRing;
   #filter: LiveFilter = { subject: null, text: '' };
   #matches: (message: Arrival) => boolean = () => true;
   /**
-   * For each row from index `#from` on, the position (ordinal) of its message in the ring buffer; unused without a
+   * Maps rows to messages: entry `i` is the ring buffer ordinal of the row with index `#from + i`. Unused without a
    * filter.
    */
   #ordinals: number[] = [];
@@ -43,7 +43,7 @@ export class FilteredView {
     return this.#isAll ? this.#ring.end : this.#from + this.#ordinals.length;
   }
 
-  /** `false` while the view is still checking the buffered messages against a new filter. */
+  /** Whether all buffered messages have been checked against the current filter. */
   get isComplete(): boolean {
     return this.#isAll || this.#timer === null;
   }

@@ -13,9 +13,9 @@ import type { SchemaRegistry } from '../payload/schema/schema-registry.ts';
 import { LiveSession } from './live-session.ts';
 import { queueGroupsSource } from './queue-groups.ts';
 
-/** Limit for the number of sessions; each can use 128 MB. */
+/** The maximum number of live sessions. It is low because each session can use 128 MB of memory. */
 const MAX_SESSIONS = 4;
-/** Closes a session that no window has watched for this long. */
+/** A session is closed once no window has watched it for this long. */
 const UNWATCHED_MS = 10 * 60_000;
 
 /**

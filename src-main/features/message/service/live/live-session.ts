@@ -34,11 +34,11 @@ export interface SessionParts {
 
 /**
  * A live view of the messages from several sources. It keeps the newest messages in a ring buffer, from which windows
- * request filtered rows. It also tracks the rates by subject and the requests with their replies, and publishes its
- * status four times a second.
+ * request filtered rows. It also measures the rate of each subject, pairs requests with their replies, and publishes
+ * its status four times a second.
  *
- * Every message of a source counts in `received`, and in exactly one other counter: kept, or one of the three kinds of
- * skipped messages.
+ * Every message of a source counts in `received`, and in exactly one of `kept`, `skipped.ring`, `skipped.paused` and
+ * `skipped.cleared`.
  */
 export class LiveSession {
   readonly id: string;
@@ -121,8 +121,8 @@ export class LiveSession {
   }
 
   /**
-   * Turns the subscription to reply inboxes on or off. Inboxes are not part of any source, so replies do not count as
-   * received.
+   * Turns the subscription to `_INBOX.>` on or off. That subscription only pairs replies with requests. It is not one
+   * of the session's sources, so its messages do not count in `received`.
    */
   async watchReplies(isOn: boolean): Promise<void> {
     this.#replies?.stop();
@@ -153,7 +153,7 @@ export class LiveSession {
     return { first, end, rows };
   }
 
-  /** @throws JetlabError `live-message-gone` */
+  /** Returns the complete message of the row with this index. @throws JetlabError `live-message-gone` */
   message(index: number): OutputOf<'live.message'> {
     const ordinal = this.#view.ordinalOf(index);
     const message = ordinal === null ? null : this.#ring.at(ordinal);

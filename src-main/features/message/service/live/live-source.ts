@@ -7,7 +7,7 @@ import { isDelivery, isForEverything, isProtocolTraffic } from '../../model/pass
 import { OrderedReader } from '../ordered-reader.ts';
 
 export interface LiveServers {
-  /** The session's own connection, for the messages. */
+  /** The live session's own connection, on which it receives the messages. */
   connection: NatsConnection;
   /** Returns the current connection to the account, for JetStream API requests. */
   account: () => AccountSession;
@@ -24,7 +24,7 @@ export interface SourceMessage {
   seq: number;
 }
 
-/** One source of a session: subscriptions of Core NATS, or the reader of a stream. */
+/** A running source of a live session: either Core NATS subscriptions, or a consumer that reads a stream. */
 export interface OpenSource {
   stop(): void;
 }
@@ -95,8 +95,8 @@ function ofCore(message: Msg, member: number): SourceMessage {
 }
 
 /**
- * Reads a stream with its own consumer, which continues after the last message if its node dies or the stream is
- * recreated.
+ * Reads a stream through a consumer that is created for this source. If the consumer's node dies, reading resumes after
+ * the last message. If the stream is recreated, reading starts again from its beginning.
  */
 function openStream(
   { connection, account }: LiveServers,

@@ -23,8 +23,8 @@ const core = (subject: string, queue: { group: string; members: number } | null 
 async function open(sources: LiveSource[], watchReplies = false) {
   const { id } = await lab.call('live.open', { sources, watchReplies });
   const status = lab.topic('live.status', { id });
-  // Reconnect the publisher to the session's node. Another node could get the messages before it has learned of the
-  // session's subscriptions.
+  // Reconnect the publisher to the session's node. Any other node might not know the session's subscriptions yet, and
+  // would drop the messages.
   const node = await until('the session is connected', () => status.value?.node);
   await app.close();
   app = await lab.connect([node]);

@@ -48,7 +48,7 @@ export class MessageRing {
     return this.#end - this.#first;
   }
 
-  /** The payload bytes of the messages in the buffer. */
+  /** The total size of the payloads in the buffer, in bytes. */
   get bytes(): number {
     return this.#bytes;
   }
@@ -64,7 +64,7 @@ export class MessageRing {
     const kept = { ...rest, ...this.#slabs.add(payload), size: payload.length };
     const at = this.#end % this.bounds.messages;
     const replaced = this.#arrivals[at];
-    // Reuse the object of the overwritten message instead of storing a new one, because the garbage collector frees
+    // Reuse the object of the overwritten message. Discarded objects would pile up, because the garbage collector frees
     // long-lived objects only when the heap has grown a lot.
     if (replaced === undefined) this.#arrivals[at] = kept;
     else Object.assign(replaced, kept);

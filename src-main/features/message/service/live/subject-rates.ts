@@ -30,8 +30,8 @@ export class SubjectRates {
   }
 
   /**
-   * Counts a message. Returns one shared string for each subject, so that the buffered messages do not each hold a
-   * copy.
+   * Counts a message, and returns its subject as an interned string, so that the buffered messages do not each hold a
+   * copy of it.
    */
   count(subject: string, bytes: number): string {
     this.#received++;

@@ -19,13 +19,13 @@ export interface DecodeRequest {
   maxChars: number;
 }
 
-/** The size limit for an unpacked payload. A larger one is cut off, and the result says so. */
+/** The size limit for a decompressed payload. A larger one is cut off, and the result has `isUnpackedCut` set. */
 const MAX_UNPACKED_BYTES = 67_108_864;
 
 /**
- * Decodes a payload to text: unpacks it, guesses its format unless the request names one, and formats it. Invalid bytes
- * never make it throw: if they do not fit the format, it shows them as text or bytes, and `problem` has the reason. The
- * text is cut at `maxChars`, which `isCut` reports.
+ * Decodes a payload to text: decompresses it, guesses its format unless the request names one, and formats it. Never
+ * throws for invalid data. A payload that does not fit the format is shown as plain text or bytes, and `problem` has
+ * the reason. The text is cut at `maxChars`, which `isCut` reports.
  */
 export async function decodePayload(
   bytes: Uint8Array,

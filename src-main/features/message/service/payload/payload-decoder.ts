@@ -28,10 +28,13 @@ const AT_ONCE_BYTES = 16_384;
 const TIMEOUT_MS = 10_000;
 /** The thread's memory limit: a few copies of the largest payload. Exceeding it kills the thread, but not the host. */
 const THREAD_MEMORY_MB = 1_024;
-/** Ends an unused thread after this time. */
+/** The worker thread is terminated after it has been idle for this long. */
 const IDLE_MS = 60_000;
 
-/** Decodes payloads: small ones directly, the others in a thread, which it replaces after an error or a timeout. */
+/**
+ * Decodes payloads. Small uncompressed ones are decoded on the main thread, and all others in a worker thread. That
+ * thread is replaced after an error or a timeout.
+ */
 export class PayloadDecoder {
   readonly #entry: string;
   readonly #waiting = new Map<number, Waiting>();
@@ -44,7 +47,7 @@ export class PayloadDecoder {
     this.#entry = entry;
   }
 
-  /** @throws JetlabError `payload-undecodable` if it needs too much time or memory */
+  /** Decodes one payload. @throws JetlabError `payload-undecodable` if decoding needs too much time or memory */
   async decode(bytes: Uint8Array, request: DecodeRequest, shapes: ProtobufShapes): Promise<DecodedPayload> {
     const packing = request.packing === 'auto' ? packingOf(bytes) : request.packing;
     if (bytes.length <= AT_ONCE_BYTES && packing === 'none') return decodePayload(bytes, request, shapes);

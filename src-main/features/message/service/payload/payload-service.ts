@@ -39,12 +39,12 @@ class RecentBytes {
   }
 }
 
-/** Size limit for an unpacked payload that is saved. */
+/** The size limit for a decompressed payload that `payload.read` returns for saving or copying. */
 const MAX_SAVED_BYTES = 268_435_456;
 
 /**
- * Serves message payloads as decoded text or as bytes, manages the .proto files that name their fields, and validates
- * payloads against the schemas of their subjects.
+ * Serves message payloads as decoded text or as bytes, and validates them against the schemas of their subjects. Also
+ * manages the .proto files that are used to decode Protobuf payloads.
  */
 export class PayloadService {
   readonly served: Served<typeof payloadPart>;
@@ -56,7 +56,7 @@ export class PayloadService {
   #schemas: Schemas | null = null;
 
   constructor(options: {
-    /** The file of the worker thread. */
+    /** The entry file of the worker thread that decodes large payloads. */
     entry: string;
     schemaDir: string;
     target: Target;
@@ -132,7 +132,10 @@ export class PayloadService {
   }
 }
 
-/** Fills in the template fields of a text as for the first message, with a fixed value in place of random ones. */
+/**
+ * Fills in the template fields of a text as if it were the first message of a run. Random fields always get the same
+ * value.
+ */
 function filledIn(text: string): string {
   return parseTemplate(text).render({ index: 0, now: Date.now(), random: () => 0.5 });
 }

@@ -14,8 +14,9 @@ export interface Schemas {
 }
 
 /**
- * The .proto files of a workspace folder, read together. Finds imports by file name among them, and includes Google's
- * well-known types. If a file is not readable, it has a problem, and the others still work.
+ * Reads and writes the .proto files in a workspace folder. An import resolves to the file of that name in the folder,
+ * or to one of Google's well-known types. A file that cannot be parsed is listed with a `problem`, and the other files
+ * still work.
  */
 export class SchemaFiles {
   readonly #dir: string;

@@ -25,9 +25,9 @@ export async function checkAfterAck(
 }
 
 /**
- * Whether interest or work-queue retention can have deleted an acked message that was not found. The error "no message
- * found" alone does not prove a deletion: on a full disk, the server also returns it for a message that the stream
- * still counts.
+ * Whether interest or work-queue retention may explain why an acked message was not found. The error "no message found"
+ * alone does not prove a deletion: on a full disk, the server also returns it for a message that the stream still
+ * counts.
  */
 async function isConsumed(account: AccountSession, stream: string, seq: number): Promise<boolean> {
   const { config, state } = await account.api.streamInfo(stream, { request: `the state of ${stream}`, stream });

@@ -6,8 +6,9 @@ import { headersOf, outgoingOf, type Outgoing } from './outgoing.ts';
 import { ackOf, failure, type PublishTo } from './publish-one.ts';
 
 /**
- * Publishes all messages as one atomic batch (ADR-50). Waits for an answer to the first message, so that a refusal is
- * known early, and to the last one, which commits the batch. The server checks the others only at the commit.
+ * Publishes all messages as one atomic batch (ADR-50). Waits for a response only twice: for the first message, so that
+ * a refusal is known early, and for the last message, which commits the batch. The server checks the messages in
+ * between only at the commit.
  */
 export async function publishBatch(drafts: readonly PublishDraft[], to: PublishTo): Promise<PublishResult> {
   const startedAt = performance.now();

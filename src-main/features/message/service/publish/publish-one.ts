@@ -17,18 +17,22 @@ export interface PublishTo {
    * subscribe.
    */
   waitsForMoreReplies?: boolean;
-  /** Whether the lab has edges, whose streams may store the message too. Each sends its own ack. */
+  /**
+   * Whether the lab has edge sites. A stream there may store the message too, and each such stream sends its own ack.
+   */
   hasEdges?: boolean;
   /** The current leader of a stream. */
   leaderOf(stream: string): NodeName | null;
   /** Why the stream that captures the subject did not respond; `null` if no known stream captures it. */
   whySilent(subject: string): JetlabError | null;
   nodeOf(connection: NatsConnection): NodeName | null;
-  /** If a limit of the lab has caused the refusal, returns the error with that limit named. */
+  /** If one of the lab's limits caused the refusal, returns an error that names this limit. */
   explain(refusal: JetlabError): JetlabError;
 }
 
-/** Publishes one message and returns the outcome. Never rejects because of a server's answer, or a missing one. */
+/**
+ * Publishes one message and returns the outcome. A refusal or a missing response is an outcome too, not a rejection.
+ */
 export async function publishOne(message: Outgoing, to: PublishTo): Promise<PublishResult> {
   const startedAt = performance.now();
   const took = () => performance.now() - startedAt;
@@ -128,7 +132,7 @@ export function ackOf(
 }
 
 /**
- * Collects replies until none has arrived for a moment.
+ * Sends a request, and collects replies until no new one has arrived for a short time.
  *
  * @throws if there are no responders
  */
@@ -139,8 +143,8 @@ async function answersOf(message: Outgoing, to: PublishTo) {
 }
 
 /**
- * Returns the first ack from a stream that stored the message, otherwise the first refusal; `null` if there was no
- * response.
+ * Publishes a message that several streams may answer. Returns the first ack, or the first refusal if no stream stored
+ * the message; `null` if there was no response.
  */
 async function bestAck(message: Outgoing, to: PublishTo): Promise<Msg | null> {
   let refusal: Msg | null = null;
@@ -177,7 +181,10 @@ function replied(answer: Msg, tookMs: number) {
 const ACK_FIELDS = new Set(['stream', 'seq', 'domain', 'duplicate', 'val', 'batch', 'count', 'error']);
 const MAX_ACK_BYTES = 2_000;
 
-/** The stream that sent this reply, if the reply has the fields of an ack and no others. */
+/**
+ * If the reply is a JetStream publish ack, returns the name of its stream; otherwise `null`. A reply counts as an ack
+ * if it has an ack's fields and no others.
+ */
 function ackingStream(answer: Msg): string | null {
   const sent = answer.data.length > MAX_ACK_BYTES ? {} : objectOf(answer);
   const { stream, seq } = sent;

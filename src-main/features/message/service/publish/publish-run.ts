@@ -20,12 +20,15 @@ const CORE_WINDOW = 4_000;
  */
 const MAX_BYTES_IN_FLIGHT = 8_000_000;
 const MAX_ERRORS = 20;
-/** A longer body is left out of the plan in the status, because windows get the plan with every status update. */
+/**
+ * The longest body that the run's status includes. Windows receive the status with every update, so a longer body is
+ * left out.
+ */
 const MAX_SHOWN_CHARACTERS = 1_000_000;
 
 type Running = Exclude<PublishRunStatus, { at: 'idle' }>;
 
-/** Publishes a draft many times. Every message counts in exactly one of the outcomes. */
+/** Publishes a draft many times, and counts each message under exactly one outcome: acked, refused or indeterminate. */
 export class PublishRun {
   readonly status: Cell<PublishRunStatus>;
   readonly #plan: PublishPlan;
@@ -66,7 +69,7 @@ export class PublishRun {
     this.#set({ at: 'stopping' });
   }
 
-  /** Resolves when every message has its outcome. */
+  /** Publishes the messages of the plan. Resolves once every sent message has an outcome. */
   async play(to: PublishTo): Promise<void> {
     const timer = setInterval(() => this.#measure(), 500);
     try {
@@ -137,8 +140,8 @@ export class PublishRun {
   }
 
   /**
-   * Counts an error. Masks sequences and counters, which differ for each message, so that equal errors are counted
-   * together. Keeps error codes.
+   * Counts an error by its text. Sequences and other numbers in the text are masked, so that errors of one kind are
+   * counted together. Error codes are not masked.
    */
   #note(text: string, messages: number): void {
     const masked = text.replaceAll(/(?<![(\w])\d+/g, '…');
@@ -160,7 +163,7 @@ export class PublishRun {
   }
 }
 
-/** Sends several messages with Core NATS, and waits once until the server has received them. */
+/** Sends several messages with Core NATS, then waits for one confirmation that the server has received them all. */
 function sendAll(messages: readonly Outgoing[], to: PublishTo): Promise<PublishResult> {
   for (const { subject, payload, headers, reply } of messages) {
     to.connection.publish(subject, payload, { ...(headers ? { headers } : {}), ...(reply === '' ? {} : { reply }) });

@@ -158,7 +158,7 @@ export class PublishService {
     return { maxPayload, version: versionOf(this.#target) };
   }
 
-  /** @throws JetlabError `invalid-config` naming the field */
+  /** Checks a draft before it is published. @throws JetlabError `invalid-config`, which names the invalid field */
   async check(draft: PublishDraft): Promise<void> {
     const serverLimits = await this.checkContext(draft.body.length);
     const wrong = checkPublish(draft, serverLimits).find((problem) => problem.severity === 'error');

@@ -108,8 +108,8 @@ test('reports a duplicate message id, and refuses a message whose expectation is
 test('reports a message without a stream as refused, and one without an answer as indeterminate', async () => {
   app.subscribe('mute.a');
   app.subscribe('echo.a', { callback: (_, message) => void message.respond(`re:${message.string()}`) });
-  // The subscriptions may be on another node and reach the publisher's node a little later. They arrive in order, so
-  // once `echo.a` replies, `mute.a` is known too.
+  // The subscriptions may be on another node, and the publisher's node learns of them a little later. It learns of them
+  // in order, so once `echo.a` replies, it knows `mute.a` too.
   await until('they are known there', async () => (await send({ subject: 'echo.a', how: 'request' })).at === 'replied');
 
   expect(await send({ subject: 'nostream.a' })).toMatchObject({ at: 'refused', error: { code: 'no-stream-listens' } });

@@ -72,7 +72,7 @@ export function withoutSecrets(draft: PublishDraft): PublishDraft {
   };
 }
 
-/** Describes a result for the history. */
+/** Describes a publish result for the list of recently published messages. */
 export function formatResult(result: PublishResult): string {
   switch (result.at) {
     case 'acked':

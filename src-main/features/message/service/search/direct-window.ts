@@ -15,8 +15,8 @@ interface Judged {
 }
 
 /**
- * Reads a range with direct reads, in as many batches as the size of the messages needs. Parses headers only for matches
- * and at the end of the range, because that takes longer than checking most payloads.
+ * Searches a range of sequences with direct gets, in several batches if the messages are large. Parsing headers is
+ * slower than checking most payloads, so it is done only where needed: for matches, and at the end of a batch.
  */
 export async function readDirectWindow(
   servers: Servers,

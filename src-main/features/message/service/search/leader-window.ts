@@ -4,7 +4,7 @@ import type { SearchedMessage, Verdict } from './matcher.ts';
 import type { SearchTask } from './protocol.ts';
 import type { Window, WindowResult } from './window.ts';
 
-/** Reads a range with one request to the leader per message, for streams without allow_direct. */
+/** Searches a range of sequences with one request to the leader per message. Used for streams without allow_direct. */
 export async function readLeaderWindow(
   servers: Servers,
   task: SearchTask,

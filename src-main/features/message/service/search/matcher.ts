@@ -14,7 +14,7 @@ export type Verdict = 'match' | 'no match' | 'unjudged';
 
 type Condition = (message: SearchedMessage) => Verdict;
 
-/** Input of the conditions. Headers are parsed only if a condition needs them. */
+/** A message as the search conditions see it. Its headers are parsed only if a condition needs them. */
 export interface SearchedMessage {
   data: Uint8Array;
   headers(): StoredMessage['headers'];
@@ -22,7 +22,7 @@ export interface SearchedMessage {
   time(): number;
 }
 
-/** Limit for regular expressions and JSON. Larger payloads are not checked. */
+/** The largest payload that is checked against a regular expression or parsed as JSON. A larger one is `unjudged`. */
 const MAX_JUDGED_BYTES = 4_194_304;
 
 /**
@@ -103,8 +103,8 @@ function pathCondition({ path, equals }: NonNullable<SearchQuery['jsonPath']>): 
 }
 
 /**
- * Returns the JSON values that the user's input matches: the input as a string and, if it is valid JSON, as that value.
- * So `42` finds both 42 and "42".
+ * Returns the JSON values that the user's input should match. The input always matches as a string. If it is valid
+ * JSON, it also matches as that value, so `42` finds both 42 and "42".
  */
 function wantedValues(typed: string): ReadonlySet<string> {
   const values = new Set([JSON.stringify(typed)]);

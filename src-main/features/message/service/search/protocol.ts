@@ -4,28 +4,31 @@ import type { Server } from '#platform/nats/dial.ts';
 import type { Pace } from '#platform/nats/pinned-connection.ts';
 import type { MessageRow, SearchQuery } from '../../model/message.ts';
 
-/** How a search thread connects. */
+/** What a search thread needs in order to open its own connections. */
 export type SearchAccess = Pick<SearchTask, 'servers' | 'login' | 'pace'>;
 
-/** The start data of a search thread. */
+/** The input that a search thread gets when it starts. */
 export interface SearchTask {
-  /** The servers, best first, and how to log in. */
+  /** The servers to connect to, in order of preference. */
   servers: readonly Server[];
   login: Login;
   pace: Pace;
   stream: string;
   query: SearchQuery;
   from: number;
-  /** Last sequence of the search. It ignores newer messages. */
+  /** The last sequence to search. Newer messages are ignored. */
   to: number;
-  /** The fraction of sequences that have a stored message. The search uses it to choose the size of its ranges. */
+  /**
+   * The fraction of sequences that have a stored message, and are not deleted. The search uses it to decide how many
+   * sequences to read at a time.
+   */
   density: number;
   /** The maximum number of matches to return as rows. Further matches are only counted. */
   maxRows: number;
   allowDirect: boolean;
 }
 
-/** The report of a search thread, a few times per second. */
+/** A message from a search thread to the host: its progress a few times per second, and finally its outcome. */
 export type SearchEvent =
   | { at: 'progress'; scanned: number; found: number; unjudged: number; nextSeq: number; rows: MessageRow[] }
   | { at: 'done' }

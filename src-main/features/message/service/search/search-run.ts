@@ -16,7 +16,10 @@ export class SearchRun {
   readonly #entry: string;
   readonly #task: Omit<SearchTask, 'from' | 'maxRows' | keyof SearchAccess>;
   #worker: WorkerThread<'stop', SearchEvent> | null = null;
-  /** The counts from earlier threads of this search, before it was stopped and continued. */
+  /**
+   * The counts up to the last time that this search was stopped. A continued search runs in a new thread, whose counts
+   * are added to these.
+   */
   #before = { scanned: 0, found: 0, unjudged: 0 };
   #begunAt = 0;
   #grace: NodeJS.Timeout | null = null;

@@ -19,9 +19,9 @@ export class Searches {
     this.#entry = entry;
   }
 
-  /** @throws JetlabError `bad-query` */
+  /** Starts a search and returns its id. @throws JetlabError `bad-query` */
   start(options: { facts: StreamFacts; query: SearchQuery; from: number; access: SearchAccess }): string {
-    // Checks the query before it starts a thread.
+    // Build the matcher here only to throw for an invalid query before a thread is started.
     matcherOf(options.query);
     const { facts, query } = options;
     const id = randomUUID();

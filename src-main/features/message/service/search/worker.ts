@@ -11,8 +11,8 @@ import { scanStream } from './scan.ts';
 const CONNECT_MS = 2_000;
 
 /*
- * The worker thread of one search, with its own connections. The message `stop` ends it after the range that it is
- * reading.
+ * The worker thread that runs one search, on its own connections. Any message from the host asks it to stop, which it
+ * does once the current range of sequences is read.
  */
 const port = parentPort;
 if (port === null) throw new Error('this file runs as a worker thread');

@@ -14,7 +14,10 @@ const KEYS = 12;
 const OBJECT_BYTES = 300_000;
 const LANES = 5;
 
-/** A message as the leader has it, read with the official client. Jetlab's reads are compared with these. */
+/**
+ * A message as the leader has it, read with the official client. The tests use it as the expected result of Jetlab's
+ * reads.
+ */
 interface Truth {
   seq: number;
   subject: string;
@@ -54,9 +57,9 @@ const anyRead = fc.oneof(
 type Read = typeof anyRead extends fc.Arbitrary<infer T> ? T : never;
 
 /**
- * A lab with a stream, a KV bucket and an object store. Each has two mirrors, one complete and one with a filter, and
- * both mirrors answer direct reads of their origin. Messages, keys and objects are then deleted and purged in the
- * origins, while the mirrors keep them.
+ * A test lab with three origins: a stream, a KV bucket and an object store. Each origin has a complete mirror and a
+ * filtered mirror, and both answer direct reads of that origin. Some messages, keys and objects are deleted or purged
+ * only in the origins, so a response from a mirror would be wrong.
  */
 export class CopiedStreams implements AsyncDisposable {
   readonly lab: TestCore;
@@ -180,8 +183,8 @@ export class CopiedStreams implements AsyncDisposable {
         const { at: _, ...request } = read;
         const page = await host.call('message.page', { stream: 'ORDERS', columns: [], withPreview: true, ...request });
         const inside = matching(read.filter).filter((truth) => truth.seq >= page.from && truth.seq <= page.to);
-        // A page may be shorter than the limit, but it must not be empty while a matching message lies in its
-        // direction.
+        // A page may be shorter than the limit, but it must not be empty if a matching message exists in the direction
+        // of the read.
         const isAhead = (truth: Truth) => (read.towards === 'newer' ? truth.seq >= read.seq : truth.seq <= read.seq);
         const isEmpty = !matching(read.filter).some(isAhead);
         return [

@@ -27,10 +27,13 @@ const Event = z.looseObject({
   error: text,
 });
 
-/** Kinds of connections (`server/client.go`). */
+/** The names of nats-server's connection kinds, indexed by their numbers in its `server/client.go`. */
 const KINDS = ['client', 'route', 'gateway', 'system', 'leaf node', 'JetStream', 'account'];
 
-/** The report of one server about a traced message (`server/msgtrace.go`); `null` if it is something else. */
+/**
+ * Parses one server's report about a traced message (`server/msgtrace.go` in nats-server); `null` if `body` is not such
+ * a report.
+ */
 export function parseTraceEvent(body: string): (TraceHop & { hops: number }) | null {
   let value: unknown;
   try {

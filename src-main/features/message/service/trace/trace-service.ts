@@ -31,8 +31,8 @@ const ConsumerInfo = z.object({
 });
 
 /**
- * Publishes with the server's message tracing. Combines the reports of the servers with facts about the stream and its
- * consumers.
+ * Publishes a message with the server's message tracing turned on. Combines the servers' trace reports with the state
+ * of the stream's replicas and consumers.
  */
 export class TraceService {
   readonly served: Served<typeof tracePart>;
@@ -81,7 +81,7 @@ export class TraceService {
     };
   }
 
-  /** Asks each replica directly, until all have the message or the time is over. */
+  /** Polls each replica directly for the stored message, until all replicas have it or the time limit is reached. */
   async #replicas(ack: Extract<PublishResult, { at: 'acked' }>['ack']): Promise<Traced['replicas']> {
     return pollUntil(
       () => this.#pollReplicas(ack),

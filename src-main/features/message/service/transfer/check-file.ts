@@ -19,7 +19,7 @@ export function isActing(header: string): boolean {
   return ACTING.test(header) && header.toLowerCase() !== 'nats-msg-id';
 }
 
-/** Reads a file like an import, but sends nothing. */
+/** Checks an import file: reads it as an import would, but publishes nothing. */
 export async function checkFile(
   options: { path: string; subjects: readonly string[]; stream: string; maxPayload: number | null },
   job: Job,

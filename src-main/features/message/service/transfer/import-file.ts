@@ -9,7 +9,10 @@ import { readLine } from './message-line.ts';
 import { readMessages } from './message-records.ts';
 import type { Job } from './transfer-job.ts';
 
-/** The limits for unacked messages in flight. The stream still stores them in the order of the file. */
+/**
+ * The limits for messages that wait for their ack. Although many are in flight at once, the stream stores them in the
+ * order of the file.
+ */
 const MAX_WAITING = { messages: 512, bytes: 16 * 1024 * 1024 };
 
 export interface ImportPlan {

@@ -2,10 +2,10 @@ import { createReadStream } from 'node:fs';
 import { TextDecoder } from 'node:util';
 import { encodingOf } from '#domain/text/file-text.ts';
 
-/** The maximum length of a line. It is far more than the largest possible message needs in base64, with its headers. */
+/** The maximum length of a line in bytes. That is enough for a payload of almost 12 MiB in base64. */
 const LONGEST_LINE = 16 * 1024 * 1024;
 
-/** A line of a file with its number, from 1: its text, or the problem with it. */
+/** One line of a file: its number (from 1), and either its text or the reason why it cannot be read. */
 export type FileLine = { line: number; text: string } | { line: number; problem: string };
 
 /** A batch of lines, without the empty ones. */

@@ -39,8 +39,9 @@ const BASE64 = /^[A-Za-z0-9+/]*={0,2}$/;
 const decoder = new TextDecoder('utf-8', { fatal: true, ignoreBOM: true });
 
 /**
- * One line of NDJSON, without the line end: `{"seq":7,"time":"…","subject":"a.b","headers":[["A","1"]],"text":"…"}`, or
- * `"data"` in base64 if the payload is not UTF-8.
+ * Formats a message as one line of NDJSON, without the line end:
+ * `{"seq":7,"time":"…","subject":"a.b","headers":[["A","1"]],"text":"…"}`. A payload that is not UTF-8 goes into
+ * `"data"` as base64, in place of `"text"`.
  */
 export function writeLine(message: LineMessage): string {
   const { seq, time, subject, headers, data } = message;
@@ -51,11 +52,11 @@ export function writeLine(message: LineMessage): string {
 
 /** A message to import. */
 export interface ReadMessage extends Omit<LineMessage, 'seq' | 'time'> {
-  /** The names of fields that are not part of a message. */
+  /** The names of the unknown fields in the message's JSON object, which the import ignores. */
   others: readonly string[];
 }
 
-/** The message in a line, or the problem with it. */
+/** Parses one JSON line of an import file into a message, or returns why the line is invalid. */
 export function readLine(line: string): ReadMessage | { problem: string } {
   let value: unknown;
   try {
@@ -112,7 +113,7 @@ function storedHeaders(base64: string): (readonly [string, string])[] | null {
 
 export const CSV_HEAD = 'seq,time,subject,bytes,headers,payload,encoding';
 
-/** One line for a spreadsheet. The last cell says whether the payload is text or base64. */
+/** Formats a message as one CSV row. The last cell says whether the payload is text or base64. */
 export function writeCsv({ seq, time, subject, headers, data }: LineMessage): string {
   const text = textOf(data);
   const payload = text === null ? [Buffer.from(data).toString('base64'), 'base64'] : [text, 'utf-8'];

@@ -1,7 +1,7 @@
 import { readLines, type FileLine, type FileLines } from './line-reader.ts';
 import { isCsvHead } from './message-line.ts';
 
-/** The maximum length of one JSON object, which is longer than any message with its headers. */
+/** The maximum length of one JSON object in characters. That is enough for a payload of almost 12 MiB in base64. */
 const LONGEST = 16 * 1024 * 1024;
 
 /**
@@ -58,7 +58,7 @@ class Objects {
     return found;
   }
 
-  /** Returns the unfinished object at the end of the file, if there is one. */
+  /** Call it at the end of the file. Returns a problem if the last object was never closed; otherwise `null`. */
   end(): FileLine | null {
     return this.#open && { line: this.#open.line, problem: 'The object that begins here has no end.' };
   }

@@ -21,9 +21,9 @@ export interface Range {
 }
 
 /**
- * The messages of a range in order, without a consumer, in batches. Uses direct reads if the stream allows them,
- * otherwise one request to the leader per message. Waits while a leader is elected. Requests the next batch while the
- * caller works on this one.
+ * Yields the messages of a range in order and in batches, without creating a consumer. Uses direct reads if the stream
+ * allows them, otherwise one request to the leader per message. During an election, it waits for the new leader. It
+ * requests the next batch while the caller works on the current one.
  */
 export async function* readRange(
   account: AccountSession,
@@ -32,8 +32,8 @@ export async function* readRange(
 ): AsyncGenerator<StoredMessage[]> {
   const { stream, subject, to } = range;
   /**
-   * Reads one batch. Resolves with `null` if a direct read has no responders, because the stream does not allow them or
-   * has no leader now.
+   * Reads one batch. Resolves with `null` if the direct read has no responders, because the stream has `allow_direct`
+   * off or has no leader now.
    */
   const read = (seq: number): Promise<Batch | null> => {
     const from = { seq, ...(subject === null ? {} : { next_by_subj: subject }) };

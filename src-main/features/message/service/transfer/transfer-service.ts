@@ -40,7 +40,7 @@ export class TransferService {
   #jobs: Job[] = [];
   readonly #list = new Cell<TransferJob[]>([]);
   readonly #playing = new Set<Promise<void>>();
-  /** Files to delete as soon as their job has ended. */
+  /** Files that were to be removed while a job was using them. Each is deleted as soon as that job has ended. */
   readonly #unwanted = new Set<string>();
 
   constructor(options: { target: Target; publish: PublishService; journal: Journal; dir: string }) {
@@ -48,7 +48,8 @@ export class TransferService {
     this.#target = options.target;
     this.#publish = options.publish;
     this.#dir = options.dir;
-    // Delete the files left by the previous host process. Nothing refers to them, because its jobs ended with it.
+    // Delete the transfer files that the previous host process left behind. Its jobs ended with it, so nothing refers
+    // to these files.
     rmSync(options.dir, { recursive: true, force: true });
     options.target.beforeStop(() => this.#close());
     this.served = serve(transferPart, {
@@ -171,7 +172,7 @@ export class TransferService {
     }
   }
 
-  /** @throws JetlabError `not-allowed` if too many transfers are running */
+  /** Starts a transfer job. @throws JetlabError `not-allowed` if too many transfers are running */
   #begin(
     what: Pick<TransferJob, 'kind' | 'stream' | 'file'>,
     work: (job: Job) => Promise<void>,
@@ -216,7 +217,7 @@ export class TransferService {
     return join(this.#dir, file);
   }
 
-  /** @throws JetlabError `transfer-file` */
+  /** Returns the path of a transfer file. @throws JetlabError `transfer-file` if the file does not exist */
   async #existing(file: string): Promise<string> {
     const path = this.#path(file);
     const found = await stat(path).catch(() => null);

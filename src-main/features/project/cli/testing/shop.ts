@@ -16,8 +16,8 @@ interface Answer {
 }
 
 /**
- * The example as a new user gets it: a clone in an empty folder, with no earlier Jetlab data. Disposing it stops all
- * labs.
+ * Clones the example project "shop" into an empty folder with no earlier Jetlab data, as a new user would get it.
+ * Disposing the result stops all labs that were started there.
  */
 export async function cloneShop() {
   const home = await mkdtemp(join(tmpdir(), 'jetlab project-'));

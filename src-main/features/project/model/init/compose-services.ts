@@ -16,7 +16,7 @@ const Service = z.looseObject({
 });
 export type Service = z.infer<typeof Service>;
 
-/** The texts from which Compose builds its services. */
+/** The contents of the files that together define the services of a Docker Compose set-up. */
 export interface ComposeTexts {
   main: string;
   /** The override file beside the main Compose file. */
@@ -29,8 +29,8 @@ export interface ComposeTexts {
 }
 
 /**
- * The services by name, with the override merged and the variables filled in. A variable without a value is left as it
- * is written.
+ * Returns the Compose services by name, with the override file merged in and the `.env` variables filled in. A variable
+ * without a value is left as it is written.
  */
 export function servicesOf({ main, override = '', env = '' }: ComposeTexts): [string, Service][] {
   const variables = new Map(
@@ -94,7 +94,10 @@ export function flagsOf({ entrypoint, command }: Service): Map<string, string> {
   return flags;
 }
 
-/** Unwraps `sh -c "… nats-server ARGUMENTS"`. */
+/**
+ * For a shell command such as `sh -c "… nats-server ARGUMENTS"`, returns ARGUMENTS, or nothing if the script does not
+ * run nats-server. Any other command is returned unchanged.
+ */
 function serverArguments(words: string[]): string[] {
   if (!/^(?:.*\/)?(?:ba|a|da)?sh$/.test(words[0] ?? '')) return words;
   const script = words[words.findIndex((word) => /^-\w*c\w*$/.test(word)) + 1] ?? '';

@@ -19,7 +19,7 @@ export interface TakenSetUp {
   listeners?: ('websocket' | 'mqtt')[];
   /** The origins of web pages that may connect by WebSocket, besides localhost. */
   origins?: string[];
-  /** `lab.limits`, with the values as the file writes them. */
+  /** The value for `lab.limits` in jetlab.yaml, with each limit spelled as in the imported file. */
   limits?: Record<string, string>;
   users: TakenUser[];
   needsLogin: boolean;
@@ -31,7 +31,10 @@ export const NOTHING_TAKEN: TakenSetUp = { nodes: 3, config: [], users: [], need
 /** The file into which `jetlab init` writes the imported server settings (`TakenSetUp.config`). */
 export const CONFIG_FILE = 'jetlab-server.conf';
 
-/** Uses a client port as the lab's first port. If the port is not usable, reports the reason through `leave`. */
+/**
+ * Converts an imported client port to the `ports` setting of jetlab.yaml, which is the lab's first port. If the port is
+ * not usable, passes the reason to `leave`.
+ */
 export function firstPort(
   written: string | null,
   leave: (what: string, reason: string) => void,
@@ -42,7 +45,7 @@ export function firstPort(
   return {};
 }
 
-/** The file that `jetlab init` writes: small, and with a comment for each line. */
+/** Returns the text of the `jetlab.yaml` that `jetlab init` writes. It is short, and has a comment for each line. */
 export function firstProject(name: string, found: { design: string | null }, taken = NOTHING_TAKEN): string {
   return `jetlab: project
 name: ${JSON.stringify(name)}

@@ -20,10 +20,11 @@ export function hasServers(texts: ComposeTexts): boolean {
 }
 
 /**
- * Takes the NATS servers of a Compose file. Returns `null` if it has none, or is not valid YAML.
+ * Converts the NATS servers of a Compose file to the settings of a project. Returns `null` if the file has no NATS
+ * server, or is not valid YAML.
  *
- * @param readConfig reads the configuration of the first server, by the path that the Compose file gives it on this
- * computer
+ * @param readConfig reads the configuration file of the first server. It gets the path from which the Compose file
+ * mounts that file
  */
 export function fromCompose(
   file: string,
@@ -95,7 +96,10 @@ function configFileOf(service: Service): string | null {
   return (config === undefined ? USUAL_CONFIGS : [config]).flatMap((path) => mountedAt(service, path) ?? [])[0] ?? null;
 }
 
-/** The path on this computer of a file in the container; `null` if no volume mounts it from a path. */
+/**
+ * Maps the path of a file in the container to the path on this computer from which it is mounted; `null` if it is not
+ * mounted from a path.
+ */
 function mountedAt({ volumes }: Service, path: string): string | null {
   for (const volume of volumes) {
     const [source = '', target = ''] = typeof volume === 'string' ? volume.split(':') : [volume.source, volume.target];

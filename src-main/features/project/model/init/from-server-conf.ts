@@ -41,7 +41,8 @@ export interface ServerSetUp extends Omit<TakenSetUp, 'nodes' | 'server' | 'port
 }
 
 /**
- * Imports the settings of a `nats-server.conf` that a project supports. Passwords are never imported.
+ * Converts a `nats-server.conf` to the settings of a project, as far as a project supports them. Passwords are never
+ * imported.
  *
  * @throws JetlabError `project-file-invalid`
  */
@@ -142,7 +143,8 @@ function usersOf(authorization: ConfBlock, text: string, leave: Leave): TakenUse
     }
     if (fieldOf(block, 'pass', 'password'))
       leave(block.start, `the password of ${name.value}`, 'in the lab it is the name of the user');
-    // Skip `authorization` itself, whose unknown fields were already reported.
+    // Report the unknown fields of a user. Skip a user that is defined directly in the `authorization` block, because
+    // that block's unknown fields were already reported.
     if (block !== authorization && block.kind === 'map')
       for (const { key, start } of block.entries)
         if (!USER_FIELDS.test(key) && !isVariable(key, text))

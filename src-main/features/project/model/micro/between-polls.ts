@@ -9,9 +9,10 @@ import {
 } from './service.ts';
 
 /**
- * Describes how a service has changed between two polls, as phrases to put after its name.
+ * Describes how a service has changed between two polls. Each phrase is meant to follow the service's name, such as
+ * "stopped answering".
  *
- * @param before missing if the service is new
+ * @param before `undefined` if the service is new
  */
 export function changesOf(before: ServiceView | undefined, after: ServiceView): string[] {
   const [earlier, present] = [running(before), running(after)];

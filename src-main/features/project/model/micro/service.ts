@@ -46,9 +46,14 @@ export type EndpointPoint = z.infer<typeof EndpointPoint>;
 
 /** The result of polling the services. Times are milliseconds since the epoch. */
 export const FoundServices = z.object({
-  /** When the services were last polled; `null` before the first poll. */
+  /**
+   * When the services were last polled successfully. `null` before the first poll; in the topic `service.list`, also
+   * while nobody subscribes.
+   */
   lookedAt: z.number().nullable(),
-  /** Why the last poll failed. The list is then from the time `lookedAt`. */
+  /**
+   * Why the last poll failed; `null` if it succeeded. After a failure, `services` still shows the state at `lookedAt`.
+   */
   problem: z.string().nullable(),
   services: z.array(ServiceView),
   /** When Jetlab first polled the services. `changes` lists what has changed since then, newest first. */

@@ -4,7 +4,7 @@ import { hasParts, type Json } from '../request/json-value.ts';
 import type { Variables } from '../request/request-file.ts';
 import type { MockAnswer } from './mock-file.ts';
 
-/** A request that a mock has received, in the form that the conditions of its answers are matched against. */
+/** A request that a mock has received, with the parts that the `when` condition of an answer can test. */
 export interface AskedMock {
   subject: string;
   headers: Readonly<Record<string, string>>;
@@ -35,7 +35,7 @@ function headerOf({ headers }: AskedMock, wanted: string): string | undefined {
   return Object.entries(headers).find(([name]) => name.toLowerCase() === wanted.toLowerCase())?.[1];
 }
 
-/** The maximum number of a request's body fields that become variables, so that a huge body does not slow the mock. */
+/** The maximum number of fields in a request body that become variables, so that a huge body does not slow the mock. */
 const MAX_FIELDS = 2_000;
 
 /**

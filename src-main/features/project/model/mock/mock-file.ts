@@ -9,7 +9,7 @@ export const MockCondition = z.object({
   body: JsonValue.optional().describe('of an object, only the fields here are compared'),
 });
 
-/** What a mock does with a request. The first answer that matches is used. */
+/** One entry in a mock's list of answers: what to do with a matching request. The first entry that matches is used. */
 const MockAnswer = z.object({
   when: MockCondition.optional().describe('without it, every request fits'),
   times: z.number().int().min(1).optional().describe('how often it is used; then the next one that fits'),

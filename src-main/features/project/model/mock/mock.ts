@@ -19,7 +19,7 @@ export const MockEntry = z.object({
   /** The subject on which the mock answers; `null` if the file has a mistake. */
   subject: z.string().nullable(),
   problem: z.string().nullable(),
-  /** Identifies the text of the file. */
+  /** An id for the current content of the file, which changes when the content does. */
   version: z.string(),
 });
 export type MockEntry = z.infer<typeof MockEntry>;
@@ -38,8 +38,8 @@ export const RunningMock = z.object({
   /** The last 50 requests, newest first. */
   last: z.array(MockCall),
   /**
-   * The other services on the mock's subject. If they are in the mock's queue group, the requests are divided between
-   * them and the mock; otherwise both they and the mock answer.
+   * The other services on the mock's subject. A service in the mock's queue group shares the requests with the mock.
+   * Any other service answers in addition to the mock.
    */
   others: z.array(z.string()),
   /** Why the mock is not answering, or is not using the newest text of its file. */

@@ -5,8 +5,8 @@ import type { PublishResult } from '#features/message/model/publish.ts';
 export const MOCK_HEADER = 'Jetlab-Mock';
 
 /**
- * Returns a sentence that says who answered a request, if a mock did or if there were several replies; otherwise
- * `null`.
+ * Returns a sentence that says who answered a request. Returns `null` unless a mock answered or there were several
+ * replies.
  */
 export function whoAnswered(result: PublishResult | null): string | null {
   if (result?.at !== 'replied') return null;

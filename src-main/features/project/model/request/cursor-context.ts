@@ -1,4 +1,4 @@
-/** Describes where the cursor is in a YAML text that is being edited, and that a parser may therefore reject. */
+/** Describes where the cursor is in a YAML text. The text is still being edited, so it may not be valid YAML. */
 export interface CursorContext {
   /** The keys that lead to the cursor, without list indexes. For a value, its own key is the last one. */
   path: string[];
@@ -51,7 +51,10 @@ export function keysIn(text: string): { name: string; above: string[] }[] {
   return all;
 }
 
-/** The mappings and lists that are open at the end of the text, the outermost first. */
+/**
+ * Scans a YAML text, and calls `onKey` for each key. Returns the mappings and lists that are still open at its end, the
+ * outermost first.
+ */
 function walk(text: string, onKey: (name: string, levels: readonly Level[]) => void): Level[] {
   const levels: Level[] = [];
   const open = (column: number | null): number => levels.push({ column, keys: [], isInValue: false, subject: '' });

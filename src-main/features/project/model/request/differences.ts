@@ -35,11 +35,11 @@ function shortJson(value: Json): string {
 }
 
 /**
- * Checks a received body against the expected value. An expected text is compared with the body itself, anything else
- * with its JSON.
+ * Checks a received body against the expected value. If `expected` is a string, it is compared with the body's text.
+ * Otherwise the body is parsed as JSON first.
  *
- * @param what the subject of the sentence: "The answer"
- * @param text `null` if the body is not text
+ * @param what the words that begin the result's sentence, such as "The answer"
+ * @param text the body; `null` if it is not text
  */
 export function compareBody(what: string, expected: Json, text: string | null): RequestCheck {
   const found = text === null || typeof expected === 'string' ? text : jsonOr(text);

@@ -2,7 +2,7 @@ import { fieldsAsDigits, parseTemplate, type TemplateSources } from '#features/m
 import { hasParts, jsonOr, textOf, type Json } from './json-value.ts';
 import type { Variables } from './request-file.ts';
 
-/** In an expected value: matches any value that is present. */
+/** A placeholder for use in an expected value. It matches anything, as long as the value is not missing. */
 export const ANY = '{{any}}';
 
 const JSON_STRING = /"(?:[^"\\]|\\.)*"/gs;
@@ -44,8 +44,8 @@ export class Filler {
   }
 
   /**
-   * Fills in the fields of a body. In a text that is JSON, a value inside a string is escaped, so that its quotes do not
-   * end the string.
+   * Fills in the `{{…}}` fields of a body. If the body is JSON text, values that go inside a JSON string are escaped,
+   * so that a quote in a value does not end the string.
    */
   body(written: Json): string {
     if (typeof written !== 'string' || !isJsonTemplate(written)) return textOf(this.value(written));

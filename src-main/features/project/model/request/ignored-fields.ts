@@ -1,6 +1,6 @@
 import { nearestName } from '#domain/text/nearest-name.ts';
 
-/** A field of a request or a mock that its schema does not have. */
+/** A field in a request file or mock file that the file's schema does not define. */
 export interface Unknown {
   path: readonly PropertyKey[];
   name: string;
@@ -9,11 +9,14 @@ export interface Unknown {
   nearest: string | null;
 }
 
-/** The field that holds the expectations of a request, or the condition of a mock's answer. */
+/**
+ * Describes a section of a file: `expect` in a request, or `when` in a mock's answer. `fields` are the fields that
+ * belong inside it.
+ */
 export interface Section {
   name: string;
   fields: readonly string[];
-  /** The names that other tools use for this field. */
+  /** The names that other tools use for this section. */
   synonyms: readonly string[];
 }
 
@@ -32,8 +35,8 @@ export function errorOfUnknown({ path, name, value, known, nearest }: Unknown, s
   if (section.fields.includes(name)) return `${unknown} here. It belongs in ${section.name}`;
   const names = [section.name, ...section.synonyms];
   const words = name.split(/[-_. ]|(?=[A-Z])/).map((word) => word.toLowerCase());
-  // Refuse names that contain a known word, such as `expect_error` or `onlyIf`. Allow annotations, such as `test_id`
-  // and `x-test-case`.
+  // Refuse names that contain the section's name or a synonym, such as `expect_error` or `onlyIf`. Allow names that
+  // look like annotations, such as `test_id` and `x-test-case`.
   const isNote = words[0] === 'x' || /^(?:id|name|notes?|owner|by|url)$/.test(words.at(-1) ?? '');
   const isCompound = !isNote && words.some((word) => names.includes(word));
   const isInItsPlace =

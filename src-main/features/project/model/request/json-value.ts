@@ -22,7 +22,9 @@ export function jsonOr(text: string): Json {
   }
 }
 
-/** A value as it appears in a text: a string without quotes, anything else as JSON. */
+/**
+ * Converts a value for insertion into a text: a string stays as it is, without quotes, and anything else becomes JSON.
+ */
 export function textOf(value: Json): string {
   return typeof value === 'string' ? value : JSON.stringify(value);
 }
@@ -32,7 +34,7 @@ export function hasParts(value: Json | undefined): value is Json[] | Record<stri
   return typeof value === 'object' && value !== null && !isExactNumber(value);
 }
 
-/** Whether two single values are equal. Numbers are compared by all their digits, and `12.50` equals `12.5`. */
+/** Whether two scalar values are equal. Numbers are compared by all their digits, and `12.50` equals `12.5`. */
 export function isSame(a: Json, b: Json): boolean {
   const isNumber = (value: Json): boolean => typeof value === 'number' || isExactNumber(value);
   return isNumber(a) && isNumber(b) ? normalized(JSON.stringify(a)) === normalized(JSON.stringify(b)) : a === b;

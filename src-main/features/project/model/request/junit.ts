@@ -2,8 +2,8 @@ import { junitReport, type JunitCase } from '#domain/text/junit.ts';
 import { failures, type RequestOutcome } from './outcome.ts';
 
 /**
- * Returns a JUnit XML report for CI servers: a suite for each request, a test case for each step. The rounds of a file
- * that was sent several times are numbered, because CI servers merge cases with equal names.
+ * Returns a JUnit XML report for CI servers, with a suite for each request file and a test case for each step. If a
+ * file was sent several times, its runs are numbered, because CI servers merge test cases with equal names.
  */
 export function junitText(outcomes: readonly { file: string; outcome: RequestOutcome }[]): string {
   const rounds = Map.groupBy(outcomes, ({ file }) => file);
@@ -25,7 +25,10 @@ export function junitText(outcomes: readonly { file: string; outcome: RequestOut
   return junitReport('jetlab request run', suites);
 }
 
-/** Returns the report of a run that could not begin or finish, so that a CI server does not show an earlier one. */
+/**
+ * Returns a JUnit XML report for a run that could not begin or finish. Without it, a CI server would show the report of
+ * an earlier run.
+ */
 export function junitError(message: string, at: number): string {
   const cases = [{ name: 'The requests are sent', tookMs: 0, failures: [], errors: [message] }];
   return junitReport('jetlab request run', [{ name: 'jetlab request run', at, tookMs: 0, cases }]);

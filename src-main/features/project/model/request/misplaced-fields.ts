@@ -8,11 +8,11 @@ interface Misplaced {
 }
 
 /**
- * Finds a section, such as `expect`, that is indented too far, so that YAML reads it as a part of a body or a variable.
- * Call it only where the section is missing. A body can then still have a field of that name, if the user adds an empty
- * section beside it.
+ * Finds a section, such as `expect`, that is indented too far, so that YAML reads it as part of a body or a variable.
+ * Call it only if the section is missing from its proper place. A user whose body really has a field `expect` can then
+ * avoid the error by adding `expect: {}`.
  *
- * @param values the fields whose content is free, by name
+ * @param values the fields to search, by name: those that accept any content, such as `body`
  */
 export function indentedSection(
   values: Record<string, Json | undefined>,
@@ -37,10 +37,10 @@ export function indentedSection(
 }
 
 /**
- * Finds a body that is written under the field name that another tool uses for it. Call it only where `body` is
- * missing, because the message would then be sent empty.
+ * Finds a message body that the user wrote under another tool's field name (one of `names`) in place of `body`. The
+ * message would then be sent empty. Call it only if `body` is missing.
  *
- * @param path the path of the step or the answer
+ * @param path the path of the request step or the mock's answer
  */
 export function bodyUnderOtherName(
   unknown: readonly Unknown[],

@@ -7,13 +7,13 @@ import { PublishResult } from '#features/message/model/publish.ts';
 export const RequestCheck = z.object({
   /** The outcome as a sentence: "ORDERS stores the message", or "ORDERS did not store the message". */
   text: z.string(),
-  /** `false` if the expectation has failed. */
+  /** Whether the expectation held. Also `true` if it could not be checked. */
   isMet: z.boolean(),
-  /** What Jetlab saw, or why it did not look. */
+  /** What Jetlab observed, or why it did not check the expectation. */
   found: z.string().nullable(),
   /**
-   * The value `'found'` means that the expectation failed, and `'ruled-out'` that it held. Runs stored by older
-   * versions lack this field, and their `text` states the expectation instead of the outcome.
+   * Whether a violation of the expectation was `found` (it failed) or `ruled-out` (it held). Runs stored by older
+   * Jetlab versions lack this field, and their `text` states the expectation instead of the outcome.
    */
   result: z.enum(['found', 'ruled-out', 'not-checked']).optional(),
 });
@@ -36,7 +36,7 @@ export function judged(isMet: boolean, [yes, no]: readonly [held: string, failed
 export const StepOutcome = z.object({
   name: z.string(),
   subject: z.string(),
-  /** `null`: the message was not sent. */
+  /** The result of publishing the step's message; `null` if it was not sent. */
   result: PublishResult.nullable(),
   /** The answer as text; `null` if there is none, or if it is not text. */
   answer: z.string().nullable(),
@@ -49,19 +49,19 @@ export const RequestOutcome = z.object({
   /** Milliseconds since the epoch. */
   at: z.number(),
   tookMs: z.number(),
-  /** The outcomes of the steps, up to the first one that is not as expected. */
+  /** The outcomes of the steps, up to and including the first step that failed an expectation. */
   steps: z.array(StepOutcome),
   /** The names of the steps that were not sent, because an earlier step failed. */
   unsent: z.array(z.string()).optional(),
   isMet: z.boolean(),
-  /** Missing if the request was sent without an environment. */
+  /** The name of the project's environment that the request used; missing if it used none. */
   environment: z.string().optional(),
 });
 export type RequestOutcome = z.infer<typeof RequestOutcome>;
 
 /**
- * Formats a check as one line whose wording shows whether it failed, because JUnit reports and case files have no
- * icons.
+ * Formats the result of an expectation as one line. The words alone must show whether it failed, because JUnit reports
+ * and case files have no icons.
  */
 export function describeCheck({ text, isMet, found: seen, result }: RequestCheck): string {
   if (isMet && result !== 'not-checked') return text;

@@ -1,4 +1,4 @@
-/** The name of a secret, or of an environment variable. */
+/** Matches a valid NAME in `{{secret.NAME}}` or `{{env.NAME}}`. */
 export const SECRET_FIELD_NAME = /^[A-Za-z_]\w{0,99}$/;
 
 /** Returns each distinct NAME of the `{{secret.NAME}}` or `{{env.NAME}}` fields in a text, depending on `of`. */

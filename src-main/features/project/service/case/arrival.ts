@@ -9,11 +9,11 @@ import { PARTS } from './case-file.ts';
 import { unpackMasked } from './masked-streams.ts';
 
 /**
- * Loads the data and the recording of an opened case into its new lab, once. It sends none of the case's requests and
- * starts none of its mocks.
+ * Fills the new lab of an opened case with the case's data, and imports the case's recording. This happens only once.
+ * It sends none of the case's requests and starts none of its mocks.
  */
 export class Arrival {
-  /** Resolves when the case is loaded, and at once in a workspace that was not created from a case. */
+  /** Resolves once the case is loaded. In a workspace that was not created from a case, it resolves immediately. */
   readonly over: Promise<void>;
   #kept: KeptArrival | null;
 

@@ -4,9 +4,9 @@ import { PROJECT_FILE } from '#platform/workspace/project-folder.ts';
 import { VALUE_MARK, type OutsideValue } from '../outside/outside-values.ts';
 
 /**
- * Returns a case's warnings about values that came from outside the project's folder (environment variables, secrets,
- * files) and were sent to the lab. If a stream in the case stores such a value, it is listed as a secret. The other
- * values get a note, because a service may have stored them.
+ * Returns the warnings to show before saving a case, about values that came from outside the project's folder
+ * (environment variables, secrets, files) and were sent to the lab. A value that a stream in the case stores unmasked
+ * is listed in `secrets`. Any other value is listed in `notes`, because a service may have stored a copy.
  *
  * @param streams the configurations of all streams in the case
  */

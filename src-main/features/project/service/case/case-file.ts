@@ -87,10 +87,11 @@ export async function writeCase(
 }
 
 /**
- * Reads the files of a case, by name. Refuses a case with a file name that leads out of the target folder. Also refuses
- * hidden project files, because git or an editor could run code from them.
+ * Reads a case archive, and returns its description and its files by name. Refuses a case with a file name that would
+ * lead out of the folder that it is unpacked into. Also refuses hidden project files, because git or an editor could
+ * run code from them.
  *
- * @param only unpacks only the description of the case
+ * @param only with `'about'`, unpacks only the description of the case
  * @throws JetlabError `case-file-unreadable`, `file-unreadable`
  */
 export function readCase(path: string, only?: 'about'): { about: CaseAbout; files: Map<string, Uint8Array> } {
@@ -132,8 +133,8 @@ export function projectPart(files: CaseAbout['files']): CaseAbout['parts'][numbe
 }
 
 /**
- * Replaces the file list from case.json with the real one of the archive. They can differ, and the archive is what gets
- * unpacked.
+ * Replaces the list of project files that case.json claims with the files that are in the archive. The two can differ,
+ * and the user must see what will be unpacked.
  */
 function withProjectFiles(about: CaseAbout, sizes: ReadonlyMap<string, number>): CaseAbout {
   const files = [...sizes].map(([path, bytes]) => ({ path, bytes }));
@@ -152,8 +153,8 @@ export function namingFullDisk(error: unknown, path: string): unknown {
 }
 
 /**
- * Whether the file name is valid on every operating system, and stays inside the folder into which the case is
- * unpacked.
+ * Whether a case may contain a file with this name. The name must be valid on every operating system, and stay inside
+ * the folder that the case is unpacked into. A project file must also not be hidden.
  */
 export function isPackable(name: string): boolean {
   const steps = name.split('/');

@@ -8,8 +8,8 @@ const MAX_NAMED = 20;
 const ESCAPES: Record<string, string> = { n: '\n', r: '\r', t: '\t', '"': '"', '\\': '\\', $: '$', '`': '`' };
 
 /**
- * `NAME=value` lines in the format of dotenv: `#` comments, quotes, escapes in double quotes, and values in quotes with
- * several lines.
+ * Parses `NAME=value` lines in the format of dotenv. Supports `#` comments, quotes, escapes in double quotes, and
+ * quoted values that span several lines.
  */
 export function parseEnv(text: string): ParsedText {
   const keys: ParsedKey[] = [];
@@ -86,9 +86,9 @@ function hasQuote(line: string, quote: string): boolean {
 }
 
 /**
- * Returns the assignment line for a key, or the reason why it cannot be written. A shell that sources the line gets the
- * value unchanged and executes nothing in it. Line breaks are written literally, because a shell does not expand the
- * escape sequence for them.
+ * Returns the `NAME=value` line for a key, or the reason why the key cannot be exported. A shell that sources the line
+ * gets the value unchanged and executes nothing in it. Line breaks are written literally, because a shell does not
+ * expand the escape sequence for them.
  */
 export function envOf(key: string, value: string | null): { line: string } | { reason: string } {
   if (value === null) return { reason: 'its value is not text' };

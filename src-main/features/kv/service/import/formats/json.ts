@@ -8,7 +8,8 @@ import { emptyRemark, keysOfNested, withoutRepeats } from './nested.ts';
 import { addOtherFields, otherFieldsRemark, parseRecord } from './record.ts';
 
 /**
- * Parses JSON that is a list of records as in an export, an object with nested values, or an export of another program.
+ * Parses JSON in one of three forms: a list of records as Jetlab exports them, an object with nested values, or the
+ * export of another program.
  */
 export function parseJson(given: string, { delimiter }: ParseOptions): ParsedText {
   const text = pastedYaml(given);

@@ -9,7 +9,8 @@ import { addOtherFields, otherFieldsRemark, parseRecord } from './record.ts';
 const MAX_INVALID_AT_START = 1_000;
 
 /**
- * One record per line, as in an export. A line with an error becomes a key with a problem; the others stay valid.
+ * Parses one JSON record per line, as Jetlab exports them. An invalid line becomes a key with `problem` set, and does
+ * not affect the other lines.
  *
  * @throws JetlabError `import-invalid`
  */

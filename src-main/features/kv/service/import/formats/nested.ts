@@ -13,7 +13,7 @@ export class Written {
   readonly line: number;
   readonly #json: unknown;
 
-  /** @param json the form that the value has inside a list, because Jetlab stores lists as JSON */
+  /** @param json the JSON value to use if this value is an element of a list, because Jetlab stores a list as JSON */
   constructor(text: string, line: number, json: unknown) {
     this.text = text;
     this.line = line;
@@ -57,7 +57,10 @@ export function emptyRemark(keys: readonly string[]): string[] {
   return [`These values are null, and become empty: ${keys.slice(0, MAX_NAMED).join(', ')}${more}.`];
 }
 
-/** Refuses keys that occur twice with different values, because it is unclear which value is meant. */
+/**
+ * Drops a key that repeats an earlier one with the same value. If the values differ, marks the repeat with a problem,
+ * because it is unclear which value is meant.
+ */
 export function withoutRepeats(keys: readonly ParsedKey[]): ParsedKey[] {
   const seen = new Map<string, ParsedKey>();
   return keys.flatMap((key) => {

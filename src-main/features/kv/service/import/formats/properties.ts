@@ -4,7 +4,10 @@ import { withoutRepeats } from './nested.ts';
 const PAIR = /^((?:\\.|[^\\=:\s])*)\s*[=:]?\s*(.*)$/su;
 const ESCAPES: Record<string, string> = { n: '\n', r: '\r', t: '\t', f: '\f' };
 
-/** The format of `java.util.Properties`: `name=value`, `name: value`, comments with # or !, continued lines, `\u00fc`. */
+/**
+ * Parses the format of `java.util.Properties`: `name=value`, `name: value`, comments with # or !, continued lines, and
+ * escapes such as `\u00fc`.
+ */
 export function parseProperties(text: string): ParsedText {
   const keys: ParsedKey[] = [];
   const lines = text.split(/\r\n|\r|\n/);

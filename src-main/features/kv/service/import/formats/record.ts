@@ -39,8 +39,8 @@ const Shape = z.looseObject({
 const LONGEST_TTL = 1e9;
 
 /**
- * Parses one record; `null` if the value is not a record. If it has a `key` but other fields are wrong, the result has
- * a problem.
+ * Parses one record. Returns `null` unless `given` is an object with a string `key`. If another field is invalid, the
+ * result has `problem` set.
  */
 export function parseRecord(given: unknown, line: number | null): ParsedKey | null {
   const value = withPlainNames(given);

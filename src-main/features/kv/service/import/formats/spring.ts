@@ -1,12 +1,13 @@
 import type { JetlabError } from '#domain/errors.ts';
 import { asText, type ParsedKey } from '../parsed-key.ts';
 
-/** The profile name that selects only the documents that apply to every profile. */
+/** The profile name that means "no profile". It selects the documents that are not tied to a profile. */
 const DEFAULT = 'default';
 
 /**
- * Selects the keys from a file with several documents. In a Spring file, each document can be for one profile, and a
- * later document overrides the values of an earlier one. In any other file, all keys are selected.
+ * Returns the keys to import from a file with several documents. If documents are tied to Spring profiles, only those
+ * for the chosen profile and those without a profile count, and later values override earlier ones. Otherwise all keys
+ * are returned.
  */
 export function chooseProfile(
   documents: readonly ParsedKey[][],

@@ -16,8 +16,8 @@ const MAX_ERRORS = 5;
 const JSON_NUMBER = /^-?(0|[1-9]\d*)(\.\d+)?([eE][-+]?\d+)?$/;
 
 /**
- * Parses a YAML mapping with nested values, or several separated by `---`. A key is the joined names of all levels.
- * Names and values keep their original spelling: `01234`, `True`, `0o644`.
+ * Parses one YAML mapping, or several separated by `---`. The names of nested levels are joined into one key. Names and
+ * values keep their original spelling: `01234`, `True`, `0o644`.
  */
 export function parseYaml(given: string, { delimiter, profile }: ParseOptions): ParsedText {
   const text = pastedYaml(given);

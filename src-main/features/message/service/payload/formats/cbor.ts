@@ -7,8 +7,9 @@ const INDEFINITE = 31;
 const BREAK = 0xff;
 
 /**
- * CBOR (RFC 8949) in indented diagnostic notation (section 8). Writes values while it reads them, without creating
- * objects, so whole numbers keep all their bits. Throws `Malformed`, also if there are extra bytes.
+ * Writes a CBOR payload (RFC 8949) to `out` in diagnostic notation (section 8). Values are written as they are read,
+ * without becoming JavaScript values, so integers keep all their bits. Throws `Malformed` for invalid data, including
+ * trailing bytes.
  */
 export function writeCbor(bytes: Uint8Array, out: ValueSink): void {
   const reader = new ByteReader(bytes);

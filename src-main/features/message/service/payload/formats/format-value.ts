@@ -16,7 +16,10 @@ export function utf8(bytes: Uint8Array): string | null {
   }
 }
 
-/** Bytes in CBOR's diagnostic notation (RFC 8949 section 8): h'01ff'. Shortens long ones and adds the length. */
+/**
+ * Formats bytes in CBOR's diagnostic notation (RFC 8949 section 8): h'01ff'. A long byte string is shortened and
+ * followed by its length.
+ */
 export function formatBytes(bytes: Uint8Array): string {
   const shown = bytes.subarray(0, MAX_BYTES_SHOWN);
   const hex = Buffer.from(shown.buffer, shown.byteOffset, shown.length).toString('hex');

@@ -1,6 +1,6 @@
 const ROW = 16;
 
-/** Bytes as rows of sixteen: offset, four groups of four, and the ASCII characters. */
+/** Formats a hex dump with sixteen bytes per row: the offset, four groups of four bytes, and the ASCII characters. */
 export function hexText(bytes: Uint8Array, maxChars: number): { text: string; isCut: boolean } {
   const rows: string[] = [];
   const digits = Math.max(3, (bytes.length - 1).toString(16).length);

@@ -6,8 +6,9 @@ import { formatBytes, formatNumber, quotedUtf8 } from './format-value.ts';
 const MAX_LEVELS = 128;
 
 /**
- * MessagePack (msgpack/spec.md) as indented text. Writes values while it reads them, without creating objects, so no
- * key can change a prototype, and whole numbers keep all 64 bits. Throws `Malformed`, also if there are extra bytes.
+ * Writes a MessagePack payload (msgpack/spec.md) to `out` as text. Values are written as they are read, without
+ * becoming JavaScript values, so no key can change a prototype, and integers keep all 64 bits. Throws `Malformed` for
+ * invalid data, including trailing bytes.
  */
 export function writeMsgpack(bytes: Uint8Array, out: ValueSink): void {
   const reader = new ByteReader(bytes);

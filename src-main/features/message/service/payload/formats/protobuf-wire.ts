@@ -11,7 +11,10 @@ export type WireField =
  */
 const MAX_FIELDS = 200_000;
 
-/** The fields of one message (protobuf.dev, "Encoding"). Refuses groups, which are obsolete. Throws `Malformed`. */
+/**
+ * Splits an encoded Protobuf message into its fields (protobuf.dev, "Encoding"). Throws `Malformed` for invalid data,
+ * and for the obsolete wire type "group".
+ */
 export function readFields(bytes: Uint8Array): WireField[] {
   const fields: WireField[] = [];
   let at = 0;

@@ -16,11 +16,11 @@ export interface FieldShape {
   isRequired?: boolean;
   /** The name of the `oneof` that the field belongs to, if any. */
   oneof?: string | undefined;
-  /** The type as the .proto file writes it: a scalar type, or the name of the message or enum that `of` resolves. */
+  /** The type as the .proto file writes it: a scalar type, or the name of a message or enum. `of` has its full name. */
   type: string;
   /** Full name of a known message or enum; `null` for scalars. */
   of: string | null;
-  /** Type of the keys of a map field, whose values are `type`. */
+  /** For a map field, the type of its keys; `type` is then the type of its values. `null` for other fields. */
   mapKey: string | null;
 }
 
@@ -34,9 +34,9 @@ const MAX_LEVELS = 64;
 export const NO_SHAPES: ProtobufShapes = { messages: {}, enums: {} };
 
 /**
- * A protobuf message as indented text. With a type, it shows the names of fields; otherwise their numbers, and guesses
- * the values from the bytes. Fields that the type does not have are shown by number. Does not generate or run code.
- * Throws `Malformed`.
+ * Writes a Protobuf message to `out` as text. With a `type`, fields are shown by name. Without one, and for fields that
+ * the type lacks, it shows the field number and guesses the value from the bytes. Does not generate or run code. Throws
+ * `Malformed`.
  */
 export function writeProtobuf(bytes: Uint8Array, out: ValueSink, shapes: ProtobufShapes, type: string | null): void {
   const shape = type === null ? null : (own(shapes.messages, type) ?? null);

@@ -9,7 +9,9 @@ type Counted = TrafficCheck['subjects'][number];
 
 const MAX_PROBLEMS = 20;
 const NOTIFY_MS = 100;
-/** Validation may take this share of the host's time. Further messages are counted as unchecked. */
+/**
+ * The share of the host's time that validation may take. Once it is used up, further messages are counted as unchecked.
+ */
 const MAX_SHARE = 0.5;
 
 /**

@@ -31,10 +31,10 @@ const TIMEOUT_MS = 1_000;
 const TIMED = new Script('run()');
 
 /**
- * Returns a validator for a payload. It returns no problems if the payload matches any of the schemas, and otherwise
- * the problems for the schema that has the fewest.
+ * Returns a function that lists the problems of a payload. The list is empty if the payload matches any of the schemas.
+ * Otherwise it has the problems for the closest schema, which is the one with the fewest.
  *
- * @throws Error if a schema cannot be used, either at once or later from the validator
+ * @throws Error if a schema cannot be used. The returned function can throw this too
  */
 export function jsonChecker(schemas: readonly WholeSchema[]): (payload: Uint8Array) => string[] {
   const validators = schemas.map(compiled);

@@ -6,8 +6,9 @@ import { kindOf, type FieldShape, type MessageShape, type ProtobufShapes } from 
 const MAX_LEVELS = 64;
 
 /**
- * Returns a validator that checks a payload against a Protobuf message type and lists its problems. An unknown field is
- * a problem too: Protobuf readers skip it, but it is the only sign that the payload has another type.
+ * Returns a validator that checks a payload against a Protobuf message type and lists its problems. An unknown field
+ * counts as a problem, although Protobuf readers skip it, because it may be the only sign that the payload has the
+ * wrong type.
  *
  * @throws Error if there is no such type
  */

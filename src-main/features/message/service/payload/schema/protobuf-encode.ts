@@ -8,8 +8,8 @@ const INTEGER = /^(u?int|sint|s?fixed)(32|64)$/;
 type IntegerType = `${'int' | 'uint' | 'sint' | 'fixed' | 'sfixed'}${32 | 64}`;
 
 /**
- * Encodes the fields of a JSON value as a Protobuf message. Enums are written by name or number, and bytes as base64.
- * Nothing is rounded or dropped: a field or value that the type cannot hold is a problem.
+ * Encodes a JSON value as a Protobuf message. In the JSON, an enum is a name or a number, and bytes are base64. Nothing
+ * is rounded or dropped: a field or value that the type cannot hold is reported as a problem.
  */
 export function encodeProtobuf(value: unknown, type: string, shapes: ProtobufShapes) {
   const problems: string[] = [];

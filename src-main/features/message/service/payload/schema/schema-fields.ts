@@ -3,7 +3,7 @@ import { documentOf, type WholeSchema } from './json-schema.ts';
 
 type Part = Record<string, unknown>;
 
-/** A part of a schema, and the address of the file that it is in. */
+/** A subschema, and the URI of the file that contains it. */
 interface Placed {
   part: Part;
   uri: string;
@@ -23,7 +23,7 @@ export function schemaFields(whole: WholeSchema): SchemaField[] {
   const files = { ...whole.files, [whole.uri]: documentOf(whole) };
   const fields: SchemaField[] = [];
 
-  /** The part, and all parts that it includes with `$ref` and `allOf`. */
+  /** Returns the subschema itself, and all subschemas that it includes with `$ref` and `allOf`. */
   const partsOf = ({ part, uri }: Placed, steps = 0): Placed[] => {
     if (steps > MAX_STEPS) return [];
     const named = typeof part['$ref'] === 'string' ? referred(part['$ref'], uri, files) : [];

@@ -8,24 +8,27 @@ import { jsonChecker, type WholeSchema } from './json-schema.ts';
 import { protobufChecker } from './protobuf-check.ts';
 import { schemaFields } from './schema-fields.ts';
 
-/** The schema for the payloads of some subjects. */
+/** Assigns a schema to the payloads on the subjects that match `pattern`. `from` is the file that has the schema. */
 export type SchemaRule = { pattern: string; from: string } & (
   | { kind: 'json'; schemas: readonly WholeSchema[] }
   | { kind: 'protobuf'; type: string; shapes: ProtobufShapes }
   | { kind: 'unusable'; reason: string }
 );
 
-/** Provides schema rules. It returns the same array for as long as its files are unchanged. */
+/** Returns the schema rules from some files. It returns the same array object until those files change. */
 export type SchemaSource = () => readonly SchemaRule[];
 
 const MAX_PROBLEMS = 10;
 /** Larger payloads are not validated, because validation blocks the host. */
 const MAX_BYTES = 8_388_608;
-/** The size limit for validating the rows of a list. It is lower because a list checks hundreds of messages at once. */
+/**
+ * The payload size limit for validating the rows of a message list. It is lower than `MAX_BYTES`, because a list
+ * validates hundreds of messages at once.
+ */
 const MAX_BYTES_IN_LISTS = 262_144;
 
 /**
- * The rules of the JSON Schemas of one file.
+ * Converts the JSON Schemas of one file to rules for the registry.
  *
  * @param location the URI of that file, and the files that it refers to
  */
