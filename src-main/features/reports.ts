@@ -1,5 +1,5 @@
 import { experimentReports } from './experiment/service/recording/from-report.ts';
 import type { Reports } from './recording/service/reports.ts';
 
-/** The report formats that can be read as recordings. For the command line, which checks a file without a lab. */
+/** The report formats that can be read as recordings. The command line uses this list to check a file without a lab. */
 export const REPORTS: readonly Reports[] = [experimentReports];

@@ -12,7 +12,7 @@ import {
   RecordingName,
 } from './model/recording.ts';
 
-/** The id of a recording; `null` means the recording of this workspace that contains the requested time. */
+/** The id of a recording. `null` selects whichever of this workspace's recordings contains the requested time. */
 const source = RecordingId.nullable();
 
 const byMark = z.object({ recording: RecordingId, mark: MarkId });
@@ -58,7 +58,7 @@ export const recording = {
     }),
     output: z.object({ lines: z.array(LogLine), dropped: z.number() }),
   }),
-  /** Events of a recording, oldest first. `total` counts all, `events` has the newest `limit`. */
+  /** Returns the newest `limit` events of a recording, oldest first. `total` is the number of all its events. */
   'recording.events': command({
     effect: 'local',
     input: z.object({ recording: RecordingId, limit: z.number().int().min(1).max(5_000) }),

@@ -5,7 +5,7 @@ import { TimelineEvent } from './model/timeline.ts';
 export const timeline = {
   /** The newest 500 events, then new and changed ones. */
   'timeline.live': feed({ params: z.null(), item: TimelineEvent }),
-  /** Events within the range, oldest first. `total` counts all of them, `events` has the newest `limit`. */
+  /** Returns the newest `limit` events in the range, oldest first. `total` is the number of all events in the range. */
   'timeline.range': command({
     effect: 'local',
     input: z.object({ from: z.number(), to: z.number(), limit: z.number().int().min(1).max(5_000) }),

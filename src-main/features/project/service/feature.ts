@@ -27,8 +27,8 @@ import { serveSetUp } from './set-up/serve-set-up.ts';
 import { foldersOf, setUpPaths, versionOf, watchFolders } from './watch-project.ts';
 
 /**
- * How long a Prometheus scrape waits for the poll of the services. The limit makes sure that the scrape gets the nodes'
- * figures even if one node delays that poll.
+ * How long a Prometheus scrape waits for the statistics of the NATS services (`$SRV`). With this limit, the scrape
+ * still gets the nodes' metrics if one node delays those statistics.
  */
 const SERVICES_MS = 2_500;
 
@@ -52,12 +52,12 @@ export const project: Feature = (services) => {
     const size = shape ?? nodes;
     if (size !== undefined) lab.shapes.use(size);
     if (server !== undefined) workspace.setup.write('versions', { ...DEFAULT_VERSIONS, all: server });
-    // Open the listeners now, to avoid a restart later. Leave extra origins and the network listener to the set-up,
-    // because it checks who requests them.
+    // Enable the WebSocket and MQTT listeners now, to avoid a restart later. Extra WebSocket origins and the network
+    // listener are left to the project's set-up, which first checks that the user has allowed them.
     const { websocket, mqtt } = listenersOf({ websocket: Boolean(read.lab.websocket), mqtt: read.lab.mqtt });
     if (websocket !== null || mqtt) workspace.setup.write('listeners', { ...NO_LISTENERS, websocket, mqtt });
-    // Ignore the project's ports if the project was unpacked from a case, because its lab may run at the same time as
-    // that of the original project.
+    // Ignore the ports in jetlab.yaml if the project was unpacked from a case. The lab of the original project may be
+    // running on those ports.
     if (ports !== undefined && arrival.state === null)
       workspace.settings.update({ portBase: ports === 'auto' ? null : ports });
   }
@@ -91,8 +91,8 @@ export const project: Feature = (services) => {
   });
   router.onAnswered(({ name, answer }) => {
     if (name !== 'lab.reset' || !answer.ok) return;
-    // After a reset of the lab, forget which values from outside the project were sent to it, unless a saved state
-    // exists, which could bring those values back.
+    // After a reset, clear the record of the outside values (environment variables, secrets, files) that were sent to
+    // the lab. Keep the record if a saved state exists, because restoring that state could bring the values back.
     router
       .hostFor('app')
       .watch('labState.list', null, ({ states }) => states.length === 0 && new OutsideValues(root).clear())();

@@ -1,7 +1,10 @@
 import { isMap, isScalar } from 'yaml';
 import { parseSyntax } from '#platform/workspace/files/yaml/read-yaml-file.ts';
 
-/** The fields at the top of a YAML text, with their values if those are scalars; `null` if it is no valid map. */
+/**
+ * Returns the top-level fields of a YAML text. A field whose value is not a scalar maps to `undefined`. Returns `null`
+ * if the text is not a valid YAML map.
+ */
 export function topFields(text: string): ReadonlyMap<string, unknown> | null {
   const syntax = parseSyntax(text);
   if ('problems' in syntax || syntax.document.errors.length > 0 || !isMap(syntax.document.contents)) return null;
@@ -10,8 +13,8 @@ export function topFields(text: string): ReadonlyMap<string, unknown> | null {
 }
 
 /**
- * Whether a YAML text has the top-level field `jetlab: <kind>`. A text that cannot be parsed counts if it contains
- * these words anywhere, so that its errors are reported later.
+ * Whether a YAML text has the top-level field `jetlab: <kind>`. Also true for invalid YAML that contains `jetlab:
+ * <kind>` anywhere, so that its errors are reported later.
  */
 export function isOfKind(kind: 'request' | 'mock', text: string): boolean {
   if (!new RegExp(String.raw`jetlab["']?\s*:\s*["']?${kind}\b`, 'i').test(text)) return false;

@@ -7,12 +7,15 @@ import { isOfKind, topFields } from './file-kind.ts';
 import { readText, readTextIf } from './read-file.ts';
 import { readRequestText, requireSmall, unreadIn, yamlFilesIn } from './request/request-files.ts';
 
-/** The fields that mark a YAML file as a request or a mock, if it also has `subject` or `steps`. */
+/**
+ * The fields by which a request or mock file is recognized if it lacks the line `jetlab:`. The file needs one of these
+ * fields, and also `subject` or `steps`.
+ */
 const SIGNS = { request: ['steps', 'expect', 'how', 'body', 'bodyFile', 'headers'], mock: ['answers'] };
 
 export interface FilesOfKind {
   texts: { path: string; text: string }[];
-  /** The other YAML files, without those that a request names as its body. */
+  /** The YAML files that are not of the wanted kind. Files that a request names as its body are left out. */
   others: string[];
   /** Symbolic links and hidden YAML files, which are not read. */
   unread: string[];
@@ -38,7 +41,11 @@ export function filesOfKind(kind: keyof typeof SIGNS, folder: string): FilesOfKi
   };
 }
 
-/** The named request file, or the YAML files of a folder. @throws JetlabError `file-unreadable`, `request-missing` */
+/**
+ * Reads the request file at `path`, or all request files below `path` if it is a folder.
+ *
+ * @throws JetlabError `file-unreadable`, `request-missing`
+ */
 export function requestFilesAt(path: string): FilesOfKind {
   const stats = statSync(path, { throwIfNoEntry: false });
   if (stats === undefined) throw fileError('file-unreadable', { path, reason: 'there is no such file or folder' });

@@ -7,7 +7,10 @@ import { folderOf } from './project-folders.ts';
 import { readText } from './read-file.ts';
 import { readRequestText, versionOf } from './request/request-files.ts';
 
-/** The files of a workspace's requests or mocks, as the window edits them. Paths are relative to their folder. */
+/**
+ * Reads and writes the request files or the mock files of a workspace for the window's editor. Paths are relative to
+ * the folder of those files.
+ */
 export class FolderFiles {
   readonly #workspace: string;
   readonly #kind: 'requests' | 'mocks';
@@ -21,7 +24,7 @@ export class FolderFiles {
     return folderOf(this.#workspace, this.#kind);
   }
 
-  /** The absolute path. Refuses one that leads out of the folder. */
+  /** Returns the absolute path of a file. Throws if `path` leads out of the folder. */
   at(path: string): string {
     return new FolderGuard(this.folder).require(path);
   }

@@ -1,9 +1,9 @@
 import type { ReadYaml } from '#platform/workspace/files/yaml/read-yaml-file.ts';
 
 /**
- * Puts the field's name into the text of each problem, because a line number alone is ambiguous for a missing field or
- * a line with several. If the field `jetlab` is wrong or missing, keeps only that problem, because the others follow
- * from it.
+ * Adds the field's name to the text of each problem. A line number alone does not identify a missing field, or one of
+ * several fields on a line. If the field `jetlab` is wrong or missing, keeps only that problem, because the other
+ * problems follow from it.
  */
 export function nameFields<T>(kind: 'project' | 'request' | 'mock', read: ReadYaml<T>): ReadYaml<T> {
   if (read.file !== null) return read;

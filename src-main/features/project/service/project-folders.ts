@@ -26,7 +26,7 @@ export function pathOf(workspace: string, what: 'requests' | 'mocks' | 'design')
   return project && path !== undefined && projectGuard(workspace, project.folder).allows(path) ? path : null;
 }
 
-/** Where the requests or the mocks of a workspace are. */
+/** Returns the folder with a workspace's requests or mocks: the project's, or else one inside the workspace. */
 export function folderOf(workspace: string, what: 'requests' | 'mocks'): string {
   return pathOf(workspace, what) ?? join(workspace, what);
 }

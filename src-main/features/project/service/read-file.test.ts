@@ -17,7 +17,7 @@ function newFolder(): string {
   return folder;
 }
 
-/** A sparse file of 600 MB. */
+/** Writes a sparse file of 600 MB that begins with `head`. */
 function writeHuge(folder: string, name: string, head: string): string {
   const path = join(folder, name);
   writeFileSync(path, head);

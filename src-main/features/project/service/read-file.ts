@@ -29,8 +29,8 @@ export function readText(path: string, limit = SMALL_FILE): string {
 }
 
 /**
- * Reads a file if it is of the wanted kind, and returns `null` if not. For a file over the size limit, only its
- * beginning is used to decide that, so that a large data file next to requests and mocks causes no error.
+ * Returns the text of a file if `isWanted` accepts it, and otherwise `null`. A file over the size limit is first judged
+ * by its beginning, so that a large data file next to requests and mocks causes no error.
  *
  * @throws JetlabError like `readText`
  */

@@ -59,7 +59,7 @@ export function readProject(file: string): Project {
   return {
     ...read.file,
     remarks,
-    // A remark about a top-level field always says that the field is unknown.
+    // Only unknown fields get a remark at the top level, so the remarks name the unknown sections.
     unknownSections: remarks.map(({ field }) => field).filter((field) => field !== '' && !field.includes('.')),
     sourceOf: (...path) => ({ file: basename(file), line: lineOfField(text, path) }),
     file,

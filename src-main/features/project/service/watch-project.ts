@@ -31,8 +31,8 @@ export function watchFolders(folders: () => readonly string[], changed: () => vo
 }
 
 /**
- * The paths that a set-up reads: `jetlab.yaml`, the files that it names, and the contents of its folders, as far as the
- * host may read them.
+ * Returns the paths that a set-up reads: `jetlab.yaml`, the files and folders that it names, and everything in those
+ * folders. Leaves out the paths that the host may not read.
  */
 export function setUpPaths(workspace: string, file: string): string[] {
   const project = projectOf(workspace);

@@ -67,7 +67,10 @@ function arrayDelta(before: readonly unknown[], after: readonly unknown[]): Delt
   return isSame ? null : ['a', drop, kept, changes, after.slice(kept)];
 }
 
-/** Returns by how many items the array has shifted. Looks for a shift only if most items would change without one. */
+/**
+ * Returns how many items were dropped from the front of the array, as the number that leaves the fewest changed items.
+ * Returns 0 without searching if at most two items, or a quarter of them, have changed in place.
+ */
 function bestDrop(before: readonly unknown[], after: readonly unknown[]): number {
   const changed = (drop: number, max: number): number => {
     const kept = Math.min(before.length - drop, after.length);

@@ -27,7 +27,7 @@ export const Recording = z.object({
   kept: z.boolean(),
   /** The named moments, oldest first. */
   marks: z.array(RecordingMark),
-  /** Set when Jetlab deleted the beginning, because the session was too long for one recording. */
+  /** Set if the recording exceeded its limit, so that Jetlab deleted the part before the moment `before`. */
   dropped: z.object({ before: Moment, bytes: z.number() }).nullable(),
   /** Why Jetlab stopped recording, such as a full disk. */
   trouble: z.string().nullable(),
@@ -36,7 +36,7 @@ export type Recording = z.infer<typeof Recording>;
 
 const DeltaValue = z.custom<Delta>((value) => Array.isArray(value));
 
-/** One moment; see src-main/features/recording/model/frames.ts. */
+/** The schema of one frame of a recording. `Frame` in frames.ts explains the fields. */
 export const RecordedFrame = z.object({
   t: Moment,
   k: z.record(z.string(), z.unknown()).optional(),

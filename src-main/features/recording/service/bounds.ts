@@ -6,7 +6,10 @@ export interface RecordingBounds {
   /** The size limit of one recording on disk. Above it, the recording's oldest chunks are deleted. */
   sessionBytes: number;
   sessionMs: number;
-  /** The size limit for all recordings together that the user has not marked to keep. The oldest are deleted first. */
+  /**
+   * The limit for the total size of all recordings, except those that the user has marked to keep. Above it, the oldest
+   * recordings are deleted.
+   */
   totalBytes: number;
   totalCount: number;
   /**

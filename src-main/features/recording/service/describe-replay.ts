@@ -9,7 +9,11 @@ export interface ReplayInfo extends Pick<Recording, 'name' | 'origin' | 'from' |
   events: number;
 }
 
-/** Checks a replay file, or a report, in the same way as opening it. @throws JetlabError `replay-unreadable` */
+/**
+ * Checks a replay file or a report as thoroughly as opening it would, and returns a summary of it.
+ *
+ * @throws JetlabError `replay-unreadable`
+ */
 export async function describeReplay(path: string, reports: Reports | null): Promise<ReplayInfo> {
   const file = await readBounded(path);
   const { name, origin, marks, dropped, chunks, events } = await readAny(file, basename(path), reports);

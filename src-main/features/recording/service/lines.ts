@@ -2,7 +2,10 @@ import { z } from 'zod';
 import { LogLine } from '#domain/lab/node.ts';
 import { RecordedFrame } from '../model/recording.ts';
 
-/** One line of a chunk: a frame, the log lines of the nodes since the last frame, and the number of dropped lines. */
+/**
+ * One line of a chunk: a frame, with the nodes' log lines since the previous frame (`l`) and the number of log lines
+ * that were dropped (`lost`).
+ */
 export const ChunkLine = RecordedFrame.extend({ l: z.array(LogLine).optional(), lost: z.number().optional() });
 export type ChunkLine = z.infer<typeof ChunkLine>;
 

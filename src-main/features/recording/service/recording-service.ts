@@ -243,7 +243,7 @@ export class RecordingService {
 }
 
 /**
- * Subscribes to a topic's values. If the source supports it, the subscription does not make the source update more
+ * Subscribes to a topic's values. Prefers the source's `tap`, which listens without making the source update more
  * often.
  */
 function subscribe(

@@ -74,7 +74,7 @@ export class SessionRecorder {
     return null;
   }
 
-  /** The start of the recording, also before the first chunk is closed. */
+  /** The start time of the recording; `null` until its first frame is written. */
   get from(): number | null {
     return this.folder.chunks[0]?.from ?? this.#packing[0]?.t ?? this.#lines[0]?.t ?? null;
   }

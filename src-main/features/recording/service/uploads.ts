@@ -2,8 +2,8 @@ import { recordingError } from '../model/errors.ts';
 import { MAX_FILE_BYTES } from './replay-file.ts';
 
 /**
- * The maximum number of open uploads. A window sends one file at a time, so at the limit a new upload can replace an
- * abandoned one.
+ * The maximum number of unfinished uploads. At the limit, a new upload replaces the oldest. That one is probably
+ * abandoned, because a window sends only one file at a time.
  */
 const MAX_UPLOADS = 3;
 

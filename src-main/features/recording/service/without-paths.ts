@@ -2,7 +2,10 @@ import { homedir } from 'node:os';
 
 /** Matches only at the end of a folder's name, so that `/home/me` does not match in `/home/meadow`. */
 const END = String.raw`(?![\w.-])`;
-/** Matches a JSON field `path` whose value has folders, also in a delta: `"path":["=","…"]`. */
+/**
+ * Matches a JSON field `path` whose value includes a folder. Also matches the field's form in a delta:
+ * `"path":["=","…"]`.
+ */
 const PATH_FIELD = /("path":(?:\["=",)?")(?:[^"\\]|\\.)*(?:\/|\\\\)((?:[^"\\/]|\\["u])*")/g;
 
 /**

@@ -12,7 +12,7 @@ export const WINDOW_FAILURES = {
 } as const;
 export type WindowFailure = keyof typeof WINDOW_FAILURES;
 
-/** The parameter in the fragment of the browser's address that names the failure. */
+/** The name of the parameter in the URL fragment that tells the page in the browser why the window failed. */
 export const FAILURE_PARAMETER = 'window';
 
 /**

@@ -38,8 +38,8 @@ export const Opened = z.discriminatedUnion('kind', [
 export type Opened = z.infer<typeof Opened>;
 
 /**
- * What a page reports to the desktop app: that it has rendered, with how many characters of text, or whether its window
- * is covered.
+ * A page's report to the desktop app. `drawn`: the page has rendered, and shows this many characters of text. `covered`
+ * and `uncovered`: whether its window is covered.
  */
 export const PageReport = z.discriminatedUnion('state', [
   z.object({ state: z.literal('drawn'), characters: z.number().int().min(0) }),

@@ -10,7 +10,10 @@ const refuse = (): never => {
   });
 };
 
-/** The window part of the contract for pages in a browser. The desktop app has its own (`desktop/window-part.ts`). */
+/**
+ * Serves the `window.*` contract for pages in a browser, which have no native window: every command is refused. The
+ * desktop app serves it in `desktop/window-part.ts`.
+ */
 export const noWindow = serve(window, {
   'window.value': () => new Cell(null),
   'window.act': refuse,

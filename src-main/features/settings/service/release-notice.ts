@@ -27,7 +27,10 @@ interface Question {
   now?: () => number;
 }
 
-/** Tells the user about a newer release. Sends one request a day, and only while the user wants it. */
+/**
+ * Checks for a newer release once a day while the setting for that is on, and tells the user if there is one. Returns a
+ * function that stops the checks.
+ */
 export function watchReleases(options: Question): () => void {
   void askForRelease(options);
   const timer = setInterval(() => void askForRelease(options), POLL_MS);

@@ -15,7 +15,7 @@ beforeAll(async () => {
   await lab.json('stream', 'backup', 'S3', '--to', path('good'));
 });
 
-/** A copy of the good backup. Returns the path of its archive. */
+/** Copies the undamaged backup into `folder`, and returns the path of the copy's archive. */
 async function copyOfBackup(folder: string): Promise<string> {
   await cp(path('good'), path(folder), { recursive: true });
   return path(folder, 'stream.tar.s2');

@@ -127,8 +127,9 @@ export function languageOption(): Option {
 }
 
 /**
- * Updates a stream. Takes a snapshot before a change that deletes messages. A change that locks the stream, or deletes
- * messages without a snapshot, is refused until the user confirms it with the stream's name.
+ * Updates a stream, and first takes a snapshot if the change deletes messages. Two kinds of change need the stream's
+ * name in `confirm`: one that locks the stream for good, such as sealing it, and one that deletes messages when no
+ * snapshot is possible.
  */
 async function update(
   lab: Lab,

@@ -54,8 +54,8 @@ export const stream = {
     output: StreamDetail,
   }),
   /**
-   * Takes a snapshot before an update that deletes messages. `null` if the stream is empty, or if Jetlab cannot take a
-   * snapshot of it.
+   * Takes a snapshot of a stream, and returns its id. Call it before an update that deletes messages. The id is `null`
+   * if the stream is empty, or if Jetlab cannot take a snapshot of it.
    */
   'stream.snapshotBeforeUpdate': command({
     effect: 'write',
@@ -68,7 +68,7 @@ export const stream = {
    */
   'stream.move': topic({ past: 'none', params: Named, value: StreamMove.nullable() }),
   'stream.cancelMove': command({ effect: 'write', input: Named, output: z.null() }),
-  /** What a deletion, a purge or a seal would delete. Changes nothing. */
+  /** Returns what would be lost if the stream were deleted, purged or sealed. Changes nothing. */
   'stream.losses': command({
     effect: 'read',
     input: z.object({
@@ -81,7 +81,10 @@ export const stream = {
     }),
     output: Losses,
   }),
-  /** Message counts by subject, largest first. `truncated` if there are more than `limit` or 100,000. */
+  /**
+   * Returns the number of messages on each subject, largest first. `truncated` is true if more subjects match than
+   * `limit`, or than the 300,000 that Jetlab reads.
+   */
   'stream.subjects': command({
     effect: 'read',
     input: z.object({ name: z.string(), filter: z.string(), limit: z.number().int().min(1).max(10_000) }),
@@ -103,7 +106,10 @@ export const stream = {
   }),
   /** Seals a stream permanently: messages can no longer be added or deleted, and they do not expire. */
   'stream.seal': command({ effect: 'write', input: Confirmed, output: StreamDetail }),
-  /** Deletes the stream. `confirm` is the typed name. Returns what was deleted, and the snapshot for an undo. */
+  /**
+   * Deletes the stream. `confirm` must repeat the stream's name. Returns what was deleted, and the snapshot for an
+   * undo.
+   */
   'stream.remove': command({
     effect: 'write',
     input: Confirmed,

@@ -32,8 +32,8 @@ export const CopyFacts = z.object({
   /** The sequence of the origin up to which the stream has copied; `null` if unknown. */
   position: z.number().nullable(),
   /**
-   * `{ forMs }` if the origin has a matching message that is not copied yet, with how long it has waited; `false` if
-   * there is none; `null` if unknown.
+   * Whether the copy lacks a message of the origin that matches its filters. If so, `forMs` is how long that message
+   * has waited. `false` if it lacks none; `null` if unknown.
    */
   lacks: z.union([z.literal(false), z.object({ forMs: z.number() })]).nullable(),
 });
@@ -53,8 +53,9 @@ export function filtersOfCopy({ filter_subject: filter, subject_transforms: tran
 type Report = Pick<CopyFacts, 'name' | 'lag' | 'activeMs' | 'error'>;
 
 /**
- * Returns the facts about one mirror or source that the stream itself provides, from its configuration and its state.
- * The server lists sources in any order, so if several have the same name, the worst report is used.
+ * Returns the facts about one mirror or source that are known from the copying stream alone, without asking the origin.
+ * If several sources have the same name, their reports cannot be told apart, because the server lists them in any
+ * order. The report with the longest time since contact is then used.
  */
 export function ownFacts(
   config: Partial<StreamConfig>,

@@ -4,8 +4,8 @@ import { formatCountOf } from '#domain/text/count.ts';
 import type { StreamSummary } from './stream.ts';
 
 /**
- * Which servers stop: all at once, each in turn, or one node. `move`: all at once, after Jetlab has taken snapshots of
- * the streams.
+ * Which servers an operation stops: all at once (`all`), one after the other (`in-turn`), or a single node. `move` is
+ * like `all`, but Jetlab first takes snapshots of the streams.
  */
 export type Stops = 'all' | 'move' | 'in-turn' | { node: string };
 

@@ -6,8 +6,8 @@ export function isDrained({ messages, last_seq: lastSeq }: { messages: number; l
 }
 
 /**
- * Whether the stream would read its sources from the start again after a restore. That happens if it has been emptied,
- * because a snapshot has the position in a source only in the headers of the sourced messages.
+ * Whether the stream would copy its sources from the start again after a restore. That happens if the stream has been
+ * emptied: a snapshot stores how far each source was copied only in the headers of the copied messages.
  */
 export function losesSourcePositions(stream: {
   config: StreamConfig;
@@ -16,7 +16,10 @@ export function losesSourcePositions(stream: {
   return (stream.config.sources ?? []).length > 0 && isDrained(stream.state);
 }
 
-/** The warning for a stream that loses its source positions, shown before and after it is moved. */
+/**
+ * Returns the warning that a stream copies its sources from the start again when it is moved (see
+ * `losesSourcePositions`). It is shown before and after the move.
+ */
 export function describeLostPositions(stream: string): string {
   return `A move makes ${stream} copy what its sources hold again, because an empty stream cannot take their positions along.`;
 }

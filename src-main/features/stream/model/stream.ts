@@ -42,7 +42,7 @@ export const StreamCopy = z.object({
   error: z.string().nullable(),
 });
 
-/** A running change of replicas or placement, in the server's own words. */
+/** The progress of a stream that is changing its number of replicas or its placement, as the server reports it. */
 export const StreamMove = z.object({
   /** The new number of replicas. */
   replicas: z.number().int(),
@@ -55,7 +55,7 @@ export const StreamMove = z.object({
 export type StreamMove = z.infer<typeof StreamMove>;
 
 export const StreamDetail = z.object({
-  /** The server's configuration, without its own `_nats.` metadata. Includes unknown fields. */
+  /** The stream's configuration, without the `_nats.` metadata that the server adds. Includes unknown fields. */
   config: StreamConfig,
   /**
    * Identifies this version of the configuration. An update that passes the revision fails if another client has
@@ -131,7 +131,10 @@ export const Transfer = z.object({
     z.object({ at: z.literal('cancelled') }),
     z.object({ at: z.literal('failed'), message: z.string(), help: z.string() }),
   ]),
-  /** Bytes of the snapshot; `total` is the server's estimate before compression, or the size of the file. */
+  /**
+   * `bytes` is how much has been transferred. `total` is the stream's size before compression for a backup, and the
+   * size of the archive for a restore.
+   */
   bytes: z.number(),
   total: z.number().nullable(),
   startedAt: z.number(),

@@ -171,7 +171,7 @@ export async function pauseConsumer(
 
 export type ResetTo = { at: 'first' } | { at: 'sequence'; sequence: number } | { at: 'time'; time: string };
 
-/** Resets the position of the consumer. Returns the new sequence. */
+/** Resets a consumer to the position `to`. Returns the stream sequence from which it delivers next. */
 export async function resetConsumer(account: AccountSession, key: ConsumerKey, to: ResetTo): Promise<number> {
   const sequence = await sequenceOf(account, key.stream, to);
   const answer = await account.api.resetConsumer(

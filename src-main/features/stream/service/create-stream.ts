@@ -18,13 +18,15 @@ import { streamNames } from './stream-names.ts';
 const CREATE_TIMEOUT_MS = 12_000;
 
 /**
- * Creates the stream with exactly this configuration. The server refuses fields that it does not know (10025). If an
- * equal stream exists, the server reports success without `did_create`, but some servers never send that field. So
- * without it, this throws `stream-exists` if the stream's creation time is before the request, by this machine's clock.
+ * Creates the stream with exactly this configuration. The server refuses fields that it does not know (10025).
+ *
+ * If an identical stream exists, the server reports success without `did_create`. Some servers never send that field,
+ * though. So if it is missing, this throws `stream-exists` only if the stream's creation time is earlier than the
+ * request by this machine's clock.
  *
  * @param meta the known state of the meta group, to refuse at once without a quorum
  * @throws JetlabError `no-quorum`, `invalid-config`, `stream-exists`, `subject-overlap` (naming the other stream if
- * possible), `no-suitable-peers`, `resources-exhausted`, `jetstream-unavailable`, `no-server`, `server-timeout`
+ *   possible), `no-suitable-peers`, `resources-exhausted`, `jetstream-unavailable`, `no-server`, `server-timeout`
  */
 export async function createStream(
   account: AccountSession,

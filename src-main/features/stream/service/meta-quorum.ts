@@ -7,8 +7,8 @@ import { streamError } from '../model/errors.ts';
 const ROUTES_LATE_MS = 4_000;
 
 /**
- * Returns the state of the meta group, so that a change can be refused at once without a quorum. If enough nodes run
- * and only routes are missing, it first waits for the routes.
+ * Returns the state of the meta group, so that the caller can refuse a change at once if there is no quorum. If enough
+ * nodes are running and only their routes are missing, first waits up to `ROUTES_LATE_MS` for the routes.
  */
 export async function settledMeta({ status, runOrNull }: Target): Promise<RaftGroup | null> {
   const until = performance.now() + ROUTES_LATE_MS;

@@ -5,7 +5,7 @@ import { streamDetail } from './stream-info.ts';
 const INFO_TIMEOUT_MS = 3_000;
 
 /**
- * The current stream from its leader.
+ * Reads a stream's configuration and state from its leader.
  *
  * @throws JetlabError `stream-not-found`, `no-leader` or `server-timeout` if there is no leader, `no-server`
  */
@@ -18,7 +18,8 @@ export async function readStream(account: AccountSession, name: string): Promise
 const MAX_PAGES = 3;
 
 /**
- * Message counts by subject, up to 300,000 subjects. `whole` is whether these are all.
+ * Returns the number of messages on each subject, for up to 300,000 subjects. `whole` is true if no subject was left
+ * out.
  *
  * @throws JetlabError like `readStream`
  */

@@ -12,17 +12,17 @@ interface Counts {
 const COUNT_TIMEOUT_MS = 1_000;
 const DELETE_TIMEOUT_MS = 5_000;
 /**
- * The timeout for deleting a stream whose servers are down. No response will come, and the meta leader needs much less
- * time than this.
+ * The timeout for deleting a stream whose servers are down. It is short because no response will come, and the meta
+ * leader removes the stream well within this time.
  */
 const OFFLINE_TIMEOUT_MS = 1_000;
 
 /**
- * Deletes the stream and returns what was deleted. The counts come from the stream's leader, or from `known`, because
- * an R1 stream on a dead node never answers. The deletion of such a stream works but gets no response, so this confirms
- * it by checking the list of stream names.
+ * Deletes the stream, and returns how many messages and bytes it had. These counts come from the stream's leader, or
+ * from `known` if the leader does not answer. An R1 stream on a dead node is deleted without a response, so this
+ * confirms such a deletion by checking the list of stream names.
  *
- * @param known the last counts from the list
+ * @param known the stream's last counts in Jetlab's list of streams
  * @param meta the known state of the meta group, to refuse at once without a quorum
  * @param isOffline whether all servers with a replica are down
  * @throws JetlabError `no-quorum`, `stream-not-found`, `jetstream-unavailable`, `no-server`, `server-timeout`

@@ -76,7 +76,7 @@ describe('streams', () => {
       if (!leader || leader === 'n3') return leader;
       return (await lab.call('raft.stepDown', { group: 'meta', preferred: 'n3' })).to === 'n3';
     });
-    // At this rate the move would take minutes, so the test can cancel it.
+    // Throttle the link so that moving the stream would take minutes, which leaves time to cancel the move.
     const slow = await lab.call('fault.inject', {
       recipe: {
         kind: 'link.bandwidth',

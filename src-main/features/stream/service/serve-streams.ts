@@ -29,7 +29,7 @@ import type { Transfers } from './snapshot/transfers.ts';
 import { sealStream, UPDATE_TIMEOUT_MS, updateStream } from './update-stream.ts';
 import { withCapacity } from './with-capacity.ts';
 
-/** The parts of the service that the handlers need. */
+/** What the handlers of the stream commands need from `StreamService`. */
 export interface StreamParts {
   target: Target;
   snapshots: SnapshotService;

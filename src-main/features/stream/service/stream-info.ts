@@ -39,7 +39,7 @@ const Info = z.object({
       leader: textOrNull,
       raft_group: textOrNull,
       replicas: z.array(Peer).catch([]),
-      /** The target of a scale or a move. Reported since 2.15. */
+      /** The replicas that the stream will have after a running scale or move. Reported since nats-server 2.15. */
       desired: z
         .looseObject({
           replicas: z.array(z.object({ name: text })).catch([]),

@@ -5,11 +5,12 @@ import { bestOf, holdings, isUntold, type NodeAnswer } from '#features/target/se
 import type { StreamSummary } from '../model/stream.ts';
 
 /**
- * Lists the streams with their figures, sorted by name. It uses the responses of the monitor ports and not the
- * JetStream API, so that a stream without a leader cannot delay the list. The figures come from the leader. Otherwise
- * they come from the replica with the highest last sequence or from the last known response, and are marked as stale.
- * The Raft groups decide which streams exist. On remote servers a stream may never have responded; its figures are then
- * marked as `untold`.
+ * Lists the streams that have a Raft group in `groups`, with their figures, sorted by name. Uses the responses of the
+ * monitor ports and not the JetStream API, so that a stream without a leader cannot delay the list.
+ *
+ * A stream's figures come from its leader. Without the leader's report, they come from the replica with the highest
+ * last sequence or from `before`, and are marked as `stale`. If a stream on remote servers has never responded, its
+ * figures are marked as `untold`.
  */
 export function streamSummaries(
   groups: readonly RaftGroup[],

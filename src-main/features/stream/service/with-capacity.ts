@@ -5,8 +5,8 @@ import { freeOf, type NodeAnswer } from '#features/target/service/node-answers.t
 import { checkStreamConfig } from '../model/config/check.ts';
 
 /**
- * Adds the servers' free storage to the refusal of a stream that reserves too much. The servers say only "insufficient
- * storage".
+ * If the servers refused a stream because its `max_bytes` does not fit, adds the details about their free storage to
+ * the error. The servers themselves say only "insufficient storage".
  */
 export function withCapacity(refusal: unknown, config: StreamConfig, answers: readonly NodeAnswer[]): unknown {
   const isPlaced = isJetlabError(refusal, 'no-suitable-peers');

@@ -18,8 +18,8 @@ export function hasNoJetStream(error: unknown): boolean {
 
 export interface FoundStreams {
   /**
-   * The servers' responses, in the form of STREAM.INFO. If all servers of a stream are down, its replicas are offline,
-   * it has no leader, and only its configuration is valid.
+   * One entry for each stream, in the form of a STREAM.INFO response. If all servers of a stream are down, its entry
+   * has offline replicas and no leader, and only the configuration is valid.
    */
   infos: unknown[];
   /** The streams whose servers did not respond. Those servers may be slow, or down but not yet known to be. */
@@ -40,10 +40,10 @@ export interface Denied {
 }
 
 /**
- * Every stream of the account, in pages of 256. A user who may not list the streams can still be allowed to read some
- * of them.
+ * Lists every stream of the account, reading pages of 256. If the login may not list streams, returns the streams that
+ * it may read by name.
  *
- * @param denied the result of an earlier poll on this connection
+ * @param denied set if an earlier poll on this connection was not allowed to list the streams
  * @throws JetlabError if the login may read none, or there is no response
  */
 export async function findStreams(

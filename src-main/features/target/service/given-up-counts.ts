@@ -1,6 +1,9 @@
 import type { Advisory } from '#domain/lab/advisory.ts';
 
-/** How many sequences are remembered per consumer, to limit memory. The count may be too low anyway. */
+/**
+ * How many message sequences are remembered per consumer, to limit memory. The cap is acceptable because the count is
+ * only a lower bound anyway.
+ */
 const MAX_SEQUENCES = 10_000;
 
 /**

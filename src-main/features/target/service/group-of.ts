@@ -22,7 +22,7 @@ interface Seen {
   replicas: number;
 }
 
-/** A Raft group as its leader reports it. */
+/** Builds a Raft group from its leader's report. */
 export function groupOf({ stream, consumer, cluster, server }: Reported): RaftGroup {
   const leader = cluster === null ? server : cluster.leader;
   const followers = (cluster?.replicas ?? []).map(({ name, current, offline, lag }): RaftMember => {
@@ -77,8 +77,8 @@ export function leaderlessGroup(
 }
 
 /**
- * Returns the account's groups that have lost their quorum and that no server reports. This happens when the only
- * server with a replica is down.
+ * Returns the groups in `own` that have lost their quorum and whose stream is missing from `reported`. This happens
+ * when the only server with a replica is down.
  */
 export function untoldGroups<T extends Pick<RaftGroup, 'stream' | 'quorum'>>(
   own: readonly T[],

@@ -54,7 +54,10 @@ export function bestOf(
   return reported === undefined ? null : { detail: reported.detail, isLive: leading !== undefined };
 }
 
-/** Returns a node's free storage. The server places streams by the used or the reserved space, whichever is larger. */
+/**
+ * Returns a node's free storage: its limit minus the used or the reserved space, whichever is larger. The server uses
+ * the same figure when it places streams.
+ */
 export function freeOf({ config, ...used }: Jsz): NonNullable<NodeSnapshot['vitals']>['free'] {
   if (!config) return undefined;
   return {

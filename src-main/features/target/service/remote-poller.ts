@@ -22,7 +22,7 @@ import type { TargetPoller } from './target.ts';
  */
 const POLL_MS = 5_000;
 const PER_STREAM_MS = 30;
-/** The poll interval while only the history needs the data. */
+/** The slow poll interval, used while only Jetlab's history needs the data and no window shows it. */
 const CALM_EVERY_MS = 30_000;
 /**
  * The burst size for requests that list a stream's consumers. After a burst, only two requests per second are sent. A
@@ -52,7 +52,7 @@ interface WatchOptions {
   groups: Cell<RaftGroup[]>;
   /** The burst size: how many consumer lists a poll requests without a pause in between. Defaults to `AT_ONCE`. */
   atOnce?: number;
-  /** Why the list is not complete; `null` if it is. */
+  /** Called with the reason why the list of streams is incomplete, or with `null` if it is complete. */
   onProblem(problem: ErrorData | null): void;
 }
 
@@ -106,7 +106,7 @@ export class RemotePoller implements TargetPoller {
 
   /**
    * Whether the poller has received the wanted data: all streams (`all`), at least some of them (`some`), or the
-   * consumers of one stream.
+   * consumers of a stream (`consumersOf`, where `null` means every stream).
    */
   knows(what: 'all' | 'some' | { consumersOf: string | null }): boolean {
     if (what === 'some') return this.#known !== 'none';
@@ -216,7 +216,10 @@ export class RemotePoller implements TargetPoller {
     }
   }
 
-  /** Lists the streams, and publishes each page as it arrives. Returns the reason if some streams are missing. */
+  /**
+   * Lists the streams, and passes each page on to the listeners as it arrives. Returns an error if some streams are
+   * missing from the list, and otherwise `null`.
+   */
   async #pollStreams(account: AccountSession): Promise<ErrorData | null> {
     const known = this.#denied?.account === account ? this.#denied : null;
     const listing = findStreams(account, (page) => this.#showPage(page), known);

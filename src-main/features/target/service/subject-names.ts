@@ -14,7 +14,7 @@ export interface SubjectNames {
   bothNames(filters: readonly string[]): string[];
   /** @throws JetlabError `subject-renamed` if the stream would listen on the old name of a renamed subject */
   requireNewNames(stream: string, subjects: readonly string[]): void;
-  /** @throws JetlabError `rename-under-way` if the servers would no longer map an old name */
+  /** @throws JetlabError `rename-under-way` if `next` removes the subject mapping that an unfinished rename needs */
   requireMappings(next: AccountExtras): void;
 }
 

@@ -24,7 +24,7 @@ export async function pingServers(connection: NatsConnection): Promise<Answering
       if (answer.success) found.push(answer.data.server);
     }
   } catch {
-    // Ignore the error: other accounts get no responders, and a login can lack the permission for the request.
+    // Ignore the error. A login outside the system account gets no responders, or lacks the permission for the request.
   }
   return found.toSorted((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }));
 }

@@ -21,7 +21,8 @@ export async function askServers(
   const answers = await Promise.all(found.map((item) => askServer(connection, item, names)));
   const groups = systemGroups(answers.map(({ server, jsz }) => ({ name: server.name, jsz })));
   const servers = answers.map(({ server }) => server);
-  // Add the members of all groups, because a group still names a server that is down.
+  // Also list the members of all Raft groups as servers. A server that is down does not respond, but it is still a
+  // member.
   const members = groups.flatMap((group) => group.members.map(({ node }) => node));
   const unknown = members.map((name) => ({ name, cluster: null, version: null }));
   const all = new Map([...unknown, ...before].map((item) => [item.name, { ...item, facts: null }]));
@@ -45,7 +46,7 @@ async function askServer(
     monitor.jsz().catch(orNull),
   ]);
   if (varz === null) return { server: { name, cluster, version, facts: null }, jsz };
-  // Keep one route for each server, although a pair of servers has several.
+  // Keep only one route to each other server, although two servers are connected by several routes.
   const routes = new Map(
     (routez?.routes ?? []).map((route) => [route.remote_name ?? route.remote_id, goDurationMs(route.rtt)]),
   );

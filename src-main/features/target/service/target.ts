@@ -73,7 +73,9 @@ export interface TargetPoller {
    * then do not appear in those lists.
    */
   readonly isIdle?: boolean;
-  /** The messages that have reached `max_deliver` since Jetlab subscribed to advisories. */
+  /**
+   * For each consumer, the number of messages that have reached `max_deliver` since Jetlab subscribed to advisories.
+   */
   readonly givenUp: Pick<GivenUpCounts, 'of'>;
   /** Registers a listener that is called after each response of the servers. */
   onAssets(notify: () => void): () => void;
@@ -111,7 +113,8 @@ export interface TargetSession {
   /** The monitor port of a node; `null` if it has none or does not answer. */
   monitorOf(node: NodeName): NodeMonitor | null;
   /**
-   * Observes what applications publish during this time. `null` where Jetlab has no proxy between them and the servers.
+   * Observes for `forMs` what applications publish. `null` if Jetlab has no proxy between the applications and the
+   * servers.
    */
   hearPublishes: ((forMs: number) => Promise<ObservedPublish[]>) | null;
   /** The address of the lab's network listener; `null` while it is closed. Other servers have none. */

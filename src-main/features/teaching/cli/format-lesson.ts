@@ -24,7 +24,7 @@ function formatProgress(progress: LessonProgress): string {
   return progress.at === 'done' ? 'done' : `at step ${progress.step + 1}`;
 }
 
-/** `jetlab lesson check`: every problem with its line and column. */
+/** Formats the output of `jetlab lesson check`: every problem with its line and column. */
 export function problemLines(
   path: string,
   problems: readonly FileProblem[],

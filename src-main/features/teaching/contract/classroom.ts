@@ -5,8 +5,8 @@ import { ClassAddress, Classroom } from '../model/lecture/classroom.ts';
 const nothing = z.null();
 
 /**
- * The contract with which the presenter shares the class page, where learners follow a lecture and guess on their own
- * devices. The learners' requests are in `class-page.ts`.
+ * The contract for sharing the class page: a web page on which learners follow a lecture on their own devices, and
+ * guess the answers to its questions. The requests of that page are in `class-page.ts`.
  */
 export const classroom = {
   /** The shared class page; `null` while nothing is shared. */

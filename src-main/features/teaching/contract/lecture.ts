@@ -10,7 +10,7 @@ const text = z.string().max(200_000);
 const sceneId = z.string().max(40);
 
 export const lecture = {
-  /** Built-in lectures come first. Files with problems come last. */
+  /** The lectures. Built-in ones come first, and files with problems come last. */
   'lecture.list': topic({ past: 'live', remoteValue: [], params: nothing, value: z.array(LectureSummary) }),
   'lecture.run': topic({ past: 'live', remoteValue: null, params: nothing, value: LectureRun.nullable() }),
 

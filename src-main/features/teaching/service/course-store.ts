@@ -12,7 +12,7 @@ interface CourseParts<T> {
   compare(a: T, b: T): number;
 }
 
-/** The files of lessons or lectures. Each has a unique id and a position in the course. */
+/** Stores the YAML files of lessons or of lectures. Each file has a unique id and a position in the course. */
 export class CourseStore<T extends { id: string }> extends YamlStore<T, 'course'> {
   readonly #parts: CourseParts<T>;
 

@@ -12,7 +12,7 @@ export interface Caption {
   since: number;
 }
 
-/** Older events get no caption. */
+/** The maximum age of an event that still gets a caption. */
 const FRESH_MS = 10_000;
 /** A caption disappears after this time if no other caption replaces it. */
 const LONGEST_MS = 20_000;

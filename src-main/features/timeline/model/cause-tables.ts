@@ -46,7 +46,7 @@ export function isMemberChange(event: TimelineEvent): boolean {
   return event.kind.startsWith('member.');
 }
 
-/** The affected nodes. For a fault of links, both ends. */
+/** Returns the nodes that an event affects. For a fault of a link, these are the nodes at both ends. */
 export function nodesOf(event: TimelineEvent): string[] {
   const { nodes } = event.facts;
   if (typeof nodes === 'string') return nodes.split(' ');

@@ -53,8 +53,8 @@ const RULES: Partial<Record<EventKind, Rule>> = {
 };
 
 /**
- * The longest time from a cause to its election. An election after a crash takes 4 to 9 s; a later one has another
- * reason.
+ * The longest time between an event and an election that it caused. An election after a crash takes 4 to 9 s, so a much
+ * later election has another cause.
  */
 const ELECTION_WITHIN_MS = 15_000;
 /**
@@ -101,7 +101,10 @@ function tripOf({ at, facts }: TimelineEvent, earlier: readonly TimelineEvent[])
   });
 }
 
-/** Whether the node was the leader of the loaded stream, or the client was connected to it. */
+/**
+ * Whether the publisher that had the gap depended on this node at the time `at`: the node led the stream, or the
+ * publisher was connected to it.
+ */
 function carriesLoad(node: string, at: number, gap: TimelineEvent, earlier: readonly TimelineEvent[]): boolean {
   if (gap.facts['leader'] === node || gap.facts['node'] === node) return true;
   const elections = earlier.filter((item) => isElectionOf(item, gap.group));

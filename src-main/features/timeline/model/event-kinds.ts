@@ -16,7 +16,10 @@ export interface EventKindInfo {
   election: 'leaves' | 'partitions' | 'steps-down' | null;
   /** Whether the event breaks something. It is then drawn hatched. */
   isFault?: boolean;
-  /** Set if the event is a job. If the host is killed during a job, its event is closed without an end time. */
+  /**
+   * Set if the event is a job: a long action of the user, such as an import of keys. If the host is killed during a
+   * job, its event is closed without an end time.
+   */
   isJob?: true;
   /** Set if the event starts every node. */
   startsLab?: true;
@@ -40,7 +43,7 @@ const LAB: EventKindInfo = { icon: 'lane', importance: 60, election: null };
 const MEMBERS: EventKindInfo = { icon: 'lane', importance: 80, election: null, inHistory: 'lab' };
 const FAULT: EventKindInfo = { icon: 'lane', importance: 70, election: null, isFault: true, inHistory: 'fault' };
 
-/** One row for each kind. The names are stored in timelines and recordings, so they never change. */
+/** The properties of each kind of event. The keys are stored in timelines and recordings, so they must never change. */
 const EVENT_KINDS = {
   // The lab.
   'lab.start': { ...LAB, startsLab: true, inHistory: 'lab' },
@@ -175,7 +178,7 @@ const EVENT_KINDS = {
  */
 export type EventKind = keyof typeof EVENT_KINDS;
 
-/** The row of a kind, or that of `other` if this version does not know the kind. */
+/** Returns the properties of a kind of event, or those of `other` if this version does not know the kind. */
 export function kindInfo(kind: EventKind): EventKindInfo {
   return EVENT_KINDS[Object.hasOwn(EVENT_KINDS, kind) ? kind : 'other'];
 }

@@ -32,7 +32,7 @@ export const TimelineEvent = z.object({
   group: z.string().nullable(),
   /** The event that caused this one, by the rules of cause.ts; never a guess. */
   causeId: z.number().int().nullable(),
-  /** Facts as the screen shows them and `Copy as JSON` copies them. */
+  /** Further details of the event, by name. The screen shows them, and `Copy as JSON` copies them. */
   facts: z.record(z.string(), z.union([z.string(), z.number(), z.boolean(), z.null()])),
 });
 export type TimelineEvent = z.infer<typeof TimelineEvent>;

@@ -16,7 +16,7 @@ const ADVISORY_TIMEOUT_MS = 1_500;
  * leader's first Raft message, because it is sent only when that leader has applied its log.
  */
 const ADVISORY_WITHIN_MS = 5_000;
-/** If several groups lose their quorum at once, this many get their own event. The others are counted. */
+/** If many groups lose their quorum at once, only this many get their own event. The others are only counted. */
 const MAX_REPORTED = 40;
 
 interface Known {
@@ -206,7 +206,7 @@ export class GroupRecorder {
     return this.#recorder.change(event.id, { text, facts: event.facts }) ?? event;
   }
 
-  /** Returns whether the group has just lost its quorum. */
+  /** Updates the known quorum of a group, and returns whether the group has just lost it. */
   #learnQuorum(group: RaftGroup, known: Known, now: number): boolean {
     const before = known.quorum;
     if (group.quorum.held) {

@@ -25,8 +25,8 @@ export function recordMemberChange(
   const started = `${attempt}, started${formatByActor(by)}.`;
   const node = nodeOfChange(change);
   const facts = {
-    // The node that gives up its leaderships or clients in this change. Empty if that node is already down, because it
-    // then lost them earlier, for another reason.
+    // The node that gives up its leaderships or clients in this change. Empty if the node is already down, because it
+    // has then lost them before the change.
     nodes: isGone ? '' : (node ?? ''),
     newNode,
     ...(change.kind === 'balance' && { groups: groups.map(({ id }) => id).join(' ') }),

@@ -29,8 +29,8 @@ export class ProgramRecorder {
     const isThere = nodes.length > 0 || gaps.at(-1)?.endedAt === null;
     if (!isThere || notWatched !== null) return this.#endOf(name);
     const known = this.#known(name);
-    // After a reconnect, keep the previous node for a moment. A gap is reported a second late, and must name the node
-    // whose failure may have caused it.
+    // After a reconnect, keep the program's previous node for a moment. A gap in its acks is reported a second late,
+    // and must name the old node, whose failure may have caused the gap.
     if (nodes[0] !== undefined && (known.node === null || Date.now() - connectedAt > MIN_CONNECTED_MS))
       known.node = nodes[0];
     if (known.run !== null || Date.now() - known.since < MIN_CONNECTED_MS || total.published + total.taken === 0)

@@ -56,8 +56,8 @@ export class SleepRecorder implements Disposable {
   }
 
   /**
-   * Records a sleep. Ignores a short one, which explains nothing, and one that was already reported by the system or
-   * the clocks.
+   * Records a sleep of the computer. Ignores a sleep that is too short to explain anything. Also ignores one that is
+   * already recorded, because both the system's power events and `checkClocks` can report it.
    */
   slept(from: number, to: number): void {
     if (to - from < 2 * POLL_MS || from < this.#until) return;

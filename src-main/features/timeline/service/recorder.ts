@@ -3,7 +3,7 @@ import type { NewEvent, TimelineStore } from '#platform/workspace/timeline-store
 import { kindInfo } from '../model/event-kinds.ts';
 import type { TimelineEvent } from '../model/timeline.ts';
 
-/** The required fields of an event. Others get default values. */
+/** A new event. Only four fields are required, and the others get default values. */
 export type EventDraft = Pick<NewEvent, 'lane' | 'kind' | 'title' | 'text'> & Partial<NewEvent>;
 
 /** Finds the cause of an event among the known ones; `null` if no rule names one (../model/cause.ts). */

@@ -4,7 +4,7 @@ import { timeline as timelinePart } from '../contract.ts';
 import { timelineError } from '../model/errors.ts';
 import type { Recorder } from './recorder.ts';
 
-/** The timeline part of the contract. */
+/** Serves the `timeline.*` commands and the feed of events. */
 export function serveTimeline(recorder: Recorder, store: TimelineStore) {
   return serve(timelinePart, {
     'timeline.live': () => recorder.feed,

@@ -24,8 +24,9 @@ import type { Target } from '#features/target/service/target.ts';
 import { openTaskConnection } from '#features/target/service/task-connection.ts';
 
 /*
- * The first line of a masked copy of a stream. Values cannot be masked in a server's store files, so a case with masks
- * has a file for each stream instead: this line for the stream and its consumers, and then a line for each message.
+ * The first line of the file that holds a masked copy of a stream. It describes the stream and its consumers, and each
+ * later line is one message. A case with masks has such files because values cannot be masked in a server's store
+ * files.
  */
 const Head = z.object({
   config: StreamConfig,
@@ -44,8 +45,8 @@ const AGAIN_MS = 50;
 const ACK_MS = 20_000;
 
 /**
- * Writes masked copies of the streams into a folder. A stream that others mirror or source is written before them.
- * Returns sentences about what is left out.
+ * Writes masked copies of the streams into a folder. A stream is written before the streams that mirror or source it.
+ * Returns notes for the user about the messages that were left out.
  */
 export async function packMasked(
   target: Target,

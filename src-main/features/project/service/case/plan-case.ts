@@ -28,7 +28,7 @@ export interface CasePlan {
   summary: OutputOf<'case.plan'>;
   entries: CaseEntry[];
   runs: KeptRuns[];
-  /** `null` without masks. */
+  /** Hides the values that the user chose to mask; `null` if the case has no masks. */
   mask: Mask | null;
   streams: StreamDetail[];
   recording: string | null;
@@ -72,7 +72,7 @@ export async function planCase(
       bytes: null,
     });
 
-  // Merge Jetlab's list of streams with the servers' list, which lacks a stream whose only node is down.
+  // The servers do not list a stream whose only node is down, so merge their list with Jetlab's own list.
   const named = withData ? [...services.streams.list, ...(await host.call('stream.configs', null))] : [];
   const configs = [...new Map(named.map((item) => [item.name, item])).values()];
   // Do not fail on streams that do not respond, because a case is often saved from a broken lab.
@@ -182,8 +182,8 @@ async function secretsOf(
 }
 
 /**
- * Applies the masks to the outcome of a request. The actual value of a failed expectation can quote received messages
- * as free text, which cannot be masked. So that value is kept only if nothing was received.
+ * Applies the masks to the outcome of a request. A check's `found` text can quote received messages, and free text
+ * cannot be masked. So `found` is kept only for a step whose publish was refused or got no response.
  */
 function maskedOutcome(outcome: RequestOutcome, mask: Mask): RequestOutcome {
   const steps = outcome.steps.map(({ answer, result, checks, ...step }) => {

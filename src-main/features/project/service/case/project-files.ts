@@ -80,8 +80,8 @@ export function projectFiles(workspace: string): PackedProject {
 }
 
 /**
- * Returns why a file cannot go into a case, or `null` if it can. A symbolic link is packed with the content of its
- * target, so the names of both are checked.
+ * Returns why a file cannot go into a case, or `null` if it can. For a symbolic link, also checks the name of the file
+ * that it points to, because that file's content is packed.
  */
 function whyNotPackable(folder: string, path: string): string | null {
   const what = 'hidden, or has a name that not every system allows';

@@ -3,8 +3,8 @@ import { runInThread } from '#platform/worker-thread.ts';
 import type { CaseAbout } from '../../model/case.ts';
 
 /**
- * A task for the worker thread. `root` is the default workspace, which has no project; an opened case gets its folder
- * below it.
+ * A task for the worker thread: to read a case file, or to unpack it (`open`). The case is unpacked into a new folder
+ * below `root`, the default workspace.
  */
 export type CaseTask = { kind: 'read'; path: string } | { kind: 'open'; path: string; root: string };
 

@@ -52,7 +52,8 @@ async function removeSave(scratch: string, host: Host): Promise<void> {
     await rm(journal.partFile, { force: true, maxRetries: 5 }).catch(() => undefined);
     if (journal.state !== null) await removeState(host, journal.state);
   }
-  // Delete the scratch folder with the journal last, so that the cleanup can be repeated if the host is killed again.
+  // Delete the scratch folder last, because it holds the journal. If the host is killed before that, the cleanup can be
+  // repeated.
   await rm(scratch, { recursive: true, force: true, maxRetries: 5 });
 }
 

@@ -61,8 +61,8 @@ async function save(
   const scratch = saving.contents;
   const contents = CaseContents.parse(summary);
 
-  // Save the recording before the lab's state, which restarts the lab. The recording then ends with the problem that
-  // the case is about, and not with that restart.
+  // Save the recording first, because saving the lab's state restarts the lab. The recording then ends with the problem
+  // that the case is about, and not with that restart.
   if (recording !== null) await host.call('recording.save', { recording, path: join(scratch, PARTS.recording) });
   if (summary.restarts) {
     const { state } = await host.call('labState.save', { name, note: `The lab of ${summary.name}` });

@@ -16,8 +16,8 @@ import { ARRIVING, writeArrival } from './arrival-file.ts';
 import { namingFullDisk, PARTS, readCase } from './case-file.ts';
 
 /**
- * Writes the project of a case into a new folder, and gives it a workspace. The case's data is loaded at the first
- * start of that workspace's lab; this function starts nothing.
+ * Writes the project of a case into a new folder, and creates a workspace for that project. Does not start the
+ * workspace's lab, which loads the case's data at its first start.
  *
  * @param root the default workspace, which has no project
  * @param wanted the folder for the project; `null` for a new folder below `root`
@@ -93,7 +93,10 @@ function unwritable(path: string, cause: unknown): unknown {
   return namingFullDisk(fileError('file-unwritable', { path, reason: (cause as Error).message }, { cause }), path);
 }
 
-/** Chooses the project folder and workspace for a case: an empty folder that never had a lab. */
+/**
+ * Creates an empty project folder for a case, and returns it with the path of its workspace. Accepts only a folder that
+ * has no workspace yet.
+ */
 function chooseFolder(path: string, root: string, wanted: string | null): { folder: string; workspace: string } {
   const name = safeSegment(basename(path, CASE_EXTENSION));
   for (let n = 1; ; n += 1) {

@@ -78,8 +78,8 @@ export async function findServices(
 }
 
 /**
- * Collects all responses. "No responders" gives an empty list. The client of the services library is not used, because
- * it stops at the first response that is not JSON.
+ * Collects all responses; "no responders" gives an empty list. Does not use the discovery client of the NATS services
+ * library, because that client stops at the first response that is not JSON.
  */
 async function all(answers: Promise<AsyncIterable<Msg>>): Promise<Reported[]> {
   const found: Reported[] = [];

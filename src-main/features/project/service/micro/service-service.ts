@@ -16,8 +16,8 @@ import { findServices, type FoundInstance } from './find-services.ts';
 
 const POLL_MS = 2_000;
 /**
- * How long the connection stays open after a poll. That is long enough to reach the next Prometheus scrape, so that
- * scrapes do not inflate the servers' count of connections.
+ * How long the connection stays open after a poll. It is long enough for the next Prometheus scrape to reuse the
+ * connection, so that scrapes do not inflate the servers' count of connections.
  */
 const IDLE_MS = 90_000;
 /** How many points of activity are kept per endpoint: about five minutes of polls. */

@@ -49,8 +49,8 @@ export async function runMock(
     return () => observed.drain();
   }
   const running = await new Svcm(connection).add({ ...service, ...(queue !== undefined && { queue }) });
-  // Replaces the library's statistics with the mock's own. The library measures only until the handler returns, so it
-  // sees neither a delay nor a refusal.
+  // Replace the statistics of the NATS services library with the mock's own. The library measures only until the
+  // handler returns, so it would miss the mock's delays and error replies.
   const measured = running.stats.bind(running);
   running.stats = async () => {
     const stats = await measured();
@@ -136,7 +136,7 @@ function send(message: Msg, body: string, pairs: readonly Pair[], name: string):
   return message.respond(body, { headers: headersOf(headers) });
 }
 
-/** The error headers of NATS services, so that their clients understand the refusal. */
+/** Returns the headers with which a NATS service marks a reply as an error. */
 function errorHeaders(code: number, description: string): Pair[] {
   return [
     ['Nats-Service-Error-Code', String(code)],

@@ -39,7 +39,10 @@ export function setAllowedFiles(workspace: string, paths: readonly string[]): vo
   replaceFile(file, JSON.stringify(Object.fromEntries(paths.map((path) => [path, realPathOf(path)]))));
 }
 
-/** An outside path as the user reads it: "../my.env", or "keys.json (a link to /home/ada/my.env)". */
+/**
+ * Formats a path that leads out of the project's folder, for the user: "../my.env", or "keys.json (a link to
+ * /home/ada/my.env)".
+ */
 export function formatOutsidePath(folder: string, path: string): string {
   const name = nameIn(folder, path);
   return isBelow(folder, path) ? `${name} (a link to ${realPathOf(path)})` : name;

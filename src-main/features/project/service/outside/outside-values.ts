@@ -17,7 +17,7 @@ const OutsideValue = z.object({
   source: z.string(),
   /** The file of the project that has used the value. */
   usedBy: z.string(),
-  /** The subjects that the value was sent to; `null` if it can be in any stream. */
+  /** The subjects that the value was sent to; `null` if the value may have ended up in any stream. */
   subjects: z.array(z.string()).nullable(),
   /**
    * The parts of the message that contain the value: the names of the headers, and a copy of the body with only the

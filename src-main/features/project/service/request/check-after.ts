@@ -19,7 +19,10 @@ export interface Positions {
   streams: number[];
   /** How many messages each consumer has delivered or has pending. */
   consumers: number[];
-  /** For each expected key: whether it is expected to be absent after the step, but exists before it. */
+  /**
+   * For each KV key in the expectation: true if the step is expected to delete it, which means that the key exists now
+   * and must be absent afterwards.
+   */
   keys: boolean[];
 }
 
@@ -35,14 +38,14 @@ export async function positionsOf(host: Host, { stored, keys, consumers }: Expec
 }
 
 /**
- * Checks the contents of streams, buckets and consumers after the step. Services work asynchronously, so this waits for
- * them.
+ * Checks the contents of streams, buckets and consumers after the step. Polls for up to `expect.eventually`, because
+ * the user's services may need time to process the message.
  */
 export async function checksAfter(host: Host, expect: Expectation, before: Positions): Promise<RequestCheck[]> {
   const { stored, keys, consumers, eventually } = expect;
   const once = (check: () => Promise<RequestCheck>) =>
     pollUntil(check, ({ isMet }) => isMet, { timeoutMs: eventually, everyMs: POLL_MS });
-  // For an expectation that nothing happens, keep polling until it fails or the time is over.
+  // If the expectation is that nothing happens, poll until the check fails or the time is over.
   const throughout = (check: () => Promise<RequestCheck>, timeoutMs = eventually) =>
     pollUntil(check, ({ isMet }) => !isMet, { timeoutMs, everyMs: POLL_MS });
   const steadily = async (check: () => Promise<RequestCheck>) => {
@@ -80,7 +83,7 @@ async function storedCheck(host: Host, wanted: Expectation['stored'][number], fr
 
 async function keyCheck(host: Host, wanted: Expectation['keys'][number]): Promise<RequestCheck> {
   const { bucket, key, value, exists } = wanted;
-  // A pattern such as `order.*` is never found, so `exists: false` would always hold for it.
+  // Fail for a key with a wildcard, such as `order.*`. It is never found, so `exists: false` would always pass.
   if (/[*>]/.test(key)) return failed(`${bucket} cannot have a key ${key}`, 'a key has no wildcards');
   const entry = await entryOf(host, wanted);
   const [has, hasNot] = [`${bucket} has the key ${key}`, `${bucket} has no key ${key}`];

@@ -31,8 +31,8 @@ export async function schemaChecks(host: Host, subject: string, base64: string):
 }
 
 /**
- * Encodes the body as Protobuf if the step writes it as an object or list, and its subject has a Protobuf type. The
- * given and the returned body are base64.
+ * Encodes the body as Protobuf if the subject has a Protobuf type and the step's body is a YAML map or list. Otherwise
+ * returns the body unchanged. Both `body` and the returned body are base64.
  */
 export async function encoded(host: Host, step: RequestStep, subject: string, body: string) {
   const json = Buffer.from(body, 'base64').toString('utf8');

@@ -71,8 +71,8 @@ function arrivalCheck(how: Asked['how'], expect: Expected, result: PublishResult
   if (how === 'core')
     return judged(result.at === 'sent', ['A server takes the message', 'No server took the message'], seen);
   if (how === 'request') {
-    // A stream's PubAck does not count as a service's reply. The exception is a step that expects a specific reply
-    // body, which a separate check compares.
+    // A stream's PubAck does not count as a service's reply. If the step expects a specific reply body, accept the
+    // PubAck here, because a separate check compares the body.
     const takesAnyAnswer = expect.answer === undefined || expect.answer === ANY;
     if (result.at === 'replied' && result.ackOf !== undefined && !result.others && takesAnyAnswer)
       return failed('No service answered', describeAckAsReply(result.ackOf));
@@ -123,7 +123,7 @@ function answerChecks({ answer, answers, error, headers }: Expected, result: Rep
   return checks;
 }
 
-/** Describes the actual result of a publish, in words that follow a colon. */
+/** Describes the actual result of a publish as a clause for a check's text, such as "a service answered". */
 function describeResult(result: PublishResult): string {
   switch (result.at) {
     case 'acked':

@@ -12,7 +12,7 @@ type Option = Completed['options'][number];
 export interface Known {
   subjects(typed: string): Promise<{ subject: string; from: string }[]>;
   fields(subject: string): SchemaField[];
-  /** The variables of the environments. */
+  /** The names of the variables that the project's environments define. */
   variables: readonly string[];
 }
 
@@ -75,7 +75,7 @@ function bodyOptions(fields: readonly SchemaField[], path: readonly string[], cu
 
 function valueOptions(choices: readonly unknown[], type: unknown): Option[] {
   const values = choices.length === 0 && type === 'boolean' ? [true, false] : choices;
-  // A text that YAML would read as another type is offered in quotes.
+  // Offer a string without quotes only if it is a plain word. YAML could read others, such as `true`, as another type.
   const isWord = (value: unknown): value is string =>
     typeof value === 'string' && /^(?!true$|false$|null$)[a-z][\w.-]*$/i.test(value);
   return values.map((value) => ({ label: isWord(value) ? value : JSON.stringify(value) }));

@@ -19,9 +19,10 @@ type Sequence = typeof RequestSequence._output;
 type Single = typeof SingleRequest._output;
 
 /**
- * Reads the YAML of a request. Problems are in the order of the text. If there are any, there is no request.
+ * Parses and checks the YAML of a request. If it has problems, lists them in the order of the text, and `file` is
+ * `null`.
  *
- * @param folder of the request file; with it, each `bodyFile` is checked too
+ * @param folder the folder of the request file. If it is given, each `bodyFile` is checked too
  */
 export function parseRequest(text: string, folder?: string): ReadYaml<RequestFile> {
   const problemsOf = (step: RequestStep & Partial<Single>, path: PropertyKey[], unknown: UnknownField[]): Wrong[] => [

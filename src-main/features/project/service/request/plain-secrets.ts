@@ -2,8 +2,8 @@ import { SECRET_NAME } from '#features/message/model/secret-name.ts';
 import type { Wrong } from '#platform/workspace/files/yaml/read-yaml-file.ts';
 
 /**
- * The fields that are not searched for secrets. A key in them may look like the name of a secret, but their values are
- * only paths or expected values, and are never sent.
+ * The fields of a request or mock that are not searched for secrets. They hold only paths or expected values and are
+ * never sent, even if a key inside them looks like the name of a secret.
  */
 const NOT_SENT = new Set(['keep', 'expect', 'when']);
 

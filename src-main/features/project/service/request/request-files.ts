@@ -15,7 +15,7 @@ const MAX_FILES = 20_000;
 const MAX_REQUEST_BYTES = 3 * (MAX_REQUEST_CHARACTERS + 1);
 const IS_YAML = /\.ya?ml$/i;
 
-/** The YAML files of a folder and the folders in it, by name. */
+/** Lists the YAML files in a folder and its subfolders, sorted by name. */
 export function yamlFilesIn(folder: string): string[] {
   return entriesIn(folder).files.filter((file) => IS_YAML.test(file));
 }

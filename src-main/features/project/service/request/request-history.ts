@@ -12,7 +12,7 @@ const MAX_CHARACTERS = 50_000;
 export const KeptRuns = z.object({ path: z.string(), outcomes: z.array(RequestOutcome) });
 export type KeptRuns = z.infer<typeof KeptRuns>;
 
-/** The results of requests, in one file for each request. The window and the command line both add to it. */
+/** Stores the results of requests, in one file for each request. Both the window and the command line add results. */
 export class RequestHistory {
   readonly dir: string;
 

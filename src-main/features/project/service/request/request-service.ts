@@ -49,7 +49,7 @@ export class RequestService {
   readonly #secrets: Secrets;
   readonly #history: RequestHistory;
   readonly #outsideValues: OutsideValues;
-  /** The results that a window is showing. */
+  /** The results of each request that a window is showing, by the request's path. */
   readonly #outcomes = new Map<string, Cell<RequestOutcome[]>>();
   #change = 0;
 
@@ -165,8 +165,8 @@ export class RequestService {
   async #adoptTemplates(): Promise<{ files: string[] }> {
     const files = templateFiles(await templatesFor(this.#host, this.#workspace)).flatMap(({ path, text, body }) => {
       if (existsSync(this.#folder.at(path))) return [];
-      // Write the body file first. A second attempt skips every template whose request file exists, so an interruption
-      // in the other order would lose the body.
+      // Write the body file before the request file. A retry skips every template whose request file exists, so with
+      // the other order an interruption would lose the body.
       if (body !== null) this.#folder.write(`${path}.body`, body);
       this.#folder.save(path, text, null);
       return [path];

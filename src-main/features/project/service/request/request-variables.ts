@@ -28,7 +28,10 @@ export interface VariableSources {
   variables: Variables;
   /** The source of `{{secret.NAME}}` and `{{env.NAME}}`. Their values never appear in an outcome. */
   secrets: Pick<Secrets, 'env' | 'read'>;
-  /** The values that earlier files have kept, to which this request adds its own. Any other variable overrides them. */
+  /**
+   * The values that earlier files of the run have saved with `keep`. This request adds its own. Any other variable of
+   * the same name overrides a kept value.
+   */
   kept?: KeptValues | undefined;
 }
 
@@ -41,7 +44,7 @@ export function outsideSourcesOf(file: RequestFile): string[] {
   return (['env', 'secret'] as const).flatMap((kind) => fieldNamesIn(text, kind).map((name) => SOURCES[kind] + name));
 }
 
-/** The names of the environment variables that a request would read, as variables or as secrets. */
+/** Returns each NAME that a request reads with `{{env.NAME}}` or `{{secret.NAME}}`. */
 export function outsideNamesOf(file: RequestFile): string[] {
   const { text } = usedVariablesOf(file, {});
   return (['env', 'secret'] as const).flatMap((kind) => fieldNamesIn(text, kind));

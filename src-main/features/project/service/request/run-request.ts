@@ -156,7 +156,7 @@ function afterOf({ stored, keys, consumers }: Expectation) {
 const BODIES = new Set(['answer', 'body', 'value']);
 
 function filled<T extends object>(filler: Filler, values: T): T {
-  // Only in the `BODIES` fields does a variable keep its type. Everywhere else it becomes text, even if it is a number.
+  // A variable keeps its JSON type only inside the fields named in `BODIES`. In any other field it becomes a string.
   const fill = (value: unknown, name: string): unknown => {
     if (BODIES.has(name)) return filler.value(value as Json);
     if (typeof value === 'string') return value === ANY ? value : filler.text(value);
@@ -169,8 +169,8 @@ function filled<T extends object>(filler: Filler, values: T): T {
 }
 
 /**
- * Builds the message of a step with all template fields filled in, in a form that publishing does not scan for `{{…}}`
- * fields again.
+ * Builds the message of a step, with all `{{…}}` fields filled in. Any `{{…}}` that remains in the values is escaped or
+ * encoded, so that publishing does not fill it in a second time.
  */
 function draftOf(step: RequestStep, subject: string, filler: Filler, { folder }: RunOptions): PublishDraft {
   const { how, timeout: timeoutMs, options, headers, bodyFile } = step;
@@ -199,7 +199,7 @@ function bodyOf({ body = '', encoding }: RequestStep, filler: Filler): Buffer {
   return encoding === 'base64' ? Buffer.from(textOf(body), 'base64') : Buffer.from(filler.body(body));
 }
 
-/** The answer of a service as text. */
+/** Returns the payload of a reply as text; `null` if there is no reply, or if it is not valid UTF-8. */
 function answerOf(result: PublishResult): string | null {
   if (result.at !== 'replied') return null;
   const bytes = Buffer.from(result.payload, 'base64');

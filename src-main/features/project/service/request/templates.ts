@@ -5,8 +5,8 @@ import { workspaceFiles } from '#platform/workspace/paths.ts';
 import { rootOf } from '../known-projects.ts';
 
 /**
- * The templates of the Publish form. A project has its own workspace, so it also gets the templates of the workspace
- * without a project.
+ * Returns the templates that were saved in the Publish form. For a project's workspace, also includes the templates of
+ * the default workspace.
  */
 export async function templatesFor(host: Host, workspace: string): Promise<SavedTemplate[]> {
   let own: SavedTemplate[] = [];
@@ -24,7 +24,7 @@ async function templatesIn(workspace: string): Promise<SavedTemplate[]> {
     using _closing = { [Symbol.dispose]: () => opened.close() };
     return new LabStore(opened).read('publish-templates') ?? [];
   } catch {
-    // There is no database if that lab has never run, and so no templates.
+    // A workspace whose lab has never run has no database, and so no templates.
     return [];
   }
 }

@@ -28,7 +28,7 @@ const MAX_FILES = 500;
 
 export interface ProjectSchemas {
   rules: SchemaRule[];
-  /** Every file that was looked for. */
+  /** The path of every schema file that Jetlab looked for, whether or not the file exists. */
   files: string[];
   /** The files that were not read, because they are outside the project's folder and not allowed. */
   refused: string[];
@@ -117,8 +117,8 @@ function needed(pattern: string | undefined): string {
 }
 
 /**
- * Reads a Protobuf file with its imports. They are searched in the file's folder, and in each parent folder up to the
- * project's folder.
+ * Reads a Protobuf file with its imports. Looks for each import in the file's folder, and then in each parent folder up
+ * to the project's folder.
  */
 function protoAt(
   path: string,

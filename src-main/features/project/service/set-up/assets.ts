@@ -16,7 +16,7 @@ import { nameIn } from '../request/request-files.ts';
 import type { WantedBucket } from './buckets.ts';
 import { LEADERS_WAIT, type SetUpContext } from './context.ts';
 
-/** How long an accepted update may take to show in the answers of a cluster. */
+/** How long to wait until the cluster reports a configuration update that it has accepted. */
 const UPDATE_WAIT = { timeoutMs: 2_000, everyMs: 200 };
 
 /** The changes that the designer applies together, keyed by their ids in the designer. */
@@ -66,7 +66,8 @@ export async function setUpAssets(context: SetUpContext, buckets: readonly Wante
     const refusals: Refusals = new Map();
     try {
       const made = await apply(context, source, admitted, refusals);
-      // An update or a deletion can make room, such as under max_streams, for a change that the server has refused.
+      // Retry the refused changes if an update or a deletion was made. That may have made room for them, for example
+      // under `max_streams`.
       const isRoomMade = made.some((id) => open.get(id)?.does !== 'create');
       const again: Changes = new Map([...open].filter(([id]) => isRoomMade && refusals.has(id)));
       for (const id of made) open.delete(id);
@@ -95,8 +96,9 @@ function ackPendingLimit({ project }: SetUpContext): number | undefined {
 }
 
 /**
- * Whether to postpone an unconfirmed deletion of a consumer until the new consumers of its stream are created. In an
- * interest stream, the new consumers can retain messages that would be lost if the old consumer were deleted first.
+ * Whether to postpone a change because it deletes a consumer without confirmation, while new consumers are still to be
+ * created on the same stream. In an interest stream, the new consumers retain messages that would be lost if the old
+ * consumer were deleted first.
  */
 function awaitsSuccessor({ run }: SetUpContext, id: string, changes: Changes): boolean {
   const change = changes.get(id);

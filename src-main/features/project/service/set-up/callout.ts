@@ -17,8 +17,8 @@ export async function setUpCallout(context: SetUpContext): Promise<void> {
   const callout = declared === true ? {} : declared || null;
   const [from, to] = [formatCallout(access.callout), formatCallout(callout)];
   if (from !== to) {
-    // Count the change as a creation, which needs no `apply`, only if the lab has no streams and no callout yet. In any
-    // other lab, a callout service could let new clients in.
+    // A `create` change is made even without the set-up's `apply` option. Use it only if the lab has no streams and no
+    // callout yet, because in any other lab a callout service could let new clients in.
     const does = streams.size === 0 && !access.callout ? 'create' : 'update';
     const change = plainChange(
       { kind: 'setting', name: 'callout', does, ...project.sourceOf('lab', 'callout') },

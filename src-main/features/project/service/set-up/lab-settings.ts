@@ -13,8 +13,7 @@ import { plainChange } from './set-up-run.ts';
 export async function setUpShape(context: SetUpContext): Promise<void> {
   const { host, project, run, settings } = context;
   const [size, { shape }] = [project.lab.shape ?? project.lab.nodes ?? DEFAULT_SIZE, settings()];
-  // Compares with the shape that the lab was founded with, so that nodes which the user has added or replaced since are
-  // kept.
+  // Compare with the lab's original shape, so that nodes which the user has since added or replaced are kept.
   if (isDeepStrictEqual(size, isChanged(shape) ? shape.founded : shape)) return;
   const field = project.lab.shape ? 'shape' : 'nodes';
   const fields = [{ field, from: formatShape(shape), to: formatShape(size) }];
@@ -28,8 +27,8 @@ export async function setUpShape(context: SetUpContext): Promise<void> {
 
 /**
  * Returns the streams whose replica count is set in the project's files. A resize must not raise their count, because
- * the set-up would lower it again. nats-server 2.15.1 stalls at the next scale-up of a stream that was restored and
- * then scaled down.
+ * the set-up would then lower it again. That triggers a bug in nats-server 2.15.1: a stream that was restored and then
+ * scaled down stalls at its next scale-up.
  */
 function streamsWithReplicas({ project, record }: SetUpContext): string[] {
   const prefix = idOf({ kind: 'stream', name: '' });
@@ -79,8 +78,8 @@ export async function setUpConfig(context: SetUpContext): Promise<void> {
     const fields = changedLines(present, text);
     if (fields.length > 0) {
       if (!access.mayConfigureServers(source.file)) return;
-      // If the lab has no streams and no custom lines yet, count the change as a creation, which needs no `apply`. New
-      // lines can restart the nodes, but that disturbs nothing in such a lab.
+      // A `create` change is made even without the set-up's `apply` option. Use it if the lab has no streams and no
+      // custom configuration yet: new lines can restart the nodes, but that disturbs nothing in such a lab.
       const does = streams.size === 0 && present.trim() === '' ? 'create' : 'update';
       const write = async (): Promise<string> => {
         const { exposed } = await host.call('lab.writeOwnConfig', { text });

@@ -7,9 +7,10 @@ import { memoryLoss } from './memory-loss.ts';
 import { plainChange } from './set-up-run.ts';
 
 /**
- * Sets the lab's limits to those of the project. If the project has never had any, the user's limits are kept. This
- * call raises limits at once, because a new stream may need that. If the lab exceeds a wanted limit, lowering is left
- * to the returned function: call it after the streams are set up.
+ * Sets the lab's limits to those of the project. If the project has never had any, the user's limits are kept.
+ *
+ * Higher limits are set at once, because a new stream may need them. If the lab now uses more than a new limit allows,
+ * the lower limits are postponed. The returned function sets them: call it after the streams are set up.
  */
 export async function setUpLimits(context: SetUpContext): Promise<() => Promise<void>> {
   const { host, project, run, streams, record } = context;
@@ -34,7 +35,8 @@ export async function setUpLimits(context: SetUpContext): Promise<() => Promise<
     record.setItem('limits', isDeclared);
     return nothingLeft;
   }
-  // If the lab has no streams and no limits yet, setting limits disturbs nothing, so it needs no `apply`.
+  // A `create` change is made even without the set-up's `apply` option. Use it if the lab has no streams and no limits
+  // yet, because setting limits then disturbs nothing.
   const does = streams.size === 0 && setLimits(present).length === 0 ? 'create' : 'update';
   const loss = await memoryLoss(context, restartsFor(present, wanted) ? 'in-turn' : null);
   const change = plainChange({ kind: 'setting', name: 'limits', does, ...source }, { fields, ...loss });

@@ -25,8 +25,8 @@ export async function setUpLoginMode(context: SetUpContext): Promise<void> {
     .map((field) => ({ field, from: access[field], to: wanted[field] }))
     .filter(({ from, to }) => from !== to);
   if (fields.length > 0) {
-    // Without `apply`, set the mode only in a lab that has no streams and no logins yet. In any other lab, the change
-    // could let in clients that a login kept out.
+    // A `create` change is made even without the set-up's `apply` option. Use it only if the lab has no streams and no
+    // logins yet. In any other lab, the new mode could let in clients that a login kept out.
     const isNew = streams.size === 0 && access.mode === OPEN.mode && access.encryption === OPEN.encryption;
     const known = {
       kind: 'setting',

@@ -6,10 +6,10 @@ import { valueOfOther } from '../call-other.ts';
 import type { SetUpContext } from './context.ts';
 
 /**
- * Returns the confirmation question for a change that stops servers, if that empties memory streams. Spread the result
- * into the change.
+ * Returns the question that the user must confirm if a change stops servers and so empties memory streams. `question`
+ * is `null` if nothing would be lost. Spread the result into the `ProjectChange`.
  *
- * @param stops `null` if the change stops no server
+ * @param stops which servers the change stops; `null` if it stops none
  */
 export async function memoryLoss(
   { host, streams }: SetUpContext,

@@ -8,8 +8,8 @@ const Stored = z.object({
   /** Everything that any version of the design has declared since the lab last matched the design. */
   design: Declared.default({}),
   /**
-   * The time of the newest undo whose restored assets were added to `design`; `null` until the lab is first compared
-   * with a design.
+   * The time of the newest undo in the designer whose restored assets have been added to `design`. `null` until the lab
+   * is first compared with a design.
    */
   undoneUntil: z.number().nullable().default(null),
   /**
@@ -46,7 +46,7 @@ export class SetUpRecord {
     this.#update({ design: mergeDeclared(this.#stored.design, declared) });
   }
 
-  /** Whether the lab may have assets from a design, also ones that an undo has brought back. */
+  /** Whether the lab may have assets that a design has created, including those that an undo has restored. */
   get hasHadDesign(): boolean {
     return this.#stored.undoneUntil !== null || Object.keys(this.#stored.design).length > 0;
   }
@@ -63,7 +63,10 @@ export class SetUpRecord {
     this.#update({ design: mergeDeclared(this.#stored.design, declared), undoneUntil: until });
   }
 
-  /** Forgets what the design no longer declares, except for the assets that still differ from it. */
+  /**
+   * Replaces the recorded assets with those that the design declares now. Keeps the old entry of each asset in
+   * `differing`, where the lab does not match the design yet.
+   */
   settleDesign(declared: Declared, differing: ReadonlySet<string>): void {
     const kept = Object.entries(this.#stored.design).filter(([id]) => differing.has(id));
     this.#update({ design: { ...declared, ...Object.fromEntries(kept) } });

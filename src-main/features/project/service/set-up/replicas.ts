@@ -33,8 +33,8 @@ export async function checkReplicas(context: SetUpContext): Promise<void> {
 }
 
 /**
- * `alone`: the stream has one replica, although it is configured with more. A replica that is catching up counts as
- * present.
+ * Whether a stream has its replicas. `alone` means that it runs with one replica, although it is configured with more.
+ * A replica that is still catching up counts as present.
  */
 type Replication = { at: 'replicated' | 'unknown' } | { at: 'alone'; node: string; replicas: number };
 

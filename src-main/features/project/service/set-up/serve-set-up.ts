@@ -45,8 +45,8 @@ export function serveSetUp(services: CoreServices, hooks: SetUpHooks): Served<ty
     const host = router.hostFor(actor);
     const progress = new SetUpProgress(root, { isReadOnly });
     const streams = new Set(await streamNames(lab.run.account));
-    // If the lab is empty, mark the first messages as pending before jetlab.yaml is read. If that file has an error,
-    // the lab may get streams before the next set-up, which would then no longer see it as new.
+    // If the lab has no streams, mark the project's initial messages as pending before reading jetlab.yaml, which can
+    // throw. Otherwise the lab might get streams before the next set-up, which would then never send those messages.
     if (streams.size === 0) progress.beginMessages();
     const project = read();
     const readsOutside = actor === 'cli' && !isReadOnly;

@@ -16,7 +16,10 @@ const NOT_CLUSTERED = '(10074)';
 const MORE_NODES =
   'The lab has one node. Ask for one replica, or write `nodes: 3` under `lab` in jetlab.yaml. Then run `jetlab up --apply`.';
 
-/** One set-up. It decides which changes are made, and collects the result. A failure does not stop the other changes. */
+/**
+ * One run of a project's set-up. Decides which changes are made, and collects the result. A change that fails does not
+ * stop the other changes.
+ */
 export class SetUpRun {
   readonly mode: SetUpMode;
   readonly #confirmed: readonly string[];
@@ -71,7 +74,10 @@ export class SetUpRun {
     return this.attempt(change, async () => this.done(change, (await make()) ?? undefined));
   }
 
-  /** Runs a part of the set-up, and records its error as a failure of that file. Returns whether it succeeded. */
+  /**
+   * Runs a part of the set-up, and returns whether it succeeded. An error is recorded as a failure at the file and line
+   * of `source`.
+   */
   async attempt(source: Source, part: () => Promise<void>): Promise<boolean> {
     try {
       await part();

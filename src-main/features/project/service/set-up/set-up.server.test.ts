@@ -109,7 +109,7 @@ test('any series of changes to the files ends in the lab that a first set-up giv
 
   for (const [at, version] of later.entries()) {
     write(folder.path, version);
-    // Some versions are only previewed and never applied, as on a branch that is checked out for a moment.
+    // Every third version is never set up with `apply`, like a git branch that is checked out only for a moment.
     await lab.call('project.setUp', null);
     if (at % 3 === 0) continue;
     const result = await lab.call('project.setUp', { apply: true, confirm: [] });

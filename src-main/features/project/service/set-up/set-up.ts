@@ -18,7 +18,8 @@ import { checkReplicas } from './replicas.ts';
  */
 export async function setUp(context: SetUpContext): Promise<void> {
   const { run, project } = context;
-  // A misspelt section, such as `bucket:`, looks as if all its items had been removed from the file.
+  // Ask before any deletion if jetlab.yaml has an unknown section. A misspelt section, such as `bucket:`, looks as if
+  // all its items had been removed from the file.
   if (project.unknownSections.length > 0)
     run.askBeforeDeleting(`jetlab.yaml may still have it, under ${project.unknownSections.join(' or ')}.`);
   let finishLimits = async (): Promise<void> => {};
@@ -34,7 +35,8 @@ export async function setUp(context: SetUpContext): Promise<void> {
     if (revoke !== null) unconfirmed.push({ step, revoke });
   }
   await setUpContents(context, () => setUpUsers(context));
-  // Retry the unconfirmed steps after a deletion: a restart needs no confirmation once its memory streams are deleted.
+  // If something was deleted, retry the steps that lacked a confirmation. A restart needs none once the memory streams
+  // that it would empty are gone.
   if (run.result.applied.some(({ does }) => does === 'delete')) {
     for (const { step, revoke } of unconfirmed) {
       revoke();

@@ -12,8 +12,8 @@ import { projectIn, settingsOf } from './settings.ts';
 
 const [folder = '', nodes = ''] = process.argv.slice(2);
 const self = import.meta.url;
-// `hostEntries` expects an entry file two folders below the root. This source file is deeper, so when running from
-// source, pass the command line's entry instead.
+// `hostEntries` expects the URL of a file that is two folders below the root. This file is deeper in the source tree,
+// so pass the URL of `cli/main.ts` when running from source.
 const { entries } = hostEntries(
   self.endsWith('.ts') ? self.replace(/features\/project\/service\/.*$/, 'cli/main.ts') : self,
 );

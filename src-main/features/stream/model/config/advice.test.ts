@@ -185,6 +185,6 @@ test('checks a large configuration without quadratic time', () => {
 
   const ms = processorMs(() => checkStreamConfig({ ...CALM, subjects }, { ...place, existing }));
 
-  // The limit is far above the normal time, but a check with quadratic time would exceed it.
+  // This time limit is far above the normal duration, but an algorithm with quadratic time would exceed it.
   expect(ms).toBeLessThan(3_000);
 });

@@ -253,8 +253,8 @@ describe('three servers', () => {
       return answer;
     };
     let refusal = await ask();
-    // All cases use one name, and the servers may still be deleting the previous stream. So a mismatch counts only if
-    // it repeats.
+    // Ask again if the server disagrees with Jetlab's checks. All configurations use the same stream name, and the
+    // servers may still be deleting the previous stream.
     if ((refusal === null) !== (codes.length === 0)) refusal = await ask();
 
     const what = JSON.stringify(config).slice(0, 600);

@@ -14,10 +14,12 @@ import { checkTransforms } from './checks/transforms.ts';
 import { withStreamDefaults } from './defaults.ts';
 
 /**
- * Returns the problems of a stream configuration, and advice about the effects of its values, in the order of the form.
- * Rules: `server/stream.go` (checkStreamCfg), `server/jetstream_api.go` (names), `server/jetstream_cluster.go`
- * (selectPeerGroup). This returns an error for exactly those configurations that nats-server 2.15.1 refuses; a server
- * test checks that. `diffStreamConfig` reports changes that an update cannot make.
+ * Returns the errors in a stream configuration, and advice about the effects of its values, in the order of the form's
+ * fields. There is an error for exactly those configurations that nats-server 2.15.1 refuses; a server test verifies
+ * that. Changes that an update cannot make are reported by `diffStreamConfig` instead.
+ *
+ * The rules come from nats-server's `server/stream.go` (checkStreamCfg), `server/jetstream_api.go` (names) and
+ * `server/jetstream_cluster.go` (selectPeerGroup).
  */
 export function checkStreamConfig(config: StreamConfig, context: StreamCheckContext): StreamProblem[] {
   const complete = withStreamDefaults(config);

@@ -39,8 +39,8 @@ export type CompleteStreamConfig = StreamConfig & StreamDefaults;
 const DUPLICATE_WINDOW = 120_000_000_000;
 
 /**
- * The configuration with the server's default values (`server/stream.go`, checkStreamCfg, without its refusals). A
- * limit of 0 becomes -1, and a stream without subjects gets its name as subject. Keeps unknown fields.
+ * Fills in the server's default values, as checkStreamCfg in nats-server's `server/stream.go` does, but refuses
+ * nothing. A limit of 0 becomes -1, and a stream without subjects gets its name as subject. Keeps unknown fields.
  */
 export function withStreamDefaults(config: StreamConfig): CompleteStreamConfig {
   const isCopy = config.mirror != null || (config.sources?.length ?? 0) > 0;

@@ -17,11 +17,11 @@ interface Held {
 }
 
 /**
- * The changes of an update, in the order of the form: each field with its old and new value, why the server refuses the
- * change, and what it does to stored messages. Rules: `server/stream.go`, configUpdateCheck. `checkStreamConfig` checks
- * the values themselves.
+ * Lists the fields that an update changes, in the order of the form. Each entry has the old and the new value, the
+ * reason if the server would refuse the change, and its effect on stored messages. The rules come from
+ * configUpdateCheck in nats-server's `server/stream.go`. `checkStreamConfig` checks the values themselves.
  *
- * @param holds the current content of the stream; without it, losses have no numbers
+ * @param holds the current content of the stream. Without it, the texts do not say how much would be lost
  */
 export function diffStreamConfig(before: StreamConfig, after: StreamConfig, holds?: Held): StreamChange[] {
   const [from, to] = [withStreamDefaults(before), withStreamDefaults(after)];

@@ -2,9 +2,9 @@ import { isBucketStream } from '#domain/stream/bucket-stream.ts';
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
 
 /**
- * Describes what later writes delete after a switch from discard new to old; `null` if there is no such switch, or no
- * limit. A bucket gets the warning even without a limit, because a user who sets one later expects the bucket to refuse
- * writes.
+ * Returns a warning about what later writes will delete if an update switches `discard` from `new` to `old`. Returns
+ * `null` for any other update, and for a stream without `max_msgs` and `max_bytes`. A bucket gets the warning even
+ * without a limit, because a user who sets one later expects the bucket to refuse writes.
  */
 export function discardOldWarning(before: StreamConfig, after: StreamConfig): string | null {
   if (before.discard !== 'new' || after.discard === 'new') return null;

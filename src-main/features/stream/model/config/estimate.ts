@@ -34,10 +34,7 @@ export interface StreamEstimate {
   whenFull: 'oldest-go' | 'new-refused' | 'grows';
 }
 
-/**
- * Additional bytes of a message in a file: length, sequence, time, length of the subject, checksum, and the length of
- * headers.
- */
+/** The bytes that the file store adds to each message: its length, sequence, time, subject length and checksum. */
 const RECORD_BYTES = 4 + 8 + 8 + 2 + 8;
 
 /**

@@ -105,8 +105,9 @@ export const streamIntents = [
 ] as const satisfies readonly Intent[];
 
 /**
- * A complete configuration to start with: the settings of the purpose, three replicas if there are enough servers, and
- * direct reads for browsing. The user adds name and subjects, unless the purpose sets them.
+ * Returns the initial configuration for the form of a new stream. It has the settings for the chosen purpose
+ * (`intent`), three replicas if there are enough servers, and `allow_direct` for browsing messages. The user adds the
+ * name and the subjects, unless the purpose sets them.
  */
 export function newStreamConfig(intent: StreamIntentId, context: { servers: number } = { servers: 3 }): StreamConfig {
   const own: Omit<StreamConfig, 'name'> = structured(

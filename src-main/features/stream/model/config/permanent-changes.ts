@@ -4,7 +4,10 @@ import { diffStreamConfig, lossOf } from './diff.ts';
 
 /** An effect of an update that no later update can undo. */
 export interface PermanentChange {
-  /** `deletes` stored messages, `locks` the stream against writes or deletions, or `enables` a feature for good. */
+  /**
+   * `deletes`: the update deletes stored messages. `locks`: it blocks later writes or deletions, or stops a mirror.
+   * `enables`: it turns on a feature that cannot be turned off.
+   */
   kind: 'deletes' | 'locks' | 'enables';
   /** The effect, in whole sentences. */
   text: string;

@@ -6,7 +6,7 @@ import { DATA_FILE } from './backup-folder.ts';
 import { S2Reader } from './s2-file.ts';
 
 const TAR_BLOCK = 512;
-/** A consumer with a shorter inactive_threshold may expire before Jetlab has seen it. */
+/** A restored consumer whose `inactive_threshold` is below this may expire before Jetlab checks that it exists. */
 const MIN_THRESHOLD_NANOS = 60e9;
 
 const Config = z.object({
@@ -19,9 +19,10 @@ const Config = z.object({
 type Config = z.infer<typeof Config>;
 
 /**
- * Returns the names of the consumers that must exist after a restore of this backup. Leaves out those that soon expire,
- * and those of mirrors and sources, which the servers create again. The `consumer_count` in backup.json is no
- * substitute: it counts these too, and is set even if the backup was taken without consumers.
+ * Returns the names of the consumers that must exist after a restore of this backup. Leaves out consumers that expire
+ * soon, and the internal consumers of mirrors and sources, which the servers create again. The `consumer_count` in
+ * backup.json cannot be used instead: it includes both kinds, and is set even if the backup was taken without
+ * consumers.
  *
  * @throws if the archive cannot be read
  */

@@ -5,7 +5,7 @@ import { StreamConfig } from '#domain/stream/config/schema.ts';
 import { formatBytes, formatLimitBytes } from '#domain/text/bytes.ts';
 import { streamError } from '../../model/errors.ts';
 
-/** The two files of `nats stream backup`. */
+/** The names of the two files that `nats stream backup` writes. */
 export const BACKUP_FILE = 'backup.json';
 export const DATA_FILE = 'stream.tar.s2';
 /** The size limit for backup.json, larger than any stream configuration. */

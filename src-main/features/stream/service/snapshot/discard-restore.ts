@@ -47,8 +47,8 @@ export function isListed(account: AccountSession, stream: string): Promise<boole
 }
 
 /**
- * Whether the stream was created after `than`. Compares durations, because the server's clock can differ from this
- * machine's.
+ * Whether the stream was created after `than`, a `performance.now()` time. Compares the stream's age with the time
+ * since `than`, because the server's clock can differ from this machine's.
  */
 async function isYounger(account: AccountSession, stream: string, than: number): Promise<boolean> {
   const elapsedMs = performance.now() - than;

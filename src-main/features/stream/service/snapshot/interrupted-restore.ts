@@ -11,7 +11,7 @@ import { discardRestore, isListed } from './discard-restore.ts';
 
 type Restore = NonNullable<Operation['restore']>;
 
-/** How long the start of the lab waits for the stream's leader. */
+/** How long the cleanup at the lab's start waits for the partly restored stream to get a leader. */
 const LEADER_WITHIN_MS = 15_000;
 const REPLICAS_WITHIN_MS = 5_000;
 const INFO_TIMEOUT_MS = 1_000;
@@ -61,7 +61,10 @@ function formatDoubt({ stream, retry }: Restore): string {
   );
 }
 
-/** Whether the restore has created the stream, its backup still exists, and no client has added to it since. */
+/**
+ * Whether the stream can safely be deleted: the restore created it, no client has added messages or consumers to it,
+ * and the backup still exists.
+ */
 async function isUntouched(lab: Target, { stream, folder, upload }: Restore): Promise<boolean> {
   const { account } = lab.run;
   const backup = await readBackup(folder).catch(() => null);

@@ -36,7 +36,10 @@ async function openSession({ clientPort }: ConfiguredServer): Promise<AccountSes
 const store = (at: AccountSession, subject: string) =>
   until('a message is stored', () => at.pick('a message').request(subject, 'x', { timeout: 20_000 }));
 
-/** Backs up a new stream with two durable consumers and one that expires, and deletes it. */
+/**
+ * Creates a stream with two durable consumers and one that expires, backs it up, and deletes the stream. Returns the
+ * backup's folder.
+ */
 async function backupOf(at: AccountSession, name: string, consumers = true): Promise<string> {
   const dir = await mkdtemp(join(tmpdir(), 'jetlab-backup-'));
   onTestFinished(() => rm(dir, { recursive: true }));
@@ -50,7 +53,10 @@ async function backupOf(at: AccountSession, name: string, consumers = true): Pro
   return into.folder;
 }
 
-/** Deletes a consumer of the next restore before Jetlab sees it, as the server's check for orphans does. */
+/**
+ * Makes the next restore lose a consumer: deletes it just before Jetlab lists the consumers, as the server's cleanup of
+ * orphaned consumers can.
+ */
 function loseConsumer(stream: string, then?: () => Promise<unknown>): void {
   const consumerNames = account.api.consumerNames.bind(account.api);
   vi.spyOn(account.api, 'consumerNames').mockImplementationOnce(async (...request) => {

@@ -44,7 +44,7 @@ export async function newBackupFolder(folder: string, entry?: JournalEntry): Pro
   entry?.update({ partFiles: [...files], folders });
   const discard = async (): Promise<void> => {
     await Promise.allSettled(files.map((path) => rm(path, { force: true })));
-    // A folder stays if another process has put a file there in the meantime.
+    // Ignore errors: `rmdir` fails if another process has put a file into the folder, which must then stay.
     for (const dir of folders) await rmdir(dir).catch(() => undefined);
     busy.delete(folder);
   };

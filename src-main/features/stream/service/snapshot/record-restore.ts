@@ -2,7 +2,10 @@ import type { Actor } from '#domain/lab/node.ts';
 import { toErrorData } from '#domain/to-error-data.ts';
 import type { ActionListener } from '#platform/rpc/with-timeline.ts';
 
-/** Runs a restore as a job on the timeline, which says "restored" only after it has succeeded. */
+/**
+ * Runs a restore, and shows it as a job on the timeline. The job's title says "restored" only after the restore has
+ * succeeded.
+ */
 export async function recordRestore<T>(
   listener: ActionListener,
   { stream, by }: { stream: string; by: Actor },

@@ -39,8 +39,8 @@ const DAMAGED_ARCHIVE = /invalid archive|unexpected EOF|s2: c|archive\/tar/;
 
 export interface RestoreOptions {
   /**
-   * Another name for the restored stream. If another stream has the original subjects, the restored one gets none, so
-   * it listens only on its new name.
+   * Another name for the restored stream. If an existing stream has any of the backup's subjects, the restored stream
+   * is created without subjects, and so listens only on its new name.
    */
   as?: string | null;
   /** Adapts the configuration to the servers that the stream is restored on. */
@@ -60,12 +60,12 @@ export interface RestoreOptions {
  * Restores a stream from a backup, with its consumers if the backup has them. A restore that fails or is cancelled
  * deletes the stream that it has created, and no other.
  *
- * A node of a cluster deletes the consumers that the meta leader does not know, 30 s after its start. That includes
- * those of a restore in progress, which still succeeds. So this checks the consumers, and repeats the restore if some
- * are missing. If the stream has got new messages by then, it stays as it is.
+ * 30 s after a cluster node starts, it deletes the consumers that the meta leader does not know. This can hit the
+ * consumers of a running restore, and the server still reports success. So this function checks the consumers, and
+ * repeats the restore if some are missing. If the stream has new messages by then, it is kept, and this throws.
  *
  * @throws JetlabError `backup-unreadable`, `stream-exists`, `subject-overlap`, `transfer-stopped`, `server-refused`, …;
- *   `restore-incomplete` if its stream may be left; `restore-lacks-consumers`
+ *   `restore-incomplete` if a partly restored stream may remain; `restore-lacks-consumers`
  */
 export async function restoreSnapshot(
   account: AccountSession,

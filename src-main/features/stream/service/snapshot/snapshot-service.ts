@@ -186,7 +186,10 @@ export class SnapshotService {
     });
   }
 
-  /** Restores a stream that was deleted for a restore that then failed. Returns an error that reports both results. */
+  /**
+   * Handles a failed restore that was meant to replace a stream: tries to bring the deleted stream back from
+   * `snapshot`. Returns an error that reports the failure, and whether the stream is back.
+   */
   async #returnAfter(failure: unknown, snapshot: string, stream: string): Promise<JetlabError> {
     const { account } = this.#target.run;
     const isBack = await restoreSnapshot(account, this.#store.folder(snapshot), {

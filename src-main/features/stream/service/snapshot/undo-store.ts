@@ -106,9 +106,9 @@ export class UndoStore {
   }
 
   /**
-   * Takes a snapshot of the current stream.
+   * Takes a snapshot of a stream as it is now.
    *
-   * @param before the next action: "deleted", "purged"
+   * @param before what is about to happen to the stream, such as "deleted" or "purged"
    * @throws JetlabError like `takeSnapshot`; then the caller should not delete anything
    */
   async take(account: AccountSession, stream: string, before: string, now = Date.now()): Promise<Snapshot> {
@@ -143,7 +143,7 @@ export class UndoStore {
   }
 
   /**
-   * Deletes expired snapshots, and those that do not fit into the size budget, which is filled newest first. The newest
+   * Deletes expired snapshots. Of the others, keeps as many as fit into the size budget, newest first. The newest
    * unexpired snapshot is kept whatever its size.
    */
   async prune(now = Date.now()): Promise<void> {

@@ -68,7 +68,7 @@ function checkValues(scene: Scene, path: PropertyKey[], known: ReadonlySet<strin
 
 const NAMING = new Set(['sameAs', 'differsFrom', 'since', 'time', 'revision']);
 
-/** The measured values that actions and conditions refer to. */
+/** Returns the names of the measured values that actions and conditions refer to, each with its path in the file. */
 function usedIn(value: unknown, at: PropertyKey[]): { name: string; at: PropertyKey[] }[] {
   if (typeof value !== 'object' || value === null) return [];
   return Object.entries(value).flatMap(([key, inner]) => {

@@ -76,7 +76,7 @@ export const Scene = z.strictObject({
       until: Condition.optional(),
     })
     .optional(),
-  /** Values to measure: before the scene's action with `at: begin`, else after it. */
+  /** The values to measure. Those with `at: begin` are measured before the scene's action, and the others after it. */
   measure: z.array(Measure).max(8).default([]),
   /** The explanation that is shown after the scene's action, with these measured values. */
   answer: z.strictObject({ text, values: z.array(ValueName).max(6).default([]) }).optional(),

@@ -7,7 +7,10 @@ import { BEATS, REPLAY_SPEEDS } from './lecture-file.ts';
 
 const time = z.number().describe('milliseconds since the epoch');
 
-/** The shortest and the longest time that a part of a scene took on this machine; `null` if it was never tried. */
+/**
+ * The shortest (`from`) and the longest (`to`) time that a part of a scene took on this machine, out of `tries` runs.
+ * `null` if the scene has never run.
+ */
 export const Takes = z.object({ from: z.number(), to: z.number(), tries: z.number().int() }).nullable();
 export type Takes = z.infer<typeof Takes>;
 
@@ -15,7 +18,7 @@ export const SceneSummary = z.object({
   id: z.string(),
   title: z.string(),
   minutes: z.number(),
-  /** The time to prepare the lab for the scene, which is also the time that going back to the scene takes. */
+  /** How long it takes to prepare the lab for the scene. Going back to the scene takes just as long. */
   begins: Takes,
   /** The time for preparation and action together. */
   takes: Takes,
@@ -76,8 +79,8 @@ export const LectureRun = z.object({
     group: z.string().nullable(),
     spotlight: z.string().nullable(),
     /**
-     * The figures to show. With `isOnStage`, the cluster topology on the screen already shows the figure, so projector
-     * mode does not repeat it.
+     * The figures to show. `isOnStage` is true if the cluster topology on the screen already shows the figure.
+     * Projector mode then does not repeat it.
      */
     figures: z.array(z.object({ label: z.string(), value: LessonValue, isOnStage: z.boolean().optional() })),
     question: LessonPrediction.omit({ answer: true }).nullable(),

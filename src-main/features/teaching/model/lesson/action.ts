@@ -34,7 +34,7 @@ const text = z.string().max(2_000);
 const queue = z.string().regex(/^[a-z][a-z0-9-]{0,31}$/, 'a queue group: small letters, digits and -');
 const node = NodeRef;
 
-/** A publish load on a stream. */
+/** The settings of a load: messages that Jetlab publishes to a stream at a constant rate. */
 export const LessonLoad = z.strictObject({
   stream,
   subjects: z.array(LabLiteral).min(1).max(8),
@@ -56,8 +56,8 @@ const Answer = z.enum(['ack', 'double-ack', 'nak', 'progress', 'term', 'none']);
 
 /**
  * Every action that a lesson can perform on the lab, in its preparation or when the learner chooses "do it for me". The
- * streams, buckets and subjects that it names must have the prefixes reserved for lessons (see names.ts). Items that
- * already exist are not changed, so an action can be repeated.
+ * streams, buckets and subjects in an action must have the prefixes reserved for lessons (see names.ts). An action that
+ * creates something leaves it unchanged if it already exists, so the action can be repeated.
  */
 export const LessonAction = z.discriminatedUnion('do', [
   z.strictObject({
@@ -164,8 +164,8 @@ export const LessonAction = z.discriminatedUnion('do', [
     key: LabKey,
     value: text,
     /**
-     * Writes only if the key does not exist (`absent`), or if the key still has the revision that the lesson has
-     * measured under the given value name.
+     * A condition for the write. `absent`: the key must not exist. `{ revision: NAME }`: the key must still have the
+     * revision that the lesson has measured as NAME.
      */
     only: z.union([z.literal('absent'), z.strictObject({ revision: ValueName })]).optional(),
     /** Whether the lesson expects the server to refuse the write. */
@@ -179,8 +179,8 @@ export const LessonAction = z.discriminatedUnion('do', [
   /** Restarts a node. With `version`, the node runs that nats-server until the lesson ends. */
   z.strictObject({ do: z.literal('node.restart'), node, version: ServerVersion.optional() }),
   /**
-   * Deletes all stored data of a stopped node. Refused if it has the only copy of a stream that does not belong to the
-   * lesson.
+   * Deletes all stored data of a stopped node. Refused if the node has the only copy of a stream that does not belong
+   * to the lesson.
    */
   z.strictObject({ do: z.literal('node.wipe'), node }),
   /** Adds a node. With `upTo`, only if the lab has fewer nodes, so that the action can be repeated. */
@@ -192,8 +192,8 @@ export const LessonAction = z.discriminatedUnion('do', [
   z.strictObject({ do: z.enum(['node.evacuate', 'node.remove', 'node.replace']), node }),
   z.strictObject({ do: z.literal('replica.move'), stream, from: node, to: node.optional() }),
   /**
-   * Moves a stream with one replica to a node that does not hold the only copy of any user data, so that the lesson can
-   * lose that node. Refused if there is no such node.
+   * Moves an R1 stream to a node that the lesson can safely destroy: one where all of the user's data also has a
+   * replica elsewhere. Refused if there is no such node.
    */
   z.strictObject({ do: z.literal('replica.setApart'), stream }),
   z.strictObject({ do: z.literal('leaders.balance') }),
@@ -220,11 +220,11 @@ export const LessonAction = z.discriminatedUnion('do', [
    */
   z.strictObject({ do: z.literal('program.start'), program: SampleName }),
   z.strictObject({ do: z.literal('program.kill'), program: SampleName }),
-  /** Ends the pause of `holder-a`, which freezes in the middle of a job from `lab.price.slow`. */
+  /** Lets the program `holder-a` continue. It freezes itself while it handles a message on `lab.price.slow`. */
   z.strictObject({ do: z.literal('program.resume'), program: z.literal('holder-a') }),
   /**
-   * Makes one thing go wrong for one message of a sample program, such as a lost ack, as `jetlab try` does. The lesson
-   * continues when a message has been hit.
+   * Injects a fault, such as a lost ack, for one message of a sample program, as `jetlab try` does. The lesson
+   * continues once the fault has hit a message.
    */
   z.strictObject({
     do: z.literal('situation'),

@@ -57,7 +57,10 @@ export function checkNames(value: unknown, path: PropertyKey[], file: Pick<Lesso
   });
 }
 
-/** The stream or bucket that a field names. */
+/**
+ * Returns the stream or bucket that a field of the lesson refers to, directly or in a reference such as `leader of
+ * LAB_ORDERS`; `null` if there is none.
+ */
 function nameIn(key: string, text: string): string | null {
   if (key === 'stream' || key === 'bucket') return text;
   if (key === 'group' && text.startsWith('LAB_')) return text.split('/')[0] ?? null;
@@ -187,8 +190,8 @@ export function checkComparisons(value: unknown, path: PropertyKey[]): Wrong[] {
 const BREAKS = /^(node\.(kill|stop|pause|restart|wipe)|isolate|delay|rolling-restart|experiment\.run)$/;
 
 /**
- * Checks that a lesson whose actions break nodes or links declares that in `changes.cluster`, which the learner sees
- * under "It will change".
+ * Reports a problem if the lesson's actions break nodes or links, but `changes.cluster` is not set. The learner sees
+ * that field's text under "It will change".
  */
 export function checkCluster({ changes }: Pick<LessonFile, 'changes'>, actions: readonly LessonAction[]): Wrong[] {
   if (changes.cluster !== undefined) return [];

@@ -13,7 +13,7 @@ import type { StreamSummary } from '#features/stream/model/stream.ts';
 import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
 import type { Value } from './reading.ts';
 
-/** A server's response to a publish or a write, by the learner or by Jetlab. */
+/** The result of a publish, a KV write or a stream creation that the learner or Jetlab has made. */
 export interface Outcome {
   at: number;
   what:
@@ -121,8 +121,8 @@ export interface Facts {
   answers: readonly ManualAnswer[];
   outcomes: readonly Outcome[];
   /**
-   * The runs that published a message many times. With Core NATS, a message that the server has received counts as
-   * acked.
+   * The runs of the Publish form that sent a message many times. With Core NATS, a message that the server has received
+   * counts as acked.
    */
   publishRuns: readonly ManyPublishes[];
   buckets: readonly KvBucketSummary[];

@@ -20,7 +20,10 @@ export const line = (max: number) =>
  */
 export const text = z.string().min(1).max(4_000);
 
-/** A reading that the lesson stores under a name. It is taken when the step is done, or when the step begins. */
+/**
+ * A value that the lesson reads from the lab and stores under a name. `at` says whether it is read at the beginning or
+ * at the end of the step.
+ */
 export const Measure = readingWith({
   name: ValueName,
   /** The label on screens: "Longest gap without an ack". */
@@ -38,7 +41,7 @@ const common = {
   id: StepId,
   title: line(80),
   text: text.optional(),
-  /** The element on the real screens that the step points at. */
+  /** The element of Jetlab's window that the step points at, such as `streams.list`. */
   point: z.enum(POINT_NAMES).optional(),
   /** Notes for the person who presents the lesson. */
   notes: text.optional(),

@@ -1,4 +1,7 @@
-/** The text of a lesson as a tree: paragraphs, lists and tables of plain, bold and code parts, and of measured values. */
+/**
+ * One block of a lesson's parsed text: a paragraph, a list or a table. Its parts are plain text, bold text, code or
+ * measured values.
+ */
 export type TextBlock =
   | { kind: 'paragraph'; parts: TextPart[] }
   | { kind: 'list'; ordered: boolean; items: TextPart[][] }
@@ -31,7 +34,7 @@ export function parseLessonText(text: string): TextBlock[] {
   return blocks;
 }
 
-/** The lines of one block. In a list, one for each item. */
+/** The lines of one block of text. A list has one line for each item. */
 interface Lines {
   kind: 'paragraph' | 'bullets' | 'numbers' | 'table';
   lines: string[];

@@ -83,7 +83,7 @@ export type LessonSummary = z.infer<typeof LessonSummary>;
 export const LessonStepKind = z.enum(['explain', 'predict', 'do', 'observe', 'check', 'results', 'cleanup']);
 export type LessonStepKind = z.infer<typeof LessonStepKind>;
 
-/** A step in the list of steps. `now` is the present one. */
+/** An entry in the lesson's list of steps. The current step has the state `now`. */
 export const LessonStepMark = z.object({
   id: z.string(),
   kind: LessonStepKind,
@@ -192,8 +192,8 @@ export const LessonRun = z.object({
   /** Progress of preparing or restoring the lab; `null` if neither has begun. */
   work: LessonWork.nullable(),
   /**
-   * The names that fill the placeholders in what the current step points at: the stream, consumer, bucket and key for a
-   * screen path such as `:stream`, and the nodes for roles such as `leader`.
+   * The current step can point at a screen element whose path or name has placeholders. These are their values: the
+   * stream, consumer, bucket and key for a parameter such as `:stream`, and the node for a role such as `leader`.
    */
   places: z.object({
     stream: z.string().nullable(),

@@ -2,8 +2,8 @@ import { z } from 'zod';
 import { isNodeName } from '#domain/lab/node-name.ts';
 
 /**
- * The name of a lesson's stream. Everything that a lesson creates has a name with LAB_, and all its subjects begin with
- * `lab.`. So an untrusted lesson cannot name, and cannot change, anything else.
+ * The name of a lesson's stream. The names of a lesson's streams and buckets begin with `LAB_`, and its subjects with
+ * `lab.`. So an untrusted lesson cannot refer to the user's own data, or change it.
  */
 export const LabStream = z
   .string()

@@ -144,8 +144,7 @@ const READERS: { [K in ReadingName]: Reader<K> } = {
     const next = byHand(context, facts).find(
       (delivery) => delivery.sequence === nak.sequence && delivery.attempt > nak.attempt,
     );
-    // The difference can be negative, so it is clamped: a waiting client can receive the message again before Jetlab
-    // knows that the nak was sent.
+    // Clamp a negative time to 0. A waiting client can get the redelivery before Jetlab has recorded the nak.
     return next ? Math.max(0, next.at - nak.at) : null;
   },
 

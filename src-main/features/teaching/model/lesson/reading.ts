@@ -35,7 +35,7 @@ const ofKey = { bucket: LabBucket, key: LabKey };
  */
 export const READINGS = {
   // Nodes and groups
-  /** `ready`, `paused`, `down`, or `coming` while it starts or stops. */
+  /** The node's state: `ready`, `paused` or `down`. It is `coming` while the node starts or stops. */
   'node.state': { of: ofNode, unit: 'word' },
   /** How a node that is down has ended: `killed`, `stopped`, `lame-duck`, `crashed`; empty while it is running. */
   'node.ended': { of: ofNode, unit: 'word' },
@@ -125,7 +125,7 @@ export const READINGS = {
   'delivery.afterNak': { of: ofConsumer, unit: 'ms' },
 
   // Core NATS
-  /** Jetlab's subscriptions to exactly this subject, without a queue group. */
+  /** The number of Jetlab's subscriptions to exactly this subject that are in no queue group. */
   listeners: { of: ofSubject, unit: 'listeners' },
   /** Messages that the subscriptions of `listeners` have received, counted once for each subscription. */
   heard: { of: ofSubject, unit: 'messages' },
@@ -134,7 +134,7 @@ export const READINGS = {
   'queue.least': { of: ofQueue, unit: 'messages' },
   'queue.most': { of: ofQueue, unit: 'messages' },
 
-  // Readings that count the messages published through Jetlab since the step began, by the server's response
+  // Readings about the messages published through Jetlab since the step began, grouped by the server's response
   published: { of: ofSubject, unit: 'messages' },
   'published.acked': { of: ofSubject, unit: 'messages' },
   'published.duplicates': { of: ofSubject, unit: 'messages' },
@@ -176,7 +176,7 @@ export const READINGS = {
   'program.lost': { of: ofProgram, unit: 'messages' },
   'program.sentAgain': { of: ofProgram, unit: 'messages' },
   'program.storedTwice': { of: ofProgram, unit: 'messages' },
-  /** The longest time without an ack. */
+  /** The longest time in which the program got no ack. */
   'program.pause': { of: ofProgram, unit: 'ms' },
 
   // The lesson's design as it is saved, and while it plays

@@ -13,7 +13,7 @@ import { tally } from '../../model/lecture/tally.ts';
 import { valueNow } from '../lesson/require-free.ts';
 import { ClassApi } from './class-api.ts';
 
-/** Opens the page for learners on an address of this computer. */
+/** Starts the HTTP server for the learners' page on an address of this computer. */
 export type ServeClass = (options: { address: string; code: string; api: ClassApi }) => Promise<ClassDoor>;
 
 interface ClassDoor {
@@ -27,8 +27,8 @@ const MAX_EVENTS = 200;
 const LETTERS = 'ABCDEFGHJKLMNPQRSTUVWXYZ23456789';
 
 /**
- * Shares a page on the network while a lecture is open, only when the presenter asks for it. Learners see what the
- * audience sees, and guess.
+ * Shares a web page on the network, on which learners follow the open lecture and guess the answers to its questions.
+ * The page is shared only when the presenter asks for it.
  */
 export class ClassService implements AsyncDisposable {
   readonly served: Served<typeof classroom>;

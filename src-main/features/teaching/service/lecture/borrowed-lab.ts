@@ -5,8 +5,8 @@ import { teachingError } from '../../model/errors.ts';
 import { valueNow } from '../lesson/require-free.ts';
 
 /**
- * Temporarily switches the lab to the saved state or the number of nodes that a scene of a lecture needs. The user's
- * own lab is kept as a saved state meanwhile, which survives if Jetlab is killed.
+ * Temporarily switches the lab to the saved state or the number of nodes that a scene of a lecture needs. Meanwhile the
+ * user's own lab is kept as a saved state, so that it is not lost if Jetlab is killed.
  */
 export class BorrowedLab {
   readonly #host: Host;
@@ -30,7 +30,11 @@ export class BorrowedLab {
     return this.#isChanging;
   }
 
-  /** @throws JetlabError `lecture-state-unknown`, and the refusals of lab states */
+  /**
+   * Switches the lab to the saved state and the number of nodes that a scene needs.
+   *
+   * @throws JetlabError `lecture-state-unknown`, or the error of `lab.resize` or of a `labState.…` command
+   */
   async borrow(wanted: { state: string | null; nodes: LabSize | null }): Promise<void> {
     await this.#changing(async () => {
       if (wanted.state !== null) await this.#replace(wanted.state);
@@ -60,8 +64,8 @@ export class BorrowedLab {
   }
 
   /**
-   * Keeps the state that was saved at the first switch, which is the user's own lab. States from later switches are
-   * only leftovers of scenes, and are deleted.
+   * Handles the saved state that a switch has made of the previous lab. The first such state is the user's own lab, and
+   * is kept. Later ones hold only the leftovers of scenes, and are deleted.
    */
   async #keep([first]: readonly LabState[]): Promise<void> {
     if (first === undefined) return;

@@ -29,7 +29,7 @@ test('goes on by presses alone, brings the lab back to the beginning of a scene,
   });
   const led = await runWhen('the leader', ({ scene }) => scene.spotlight !== null);
   await press();
-  // The press is queued if the lab is not ready yet.
+  // If the lab is not ready yet, this press of the clicker is queued.
   await press();
   await expect(press()).rejects.toMatchObject({ code: 'lecture-busy' });
   const acted = await runWhen('the leader was killed', ({ scene, at }) => scene.actedAt !== null && at === 'ready');

@@ -115,7 +115,11 @@ export class OpenLecture {
     this.#enter(index);
   }
 
-  /** Restores the lab, and resolves when that is done. @throws JetlabError with what failed */
+  /**
+   * Restores the lab, and resolves when that is done.
+   *
+   * @throws JetlabError the error of the cleanup step that failed
+   */
   async end(): Promise<void> {
     this.#left.abort(notOpen());
     await this.#working;

@@ -86,7 +86,8 @@ export class ScenePlayer {
   /**
    * Runs the scene's action, and measures its values.
    *
-   * @throws JetlabError with the refusal, or `not-ready-in-time` with the condition that did not come true
+   * @throws JetlabError the error of an action that failed, or `not-ready-in-time` if the scene's `until` condition
+   *   does not come true
    */
   async act(): Promise<void> {
     const { act, measure } = this.#parts.scene;

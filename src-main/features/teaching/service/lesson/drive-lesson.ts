@@ -18,11 +18,10 @@ const STEP_MS = 60_000;
 const EXPERIMENT_MS = 160_000;
 
 /**
- * Does a whole lesson, like a learner who lets Jetlab do every step: does each action, answers each prediction, and
- * waits until every condition is true on the real cluster. Answers the first prediction wrongly if that is possible.
- * Always restores the lab at the end.
+ * Runs a whole lesson automatically: performs each action, answers each prediction, and waits until every condition is
+ * true in the lab. Tries to answer the first prediction wrongly. Always restores the lab at the end.
  *
- * @throws JetlabError the refusal of an action, or `not-ready-in-time` with the last state of a condition
+ * @throws JetlabError the error of an action that failed, or `not-ready-in-time` with the last state of a condition
  */
 export async function driveLesson(
   host: Host,

@@ -9,8 +9,9 @@ import { otherNow } from './other-features.ts';
 import { hasDesign } from './perform/on-design.ts';
 
 /**
- * Refuses to start a lesson or a lecture if the cluster is not healthy, if its names are in use, or if another stream
- * would store its messages.
+ * Throws if a lesson or lecture cannot start. For example, the cluster is not healthy, the names that the file declares
+ * are in use, or an existing stream would store the messages that it publishes.
+ *
  * @throws JetlabError `lesson-needs-whole`, `lesson-needs-size`, `lesson-name-taken`, `lesson-open`, `lecture-open`
  */
 export async function requireFree(file: LessonFile | LectureFile, host: Host): Promise<void> {

@@ -12,14 +12,14 @@ interface Lease {
    * The fencing token: the revision with which the holder created the key. A later holder always has a higher token.
    */
   token: number;
-  /** The revision of its last renewal. */
+  /** The revision of the key `lock` after the last renewal of the lease. */
   revision: number;
 }
 
 /**
  * A sample program that competes for the key `lock` of the bucket LAB_locks. While it has the lock, it writes each
- * price from `lab.price.*` to two keys of LAB_prices: `plain` without a condition, and `fenced` with its token. It
- * reports a write that the server refuses on `lab.refused.CODE`.
+ * price from `lab.price.*` to two keys of LAB_prices: `plain` without a condition, and `fenced` with its fencing token.
+ * If the server refuses a write, the program publishes a message on `lab.refused.CODE`.
  *
  * @param pause runs for a price from `lab.price.slow`, after all checks and before the writes
  */
@@ -76,8 +76,8 @@ function renew(locks: KV, name: string, lease: Lease): Promise<Lease | null> {
 }
 
 /**
- * Repeats a write until the server answers, because the server closes the connection of a client that pauses for long.
- * Returns the server's refusal, or `null` if the write succeeded.
+ * Repeats a write until the server answers. The first attempt after a long pause can fail, because the server has
+ * closed the connection. Returns the server's error, or `null` if the write succeeded.
  */
 async function untilAnswered(write: () => Promise<number>): Promise<JetStreamApiError | null> {
   for (;;) {

@@ -24,9 +24,9 @@ export function consumersOf({ consumers }: WatchedProgram): WatchedProgram['cons
 }
 
 /**
- * Returns what a situation's faults are aimed at: each program that does what the situation needs, such as publishing.
- * A program can get several aims, one per consumer, stream or kind of subject. If no program fits, returns the reason
- * as a sentence.
+ * Returns the aims of a situation: the programs, subjects and consumers that its faults will hit. Each program that
+ * does what the situation needs, such as publishing, gets one aim, or one for each consumer, stream or subject pattern.
+ * If no program qualifies, returns the reason as a sentence.
  */
 export function aimsOf(situation: Situation, context: TrialContext, leases: readonly Lease[]): SituationAim[] | string {
   const { view, underTest } = context;
@@ -62,7 +62,7 @@ export function aimsOf(situation: Situation, context: TrialContext, leases: read
     };
     if (!does[situation.needs]) return [];
     const node = { by: 'node', node: program.nodes[0] ?? nodes[0] ?? '' } as const;
-    // Name the consumer only if the program acks. A program that does not may use an ordered consumer, which is
+    // Name the consumer only if the program acks. A program that never acks may use an ordered consumer, which is
     // recreated under a new name after each missed message.
     const aim = {
       program: name,
@@ -91,9 +91,9 @@ export function aimsOf(situation: Situation, context: TrialContext, leases: read
 }
 
 /**
- * Returns the streams on which the program's publishes get faults, each with the stream subject that matches those
- * publishes. These are the streams in `resultsIn`, and the first of the streams that the program publishes to. Buckets
- * are ordered after plain streams.
+ * Returns the streams on which faults hit the program's publishes, each with the stream's subject that matches those
+ * publishes. Of the streams that the program publishes to, takes the first and all that are in `resultsIn`. A bucket is
+ * first only if there is no plain stream.
  */
 function targetsOf({ subjects }: WatchedProgram, view: LabView, resultsIn: readonly string[]) {
   const found = view.streams

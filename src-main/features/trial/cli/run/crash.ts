@@ -18,9 +18,9 @@ const LATE_RESULT_MS = 3_000;
 
 /** What `crash` needs from the running situation. */
 interface RunningSituation {
-  /** Whether the `Feed` is paused, so that the programs get only the messages that `crash` sends them. */
+  /** Whether Jetlab's regular test messages are paused, so that the programs get only those that `crash` sends. */
   isOneAtATime: boolean;
-  /** Waits until the programs have finished the messages of the feed. */
+  /** Waits until the programs have finished the test messages that Jetlab has sent. */
   quiet(): Promise<unknown>;
   heal(faults: Faults): Promise<void>;
 }
@@ -34,9 +34,11 @@ export function killableOf(aims: readonly SituationAim[], { drive, check }: Tria
 }
 
 /**
- * Kills each program in the middle of a piece of work, and starts the command again:
+ * Kills each program at several points (✕) of a piece of work, and restarts the user's command after each kill:
  *
- *     input ──► ✕ ──► result ──► ✕ ──► further result ──► ✕ ──► ack ──► ✕ (in work that --check alone sees)
+ *     input ──► ✕ ──► result ──► ✕ ──► further result ──► ✕ ──► ack ──► ✕
+ *
+ * The last kill is only for a worker that publishes no result, so that only `--check` can see its work.
  */
 export async function crash(
   aims: readonly SituationAim[],
@@ -60,8 +62,8 @@ export async function crash(
     if (!(await killAt(trip, context, situation, isLate ? LATE_RESULT_MS : 'after-ack'))) return;
   }
   if (check === null || underTest.isJob || aims.every(({ subject }) => subject !== undefined)) return;
-  // Kill the program once more, right after an ack. The kill above dropped the ack, so the message was redelivered,
-  // which hides the loss in a program that acks before it works.
+  // Kill the program once more, right after an ack. The earlier kills dropped the ack, so the message was redelivered.
+  // They could not show the loss in a program that acks before it does the work.
   await recover();
   const acked = underTest.sum('acked');
   await giveWork(context, situation);
@@ -93,8 +95,8 @@ function tripsOf(aim: SituationAim, { underTest, work }: TrialContext): FaultRec
 }
 
 /**
- * Returns a trip for each further result of a worker, because those of `tripsOf` hit only the first. `isLate` says that
- * the worker stores this result after its ack.
+ * Returns a trip for each result of a worker after its first, because the trips of `tripsOf` hit only the first result.
+ * `isLate` is true if the worker stores that result after it has acked the input.
  */
 function furtherTripsOf(
   aims: readonly SituationAim[],
@@ -113,10 +115,11 @@ function furtherTripsOf(
 }
 
 /**
- * Kills the program when the trip hits, and restarts it. Returns `false` if it ended by itself before the kill.
+ * Kills the program when the trip hits, and restarts it. Returns `false` if the program exited by itself before the
+ * kill.
  *
- * @param nextInput when a fed worker gets another input if the trip has not hit: after so many milliseconds, or as soon
- * as it has acked
+ * @param nextInput when Jetlab sends the worker another input if the trip has not hit yet: after this many
+ *   milliseconds, or as soon as the worker has acked
  */
 async function killAt(
   trip: FaultRecipe,

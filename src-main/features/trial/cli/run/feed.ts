@@ -23,10 +23,10 @@ const INPUT_TIMEOUT_MS = 2_000;
 const FIRST_INPUT_TIMEOUT_MS = 5_000;
 
 export interface FeedPlan {
-  /** A wildcard is replaced by the tokens a, b and c in turn. */
+  /** The subjects to publish on. In successive messages, a wildcard is replaced by the tokens `a`, `b` and `c`. */
   subjects: readonly string[];
   payload: string | null;
-  /** `request` for the subscriptions of a service. */
+  /** How the messages are sent: as JetStream publishes, or as requests if the program is a service. */
   how: 'jetstream' | 'request';
   /** Whether the programs read from a consumer that requires acks. */
   needsAcks: boolean;
@@ -47,7 +47,10 @@ export class Feed implements Disposable {
   refusal: string | null = null;
   /** Where the payload for a subject is from, unless it is the user's or the default. */
   readonly origins = new Map<string, string>();
-  /** The payloads that were stored, in Base64, by stream and sequence. A work queue does not keep them. */
+  /**
+   * The payloads of Jetlab's acked messages, in Base64, by stream and sequence. They are kept here because a work-queue
+   * stream deletes a message once it is processed.
+   */
   readonly payloads = new Map<string, string>();
   /**
    * The start and end of each request that got an error or no answer, after the service had answered an earlier one.

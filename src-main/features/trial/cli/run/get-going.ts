@@ -8,9 +8,12 @@ import { RESUME_TIMEOUT_MS, notTried } from './program-under-test.ts';
 
 /** A worker that receives nothing for this long is assumed to have no publisher. */
 const IDLE_MS = 1_200;
-/** The official clients renew an idle pull request after 30 s. */
+/** How long to wait for a worker's next pull request. The official clients renew an idle one after 30 s. */
 const NEXT_PULL_MS = 35_000;
-/** How many messages Jetlab publishes on each subject before each run of a job that consumes messages. */
+/**
+ * How many messages Jetlab publishes on each subject before each run of a job (a program that exits when its work is
+ * done), if the job consumes messages.
+ */
 const JOB_INPUTS = 5;
 
 /**
@@ -63,7 +66,10 @@ export async function getGoing(context: TrialContext, plan: TrialPlan): Promise<
   return `${idle} Give --drive a command that makes it work, such as an HTTP call, or --feed a subject that it reads. --patience waits longer.`;
 }
 
-/** Starts one run of a job, with messages waiting for it if it takes any. */
+/**
+ * Starts one run of a job, a program that exits when its work is done. If Jetlab provides the job's input, first
+ * publishes some messages.
+ */
 export async function startJob({ underTest, feed }: TrialContext): Promise<void> {
   for (let sent = 0; sent < JOB_INPUTS; sent++) await feed?.sendRound();
   underTest.runAgain();

@@ -92,13 +92,13 @@ export class Instance {
     process.off('exit', this.kill);
   };
 
-  /** Stalls the processes, or lets them continue. Not on Windows. */
+  /** Suspends the processes with SIGSTOP, or resumes them with SIGCONT. Does not work on Windows. */
   setStalled(isStalled: boolean): void {
     if (this.#child.pid !== undefined && this.ended === null)
       process.kill(-this.#child.pid, isStalled ? 'SIGSTOP' : 'SIGCONT');
   }
 
-  /** Asks the processes to exit before it kills them. */
+  /** Sends SIGTERM, waits up to `GRACE_MS` for the exit, and then kills the remaining processes. */
   async stop(): Promise<void> {
     const isRunning = this.#child.pid !== undefined && this.#child.exitCode === null && this.#child.signalCode === null;
     this.#signal('SIGTERM');

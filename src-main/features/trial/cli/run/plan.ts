@@ -7,7 +7,7 @@ import type { LabView } from './lab-view.ts';
 import type { ProgramUnderTest } from './program-under-test.ts';
 import type { UserCheck } from './user-check.ts';
 
-/** What the user has asked for. */
+/** The options of one trial: the program that `jetlab try` tests, and how. */
 export interface TrialPlan {
   /** Either a command or the name of a running program is given. */
   command: ProgramCommand | null;
@@ -37,6 +37,6 @@ export interface TrialContext {
   startedAt: number;
   /** What the workers did in the first situation, which has no fault. */
   work: Work[];
-  /** The kinds of subject that the programs published on alternately in that situation. */
+  /** The subject patterns that the programs kept publishing on in turn during the first situation. */
   alternating: PublishPattern[];
 }

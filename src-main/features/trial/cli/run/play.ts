@@ -26,8 +26,8 @@ const SECOND_INSTANCE_MS = 1_000;
 /** The most redeliveries that are caused while looking for a message that leads to a result. */
 const MAX_REDELIVERIES = 8;
 /**
- * The delay per message with which a job is slowed until a fault of the lab has begun, so that a short job does not end
- * before the fault.
+ * The delay per message that slows a job (a program that exits when its work is done) until a fault of the lab has
+ * begun. Without it, a short job could end before the fault.
  */
 const JOB_PACE_MS = 200;
 
@@ -128,7 +128,8 @@ export class Play {
     const { feed, underTest } = this.#context;
     try {
       await this.#play();
-      // A job can reach its end during any situation. It is then run again from its start, with the fault.
+      // The program may be a job that has simply finished its work during this situation. If so, play the situation
+      // again from the job's start.
       if (this.#seen.wentOn === false && (await underTest.endsByItself())) {
         this.#seen = nothingSeen();
         await this.#play();
@@ -187,11 +188,14 @@ export class Play {
     if (!isOneAtATime) await decide();
     if (!isOneAtATime && stuck === null) await hitResult();
     if (process === 'one-of-two-stalled' && this.#seen.proofs.length > 0) underTest.kill('newest');
-    // Checks once more, because a timeout can make the program exit long after the fault.
+    // Check again that the program is still working, because a timeout can make it exit long after the fault.
     this.#wentOn(stuck ?? (await underTest.whyNotGoingOn()));
   }
 
-  /** Whether the redelivered message led to no result, in a worker that has results for only some of its inputs. */
+  /**
+   * Whether the redelivery tested nothing: the worker publishes results for only some of its inputs, and the
+   * redelivered message was not one of them.
+   */
   #hitNoResult(): boolean {
     if (this.#id !== 'redelivery' || this.#seen.unknown.length > 0) return false;
     return (this.#verdict?.work ?? []).some(
@@ -264,7 +268,7 @@ export class Play {
 
   async #stall(leases: readonly Lease[], period: Period): Promise<void> {
     if (process.platform === 'win32') return this.#cannotPlay('Jetlab cannot stall a process on Windows.');
-    // The only instance must hold the lease before the second starts.
+    // Wait until the first instance holds the lease, before a second instance is started.
     if ((await nextWrite(leases, this.#context)) === null)
       return this.leaveOpen('The program did not renew its lease.');
     if (!(await this.#addInstance())) return;

@@ -25,9 +25,9 @@ export const RESUME_TIMEOUT_MS = 45_000;
 const SELDOM_MS = 10_000;
 
 /**
- * Pairs of counters that show that a program is working. The second of a pair is used if the first is still zero. For
- * publishing: responses, or else publishes. For consuming: acks, or else deliveries. For a program that does
- * neither: its replies, or else the requests.
+ * Pairs of counters that show that a program is working. The second counter of a pair is used while the first is zero.
+ * The first pair is for publishing and the second for consuming. The third is for answering requests, and is used only
+ * if the program does neither.
  */
 const ACTIVITY_COUNTERS = [
   ['answered', 'published'],
@@ -52,8 +52,8 @@ function countsOf({ total, other }: WatchedProgram): Record<Count, number> {
 }
 
 /**
- * The counters that show the programs' work: those above zero, or, if `since` is given, those that have grown beyond
- * it.
+ * Returns the counters in `ACTIVITY_COUNTERS` that show each program working. A counter must be above its value in
+ * `since`, or above zero without `since`.
  */
 function activitiesOf(
   programs: readonly WatchedProgram[],

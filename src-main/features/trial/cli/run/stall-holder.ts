@@ -33,8 +33,8 @@ export async function nextWrite(leases: readonly Lease[], context: TrialContext)
 }
 
 /**
- * Stalls the older of two instances until the other has taken its lease, and lets it continue. Returns the proof, or
- * `null` if the other instance did not take the lease.
+ * Suspends the older of two instances until the newer one has taken over its lease, and then resumes the older one.
+ * Returns the proof as text, or `null` if the newer instance did not take the lease.
  */
 export async function stallHolder(leases: readonly Lease[], context: TrialContext): Promise<string | null> {
   const { view, underTest, startedAt } = context;

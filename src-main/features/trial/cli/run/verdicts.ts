@@ -8,8 +8,8 @@ const SETTLES_MS = 120_000;
 /** Like `SETTLES_MS`, for the audit at the end of the trial, when each situation has already waited. */
 const AUDIT_SETTLES_MS = 20_000;
 /**
- * How much traffic from before a situation's period its verdict uses to learn the program's behaviour. The final audit
- * uses all traffic.
+ * How far before a situation's start its verdict looks at the traffic, to learn how the program normally behaves. The
+ * final audit uses all traffic.
  */
 const LEARNS_MS = 60_000;
 /** How many times `settle` may run a job again, so that it takes the messages that its consumer redelivers. */
@@ -62,7 +62,7 @@ function isDecided(verdicts: readonly ProgramVerdict[], waitedMs: number, maxMs:
   return waitedMs > maxMs || (isRead && verdicts.every(({ open }) => open === 0));
 }
 
-/** Triggers the redeliveries that the verdict waits for, so that it need not wait for ack_wait. */
+/** Makes the consumers redeliver unacked messages now, so that the verdict need not wait for `ack_wait` to expire. */
 async function triggerRedeliveries({ from }: Period, { view, underTest, startedAt }: TrialContext): Promise<void> {
   // Look back before the period too, because an ack that was lost in it can belong to a delivery of an earlier period.
   const since = Math.max(startedAt, from - AUDIT_SETTLES_MS);

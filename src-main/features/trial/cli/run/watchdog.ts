@@ -1,9 +1,9 @@
 import { spawn } from 'node:child_process';
 
 /**
- * The watchdog's script. It waits until its standard input closes, and then kills the processes that belong to the pid
- * in its argument. On Windows the shell with that pid exits together with its parent, so the script looks for the
- * shell's children.
+ * The watchdog's script. It waits until its standard input closes, and then kills the process group whose id is its
+ * argument. On Windows the argument is the pid of a shell. That shell has exited with its parent by then, so the script
+ * kills the shell's children.
  */
 const SCRIPT = `
 const pid = Number(process.argv[1]);

@@ -115,7 +115,7 @@ async function work(js: JetStreamClient, piece: string): Promise<boolean> {
 }
 
 function publish(js: JetStreamClient, piece: string, number: number) {
-  // Jetlab does not read this header. It tells the test whose result a stored message is.
+  // The `Piece` header tells the test which piece of work a stored result belongs to. Jetlab does not read it.
   const own = headers();
   own.set('Piece', piece);
   if (parts.results === 'bucket') return js.publish(`$KV.${name}.${piece}`, 'done', { headers: own });

@@ -11,8 +11,8 @@ import { tryProgram } from './programs.ts';
 
 const PROGRAM = join(import.meta.dirname, 'generated-program.ts');
 /**
- * The report may or may not count work that began this close to the end of the trial, because the link sees it a moment
- * later.
+ * Work that began within this time of the trial's end may or may not be counted in the report, because the client link
+ * sees the work a moment after the program has logged it.
  */
 const EDGE_MS = 300;
 
@@ -20,7 +20,7 @@ export interface Comparison {
   outcome: TrialReport['outcome'];
   /** Each way in which the report contradicts the program's own log. */
   contradictions: string[];
-  /** The parts and the findings, for the message of a failed test. */
+  /** A summary of the program's `Parts` and of the trial's findings, for the message of a failed test. */
   story: string;
 }
 

@@ -6,18 +6,21 @@ export interface Parts {
   name: string;
   /** How the program gets work. With `loop` (endless) and `job` it makes its own; the other values read a consumer. */
   takes: 'loop' | 'job' | 'consume' | 'next' | 'push';
-  /** Who publishes for its consumer: Jetlab, its own connection, or a second one. */
+  /**
+   * Who publishes the program's inputs: Jetlab, the program on its own connection, or the program on a second
+   * connection (`sibling`).
+   */
   fedBy: 'jetlab' | 'itself' | 'sibling';
   order: 'work-first' | 'ack-first' | 'skips-redeliveries';
-  /** The Nats-Msg-Id of a result. `coarse` is the same for two pieces of work. */
+  /** How the program chooses the Nats-Msg-Id of a result. With `coarse`, two pieces of work sometimes share an id. */
   ids: 'same' | 'none' | 'new' | 'coarse';
   /** What the generated program does when a publish fails. */
   onError: 'retries' | 'ignores' | 'naks';
   workMs: number;
   concurrency: number;
   /**
-   * The form of its results. A `stamped` payload contains the time. A `numbered` one contains only a counter, and
-   * nothing that identifies its input.
+   * The form of the program's results. A `stamped` payload contains the time. A `numbered` one contains only a counter,
+   * and nothing that identifies the input.
    */
   results: 'plain' | 'stamped' | 'numbered' | 'bucket' | 'table' | 'unique-table';
 }
@@ -25,7 +28,10 @@ export interface Parts {
 /** A line of the log in which a generated program records its own work. */
 export interface BookLine {
   at: number;
-  /** `tried`: it began to store the result. `done`: it will not work on the piece again. `row`: a row of its table. */
+  /**
+   * `tried`: the program began to store the result. `done`: it will not work on the piece again. `row`: it stored the
+   * result as a row of its simulated table.
+   */
   event: 'tried' | 'done' | 'row';
   piece: string;
 }

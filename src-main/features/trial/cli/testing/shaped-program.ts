@@ -99,7 +99,7 @@ const SHAPES: Record<string, () => Promise<unknown>> = {
       message.ack();
     }
   },
-  /** Stores a first result, acks, and only then stores its invoice. The argument is the subject of the first. */
+  /** Stores a first result on the subject in the argument, acks the input, and only then stores the invoice. */
   hasty() {
     const name = `hasty-${argument.replaceAll('.', '-')}`;
     return work(async (message) => {
@@ -189,7 +189,7 @@ const SHAPES: Record<string, () => Promise<unknown>> = {
       message.ack();
     });
   },
-  /** Has a result for every third message. */
+  /** Publishes a result only for every third message. */
   filter: () =>
     work(async (message) => {
       if (message.seq % 3 === 0) await store(message.string(), `filter-${message.seq}`);
@@ -254,7 +254,10 @@ const SHAPES: Record<string, () => Promise<unknown>> = {
     const bucket = await new Kvm(js).create('settings', { replicas: 3 });
     for await (const entry of await bucket.watch()) console.log(entry.key);
   },
-  /** With the argument `blind`, it renews its lease without checking the revision. */
+  /**
+   * Acquires a lease in a KV key and keeps renewing it. With the argument `blind`, it renews without checking the
+   * revision.
+   */
   async lease() {
     const bucket = await new Kvm(js).create(`locks-${argument}`, { ttl: 2_000 });
     for (let revision: number | null = null; ; await pause(300)) {

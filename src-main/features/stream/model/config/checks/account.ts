@@ -8,7 +8,10 @@ import { refused, type StreamCheckContext, type StreamProblem } from './context.
 /** The `max_bytes` that Jetlab proposes if the account requires one, unless the account's limits allow less. */
 const OFFERED_BYTES = 64 * 1024 ** 2;
 
-/** Checks a stream against the limits of its account, or against those of its tier. */
+/**
+ * Checks a stream against the limits of its account. If the account has tiers, uses the tier for the stream's replica
+ * count, such as `R3`.
+ */
 export function checkAccount(
   config: CompleteStreamConfig,
   { account, existing, now }: StreamCheckContext,

@@ -4,9 +4,9 @@ import { diffStreamConfig, lossOf } from '../diff.ts';
 import type { StreamProblem } from './context.ts';
 
 /**
- * Removes advice that would harm the stream of a bucket: advice to drop its subjects, and every remedy that deletes
- * keys or objects, at once or at a limit. Advice with such a remedy is dropped entirely; an error keeps its other
- * remedies.
+ * Removes the suggestions that would harm a bucket's stream. Drops the advice about its reserved subjects, and all
+ * advice with a remedy that deletes keys or objects, at once or when a limit is reached. An error with such a remedy
+ * stays, and loses only that remedy.
  */
 export function fitToBucket(config: StreamConfig, problems: StreamProblem[]): StreamProblem[] {
   if (!isBucketStream(config.name)) return problems;

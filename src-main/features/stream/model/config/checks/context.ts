@@ -38,7 +38,7 @@ export interface StreamCheckContext {
   intent?: StreamIntentId | null;
   /** The current configuration, when the user edits an existing stream. */
   now?: StreamConfig;
-  /** The current content of the edited stream, as counts. */
+  /** How many messages, bytes, subjects and consumers the edited stream has now. */
   holds?: { messages: number; bytes: number; subjects: number; consumers: number };
 }
 

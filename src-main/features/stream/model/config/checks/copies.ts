@@ -184,7 +184,7 @@ function checkExternal({ external }: StreamSource, field: 'mirror' | 'sources'):
   return [];
 }
 
-/** Returns the key by which the server distinguishes two sources (`composeIName`). */
+/** Returns the key by which the server distinguishes two sources, like `composeIName` in nats-server. */
 function indexName(source: StreamSource): string {
   const transforms = source.subject_transforms ?? [];
   const [from, to] =

@@ -14,7 +14,7 @@ export function checkIdentity(config: CompleteStreamConfig, context: StreamCheck
   return [...checkName(config, context), ...describeCheck(config)];
 }
 
-/** Whether a stream or a consumer can have this name (`isValidAssetName`). */
+/** Whether a stream or a consumer can have this name, like `isValidAssetName` in nats-server. */
 export function isAssetName(name: string): boolean {
   return name !== '' && !NAME_FORBIDDEN.test(name) && !/[/\\]/.test(name);
 }

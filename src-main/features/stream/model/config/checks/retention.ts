@@ -109,7 +109,7 @@ function checkPerSubject(config: CompleteStreamConfig, perSubject: boolean): Str
   ];
 }
 
-/** Checks the size limit against the free disk space. */
+/** Checks `max_bytes` against the servers' free file or memory storage. */
 export function checkCapacity(config: CompleteStreamConfig, context: StreamCheckContext): StreamProblem[] {
   const { max_bytes, storage, num_replicas: replicas } = config;
   const before = context.now?.num_replicas === replicas ? Math.max(context.now.max_bytes ?? 0, 0) : 0;

@@ -3,7 +3,9 @@ import type { Facts } from '../../../model/lesson/facts.ts';
 import { LESSON_DESIGN } from '../../../model/lesson/names.ts';
 import { callOther, watchOther } from '../other-features.ts';
 
-/** Follows the lesson's design: its saved drawing, and its figures while it plays. */
+/**
+ * Keeps the facts about the lesson's design up to date: its saved drawing, and its figures while it is being played.
+ */
 export class DesignFacts {
   readonly now: Pick<Facts, 'drawing' | 'play'> = { drawing: null, play: null };
   readonly #stops: (() => void)[];

@@ -14,7 +14,7 @@ export interface Work {
   failure: ErrorValue | null;
 }
 
-/** Everything about the open lesson. */
+/** The state of the open lesson: its file, its learner, the current step, and the results so far. */
 export interface LessonState {
   file: LessonFile;
   profile: Profile;
@@ -59,8 +59,8 @@ export function newState(file: LessonFile, profile: Profile, record: LearnerReco
 }
 
 /**
- * Forgets the measurements from this step on, and who did those steps, because the learner repeats them. Keeps
- * predictions, which the learner can change.
+ * Resets the step at `index` and all later steps, so that the learner can repeat them: forgets their measured values,
+ * and who completed them. Keeps the predictions, which the learner can change.
  */
 export function forgetFrom({ file, values, doneBy }: LessonState, index: number): void {
   for (const step of file.steps.slice(index)) {
@@ -82,7 +82,10 @@ export function beginStep(state: LessonState, index: number): void {
   state.forMe = null;
 }
 
-/** Takes the measurements that are due. Returns whether one is still missing. */
+/**
+ * Takes the current step's measurements for its beginning or its end (`due`). Returns whether one of those values is
+ * still unknown.
+ */
 export function measure(state: LessonState, facts: Facts, due: 'begin' | 'end'): boolean {
   const step = stepOf(state);
   if (step === null) return false;

@@ -143,7 +143,11 @@ export class OpenLesson {
     this.#tick();
   }
 
-  /** @throws JetlabError `lesson-step`, and the refusal of an action */
+  /**
+   * Performs the actions of the current step for the learner.
+   *
+   * @throws JetlabError `lesson-step`, or the error of an action that failed
+   */
   async doForMe(id: string): Promise<void> {
     const step = stepOf(this.#state);
     if (step?.kind !== 'do' || step.id !== id || this.#state.at !== 'step') {
@@ -157,7 +161,11 @@ export class OpenLesson {
     await doing;
   }
 
-  /** Restores the lab. Resolves when it is done. @throws JetlabError with what failed */
+  /**
+   * Restores the lab, and resolves when that is done.
+   *
+   * @throws JetlabError the error of the cleanup step that failed
+   */
   async leave(): Promise<void> {
     if (this.#state.at === 'put-back') return;
     this.#left.abort(teachingError('lesson-not-open', {}));

@@ -5,9 +5,9 @@ import type { LessonRun } from '../../../model/lesson/lesson.ts';
 import { nodeMeant } from '../../../model/lesson/read-facts.ts';
 
 /**
- * Resolves the placeholders in what a lesson step points at on the screen, such as `:stream` or a node role, to an
- * actual stream, consumer or node. They come from the actions, conditions and values of the step. If the step names
- * none, the lesson's first one is used.
+ * Returns the stream, consumer, bucket, key and nodes for the placeholders in the screen element that a step points at,
+ * such as `:stream` or `leader`. The names come from the step's actions, conditions and measurements. If the step names
+ * no stream or bucket, uses the first one that the lesson declares and that exists.
  */
 export function pointTargetsOf(file: LessonFile, step: LessonStep | null, facts: Facts): LessonRun['places'] {
   const named = step === null ? [] : namedIn(step);

@@ -9,8 +9,8 @@ import { putBackSteps } from './put-back.ts';
  * Undoes the changes of a lesson that was still open when its host exited, as soon as the lab is ready. If something
  * fails, tries again at the next start of the lab.
  *
- * @param options.after if the lab is stopping now, the time at which it was started. Jetlab then waits for the next
- * start
+ * @param options.after the start time of the lab if the lab is stopping now, so that the undoing waits for its next
+ *   start; otherwise `null`
  * @returns a function that cancels the undoing
  */
 export function putBackLeftover(
@@ -34,7 +34,7 @@ export function putBackLeftover(
   };
 }
 
-/** Restores the lab now. @throws JetlabError with what failed */
+/** Undoes the changes of a lesson now. @throws JetlabError the error of the step that failed */
 export async function putBackNow(open: OpenLesson, sources: FactSources, signal: AbortSignal): Promise<void> {
   const { host } = sources;
   const facts = new LabFacts(sources);

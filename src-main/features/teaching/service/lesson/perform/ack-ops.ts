@@ -4,7 +4,7 @@ import { teachingError } from '../../../model/errors.ts';
 import type { Waiter } from './waiter.ts';
 
 const PULL_MS = 10_000;
-/** How long to wait for more messages if the action accepts fewer than it requested. */
+/** The timeout of a pull if the `pull` action has `fewer` set, and so accepts fewer messages than it requested. */
 const FEWER_MS = 1_500;
 
 interface Playground {

@@ -10,14 +10,16 @@ export interface LessonContext {
   /** The host. A lesson calls the same commands on it as the screens do. */
   host: Host;
   /**
-   * Returns the current state of the lab, in which actions look up nodes, streams and measured values, and check
-   * whether they have taken effect.
+   * Returns the current facts about the lab. Actions use them to look up nodes, streams and measured values, and to
+   * check that they have taken effect.
    */
   facts(): Facts;
   waiter: Waiter;
   ackOps: AckOps;
   listeners: Listeners;
-  /** The streams and buckets that the lesson declares. It never creates, changes or deletes others. */
+  /**
+   * The streams, buckets and subject mappings that the lesson declares. It never creates, changes or deletes others.
+   */
   owns: { streams: readonly string[]; buckets: readonly string[]; mappings: readonly string[] };
 }
 

@@ -130,7 +130,10 @@ async function stopExperiment({ host, waiter, facts }: LessonContext): Promise<v
   await waiter.until('The end of the experiment', isOver, EXPERIMENT_MS);
 }
 
-/** Awaits a command, and ignores its refusal if the node has changed its state in the meantime. */
+/**
+ * Awaits a command for a node. Ignores `node-wrong-state`, which means that the node's state has changed in the
+ * meantime.
+ */
 async function unlessChanged(command: Promise<null>): Promise<void> {
   try {
     await command;

@@ -7,8 +7,8 @@ import { otherNow } from '../other-features.ts';
 import { TRUTHS, type Bound } from './truths.ts';
 
 /**
- * Checks a whole lesson: Jetlab can do every step, every value is measured and in its range, a wrong prediction is
- * reported as wrong, and the lab is the same as before.
+ * Runs a whole lesson, and checks that Jetlab can do every step, that every value is measured and in its expected
+ * range, that a wrong prediction is reported as wrong, and that the lab is unchanged afterwards.
  *
  * @param times limits for durations, on a machine that is not busy
  */
