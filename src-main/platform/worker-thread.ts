@@ -4,9 +4,12 @@ export interface WorkerThreadOptions<Incoming> {
   entry: string;
   /** The thread's `workerData`. */
   data?: unknown;
-  /** A thread that needs more memory fails with `ERR_WORKER_OUT_OF_MEMORY`, and the host keeps running. */
+  /**
+   * The thread's memory limit. A thread that exceeds it fails with `ERR_WORKER_OUT_OF_MEMORY`, and the host keeps
+   * running.
+   */
   maxMemoryMb: number;
-  /** `false` lets the process exit while the thread runs. */
+  /** Whether the running thread keeps the process from exiting. The default is `true`. */
   keepsProcess?: boolean;
   onMessage(message: Incoming): void;
   /** Called once if the thread exits by itself. `error` is `null` if it threw none. */

@@ -1,6 +1,6 @@
 /*
- * Entry of the web host. Checks the version of Node before any other import, because loading the SQLite addon crashes
- * an older Node without an error message.
+ * The entry file of the web host, which serves Jetlab to a browser. It checks the version of Node before any import,
+ * because loading the SQLite addon crashes an older Node without an error message.
  */
 const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
 

@@ -9,7 +9,9 @@ const TITLES: Record<BootStep['id'], string> = {
   jetstream: 'JetStream',
 };
 
-/** Prints each finished step of a start, or the error. Stops when you call the returned function. */
+/**
+ * Prints the progress of the lab's start: each finished step, or the error. Returns a function that stops the printing.
+ */
 export function printBoot(host: Host, print: (line: string) => void): () => void {
   let reported = new Set<string>();
   let run: number | null = null;
@@ -27,7 +29,7 @@ function linesOf(lab: LabSnapshot): string[] {
   const steps = lab.boot.flatMap((step) => {
     if (step.state === 'done')
       return [`  ${TITLES[step.id]}: ${step.evidence} (${((step.tookMs ?? 0) / 1_000).toFixed(1)} s)`];
-    // Of the steps that are still running, only the download of the server is printed, because it takes long.
+    // Print an unfinished step only if it is the download of the nats-server binary, which takes long.
     return step.state === 'running' && step.id === 'server-program' && step.evidence !== ''
       ? [`  ${step.evidence}`]
       : [];

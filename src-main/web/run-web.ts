@@ -19,7 +19,7 @@ const ATTACH_TIMEOUT_MS = 5_000;
 /**
  * Runs the web host until it is stopped. Returns the exit code.
  *
- * @param entryUrl `import.meta.url` of the entry file, to find the other parts
+ * @param entryUrl `import.meta.url` of the entry file, from which the paths of Jetlab's other entry files are derived
  */
 export async function runWeb(args: string[], entryUrl: string): Promise<number> {
   // Ignores write errors: the reader of the output may exit first, as in `npm start | head`, and the pages must still
@@ -50,7 +50,7 @@ async function host(options: WebOptions, entryUrl: string): Promise<number> {
   const pages = await openPageEarly(options, rendererDir);
   await using ends = new AsyncDisposableStack();
   ends.defer(() => pages?.close());
-  // The core is imported only now: that takes half a second, during which the browser already loads the page.
+  // Import the core only now. The import takes half a second, and the browser can load the page in the meantime.
   const { startHost } = await import('#core/start-host.ts');
   const running = await startHost({
     workspaceDir: options.workspaceDir,
@@ -90,8 +90,8 @@ async function openPageEarly(options: WebOptions, rendererDir: string | null): P
 }
 
 /**
- * Resolves at the first signal or `lab.shutdown`. A second signal makes this process exit at once, and the broker host
- * then stops the servers.
+ * Resolves when this process is asked to stop, by a signal or by the command `lab.shutdown`. A second signal makes the
+ * process exit at once, and the broker host then stops the servers.
  */
 function endAsked(running: RunningHost): Promise<string> {
   return new Promise((resolve) => {

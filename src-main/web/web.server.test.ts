@@ -15,10 +15,10 @@ import { dial } from '#platform/control/testing/test-control.ts';
 import { readRunFile } from '#platform/workspace/run-file.ts';
 import { catchBrowser } from './testing/catch-browser.ts';
 
-/** The built program, because it starts three times as fast as its source. */
+/** The tests run the built web host, because it starts three times as fast as the TypeScript source. */
 const MAIN = fileURLToPath(new URL('../../out/main/web.js', import.meta.url));
 
-/** Removes the globals that Node 22, the oldest version that runs a lab, does not have. */
+/** A module that simulates Node 22, the oldest version that can run a lab, by deleting the globals that it lacks. */
 const AS_NODE_22 = 'data:text/javascript,delete globalThis.AsyncDisposableStack; delete globalThis.DisposableStack';
 
 /** Runs the web host in a separate process, as a user would. Tests read its output and connect to its socket. */
@@ -139,7 +139,8 @@ test('killed with SIGKILL it leaves no server behind, and the next start shows t
   const events: TimelineEvent[] = [];
   next.follow('timeline.live', null, (batch) => events.push(...batch.items));
   const pause = await until('the pause on the timeline', () => events.find((event) => event.kind === 'node.pause'));
-  // Jetlab did not see the end of this event, so it uses the last time when the host was running.
+  // The previous host died during the pause. So the pause's end time is the last time that host was known to be
+  // running.
   expect(pause).toMatchObject({ open: false, actor: 'cli', node: 'n2' });
   expect(pause.endedAt).toBeGreaterThanOrEqual(pause.at);
   await until('the new start on it', () => events.filter((event) => event.kind === 'lab.start').length === 2);

@@ -12,7 +12,10 @@ interface ActionButtonProps<C> {
   context: C;
   variant?: 'outline' | 'primary' | 'quiet';
   size?: 'sm' | 'md' | 'lg';
-  /** `label` shows only the verb, for places where the action's object is already visible. */
+  /**
+   * Which text of the action the button shows. `label` is the verb alone, for places where the action's object is
+   * already visible.
+   */
   words?: 'title' | 'label';
   withIcon?: boolean;
   className?: string | undefined;

@@ -7,7 +7,9 @@ interface ActionListProps {
   groups: (tools: ActionTools) => readonly MenuGroup[];
 }
 
-/** A menu of actions. It checks their availability only while it is open, so a closed menu costs nothing. */
+/**
+ * A menu of actions. The actions' availability is checked only while the menu is open, so a closed menu costs nothing.
+ */
 export function ActionMenu({ label, groups, ...frame }: MenuFrameProps & ActionListProps) {
   return <MenuFrame {...frame} list={<ActionList label={label} groups={groups} />} />;
 }

@@ -31,15 +31,17 @@ export interface Action<C = null> {
   done?: string;
   /** The same action as a terminal command; `null` if there is none. */
   cli?: (context: C, world: World) => string | null;
-  /** The action changes nothing in the lab, so it stays enabled while the timeline shows a past moment. */
+  /** Set if the action changes nothing in the lab. It then stays enabled while the timeline shows a past moment. */
   worksInPast?: true;
-  /** Changes nothing on the servers, so it works on a connection that is read-only. */
+  /** Set if the action changes nothing on the servers. It is then also allowed on a read-only connection. */
   reads?: true;
   /** The first version of nats-server that supports the action. */
   since?: string;
-  /** `true`, or a sentence that says why it is not available. */
+  /** Returns `true` if the action can run, or else a sentence that says why it cannot. */
   available?: (context: C, world: World) => true | string;
-  /** Runs the action, and resolves when the host has responded. `runAction` shows a refusal to the user. */
+  /**
+   * Runs the action, and resolves when the host has responded. If it rejects, `runAction` shows the error to the user.
+   */
   run: (context: C, tools: ActionTools) => Promise<unknown> | void;
 }
 
@@ -54,7 +56,7 @@ export interface ActionTools {
 
 const defined = new Map<string, Action<never>>();
 
-/** Defines an action and registers it by id. Keeps the type of its context. */
+/** Registers an action under its id, and returns it with its context type intact. */
 export function defineAction<C = null>(action: Action<C>): Action<C> {
   defined.set(action.id, action);
   return action;
@@ -65,7 +67,10 @@ export function actionNamed(id: string): Action<Record<string, string>> | undefi
   return defined.get(id) as Action<Record<string, string>> | undefined;
 }
 
-/** The id prefixes of actions that only the lab has: they control its processes, or need its recording. */
+/**
+ * The id prefixes of the actions that work only when the target is the lab, because they control the lab's processes or
+ * need its recording.
+ */
 const OF_LAB = new Set(
   ['experiment', 'failover', 'fault', 'lab', 'labState', 'lecture', 'lesson', 'load'].concat(
     'member',

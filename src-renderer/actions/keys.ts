@@ -22,7 +22,9 @@ export function parseKeys(keys: string): Combination {
 
 type Pressed = Pick<KeyboardEvent, 'key' | 'ctrlKey' | 'metaKey' | 'shiftKey' | 'altKey'>;
 
-/** Whether exactly these keys are pressed. For a character that needs Shift, such as `?`, the character is enough. */
+/**
+ * Whether a key event matches the shortcut `keys` exactly. Shift is ignored for a character that needs it, such as `?`.
+ */
 export function matches(event: Pressed, keys: string, apple = isApple): boolean {
   const wanted = parseKeys(keys);
   const mod = apple ? event.metaKey : event.ctrlKey;

@@ -1,4 +1,4 @@
-/** The positions of a query in a text, and the quality of the match. */
+/** Where a search query matches a title, and how good the match is. */
 export interface Match {
   score: number;
   /** Half-open ranges of the title that matched, in order. */
@@ -11,8 +11,9 @@ const SCATTERED = 1;
 const ELSEWHERE = 2;
 
 /**
- * Finds each word of the query in the title: preferably at the start of a word, else inside a word, else as scattered
- * letters in order. A word that only matches the start of a word in `more` scores low. `null` if a word is not found.
+ * Matches a search query against a title. Each word of the query is looked for at the start of a word, then inside a
+ * word, then as scattered letters in order. Failing that, it may match the start of a word in the extra search text
+ * `more`, with a low score. Returns `null` if any word of the query is not found.
  */
 export function matchQuery(query: string, title: string, more = ''): Match | null {
   const terms = query.toLowerCase().split(/\s+/).filter(Boolean);

@@ -12,7 +12,10 @@ interface OfferExtras {
   onlyWhenSought?: boolean;
 }
 
-/** The palette's row for an action with this context, or no row while the action cannot run. */
+/**
+ * Returns an array with the command palette's row for an action in this context. The array is empty while the action
+ * cannot run.
+ */
 export function offer<C>(action: Action<C>, context: C, world: World, extras: OfferExtras = {}): Offer[] {
   if (availability(action, context, world) !== true) return [];
   const { group = 'actions', ...rest } = extras;

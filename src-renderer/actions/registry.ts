@@ -15,14 +15,14 @@ export interface Offer {
   kind: 'plain' | 'hold';
   /** Additional words by which a search finds this row. */
   words?: string;
-  /** Shows the row only after the user has typed something, because there are many similar rows. */
+  /** Whether the row is hidden until the user types something. Set it where there are many similar rows. */
   onlyWhenSought?: boolean;
   /** The node that the action concerns, for searches that begin with `@`. */
   node?: string | undefined;
   cli: string | null;
   /**
-   * The keys of rows that do less harm to the same node. The palette shows them below this row, under "Less harm to
-   * n3".
+   * Less destructive alternatives to this action: `on` is the node, and `keys` are the `key` values of the alternative
+   * rows. The palette shows those below this row, under a heading such as "Less harm to n3".
    */
   gentler?: { on: string; keys: readonly string[] };
   run: (tools: Parameters<Action['run']>[1]) => Promise<void>;
@@ -65,7 +65,7 @@ export interface KeyGroup {
   title: string;
   /** The group lists the actions whose ids begin with one of these prefixes. */
   actions?: readonly string[];
-  /** Keys that a part of the window handles itself, without an action. Each comes with its description. */
+  /** Shortcuts that a component handles itself, without an action, as pairs of keys and description. */
   parts?: readonly (readonly [keys: string, text: string])[];
 }
 

@@ -3,8 +3,8 @@ import { availability, type Action, type ActionTools } from './action.ts';
 import { toastRefusal } from './toast-refusal.ts';
 
 /**
- * Runs an action. If the host refuses it, shows the error as a toast that stays until dismissed, and also rejects, so
- * that a press-and-hold button resets.
+ * Runs an action. If the host refuses it, the error is shown as a toast that stays until dismissed. The returned
+ * promise then also rejects, so that a press-and-hold button resets.
  */
 export async function runAction<C>(action: Action<C>, context: C, tools: ActionTools): Promise<void> {
   const available = availability(action, context, tools.world);

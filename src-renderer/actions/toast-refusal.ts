@@ -11,7 +11,7 @@ export function toastRefusal(thrown: unknown, name: string): void {
   toast({ tone: 'down', icon: 'error', title: message, text: help });
 }
 
-/** Waits for the host's response and shows a refusal as a toast. Returns `false` after a refusal. */
+/** Awaits a call to the host, and returns whether it succeeded. If it fails, the error is shown as a toast. */
 export async function callOrToast(name: string, answer: Promise<unknown>): Promise<boolean> {
   try {
     await answer;

@@ -21,7 +21,10 @@ export function useToolsNow(): () => ActionTools {
   return () => ({ host, world: worldOf(host).current() });
 }
 
-/** Whether an action can run now. Renders again only when the result changes. */
+/**
+ * Returns `true` if an action can run now, or else the reason why not. The component re-renders only when that result
+ * changes.
+ */
 export function useAvailability<C>(action: Action<C>, context: C): true | string {
   const source = worldOf(useHost());
   return useSyncExternalStore(source.subscribe, () => availability(action, context, source.current()));

@@ -6,7 +6,7 @@ import { Note } from '#renderer/ui/Note.tsx';
 import styles from './ErrorBoundary.module.css';
 
 interface ErrorBoundaryProps {
-  /** What cannot be shown: "The Streams screen". */
+  /** The name of the wrapped content for the error message, such as "The Streams screen". */
   what: string;
   /** When this value changes, for example on navigation, the error is cleared and the children are rendered again. */
   resetKey?: string;

@@ -9,14 +9,17 @@ import { currentTarget, navigate, openTarget, partsOf } from '#renderer/state/ro
 import { toast } from '#renderer/ui/toasts.ts';
 import { isScreen } from './screens.tsx';
 
-/** Shows what the user opened with the desktop app: a file by a double click, or a link. */
+/**
+ * Handles the files and links that the user opens with the desktop app, for example by double-clicking a file. It
+ * renders nothing itself.
+ */
 export function OpenedFiles() {
   const host = useHost();
   const waiting = useTopic('window.value', null)?.opened ?? 0;
   useEffect(() => {
     if (waiting === 0) return;
-    // Opened files and links always refer to the lab, so switch to it first. That reloads the page, and this effect
-    // then fetches them.
+    // Opened files and links always refer to the lab, so switch the window to the lab first. The switch reloads the
+    // page, and this effect then runs again and fetches the opened items.
     if (currentTarget() !== null) openTarget(null);
     else take(host).catch((error: unknown) => toastRefusal(error, 'window.takeOpened'));
   }, [host, waiting]);

@@ -6,7 +6,7 @@ interface RefusedProps {
   reason: string;
 }
 
-/** Fills the window when the host refuses it because of a missing or old token. */
+/** The error page that fills the window if the host rejects the window's token as missing or outdated. */
 export function Refused({ reason }: RefusedProps) {
   return (
     <main className={styles.page}>

@@ -163,17 +163,18 @@ function FocusTitle({ main, path, opener }: FocusTitleProps) {
   useEffect(() => {
     const startedAt = performance.now();
     let timer: ReturnType<typeof setTimeout> | undefined;
-    // If a dialog or menu navigated here, it returns the focus to its opener when it closes. The user did not choose
-    // that focus, so the title may still take it.
+    // If the user navigated from a dialog or menu, closing it moves the focus back to the element that opened it. The
+    // user did not choose that element, so the focus may still be moved from there to the title.
     let left = opener.current;
     const poll = (): void => {
       const title = main.current?.querySelector<HTMLElement>('h1');
       const { activeElement: active } = document;
       const isLeaving = left !== null && active !== null && isInLayer(active);
       // Stop if the screen or the user has focused a control. Taking the focus away for even one frame could make that
-      // control miss a key.
+      // control miss a keystroke.
       if (!isLeaving && active !== left && active !== document.body && active !== title) return;
-      // Focus the title but keep polling, because the title can be removed when the screen replaces its first content.
+      // Focus the title but keep polling, because the screen may replace its initial content, including the title
+      // element.
       if (title && !isLeaving && active !== title) {
         title.focus();
         left = null;
@@ -185,7 +186,8 @@ function FocusTitle({ main, path, opener }: FocusTitleProps) {
       cancelAnimationFrame(frame);
       clearTimeout(timer);
     };
-    // Stop at a click, because a click outside all controls removes the focus on purpose.
+    // Stop polling when the user clicks. A click outside all controls clears the focus on purpose, and the title must
+    // not take it back.
     addEventListener('pointerdown', stop, { once: true });
     return () => {
       stop();

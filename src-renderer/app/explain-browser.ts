@@ -2,7 +2,8 @@ import { FAILURE_PARAMETER, WINDOW_FAILURES } from '#features/settings/contract/
 import { toast } from '#renderer/ui/toasts.ts';
 
 /**
- * Explains why the desktop app has opened this browser tab, if it has. Call it while the URL still has its fragment.
+ * Shows a toast with the reason if the desktop app's window failed and the app opened this browser tab instead. The
+ * reason is in the URL fragment, so call this before the fragment is removed.
  */
 export function explainBrowser(): void {
   const failure = new URLSearchParams(location.hash.slice(1)).get(FAILURE_PARAMETER);

@@ -41,7 +41,7 @@ export function liveHealth(lab: LabSnapshot | undefined): Health {
 }
 
 /**
- * Returns the content of the top bar's health indicator for a past moment, from timeline events. The meta leader is
+ * Returns the content of the top bar's health indicator for a past moment, based on timeline events. The meta leader is
  * shown only if an event names it.
  */
 export function pastHealth(past: PastCluster): Health {

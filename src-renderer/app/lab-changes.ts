@@ -16,7 +16,10 @@ export function labChanges(before: LabSnapshot, after: LabSnapshot): string[] {
   return [...nodes, ...(lost ? ['The cluster has no quorum.'] : []), ...(regained ? ['Quorum is back.'] : [])];
 }
 
-/** Describes the leaders that were elected or lost between two lists of groups, as sentences to announce. */
+/**
+ * Compares an earlier and a later list of Raft groups. Returns a sentence to announce for each leader that was elected
+ * or lost.
+ */
 export function leaderChanges(before: readonly RaftGroup[], after: readonly RaftGroup[]): string[] {
   return after.flatMap((group) => {
     const old = before.find((item) => item.id === group.id);

@@ -6,7 +6,10 @@ import { useView } from '#renderer/state/view.ts';
 const KEY = 'jetlab.theme';
 const darkWanted = () => matchMedia('(prefers-color-scheme: dark)');
 
-/** Uses the theme of the last visit until the host has sent the settings, so that the other theme does not flash. */
+/**
+ * Applies the theme that was saved at the last visit. This prevents a flash of the wrong theme before the host has sent
+ * the settings.
+ */
 export function showRememberedTheme(): void {
   showTheme(localStorage.getItem(KEY) === 'dark' ? 'dark' : localStorage.getItem(KEY) === 'light' ? 'light' : 'system');
 }

@@ -9,8 +9,8 @@ const FOCUSABLE =
   'a[href], button:not([disabled]), input:not([disabled]), select:not([disabled]), textarea:not([disabled]), [tabindex]:not([tabindex="-1"])';
 
 /**
- * Moves the focus to the next or previous region: to its link for the current page, or else to its first focusable
- * element.
+ * Moves the focus to the next or previous region of the window. Within that region it focuses the link to the current
+ * page if there is one, or else the first focusable element.
  */
 function focusNextRegion(step: 1 | -1): void {
   const regions = order
@@ -64,8 +64,8 @@ function isPlainKey(event: KeyboardEvent): boolean {
 }
 
 /**
- * Whether the user is typing. Uses the innermost target, because an editor in a shadow root shows only its host element
- * to the page.
+ * Whether a key event's target is a form field or an editor. Pass the innermost target (`composedPath()[0]`): for an
+ * editor in a shadow root, `event.target` is only the shadow host.
  */
 function isTyping(target: EventTarget | null): boolean {
   return (

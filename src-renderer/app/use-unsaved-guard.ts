@@ -11,8 +11,8 @@ export function useUnsavedGuard(host: HostClient): void {
 }
 
 /**
- * Guards unsaved work in a browser. A browser does not distinguish a reload from closing, so this also asks about work
- * that a reload would keep.
+ * Makes the browser ask for confirmation before the user leaves a page with unsaved work. A browser cannot tell a
+ * reload from closing the tab, so it also asks if the work would survive a reload.
  */
 function guardInBrowser(): () => void {
   const ask = (event: BeforeUnloadEvent): void => {

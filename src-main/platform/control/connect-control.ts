@@ -9,9 +9,12 @@ import { workspaceFiles } from '../workspace/paths.ts';
 import type { LoopbackSocket } from './loopback-socket.ts';
 import { openLine, parseFrame } from './open-line.ts';
 
-/** A client for the host of another process. Reconnects by itself, even if the host has restarted on another port. */
+/**
+ * A client for a host that runs in another process. It reconnects automatically, even if the host has restarted on
+ * another port.
+ */
 export interface ControlClient extends Host {
-  /** Returns the host's API for another target than the lab: a saved connection to other servers. */
+  /** Returns the host's API for a saved connection to servers outside the lab. */
   hostOf(target: ConnectionId): Host;
   /**
    * Adds a listener that gets `false` when the connection is lost, and `true` when it is back. After a reconnect, all

@@ -29,7 +29,7 @@ export function startControlServer(
     lastAddress: string;
     hostKind: RunFile['host'];
     version: string;
-    /** Tests set shorter limits; see limits.ts. */
+    /** Overrides the default timeouts of limits.ts. Tests use it to set shorter ones. */
     timeouts?: SocketTimeouts;
   },
 ): ControlServer {

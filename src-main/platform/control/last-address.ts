@@ -10,13 +10,13 @@ import { isSameToken } from './token.ts';
 const GOOD_MS = 10 * 60_000;
 
 /**
- * The port on which a workspace last served its pages, and in the field `recognises` a hash of the token that was valid
- * then. The token itself is not stored.
+ * What a workspace remembers of the host's last run: the port that served the pages, and a hash of that run's token
+ * (`recognises`). The token itself is not stored.
  */
 const LastAddress = z.object({ port: z.number().int().min(1).max(65_535), recognises: z.string() });
 export type LastAddress = z.infer<typeof LastAddress>;
 
-/** Reads the address of the previous start; `null` if there is none, or if it is not valid. */
+/** Reads the port and token hash of the host's previous run; `null` if the file is missing or not valid. */
 export function readLastAddress(path: string): LastAddress | null {
   try {
     return LastAddress.parse(JSON.parse(readFileSync(path, 'utf8')));

@@ -5,9 +5,9 @@ export const limits = {
    * (`protocol/long-frame.ts`).
    */
   maxFrameBytes: 1_000_000,
-  /** The most calls that may wait for their response. */
+  /** The maximum number of calls that may be waiting for a response at once. */
   maxCalls: 64,
-  /** Topics and feeds that a client can watch at once. */
+  /** The maximum number of topics and feeds that a client can watch at once. */
   maxWatches: 128,
   /** With more unsent bytes than this, topics send only their newest value, and feeds begin to drop items. */
   congestedBytes: 1_000_000,
@@ -16,7 +16,7 @@ export const limits = {
    * largest possible payload.
    */
   abandonedBytes: 200_000_000,
-  /** The most items of one feed that are queued while the client is slow. */
+  /** The maximum number of items of one feed that are queued for a slow client. */
   maxWaitingItems: 5_000,
   /** Time limit for the first frame, the hello. On a busy machine, a page needs seconds to send it. */
   helloMs: 15_000,

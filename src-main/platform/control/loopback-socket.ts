@@ -40,7 +40,8 @@ export class LoopbackSocket {
    */
   constructor(port: number, path: string, first: string) {
     const buffer = Buffer.allocUnsafe(65_536);
-    // Reads through `onread` and not through a stream, which saves each command a millisecond.
+    // Read with the `onread` option of the socket. That makes each CLI command a millisecond faster than reading a
+    // stream.
     const callback = (size: number): boolean => {
       this.#read(Buffer.from(buffer.subarray(0, size)));
       return true;

@@ -5,7 +5,7 @@ import { closeServer, listenOnLoopback } from '../pages/listen.ts';
 import { securityHeaders } from '../pages/security-headers.ts';
 import { checkSource } from './same-origin.ts';
 
-/** Opens a port for Prometheus. */
+/** Starts an HTTP server from which Prometheus scrapes the metrics that `read` returns. */
 export type ServeMetrics = (port: number, read: () => Promise<string>) => Promise<MetricsServer>;
 
 export interface MetricsServer {

@@ -4,8 +4,8 @@ import { readRunFile, SOCKET_PATH, type RunFile } from '../workspace/run-file.ts
 import { LoopbackSocket } from './loopback-socket.ts';
 
 /**
- * How long to wait for the host's welcome. On a busy machine a host needs seconds. An unused port refuses at once, so
- * it causes no wait.
+ * How long to wait for the host's welcome frame, which can take seconds on a busy machine. If nothing listens on the
+ * port, connecting fails at once without this wait.
  */
 const WELCOME_TIMEOUT_MS = 10_000;
 
@@ -36,8 +36,8 @@ export async function openLine(
 }
 
 /**
- * Computes a challenge (nonce) and the answer that the host must give to it (proof). Needed only for a run file of an
- * older version, which does not contain them.
+ * Creates a nonce, and computes the proof with which the host must answer it. Needed only if the run file is from an
+ * older Jetlab version and lacks these two values.
  */
 async function ownProof({ token }: RunFile): Promise<{ nonce: string; proof: string }> {
   const { newToken, proofOf } = await import('./token.ts');

@@ -13,11 +13,15 @@ export interface PageServer {
   server: Server;
   port: number;
   token: string;
-  /** The address of the previous start. `null` if there was none, or if this host serves no pages. */
+  /**
+   * The port and token hash of the host's previous run. `null` if there was no such run, or if this host serves no
+   * pages.
+   */
   last: LastAddress | null;
   servesPages: boolean;
   /**
-   * Passes the WebSocket upgrades that were held back while the host started to the server's current `upgrade` handler.
+   * Call this once the host is ready. WebSocket upgrade requests are held back until then, and this passes them to the
+   * server's current `upgrade` handler.
    */
   admitSockets(): void;
   close(): Promise<void>;
@@ -29,8 +33,8 @@ export interface PageServerOptions {
   /** The port to listen on. 0 means the port of the last start, or else any free port. */
   port: number;
   /**
-   * The file that keeps the port and the token's fingerprint for the next start. An open tab then finds the host again,
-   * if the port is free.
+   * The path of the file that saves the port and a hash of the token for the host's next run. With them, a browser tab
+   * that stays open can reconnect after a restart, provided the port is still free.
    */
   lastAddress: string;
 }

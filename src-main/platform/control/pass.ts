@@ -1,7 +1,9 @@
 import { createHmac, randomBytes } from 'node:crypto';
 import { isSameToken } from './token.ts';
 
-/** How long a pass is valid: the time that a browser may need to start and show the page. */
+/**
+ * How long a one-time pass in a URL is valid. It covers the time that a browser may need to start and show the page.
+ */
 const PASS_MS = 120_000;
 
 /**
@@ -20,7 +22,7 @@ export function passUrl(host: { port: number; token: string }, now = Date.now())
  */
 export class Passes {
   readonly #token: string;
-  /** Used passes, and until when they would be valid. */
+  /** Maps each pass that has been used to its expiry time. */
   readonly #used = new Map<string, number>();
 
   constructor(token: string) {

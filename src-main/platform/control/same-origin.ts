@@ -1,9 +1,11 @@
 import type { IncomingHttpHeaders } from 'node:http';
 
 /**
- * Returns why a request is refused as coming from another website, or `null` if it is allowed. The `Host` header
- * exposes DNS rebinding (another domain that resolves to 127.0.0.1), and `Origin` exposes a page of another website.
- * Node clients send no `Origin`; browsers always do for a socket.
+ * Checks that a request does not come from another website. Returns the reason to refuse it, or `null` if it is
+ * allowed.
+ *
+ * The `Host` header reveals DNS rebinding (another domain that resolves to 127.0.0.1). The `Origin` header reveals a
+ * page of another website. Node clients send no `Origin`; browsers always send it for a WebSocket.
  */
 export function checkSource(headers: IncomingHttpHeaders, port: number): string | null {
   const hosts = [`127.0.0.1:${port}`, `localhost:${port}`];

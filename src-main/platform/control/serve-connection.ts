@@ -12,7 +12,9 @@ import { Sink } from './sink.ts';
 
 type OnRefused = (error: JetlabError) => void;
 
-/** The host, typed for unchecked input. The host itself parses the input. */
+/**
+ * The host's API with loose types, so that a client's input can be passed on unchecked. The host validates the input.
+ */
 interface UntypedHost {
   call(name: string, input: unknown, gone?: AbortSignal): Promise<unknown>;
   watch(name: string, params: unknown, onValue: (value: unknown) => void, onRefused: OnRefused): () => void;
@@ -61,8 +63,8 @@ export function serveConnection(options: {
   let callsWaiting = 0;
   let isOpen = true;
   const gone = new AbortController();
-  // Lift Node's limit on listeners: each fault that this client injects adds a listener to this signal, and `jetlab
-  // try` injects many faults.
+  // Remove Node's limit on the number of listeners: each fault that this client injects adds a listener to this signal,
+  // and `jetlab try` injects many faults.
   setMaxListeners(0, gone.signal);
 
   const send = (frame: HostFrame): void => {

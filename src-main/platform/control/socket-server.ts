@@ -121,8 +121,8 @@ function converse(socket: WebSocket, options: SocketServerOptions, redeem: (pass
   };
 
   /**
-   * Sends the parts one at a time, each after the previous one has been written, so that other frames can go between
-   * them.
+   * Sends the compressed parts of a long answer, and then its frame. Each part waits until the previous one has been
+   * written, so that other frames can be sent in between.
    */
   const sendParts = async ({ parts, frame }: SplitAnswer): Promise<void> => {
     for (const part of parts) {

@@ -10,7 +10,7 @@ export function isSameToken(given: string, expected: string): boolean {
   return timingSafeEqual(fingerprint(given), fingerprint(expected));
 }
 
-/** The answer to a nonce. Only a program that has the token can compute it. */
+/** Computes the answer to a challenge (`nonce`), which proves knowledge of the token without revealing it. */
 export function proofOf(token: string, nonce: string): string {
   return createHmac('sha256', token).update(nonce).digest('hex');
 }

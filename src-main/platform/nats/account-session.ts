@@ -8,7 +8,7 @@ import { NodeConnections, type SessionOptions } from './node-connections.ts';
  * consumers.
  */
 export class AccountSession extends NodeConnections {
-  /** The address of the server that answers, and the prefix of its JetStream API if that is not `$JS.API`. */
+  /** The name of the session's first server, and the JetStream API prefix (`null` for the default, `$JS.API`). */
   readonly endpoint: { host: string; apiPrefix: string | null };
 
   constructor(options: SessionOptions) {

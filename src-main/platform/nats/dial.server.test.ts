@@ -20,8 +20,8 @@ test('closes while the server ends the connection, without an error that nobody 
   const subscription = connection.subscribe('orders');
   await connection.flush();
 
-  // After the socket's `end` event, the client library writes once more and ends the socket, which closes a moment
-  // later. Close the connection in that gap.
+  // After the socket's `end` event, the client library writes once more and ends its side of the socket. The socket is
+  // destroyed a moment later. Close the NATS connection between these two steps.
   const closed = new Promise<void>((resolve) => {
     const closeBetween = (): void => {
       expect(socket).toMatchObject({ writableEnded: true, destroyed: false });

@@ -6,10 +6,13 @@ import type { NodeName } from '#domain/lab/node.ts';
 import { isUntrusted, trustSystemAuthorities } from './authorities.ts';
 import { readInTurns } from './read-in-turns.ts';
 
-/** A server with the name that the screens show. */
+/** A server to connect to: the node name that Jetlab displays for it, and its address. */
 export interface Server {
   node: NodeName;
-  /** `host:port`, or with `ws://` or `wss://`. Several servers of one cluster are separated by commas. */
+  /**
+   * `host:port`, optionally prefixed with `ws://` or `wss://`. It can be a comma-separated list of servers of one
+   * cluster.
+   */
   address: string;
 }
 
@@ -43,8 +46,8 @@ export async function dial(
 }
 
 /**
- * Opens a WebSocket with the `ws` library. Unlike the built-in WebSocket, it accepts certificates and explains its
- * errors.
+ * Opens a WebSocket with the `ws` library, because the built-in WebSocket takes no TLS certificates and gives no reason
+ * for its errors.
  */
 async function webSocket(url: string, { tls }: Login) {
   const encrypted = url.startsWith('wss:');
@@ -57,8 +60,8 @@ async function webSocket(url: string, { tls }: Login) {
 }
 
 /**
- * Makes a connection send JetStream API requests to another prefix. The rest of Jetlab always writes `$JS.API`, so the
- * prefix of another domain is applied only here.
+ * Patches a connection so that it replaces `$JS.API` in the subjects of its requests with `prefix`, such as that of
+ * another JetStream domain. The rest of Jetlab always uses `$JS.API`.
  */
 function withApiPrefix(connection: NatsConnection, prefix: string): NatsConnection {
   const moved = (subject: string): string => withPrefix(subject, prefix);

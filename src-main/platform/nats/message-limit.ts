@@ -9,8 +9,8 @@ const KNOWN_MS = 3_000;
 const askedAt = new WeakMap<NatsConnection, number>();
 
 /**
- * The largest message that the server of a connection accepts, headers included. `null` if it is not connected. A
- * server reports this only when a connection opens, and its limit can change later. So for a large message this opens a
+ * Returns the max_payload of a connection's server, which includes headers; `null` if not connected. A server reports
+ * the limit only when a connection opens, but the limit can change later. So for a large message, this function opens a
  * new connection, and updates the limit that the client library checks.
  *
  * @param options.bytes size of the message

@@ -29,7 +29,7 @@ export interface SessionOptions {
    * accounts.
    */
   about?: string;
-  /** Extends a refusal with facts that only the owner of the session knows, such as where a limit was set. */
+  /** Adds details to an error from the server that only the session's creator knows, such as where a limit was set. */
   explain?: (refusal: JetlabError) => JetlabError;
 }
 
@@ -65,7 +65,10 @@ export class NodeConnections {
     this.#connections = options.servers.map((server) => this.#connect(server));
   }
 
-  /** Connects to the servers that have joined, and closes the connections to those that have left. */
+  /**
+   * Replaces the list of servers. Connects to the new ones, and closes the connections to those that are no longer
+   * listed.
+   */
   useServers(servers: readonly Server[]): void {
     const before = this.#connections;
     this.#options = { ...this.#options, servers };
@@ -177,12 +180,15 @@ export class NodeConnections {
     return fields;
   }
 
-  /** Adds to a refusal what the `explain` option knows about its cause. Errors from `request` are already explained. */
+  /**
+   * Passes an error from the server through the `explain` option, which adds details about its cause. `request` already
+   * does this for the errors that it throws.
+   */
   explain(refusal: JetlabError): JetlabError {
     return this.#options.explain?.(refusal) ?? refusal;
   }
 
-  /** Calls back once for each event, in the order of arrival. */
+  /** Adds a listener that is called once for each advisory, in the order of arrival. */
   onAdvisory(listener: (advisory: Advisory) => void): () => void {
     return this.#listeners.on(listener);
   }

@@ -5,7 +5,10 @@ import type { NodeName } from '#domain/lab/node.ts';
 import { dial, type Server } from './dial.ts';
 
 export interface PinnedOptions {
-  /** The server to connect to. In the lab this is its direct client port, because Jetlab's faults affect the proxy. */
+  /**
+   * The server to connect to. In the lab, the address is the server's own client port. That bypasses the proxy on which
+   * Jetlab injects network faults.
+   */
   server: Server;
   login: Login;
   /** The name of the connection in /connz. */
@@ -17,8 +20,8 @@ export interface PinnedOptions {
    */
   onChange?: ((change: Change) => void) | undefined;
   /**
-   * Called with each new connection before it is used, to subscribe. Subscriptions remain when the client library
-   * reconnects.
+   * Called with each new connection before it is used, so that the caller can set up subscriptions. The subscriptions
+   * survive when the client library reconnects.
    */
   onConnection: (connection: NatsConnection) => void;
 }

@@ -45,7 +45,7 @@ test.for([false, true])('a burst arrives whole, over many turns (after a reconne
   expect(Math.max(...turns)).toBeLessThan(MAX_IN_ONE_TURN);
 });
 
-/** Blocks the event loop, as a subscriber does that works on a message. */
+/** Blocks the event loop for `ms`, to simulate a subscriber that is processing a message. */
 function work(ms: number): void {
   Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);
 }

@@ -1,4 +1,4 @@
-/** Remembers the newest ids, to ignore events that several connections receive. */
+/** Remembers the most recent event ids, to detect duplicates when several connections receive the same event. */
 export class RecentIds {
   readonly #max: number;
   readonly #ids = new Set<string>();

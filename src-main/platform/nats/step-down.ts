@@ -20,9 +20,9 @@ const ELECTION_TIMEOUT_MS = 5_000;
 const POLL_MS = 100;
 
 /**
- * Asks the leader of a group to step down, in favour of `preferred` if given, and waits for the election. Checks that
- * the new leader is running, because the server answers "success" even if it is not. `to` is `null` if there was no
- * election within 5 s.
+ * Asks the leader of a group to step down, in favour of `preferred` if given, and waits for the election. First checks
+ * that `preferred` is running, because the server answers "success" even for a node that is down. In the result, `to`
+ * is the new leader, or `null` if there was no election within 5 s.
  *
  * @throws JetlabError `successor-not-alive`, `stepdown-impossible`, `no-leader`, `stepdown-refused`, or the errors of a
  *   request (`server-timeout`, `no-server`)

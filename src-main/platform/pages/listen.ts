@@ -3,12 +3,18 @@ import type { Server } from 'node:http';
 import { describeHolder } from '#broker/ports/index.ts';
 import { labError } from '#domain/lab/errors.ts';
 
-/** Opens a server on loopback. Returns its port. Throws `port-in-use` with the name of the program that uses it. */
+/**
+ * Makes `server` listen on loopback, and returns its port. If the port is taken, throws `port-in-use` with the name of
+ * the program that holds it.
+ */
 export function listenOnLoopback(server: Server, port: number): Promise<number> {
   return listenOn(server, '127.0.0.1', port);
 }
 
-/** Like `listenOnLoopback`, on any address. Only the page that a teacher shares with a class uses it. */
+/**
+ * Like `listenOnLoopback`, but on the address `host`. Only the page that a teacher shares with a class is served
+ * outside loopback.
+ */
 export async function listenOn(server: Server, host: string, port: number): Promise<number> {
   server.headersTimeout = 10_000;
   server.requestTimeout = 10_000;

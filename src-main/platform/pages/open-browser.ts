@@ -1,6 +1,6 @@
 import { spawn } from 'node:child_process';
 
-/** The program that opens a web address on this desktop; `null` if there is no desktop. */
+/** Returns the system command that opens a URL in the browser; `null` if the machine has no graphical desktop. */
 export function browserOpener(
   platform: NodeJS.Platform,
   env: Record<string, string | undefined>,

@@ -45,8 +45,8 @@ export interface Topic<P extends z.ZodType, V extends z.ZodType, Past extends Pa
   kind: 'topic';
   past: Past;
   /**
-   * For a topic that exists only for the lab: the fixed value to deliver when the target is a connection to other
-   * servers. Without it, nothing is delivered there.
+   * The fixed value that a lab-only topic delivers when the target is not the lab. If this is not set, the topic
+   * delivers nothing for such a target.
    */
   remoteValue?: z.output<V>;
   params: P;

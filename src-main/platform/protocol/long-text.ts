@@ -22,7 +22,10 @@ export interface SplitAnswer {
   frame: Extract<HostFrame, { t: 'answer' }>;
 }
 
-/** Splits the long text of a response from its frame. Returns `null` for a frame without a long text. */
+/**
+ * Takes a long string field out of a response frame. Returns the string in parts, and the frame without it. Returns
+ * `null` if the frame has no long string.
+ */
 export function splitAnswer(frame: HostFrame): SplitAnswer | null {
   if (frame.t !== 'answer' || frame.output === null || typeof frame.output !== 'object') return null;
   // Only one text is sent separately; a second one stays in the frame.
@@ -53,8 +56,8 @@ function partsOf(text: string): string[] {
 }
 
 /**
- * Builds frames from the messages of one connection. A frame with a long text is delivered once that text is
- * decompressed.
+ * Reassembles the host's frames from the WebSocket messages of one connection. If a long text was sent ahead of a
+ * frame, the frame is delivered after that text has been decompressed.
  */
 export class FrameReader {
   readonly #onFrame: (frame: HostFrame) => void;

@@ -7,7 +7,7 @@ import type { Host, InputOf, OutputOf } from '#features/contracts.ts';
 
 /** The size of one piece of a file. Every command that takes pieces accepts this many bytes, encoded as base64. */
 export const PIECE_BYTES = 384 * 1024;
-/** The length of one part of a text. */
+/** The maximum number of characters that `uploadText` sends in one call. */
 const PART_CHARACTERS = 400_000;
 
 /**

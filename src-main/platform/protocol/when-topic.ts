@@ -2,9 +2,9 @@ import { natsError } from '#domain/nats-errors.ts';
 import type { Host, ParamsOf, TopicName, ValueOf } from '#features/contracts.ts';
 
 /**
- * Waits for a value of a topic for which `is` returns true.
+ * Waits until a topic delivers a value that satisfies the predicate `is`.
  *
- * @param what for the error text: "200 messages on orders.new"
+ * @param what describes the awaited state in the timeout error, such as "200 messages on orders.new"
  * @throws JetlabError `server-timeout` after the time limit
  */
 export function whenTopic<K extends TopicName>(

@@ -31,9 +31,9 @@ export const ClientFrame = z.discriminatedUnion('t', [
     as: ClientActor.optional(),
     /** Asks the host to prove in its welcome that it also knows the token. */
     nonce: z.string().max(256).optional(),
-    /** This client accepts long texts compressed, in parts (`long-text.ts`). */
+    /** Whether this client accepts long texts as compressed parts (`long-text.ts`). */
     packed: z.boolean().optional(),
-    /** The faults, loads, experiments and mocks that this client starts end when its connection does. */
+    /** Whether the faults, loads, experiments and mocks that this client starts end when its connection closes. */
     ownsWork: z.boolean().optional(),
   }),
   z.object({ t: z.literal('call'), id, name, input: z.unknown(), site }),
@@ -63,7 +63,10 @@ export const HostFrame = z.discriminatedUnion('t', [
   z.object({ t: z.literal('value'), id, value: z.unknown() }),
   /** A heartbeat with the host's time. If it arrives late, the client knows that it is showing old data. */
   z.object({ t: z.literal('beat'), at: z.number() }),
-  /** Sent to a window that uses the lab of another process, when the connection to that process is lost or restored. */
+  /**
+   * Sent to a window whose lab is hosted by another process, whenever the connection to that process is lost or
+   * restored.
+   */
   z.object({ t: z.literal('reach'), isOpen: z.boolean() }),
   z.object({ t: z.literal('batch'), id, items: z.array(z.unknown()), dropped: z.number(), restarted: z.boolean() }),
 ]);

@@ -1,8 +1,9 @@
 import type { ValueSource } from './serve.ts';
 
 /**
- * Wraps a source so that it delivers nothing until the promise `reading` has resolved. Before that, its empty list
- * would wrongly suggest that there are no items. Later subscribers get their value at once.
+ * Wraps a topic's source so that it delivers nothing until its data has been loaded, that is, until `reading` resolves.
+ * Before that, the source's empty initial value would wrongly suggest that there are no items. Later subscribers get
+ * the value at once.
  */
 export function afterReading<T>(source: ValueSource<T>, reading: Promise<unknown>): ValueSource<T> {
   let isRead = false;

@@ -39,8 +39,8 @@ export class Cell<T> implements ValueSource<T> {
     for (const tap of this.#taps) tap(value, urgency);
     if (!this.isWatched) return;
     if (urgency === 'now') this.#deliver();
-    // The timer is aligned, so that all cells deliver their measurements at the same moments and a window redraws once
-    // for all of them.
+    // Fire at the next multiple of the interval. All cells then deliver their measurements at the same moments, and a
+    // window redraws once for all of them.
     else
       this.#timer ??= setTimeout(
         () => this.#deliver(),

@@ -8,13 +8,16 @@ import type { Batch, Command, Feed, Topic } from '../protocol/contract.ts';
 import type { Caller, ItemSource, Served, ValueSource } from './serve.ts';
 import '#domain/problem-texts.ts';
 
-/** An entry of the contract without its types, for a name that is known only at run time. */
+/**
+ * A command, topic or feed with its handler. It is loosely typed, because it is looked up by a name that is known only
+ * at run time.
+ */
 type Entry =
   | { spec: Command<z.ZodType, z.ZodType>; handler: (input: unknown, caller: Caller) => unknown }
   | { spec: Topic<z.ZodType, z.ZodType>; handler: (params: unknown) => ValueSource<unknown> }
   | { spec: Feed<z.ZodType, z.ZodType>; handler: (params: unknown) => ItemSource<unknown> };
 
-/** A call of a command that has succeeded or was refused. `input` is the validated input. */
+/** A finished call of a command, with its output or its error. `input` is the validated input. */
 export interface AnsweredCall {
   name: string;
   input: unknown;
@@ -29,9 +32,9 @@ export function createPartOfHost(served: Partial<Served<Contract>>, options: Hos
 }
 
 /**
- * Creates the host for callers in the same process. Every input is parsed, whoever sends it. `call` rejects, and
- * `watch` and `follow` throw, with a JetlabError. Anything else that a handler throws is a bug: it goes to `onBug` and
- * becomes `unexpected`.
+ * Creates the host's API for callers in the same process. It validates every input, whoever sends it. Errors are
+ * JetlabErrors: `call` rejects with them, and `watch` and `follow` throw them. Any other error from a handler is a bug.
+ * It is passed to `onBug`, and the caller gets the error `unexpected`.
  */
 export function createHost(
   served: Served<Contract>,

@@ -61,8 +61,8 @@ export class Router {
   }
 
   /**
-   * Returns the source of a topic's values, for listeners inside the host. Unlike a window's subscription, they do not
-   * cause more frequent polling.
+   * Returns the source of a topic's values, for use inside the host. Listen with its `tap` to avoid the more frequent
+   * polling that a subscriber causes.
    */
   source<K extends TopicName>(name: K, params: ParamsOf<K>): ValueSource<ValueOf<K>> {
     const served = this.#served[name] as { handler(params: unknown): ValueSource<ValueOf<K>> } | undefined;
@@ -70,7 +70,7 @@ export class Router {
     return served.handler(params);
   }
 
-  /** Adds a callback that runs when every service has been added. */
+  /** Adds a callback that `begin` runs, once all services have been added. */
   onBegin(start: () => void): void {
     this.#begins.push(start);
   }

@@ -27,8 +27,8 @@ export function endWithCaller({ gone }: Caller, end: () => unknown): void {
 }
 
 /**
- * How soon a new value is delivered. `now`, for a change of state: at once. `measure`, for a changed measurement: at
- * the next interval, together with any other changes in that time.
+ * How soon a new value is delivered. `now` delivers it at once, and is for a change of state. `measure` is for a
+ * changed measurement: it waits for the next delivery interval, and only the latest value is sent.
  */
 export type Urgency = 'now' | 'measure';
 
@@ -49,7 +49,7 @@ export interface ItemSource<T> {
   subscribe(deliver: (batch: Batch<T>, restarted: boolean) => void): () => void;
 }
 
-/** A command without a result returns `null`. Its handler may return nothing. */
+/** The return type of a command's handler. If the command's output is `null`, the handler may also return nothing. */
 type Answer<T> = [T] extends [null] ? null | void : T;
 
 type HandlerOf<Spec> =

@@ -43,8 +43,8 @@ export async function forEachInTurns<T>(items: Iterable<T>, work: (item: T) => v
 }
 
 /**
- * A FIFO queue of tasks that yields to the event loop between them when due, so that the host stays responsive. Use it
- * for bursts of callbacks.
+ * Runs tasks one after another, in FIFO order. After `MAX_MS` of work it yields to the event loop before the next task,
+ * so that the host stays responsive. Use it for bursts of callbacks.
  */
 export class TurnQueue {
   readonly #turns = new Turns();
@@ -65,8 +65,8 @@ export interface TurnTimer {
 }
 
 /**
- * Like `setTimeout`, but `work` runs in a turn of the event loop of its own. Use it for periodic work that takes longer
- * in a larger cluster.
+ * Like `setTimeout`, but `work` gets its own turn of the event loop, apart from other timers that are due. Use it for
+ * periodic work whose cost grows with the size of the cluster.
  */
 export function setTimeoutInTurn(work: () => void, ms: number): TurnTimer {
   let isCancelled = false;

@@ -7,7 +7,7 @@ export type TimelineAction =
   | { kind: 'lab.start' | 'lab.stop' | 'lab.reset' | 'lab.writeOwnConfig' | 'limits.write'; by: Actor }
   /** `access.restart` is a change of the access settings that needs a restart of the servers. */
   | { kind: 'access.write' | 'access.restart'; by: Actor }
-  /** Each of `changes` is a listener with its new setting: "MQTT: open". */
+  /** Each entry of `changes` names a server listener and its new setting, such as "MQTT: open". */
   | { kind: 'listener.write'; by: Actor; changes: string[] }
   | { kind: 'labState.save' | 'labState.restore' | 'labState.make'; by: Actor; name: string }
   | { kind: 'lab.resize'; by: Actor; size: LabShape }
@@ -45,13 +45,13 @@ export interface Job {
   by: Actor;
 }
 
-/** Replaces the title of a job on the timeline when the job has ended, for example to say that it failed. */
+/** How a job ended. `title` replaces the job's title on the timeline, for example to say that the job failed. */
 export interface JobOutcome {
   title: string;
   hasFailed: boolean;
 }
 
-/** Reports how an action has ended. Only the first call counts. */
+/** Callbacks that report how a user's action ended. Only the first call of either one counts. */
 export interface ActionEnd {
   done(): void;
   refused(error: unknown): void;
@@ -61,7 +61,9 @@ export interface ActionEnd {
 export interface ActionListener {
   /** Called before the action begins. Until its end is reported, the action counts as unfinished. */
   onAction(action: TimelineAction): ActionEnd;
-  /** Called before the job begins. Call the returned function with a sentence about the result when it has ended. */
+  /**
+   * Called before a job begins. When the job has ended, call the returned function with a sentence about its result.
+   */
   onJob(job: Job): (result: string, outcome?: JobOutcome) => void;
 }
 

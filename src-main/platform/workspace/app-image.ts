@@ -1,8 +1,8 @@
 import { sep } from 'node:path';
 
 /**
- * The AppImage that this program runs from; `null` if there is none. The AppImage environment variables alone are no
- * proof, because an app inherits them from the app that started it.
+ * Returns the path of the AppImage that Jetlab runs from, or `null`. The AppImage environment variables alone do not
+ * prove that Jetlab is one, because they can be inherited from the app that started Jetlab.
  */
 export function ownAppImage(
   env: Record<string, string | undefined> = process.env,

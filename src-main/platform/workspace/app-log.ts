@@ -3,7 +3,7 @@ import { maskSecrets } from '#broker/config/index.ts';
 
 export type LogSeverity = 'info' | 'warn' | 'error';
 
-/** Size limit of the log. There is one older file, so the log needs at most twice this. */
+/** The size at which the log file is rotated. One older file is kept, so the log takes at most twice this space. */
 const MAX_BYTES = 2_000_000;
 
 /**

@@ -41,7 +41,7 @@ export function openDatabase(
   return { database, damaged };
 }
 
-/** The name under which a damaged file is kept. */
+/** Returns the path to which a damaged file is renamed: its old path plus `.damaged-` and a time stamp. */
 export function damagedName(path: string, now: number): string {
   const stamp = new Date(now).toISOString().replaceAll(/[-:]/g, '').replace('.', '-');
   return `${path}.damaged-${stamp}`;

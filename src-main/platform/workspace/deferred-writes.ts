@@ -14,7 +14,7 @@ export class DeferredWrites {
   readonly #waiting = new Map<string | symbol, () => void>();
   #failure: Error | null = null;
 
-  /** Why writes are waiting; `null` if all are saved. */
+  /** The storage error that keeps writes in the queue; `null` if all writes are saved. */
   get failure(): Error | null {
     return this.#failure;
   }

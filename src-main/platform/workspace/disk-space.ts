@@ -25,8 +25,8 @@ const SYMPTOMS: ReadonlySet<ErrorCode> = new Set([
 ]);
 
 /**
- * Returns a `disk-full` error if a full disk is the likely cause of this error of the lab's servers. Otherwise returns
- * the error itself.
+ * Takes an error from the lab's servers. Returns a `disk-full` error in its place if a full disk is the likely cause,
+ * and otherwise the original error.
  */
 export function blameFullDisk(error: JetlabError, folder: string): JetlabError {
   if (!SYMPTOMS.has(error.code) || !hasNoSpace(folder)) return error;
@@ -34,7 +34,7 @@ export function blameFullDisk(error: JetlabError, folder: string): JetlabError {
   return workspaceError('disk-full', { path: folder, effect }, { cause: error });
 }
 
-/** Whether the disk of a folder is full. `false` also if the system does not report it. */
+/** Whether the disk that holds a folder is full. A disk whose free space cannot be read counts as not full. */
 export function hasNoSpace(folder: string): boolean {
   try {
     const { bavail, bfree, blocks, bsize } = statfsSync(folder);

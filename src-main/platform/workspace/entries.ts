@@ -31,7 +31,7 @@ export interface CoreEntries {
   course: string;
   /** The folder of the lectures that come with Jetlab. */
   lectures: string;
-  /** The folder of the lab states that come with Jetlab. */
+  /** The folder of the saved lab states that come with Jetlab. */
   labStates: string;
 }
 
@@ -39,13 +39,13 @@ export interface HostEntries {
   entries: CoreEntries;
   /** The folder of the built user interface; `null` if there is no build. */
   rendererDir: string | null;
-  /** The folder of the nats-server in a packaged app. */
+  /** The folder that holds the nats-server binary in a packaged app. */
   bundledDir: string | undefined;
 }
 
 /**
- * Paths of the other parts of Jetlab, for an entry file from the build (`out/main/web.js`) or from the source
- * (`src-main/web/main.ts`).
+ * Returns the paths of Jetlab's entry files and bundled folders. They are derived from the running entry file, which is
+ * either built (`out/main/web.js`) or source (`src-main/web/main.ts`).
  *
  * @param entryUrl `import.meta.url` of the entry file itself, because the build may move shared code to another folder
  */

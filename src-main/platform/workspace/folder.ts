@@ -4,8 +4,8 @@ import { workspaceError } from '#domain/workspace-errors.ts';
 import { isDiskFull } from '#domain/workspace-errors.ts';
 
 /**
- * Creates the folder if necessary, and writes a test file. Permission bits alone are not enough (read-only mounts,
- * ACLs, root). Throws `workspace-not-writable` or `disk-full`.
+ * Creates the folder if necessary, and checks that it is writable by writing a test file. Reading the permission bits
+ * would not be reliable, because of read-only mounts, ACLs and root. Throws `workspace-not-writable` or `disk-full`.
  */
 export function ensureWritableFolder(path: string): void {
   const probe = join(path, `.write-probe-${process.pid}`);

@@ -5,16 +5,14 @@ import type { HeldValues, Span } from '#features/history/model/stretches.ts';
 import { DeferredWrites } from './deferred-writes.ts';
 import { parseJson } from './state-rows.ts';
 
-/**
- * The maximum number of deleted assets that the history keeps. `MAX_CHANGES` is the maximum number of observed changes.
- */
+/** `MAX_GONE` limits how many deleted assets the history keeps, and `MAX_CHANGES` how many observed changes. */
 const MAX_GONE = 5_000;
 const MAX_CHANGES = 20_000;
 const LONGEST_MS = Math.max(...RESOLUTIONS.map((resolution) => resolution.keptMs));
 
 /**
- * A stream, consumer, bucket or node whose metrics are stored. `about` is its creation time or, for a node, its
- * version.
+ * A stream, consumer, bucket or node whose metrics are stored. `about` holds the nats-server version for a node, and
+ * the creation time for the others.
  */
 export interface KeptAsset {
   thing: string;

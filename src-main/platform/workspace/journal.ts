@@ -4,7 +4,10 @@ import { join } from 'node:path';
 import { z } from 'zod';
 import { parseJson } from './state-rows.ts';
 
-/** What a later start must know if the process ends in the middle of an operation. */
+/**
+ * What the journal records about an operation, so that Jetlab can clean up and tell the user if the process dies
+ * midway.
+ */
 const Operation = z.object({
   /** The notice for the user: what was interrupted, what may be left, and what to do. */
   notice: z.string(),
@@ -15,8 +18,8 @@ const Operation = z.object({
   /** Folders that the operation has created, the inner one first. They are deleted if they are empty. */
   folders: z.array(z.string()).optional(),
   /**
-   * The action's event on the timeline. `attempt` names the action; `started` and `done` are the event's texts before
-   * and after the action has finished.
+   * The operation's event on the timeline. `attempt` is the name of the operation. `started` is the event's text while
+   * the operation runs, and `done` its title and text afterwards.
    */
   event: z
     .object({
@@ -27,13 +30,13 @@ const Operation = z.object({
       done: z.object({ title: z.string(), text: z.string() }),
     })
     .optional(),
-  /** The stream that a restore creates. Times are milliseconds since the epoch. */
+  /** Set if the operation restores a stream. Times are milliseconds since the epoch. */
   restore: z
     .object({
       stream: z.string(),
       folder: z.string(),
       persistence: z.string(),
-      /** The sentences that say how to repeat the restore. */
+      /** Instructions for the user on how to repeat the restore. */
       retry: z.string(),
       /**
        * When the restore request was sent, and when the server accepted it. `null` before it is accepted, and again
@@ -51,7 +54,7 @@ const Stored = Operation.extend({
    * then, because a workspace has only one host at a time.
    */
   pid: z.number().nullable(),
-  /** The name of the connection; `null` for the lab. */
+  /** The name of the saved connection that the operation ran on; `null` for the lab. */
   connection: z.string().nullable(),
 });
 type Stored = z.infer<typeof Stored>;
@@ -75,7 +78,7 @@ export class Journal {
     this.#running = running;
   }
 
-  /** The same journal, for operations on the servers of a connection. */
+  /** Returns a journal that writes to the same folder, and marks its operations as running on this saved connection. */
   on(connection: string): Journal {
     return new Journal(this.#dir, this.#pid === null ? 'host' : 'command', connection, this.#running);
   }
@@ -90,9 +93,9 @@ export class Journal {
   }
 
   /**
-   * Returns the interrupted operations, after deleting their temporary files. The host gets all interrupted operations.
-   * A command gets only the operations that earlier commands ran on the same connection. An entry stays until the
-   * caller disposes of it.
+   * Returns the interrupted operations, after deleting their temporary files. In the host it returns all of them. In a
+   * `jetlab` command it returns only those that earlier commands ran on the same connection. An entry stays in the
+   * journal until the caller disposes of it.
    */
   recover(): JournalEntry[] {
     const names = attempt(() => readdirSync(this.#dir)) ?? [];
@@ -134,7 +137,7 @@ export class JournalEntry implements Disposable {
     return this.#stored;
   }
 
-  /** The notice, with the connection that it is about. */
+  /** The notice for the user. If the operation ran outside the lab, an added sentence names the connection. */
   get notice(): string {
     const { notice, connection } = this.#stored;
     return connection === null ? notice : `${notice} This concerns the connection “${connection}”, not the lab.`;

@@ -28,8 +28,8 @@ const LabSetup = z
     /** The lab's topology: the number of nodes, or its regions and edges. */
     size: LabShape,
     /**
-     * The topology that the persistent data belongs to. Set only if the lab is ephemeral, and its members have changed
-     * since the switch to ephemeral.
+     * The topology with which the lab's persistent data was written. Set only while the lab is ephemeral, and only if
+     * nodes were added or removed since it became ephemeral.
      */
     'persistent-size': z.strictObject({ size: LabShape.optional() }),
     /** The versions of nats-server that the user chose. */
@@ -57,8 +57,8 @@ const Versioned = z.object({ version: z.number() });
  */
 const DIGEST_ROW = 'setup-digest';
 /**
- * The key of a row that every version of Jetlab writes when it starts a lab. A database without it has never run this
- * lab.
+ * The key of a row that every version of Jetlab writes when it starts a lab. If the row is missing, the lab has never
+ * been started with this database.
  */
 const STARTED_ROW = 'port-base';
 
@@ -68,7 +68,7 @@ const STARTED_ROW = 'port-base';
  * to start: with a wrong topology the servers would delete streams, and with default logins any client could connect.
  */
 export class LabSetupStore {
-  /** What was repaired while opening, for the user. */
+  /** Notices for the user about what was repaired when the setup was loaded. */
   readonly notices: string[] = [];
   readonly #files: WorkspaceFiles;
   readonly #rows: StateRows;
@@ -141,8 +141,8 @@ export class LabSetupStore {
     const copy = this.#readRows();
     if (text !== null && file !== null) {
       const { version: _, ...setup } = file;
-      // The digest shows that setup.json is unchanged since it was copied to the database. Any difference then comes
-      // from an older Jetlab, which writes only to the database, so the database wins.
+      // If the digest matches, setup.json has not changed since it was copied to the database. Any difference between
+      // the two then comes from an older Jetlab, which writes only to the database, so the database wins.
       if (this.#rows.get(DIGEST_ROW) === digest(text)) return { ...setup, ...copy.valid };
       this.#keepOverwritten(copy.valid, setup);
       // A value that the file lacks is taken from the database. Jetlab never removes a value from the file, so it must

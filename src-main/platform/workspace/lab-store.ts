@@ -15,8 +15,8 @@ import { OpenLesson } from './learner-store.ts';
 import { parseJson, StateRows } from './state-rows.ts';
 
 /**
- * The last known replicas of a stream, used to show what wiping a node's data would lose while no server responds. The
- * other fields are optional, because old versions did not save them.
+ * The last known state of a stream, including its replicas. While no server responds, Jetlab uses it to show what
+ * wiping a node would lose. Fields not listed here are optional, because older versions of Jetlab did not save them.
  */
 export const SeenStream = LastKnownStream.partial().extend({
   name: z.string(),
@@ -30,7 +30,7 @@ export type SeenStream = z.infer<typeof SeenStream>;
 const Chunks = z.object({ bucket: z.string(), nuid: z.string(), subject: z.string().optional() });
 
 const shapes = {
-  /** First port of the block that the lab used last. */
+  /** The first port of the port range that the lab used last. */
   'port-base': z.number().int(),
   /** The address that Prometheus scrapes, and whether it is enabled. */
   metrics: MetricsAddress.omit({ problem: true }),
@@ -48,12 +48,15 @@ const shapes = {
   /** Messages that the user published, without the values of secret headers. */
   'publish-templates': z.array(SavedTemplate),
   'publish-history': z.array(PublishHistoryEntry),
-  /** Chunks of object stores that Jetlab must delete: of deleted objects and of unfinished uploads. */
+  /**
+   * Object store chunks that Jetlab still has to delete. `object-removals` lists those of deleted objects, and
+   * `object-uploads` those of unfinished uploads.
+   */
   'object-removals': z.array(Chunks),
   'object-uploads': z.array(Chunks),
   /**
-   * The stream that an experiment is using. It is recorded before it is created, so that it can still be deleted after
-   * a crash.
+   * The stream that an experiment is using. Jetlab stores this entry before it creates the stream, so that it can
+   * delete the stream after a crash.
    */
   'experiment-stream': z.object({ runId: z.string(), name: z.string(), stream: z.string() }).nullable(),
   /** Poison messages that Jetlab must delete. */
@@ -67,7 +70,10 @@ const shapes = {
   'open-lecture': OpenLesson.nullable(),
   /** How long each scene (section) of a lecture took in earlier runs, in milliseconds. */
   'scene-times': z.record(z.string(), z.array(z.object({ begin: z.number(), act: z.number() }))),
-  /** Active and recent faults, and nodes whose stored data was changed and that have not recovered since. */
+  /**
+   * `injections` are the active and recent faults. `touched` are the nodes whose stored data a fault has changed, and
+   * that have not recovered since.
+   */
   faults: z.object({ injections: z.array(Injection), touched: z.array(NodeName) }),
 };
 type Shapes = typeof shapes;
@@ -84,8 +90,8 @@ const SAVED_BY_USER: ReadonlySet<keyof Shapes> = new Set([
 ]);
 
 /**
- * A small key-value store in the database for what the lab remembers across restarts. Its topology and logins are in
- * `LabSetupStore` instead.
+ * A small key-value store in the database, for what the lab remembers across restarts. The lab's topology and logins
+ * are kept separately, in `LabSetupStore`.
  */
 export class LabStore {
   readonly #rows: StateRows;

@@ -24,9 +24,9 @@ export const LearnerRecord = z.object({
   doneBy: z.record(z.string(), z.enum(['you', 'jetlab'])),
   /** For each step of the lesson, the learner's answer: the id of a choice, or a number. */
   answers: z.record(z.string(), z.union([z.string(), z.number()])),
-  /** The measured values by name, in the order of measurement. */
+  /** The values that the lesson has measured, by name, in the order of measurement. */
   values: z.record(z.string(), Value),
-  /** The last results, for the teacher's overview of the class. */
+  /** The latest measurements with the learner's predictions, for the teacher's overview of the class. */
   results: z.array(
     z.object({
       label: z.string(),
@@ -46,9 +46,9 @@ export const OpenLesson = z.object({
   buckets: z.array(z.string()),
   mappings: z.array(z.string()).default([]),
   design: z.string().optional(),
-  /** How many nodes the lab had at the beginning. */
+  /** How many nodes the lab had when the lesson began. */
   nodes: z.number().int().optional(),
-  /** Nodes that were down at the beginning. */
+  /** The nodes that were down when the lesson began. */
   down: z.array(z.string()),
 });
 export type OpenLesson = z.infer<typeof OpenLesson>;
@@ -58,7 +58,10 @@ const RECORD = 'lesson/';
 const CURRENT = 'current-learner';
 const OPEN = 'open-lesson';
 
-/** Learners and their progress. One row for each learner, and one for each lesson of a learner. */
+/**
+ * Stores the learners and their progress in the database. Each learner has one row for the profile, and one row per
+ * lesson.
+ */
 export class LearnerStore {
   readonly #rows: StateRows;
 

@@ -17,7 +17,7 @@ export interface WorkspaceLock {
 export function lockWorkspace(files: WorkspaceFiles): WorkspaceLock {
   const lock = new Database(files.lock, { timeout: 0 });
   try {
-    // Uses a rollback journal, because WAL mode would let others read.
+    // Use a rollback journal, because in WAL mode other processes could still read during the exclusive transaction.
     lock.pragma('journal_mode = DELETE');
     lock.exec('BEGIN EXCLUSIVE');
   } catch (error) {

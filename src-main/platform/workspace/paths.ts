@@ -12,7 +12,8 @@ interface SystemInfo {
 const here = (): SystemInfo => ({ platform: process.platform, home: homedir() });
 
 /**
- * The workspace to use, and the path of the `jetlab.yaml` that chose it. `project` is `null` if no project chose it.
+ * The workspace to use (`dir`), and the path of the `jetlab.yaml` that it belongs to (`project`). `project` is `null`
+ * if the workspace was not found through a project.
  */
 export interface FoundWorkspace {
   dir: string;
@@ -29,7 +30,10 @@ export function findWorkspace(env: Env, folder: string = process.cwd(), system: 
   return { dir: project === null ? dir : projectWorkspace(dir, project), project };
 }
 
-/** The workspace without a project: `JETLAB_WORKSPACE`, or the platform's folder for application data. */
+/**
+ * Returns the workspace to use outside a project: `JETLAB_WORKSPACE`, or else Jetlab's folder in the platform's
+ * application data.
+ */
 export function workspaceDir(env: Env, system: SystemInfo = here()): string {
   if (env['JETLAB_WORKSPACE']) return resolve(env['JETLAB_WORKSPACE']);
   switch (system.platform) {
@@ -48,7 +52,7 @@ export interface WorkspaceFiles {
   database: string;
   lock: string;
   runFile: string;
-  /** The address where the pages were last served. */
+  /** The file that remembers the port on which the pages were last served. */
   lastAddress: string;
   hostLog: string;
   /** Configuration, logs and persistent stores of the nodes. */
@@ -72,7 +76,7 @@ export interface WorkspaceFiles {
   recordings: string;
   /** The user's designs. */
   designs: string;
-  /** Snapshots of streams from before a deletion or a purge. */
+  /** Snapshots of streams, taken before a stream was deleted or purged. */
   snapshots: string;
   /** Saved states of the whole lab. */
   labStates: string;

@@ -2,16 +2,19 @@ import { quoteFor } from '#domain/text/shell-word.ts';
 
 const NAMES = ['NODE_OPTIONS', 'NODE_EXTRA_CA_CERTS'] as const;
 
-/** Adapts this process to its system and its package. The command line and each host call it first. */
+/**
+ * Sets the shell quoting style for this operating system, and restores the Node environment variables that a packaged
+ * app removes. The command line and each host call it first.
+ */
 export function prepareProcess(): void {
   quoteFor(process.platform === 'win32' ? 'windows' : 'posix');
   restoreNodeVariables(process.env);
 }
 
 /**
- * The executable of a packaged app removes `NODE_OPTIONS` and `NODE_EXTRA_CA_CERTS` at its start, so that no code can
- * be injected into it. Its `jetlab` command passes them on with the prefix `JETLAB_`. This restores them for the
- * programs that Jetlab starts, and makes the TLS connections of this process trust the extra certificate authorities.
+ * Restores `NODE_OPTIONS` and `NODE_EXTRA_CA_CERTS` for the programs that Jetlab starts, and makes this process trust
+ * the extra certificate authorities. The packaged app's executable removes both variables at its start, to prevent code
+ * injection. So the `jetlab` command passes copies of them with the prefix `JETLAB_`.
  */
 function restoreNodeVariables(env: NodeJS.ProcessEnv): void {
   for (const name of NAMES) {

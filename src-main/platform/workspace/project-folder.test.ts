@@ -6,7 +6,9 @@ import { linkProject, PROJECT_FILE, projectWorkspace } from './project-folder.ts
 
 afterEach(() => vi.restoreAllMocks());
 
-/** Two folders `Shop` and `shop`, and the folder for user data. */
+/**
+ * Creates two project folders whose names differ only in letter case, `Shop` and `shop`, and a folder for user data.
+ */
 function twoSpellings() {
   const temp = tempFolder();
   const root = realpathSync(temp.path);

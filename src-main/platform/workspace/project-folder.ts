@@ -13,7 +13,7 @@ import {
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 
-/** The name of the file that ties a lab to a folder. */
+/** The name of the project file. A folder that has this file gets its own lab. */
 export const PROJECT_FILE = 'jetlab.yaml';
 
 /**
@@ -44,8 +44,8 @@ function isProject(file: string): boolean {
   try {
     const head = Buffer.alloc(HEAD_BYTES);
     const text = head.toString('latin1', 0, readSync(opened, head));
-    // Drops everything except ASCII, so that the beginning matches in every encoding, whatever byte order marks and
-    // zeros it has.
+    // Drop everything except printable ASCII and line ends. That removes byte order marks and the zero bytes of UTF-16,
+    // so the pattern matches in every encoding.
     return IS_PROJECT.test(text.replaceAll(/[^\n\x20-\x7e]/g, ''));
   } catch {
     return false;
@@ -64,8 +64,8 @@ export function projectWorkspace(userData: string, file: string): string {
   const folder = canonicalPath(asTyped);
   const canonical = join(projects, workspaceName(folder));
   if (existsSync(canonical)) return canonical;
-  // Looks for a workspace that was named after another spelling of the path. It is not renamed, because its secrets are
-  // stored in the keychain under its name.
+  // Look for an existing workspace that was named after another spelling of the path. Such a workspace is used without
+  // renaming it, because its secrets are stored in the keychain under its name.
   const prefixes = [folder, asTyped].map((path) => `${readableName(path)}-`.toLowerCase());
   const linked = namesIn(projects)
     .filter((name) => prefixes.some((prefix) => name.toLowerCase().startsWith(prefix)))
@@ -132,10 +132,10 @@ function mark(text: string): string {
   return (sum >>> 0).toString(16).padStart(8, '0');
 }
 
-/** The file, in the workspace of a project, that has the path of the project's `jetlab.yaml`. */
+/** The name of the file in a project's workspace that holds the path of the project's `jetlab.yaml`. */
 const LINK = 'project.json';
 
-/** Remembers to which project a workspace belongs. */
+/** Records in a workspace which project it belongs to. `file` is the path of the project's `jetlab.yaml`. */
 export function linkProject(workspace: string, file: string): void {
   if (linkedProject(workspace) === file) return;
   mkdirSync(workspace, { recursive: true, mode: 0o700 });
@@ -159,8 +159,8 @@ export function linkedProject(workspace: string): string | null {
 const ELSEWHERE = 'elsewhere.json';
 
 /**
- * Records which files of other folders count as designs, by their ids. Writing the list also notifies the watchers of
- * the designs.
+ * Saves the index of the design files that are stored outside the workspace, as a map from id to path. The index is
+ * written to the designs folder, so the watchers of that folder notice the change.
  *
  * @public for optional features
  */
@@ -174,7 +174,7 @@ export function linkDesigns(designs: string, paths: Readonly<Record<string, stri
 }
 
 /**
- * The paths of the designs in other folders, by their ids.
+ * Reads the index of the design files that are stored outside the workspace, as a map from id to path.
  *
  * @public for optional features
  */

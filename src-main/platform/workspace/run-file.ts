@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 
 /**
- * The content of the file by which the command line and other windows find the host of a workspace. The file has the
- * token of the control server, so only its owner may read it (mode 0600; on Windows the access list of the profile
- * folder does the same).
+ * The content of the run file, through which the command line and other windows find the host of a workspace. The file
+ * holds the control server's token, so only the file's owner may read it. Mode 0600 ensures that, or on Windows the
+ * access list of the profile folder.
  */
 export interface RunFile {
   pid: number;
@@ -21,7 +21,7 @@ export interface RunFile {
   servesPages: boolean;
 }
 
-/** Path of the socket on the control server. */
+/** The URL path of the control server's WebSocket. */
 export const SOCKET_PATH = '/control';
 
 /** Reads the run file; `null` if there is none, or if it is not valid. */

@@ -69,7 +69,7 @@ export class TimelineStore {
     return row === undefined ? null : (toEvents(row)[0] ?? null);
   }
 
-  /** Events with the given cause, oldest first. */
+  /** Returns the events that the event `id` caused, oldest first. */
   effectsOf(id: number): TimelineEvent[] {
     return this.#database
       .prepare<[number], Row>('SELECT * FROM timeline WHERE cause_id = ? ORDER BY at, id LIMIT 1000')
@@ -85,7 +85,10 @@ export class TimelineStore {
       .flatMap(toEvents);
   }
 
-  /** Events in the range, oldest first. If there are more than `limit`, the newest ones. `total` counts all. */
+  /**
+   * Returns the events in a time range, oldest first. If there are more than `limit`, only the newest are returned.
+   * `total` is the number of all events in the range.
+   */
   range(range: { from: number; to: number; limit: number }): { events: TimelineEvent[]; total: number } {
     const bounds = { from: range.from, to: range.to };
     const counted = this.#database
@@ -140,8 +143,8 @@ function toRow(event: NewEvent): Omit<Row, 'id'> {
 }
 
 /**
- * Parses a row into a list of one event. The list is empty if the row's text is damaged, which SQLite's own check does
- * not notice.
+ * Parses a row, and returns its event in an array for use with `flatMap`. The array is empty if the row's text is
+ * damaged, which SQLite's integrity check does not notice.
  */
 function toEvents(row: Row): TimelineEvent[] {
   const event = TimelineEvent.safeParse({

@@ -24,7 +24,7 @@ function inWindow(operation: WindowAction, icon: IconName, title: string, extras
 
 export const openLogs = inWindow('open-logs', 'folder', 'Open logs folder');
 
-/** The menu of the desktop app, by group. A browser has none of these actions. */
+/** The actions in the desktop app's menu, in groups. They are not available in a browser. */
 export const desktopMenu: readonly (readonly Action[])[] = [
   [inWindow('new-window', 'plus', 'New window', { keys: 'Mod+N' })],
   [

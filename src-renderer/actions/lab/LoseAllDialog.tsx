@@ -14,7 +14,7 @@ interface LoseAllDialogProps {
   onClose: () => void;
 }
 
-/** Lists what is lost when all streams are deleted, and asks for a confirmation word. */
+/** A dialog that lists what is lost when all streams are deleted. The user confirms by typing `word`. */
 export function LoseAllDialog({ title, word, confirmLabel, streams, after, run, onClose }: LoseAllDialogProps) {
   const messages = streams.reduce((sum, stream) => sum + stream.messages, 0);
   const size = streams.reduce((sum, stream) => sum + stream.bytes, 0);

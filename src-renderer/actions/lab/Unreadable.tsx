@@ -4,14 +4,17 @@ import type { IconName } from '#renderer/ui/Icon.tsx';
 import { ActionButton } from '../ActionButton.tsx';
 import { startAll } from './lab-actions.tsx';
 
-/** Whether the cluster responds in this phase. If it does not, an empty list means "unknown" and not "none". */
+/**
+ * Whether the cluster answers requests in this phase of the lab. In the other phases, an empty list of streams or
+ * consumers means "unknown" and not "none".
+ */
 export function isReadable(phase: LabPhase | undefined): boolean {
   return phase === 'ready' || phase === 'degraded';
 }
 
 interface UnreadableProps {
   icon: IconName;
-  /** What the list shows, with a capital letter: "Streams". */
+  /** The name of the listed items, capitalised, such as "Streams". */
   what: string;
   phase: LabPhase | undefined;
 }

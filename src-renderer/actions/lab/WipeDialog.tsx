@@ -16,7 +16,10 @@ interface WipeDialogProps {
   onClose: () => void;
 }
 
-/** Lists what a wipe deletes and what the other nodes keep, and asks for the node's name. */
+/**
+ * The dialog for wiping a node's data. It lists what is deleted and what the other nodes keep. The user confirms by
+ * typing the node's name.
+ */
 export function WipeDialog({ node, host, onClose }: WipeDialogProps) {
   const [preview, setPreview] = useState<WipePreview | null>(null);
   const [failure, setFailure] = useState<ErrorData | null>(null);

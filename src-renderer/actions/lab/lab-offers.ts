@@ -52,8 +52,8 @@ function gentlerThanKill(node: NodeName): NonNullable<Offer['gentler']> {
 }
 
 /**
- * Returns the groups for which the palette offers actions: the chosen group first, then streams, the meta group, and
- * consumers if there are few.
+ * Returns the Raft groups for which the palette offers actions. The group selected on the Cluster screen comes first,
+ * then the stream groups and the meta group. Consumer groups follow if there are at most `MAX_CONSUMER_GROUPS`.
  */
 function groupsToOffer(groups: readonly RaftGroup[]): RaftGroup[] {
   const chosen = useClusterView.getState().group;

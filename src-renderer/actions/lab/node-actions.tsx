@@ -77,7 +77,7 @@ export const pauseNode = nodeAction('pause', {
   run: ({ node }, { host }) => host.call('node.pause', { node, boundMs: useFaultBound.getState().boundMs }),
 });
 
-/** The command that pauses a node. Names the time limit only if it is not the default. */
+/** Returns the terminal command that pauses a node. It includes the time limit only if that is not the default. */
 function pauseCommand(node: NodeName, boundMs: number): string {
   if (boundMs === DEFAULT_BOUND_MS) return `jetlab pause ${node}`;
   return writeFaultCommand({ kind: 'node.pause', aim: { by: 'node', node } }, { boundMs });

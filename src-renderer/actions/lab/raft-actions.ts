@@ -8,7 +8,10 @@ import { defineAction } from '../action.ts';
 import { groupAtStart, groupName } from './group-name.ts';
 import { killNode } from './node-actions.tsx';
 
-/** What a group action acts on: `meta`, `stream/ORDERS`, `consumer/ORDERS/billing`. */
+/**
+ * The context of an action on a Raft group. `group` is an id such as `meta`, `stream/ORDERS` or
+ * `consumer/ORDERS/billing`.
+ */
 export interface OnGroup {
   group: string;
 }

@@ -5,7 +5,7 @@ import { cx } from '#renderer/ui/cx.ts';
 import styles from './Palette.module.css';
 import { PaletteBody } from './PaletteBody.tsx';
 
-/** The command palette: finds every action and screen by a few letters. */
+/** The command palette, in which the user finds any action or screen by typing a few letters. */
 export function Palette() {
   const isOpen = useView((view) => view.isPaletteOpen);
   const close = useView((view) => view.closePalette);

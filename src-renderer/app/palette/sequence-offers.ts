@@ -7,8 +7,8 @@ import { count } from '#renderer/ui/figures.ts';
 import type { ResultGroup } from './palette-results.ts';
 
 /**
- * Handles a query such as `# 1686512`: offers each stream that has this sequence. Enter shows the message, and copying
- * gives the command that reads it.
+ * Returns the palette's rows for a query such as `# 1686512`, one for each stream whose range includes that sequence.
+ * Enter shows the message. Copying a row gives the terminal command that reads the message.
  */
 export function sequenceOffers(text: string, world: World): ResultGroup[] {
   const seq = Number(text.replaceAll(/[,\s]/g, ''));

@@ -9,7 +9,10 @@ import { Note } from '#renderer/ui/Note.tsx';
 import { Select } from '#renderer/ui/Select.tsx';
 import styles from './access.module.css';
 
-/** Checks what a user may do with a subject, both against the saved rules and on a server. */
+/**
+ * A form that checks what a NATS user may do with a subject. It shows both what the saved rules say and what a server
+ * answers.
+ */
 export function AskPermission({ state }: { state: AccessState }) {
   const users = [LAB_USER, ...state.accounts.flatMap((account) => account.users.map(({ name }) => name))];
   const [chosen, setUser] = useState<string | null>(null);

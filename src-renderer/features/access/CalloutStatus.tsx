@@ -12,7 +12,10 @@ import styles from './access.module.css';
 
 const POLL_MS = 2_000;
 
-/** What the user's callout service needs, whether it is connected, and the logins that were refused. */
+/**
+ * Shows what the user's auth callout service needs in order to run, whether it is connected, and which logins were
+ * refused.
+ */
 export function CalloutStatus({ state }: { state: AccessState }) {
   const { answer: help, error } = useAnswer('access.callout', null, { again: useNow(POLL_MS) });
   return (

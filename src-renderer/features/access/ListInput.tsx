@@ -5,7 +5,10 @@ interface ListInputProps {
   label: string;
   placeholder: string;
   values: readonly string[] | undefined;
-  /** Gets `undefined` if the input is empty, which the server treats as no restriction. */
+  /**
+   * Called with the new list, or with `undefined` if the input is empty. The server treats a missing list as no
+   * restriction.
+   */
   onChange: (values: string[] | undefined) => void;
 }
 

@@ -15,7 +15,7 @@ interface LoginChoiceProps {
 
 const DAY_MS = 86_400_000;
 
-/** How clients log in, and whether the connection is encrypted. */
+/** The controls that set how clients log in, and whether their connections are encrypted. */
 export function LoginChoice({ access, state, onChange }: LoginChoiceProps) {
   const renew = useCall('access.renew');
   const now = useNow(60_000);

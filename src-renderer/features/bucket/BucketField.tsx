@@ -18,13 +18,13 @@ interface BucketFieldProps<Draft extends BucketDraft> {
   help: string | undefined;
   /** The placeholder of a text field, or the words beside a switch. */
   hint: string;
-  /** Replaces the usual control. */
+  /** Renders a custom input control instead of the default one for the option's type. */
   control?: ((ids: FieldIds) => ReactNode) | undefined;
 }
 
 /**
- * The form field for one option of a bucket. The underlying stream field determines the control, and whether the option
- * can still change.
+ * The form field for one option of a bucket. Each option maps to a field of the underlying stream's configuration. That
+ * field determines the input control, and whether the option can be changed on an existing bucket.
  */
 export function BucketField<Draft extends BucketDraft>(props: BucketFieldProps<Draft>) {
   const { form, name, layout, help, hint, control } = props;

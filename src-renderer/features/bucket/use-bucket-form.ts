@@ -15,7 +15,7 @@ import { useKept } from '#renderer/state/use-kept.ts';
 export type BucketFormState<Draft extends BucketDraft> = ReturnType<typeof useBucketForm<Draft>>;
 
 interface BucketFormOptions<Draft> {
-  /** The edited bucket; `null` for a new one. */
+  /** The current options of the bucket that is being edited; `null` for a new bucket. */
   now: Draft | null;
   /** The initial values of a new bucket, where they differ from the defaults of its kind. */
   first: Partial<Draft>;
@@ -30,13 +30,13 @@ interface BucketFormOptions<Draft> {
 interface Input<Draft> {
   edits: Partial<Draft>;
   texts: Readonly<Record<string, string>>;
-  /** The errors of texts that cannot be parsed. */
+  /** For each option, the error message if its typed text cannot be parsed, or else `null`. */
   unreadable: Readonly<Record<string, string | null>>;
 }
 
 /**
- * The options of a bucket while the user edits them. It holds only the edits, so an untouched option keeps its exact
- * value, also if another client changes it meanwhile.
+ * Holds the state of the form that creates or edits a bucket. Only the user's edits are stored. An untouched option
+ * therefore always has the server's exact value, even if another client changes it meanwhile.
  */
 export function useBucketForm<Draft extends BucketDraft>(
   kind: BucketKind<Draft>,
@@ -44,8 +44,8 @@ export function useBucketForm<Draft extends BucketDraft>(
 ) {
   const id = useId();
   const account = useAccountLimits();
-  // For an existing bucket, store the typed input under `id`, which is new on each mount. Its settings then always open
-  // with the server's values, and not with earlier input.
+  // For an existing bucket, store the typed input under `id`, which is new on each mount. The bucket's form then always
+  // opens with the server's values, and not with earlier input.
   const [{ edits, texts, unreadable }, setInput, forget] = useKept<Input<Draft>>(
     now === null ? `new ${kind.prefix}` : 'bucket settings',
     now === null ? '' : id,
@@ -84,7 +84,7 @@ export function useBucketForm<Draft extends BucketDraft>(
     forget,
     /** The id for the element around all fields. */
     id,
-    /** How many options the user must correct, once they have tried to save. */
+    /** The number of options that the user must correct. It is 0 until the user has tried to save. */
     toCorrect: isTried ? wrong : 0,
     /**
      * The error of an option. Until the user tries to save, none is shown for the field being typed in, or for an
@@ -97,9 +97,9 @@ export function useBucketForm<Draft extends BucketDraft>(
     adviceOf: (name: OptionName<Draft>) =>
       problems.filter(({ field, severity }) => field === name && severity === 'advice').map(({ text }) => text),
     /**
-     * The props of a text field. It shows `written` until the user types.
+     * Returns the props for an option's text field. The field shows `written` until the user types.
      *
-     * @param read returns the option's value, or throws `invalid-config`
+     * @param read parses the typed text into the option's value, or throws `invalid-config`
      * @param part distinguishes several fields of one option
      */
     typed: (name: OptionName<Draft>, written: string, read: (text: string) => unknown, part = '') => ({
@@ -118,7 +118,10 @@ export function useBucketForm<Draft extends BucketDraft>(
         put('unreadable', name, reason);
       },
     }),
-    /** Whether the draft can be sent. If not, all errors show and the first gets the focus. */
+    /**
+     * Validates the draft, and returns whether it can be sent. If it cannot, all errors become visible and the first
+     * invalid field gets the focus.
+     */
     isReady(): boolean {
       setTried(true);
       if (wrong > 0)

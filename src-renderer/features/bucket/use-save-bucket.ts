@@ -4,10 +4,10 @@ import { useConfirmUpdate } from '#renderer/features/config/index.ts';
 import { useHost, useWork } from '#renderer/host/index.ts';
 
 /**
- * Saves the form of a bucket, and asks first if a change cannot be undone. The caller must render the returned
- * `dialog`. `save` resolves with `undefined` if nothing was saved.
+ * Returns a `save` function for a bucket's form. Before a change that cannot be undone, it asks for confirmation. The
+ * caller must render the returned `dialog`. `save` resolves with `undefined` if nothing was saved.
  *
- * @param now the edited bucket; `null` for a new one
+ * @param now the current options of the bucket that is being edited; `null` for a new bucket
  * @param send creates or updates the bucket
  */
 export function useSaveBucket<Draft extends BucketDraft>(

@@ -13,7 +13,10 @@ interface CatchUpProgressProps {
   box: Box;
 }
 
-/** How far a replica of the chosen group is behind, and whether acks wait for it. */
+/**
+ * Shows how far a replica of the selected Raft group is behind its leader, and whether publish acks wait for that
+ * replica.
+ */
 export function CatchUpProgress({ cluster, box }: CatchUpProgressProps) {
   const late = viewCatchUp(cluster.group);
   const key = `${cluster.group?.id} ${late?.node}`;

@@ -78,7 +78,8 @@ function ClusterMenu({ cluster }: { cluster: Cluster }) {
               icon: resetLab.icon,
               danger: true,
               isDisabled: !cluster.isLive,
-              // This press deletes nothing: it opens a dialog that lists what would be lost and asks for confirmation.
+              // Selecting this item deletes nothing yet. It opens a dialog that lists what would be lost and asks for
+              // confirmation.
               onSelect: () => void runAction(resetLab, null, tools).catch(() => {}),
             },
           ],

@@ -24,7 +24,8 @@ export function ClusterScreen() {
   const [, place] = partsOf(usePath());
   const shown = useShown();
   const frame = useLabFrame();
-  // Without a recording, the topology view shows the states and leaders from the events of the timeline.
+  // For a past moment without a recording, the topology view derives node states and leaders from the timeline's
+  // events.
   if (shown !== 'live' && !lab) return frame ? <TopologyScreen lab={frame} isFromEvents /> : <NothingReported />;
   if (!lab) return <WaitingScreen />;
   switch (lab.phase) {
@@ -97,7 +98,7 @@ function OffScreen({ lab }: { lab: LabSnapshot }) {
   );
 }
 
-/** The replay of the last election of the chosen group. */
+/** Replays the last election of the selected Raft group. */
 function ElectionView({ lab }: { lab: LabSnapshot }) {
   const cluster = useCluster(lab);
   return (

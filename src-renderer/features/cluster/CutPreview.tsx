@@ -6,7 +6,7 @@ import type { Point } from './topology/boxes.ts';
 
 interface CutPreviewProps {
   drawn: { from: Point; to: Point };
-  /** Describes which links will be cut when the pointer is released; `null` while the line crosses no link. */
+  /** The label that says which links will be cut when the user ends the drag; `null` while the line crosses no link. */
   words: string | null;
   width: number;
   height: number;

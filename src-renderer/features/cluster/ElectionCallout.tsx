@@ -21,8 +21,8 @@ export function ElectionCallout({ cluster, box }: ElectionCalloutProps) {
   const events = useTimeline((state) => state.log.events);
   const [hidden, hide] = useState<number | null>(null);
   const viewed = viewElection(cluster.group, events, cluster.now);
-  // In a past moment without a recording, show no callout if no event mentions the leader. The leader is then only
-  // unknown, which does not mean that the group had none.
+  // For a past moment without a recording, hide the "no leader" message unless an event says when the leader was lost.
+  // Without such an event, the group may well have had a leader.
   const isGuess = !cluster.hasFigures && viewed?.at === 'electing' && viewed.since === null;
   const callout = isGuess ? null : viewed;
   if (!callout || (callout.at === 'elected' && callout.eventId === hidden)) return null;
@@ -110,8 +110,8 @@ function rowsOf(callout: Callout, now: number): [name: string, value: string, to
 }
 
 /**
- * The callout's text on one line, for a topology view with little height. It leaves out how long publishers waited,
- * which the load panel beside it shows.
+ * Returns the election message as one line, for a topology view with little height. It omits how long publishers
+ * waited, because the load panel shows that.
  */
 function stripOf(callout: Callout, now: number): string {
   switch (callout.at) {

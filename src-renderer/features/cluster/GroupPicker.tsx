@@ -15,7 +15,7 @@ interface GroupPickerProps {
   chosen: RaftGroup | null;
 }
 
-/** The maximum number of groups that the list shows. Typing finds the others. */
+/** The maximum number of Raft groups that the list shows at once. The user finds the others by typing. */
 const MAX_SHOWN = 80;
 
 /** Chooses the Raft group whose roles the topology view shows. Typing searches the list. */

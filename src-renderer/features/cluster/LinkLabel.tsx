@@ -13,7 +13,10 @@ interface LinkLabelProps {
   link: { id: string; from: string; to: string };
   at: Point;
   view: LinkView;
-  /** Set when there are many links. The label then shows only its icon, unless the link is cut or has a fault. */
+  /**
+   * Whether the label shows only its icon, to save space when there are many links. A link that is cut or has a fault
+   * keeps its text.
+   */
   isBrief: boolean;
   isSelected: boolean;
   isTabStop: boolean;

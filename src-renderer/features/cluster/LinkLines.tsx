@@ -13,7 +13,10 @@ interface LinkLinesProps {
   height: number;
 }
 
-/** The space, in px, between a link's label and the short crossbars that end a cut line on both sides of it. */
+/**
+ * A cut link is drawn with a gap around its label and a short crossbar at each end of the gap. This is the distance
+ * between label and crossbar, in px.
+ */
 const BESIDE = 9;
 const LABEL_HEIGHT = 24;
 

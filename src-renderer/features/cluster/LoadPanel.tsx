@@ -23,7 +23,7 @@ import type { Cluster } from './use-cluster.ts';
 
 interface LoadPanelProps {
   box: Box;
-  /** The stream of the chosen group, preselected for a new load. */
+  /** The stream of the selected Raft group. It is preselected when the user starts a new publish load. */
   stream: string | null;
   cluster: Pick<Cluster, 'isLive' | 'hasFigures'>;
 }
@@ -166,7 +166,7 @@ interface ActionIconProps<C> {
   context: C;
 }
 
-/** An action as a small square button; its title is the button's name. */
+/** A small square icon button for an action. The action's title is its accessible name. */
 function ActionIcon<C>({ action, context }: ActionIconProps<C>) {
   const tools = useToolsNow();
   const available = useAvailability(action, context);

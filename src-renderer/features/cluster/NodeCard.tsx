@@ -41,8 +41,8 @@ export function NodeCard({ ref, node, box, cluster, history, isRoom, isSelected,
     : unknownNode;
   const member = cluster.group?.members.find((m) => m.node === node.name);
   const isGone = view.presence === 'gone';
-  // Raft reports a node that is cut off as `offline`, although it runs. Leave that role out of the card's accessible
-  // name, which names the cut instead.
+  // Raft reports a node behind a cut link as `offline`, although it is running. In that case the card's accessible name
+  // mentions the cut link instead of that role.
   const isMissing =
     member?.role === 'offline' && isCutOff(node.name, cluster.group?.leader ?? null, cluster.links, cluster.faults);
   const marks = markNode(node.name, cluster.links, cluster.faults);

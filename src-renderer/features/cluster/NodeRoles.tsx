@@ -14,7 +14,9 @@ interface NodeRolesProps {
   cluster: Cluster;
 }
 
-/** The groups that the node leads or follows. For a node that is down, the groups that it was leading. */
+/**
+ * Shows the Raft groups that the node leads or follows. For a node that is down, shows the groups that it was leading.
+ */
 export function NodeRoles({ node, view, cluster }: NodeRolesProps) {
   if (view.presence === 'gone') return <LastRole node={node} cluster={cluster} />;
   const chips = roleChips(cluster.groups, node.name, cluster.group?.id ?? null, (group) =>

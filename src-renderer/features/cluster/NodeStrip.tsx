@@ -20,15 +20,18 @@ import type { ShownNode } from './shown-cluster.ts';
 interface NodeStripProps {
   node: ShownNode;
   isGone: boolean;
-  /** The node cannot reach at least one other node. */
+  /**
+   * Whether a network fault cuts this node off from all or some other nodes. Being cut off only from a fully isolated
+   * node does not count.
+   */
   isIsolated: boolean;
   /** Whether the node can be replaced. That is not possible in a lab with a single server or with several sites. */
   isReplaceable: boolean;
 }
 
 /**
- * The row of action buttons on a node's card. Kill is on the far right and must be held down. After a kill, Log takes
- * its position, so that the pointer is never over another destructive action.
+ * The row of action buttons on a node's card. The Kill button is on the far right and must be held down. After a kill,
+ * the Log button takes that position, so that the pointer does not end up over another destructive action.
  */
 export function NodeStrip({ node, isGone, isIsolated, isReplaceable }: NodeStripProps) {
   const openNode = useClusterView((state) => state.openNode);

@@ -19,8 +19,8 @@ interface ProjectorGroupProps {
 }
 
 /**
- * Shows the name of the chosen Raft group, in place of the Raft table in projector mode. A running change of members is
- * named below it.
+ * Shows the name of the selected Raft group in projector mode, where it replaces the Raft table. A change of cluster
+ * membership that is in progress is shown below the name.
  */
 export function ProjectorGroup({ cluster: { group }, operation, box }: ProjectorGroupProps) {
   const shown = group === null || group.kind === 'meta' ? null : { label: group.label, ...describeGroup(group) };

@@ -4,8 +4,8 @@ import type { ProjectorLabel } from './projector-view.ts';
 import styles from './Room.module.css';
 
 /**
- * A node's card in projector mode: only its name and one word. The leader's card is filled with the text colour, so
- * that it stands out.
+ * A node's card in projector mode. It shows only the node's name and one word for its state or role. The leader's card
+ * has inverted colours, so that it stands out.
  */
 export function ProjectorFace({ name, word, isLeader }: { name: string; word: ProjectorLabel; isLeader: boolean }) {
   return (

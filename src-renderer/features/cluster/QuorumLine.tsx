@@ -3,7 +3,10 @@ import { Icon } from '#renderer/ui/Icon.tsx';
 import styles from './Legend.module.css';
 import type { Cluster } from './use-cluster.ts';
 
-/** Reports a lost quorum in place of the legend, so that the message covers nothing and no node has to move. */
+/**
+ * The message about a lost quorum. It takes the place of the topology view's legend, so that it covers nothing and no
+ * node card has to move.
+ */
 export function QuorumLine({ cluster: { lab, groups }, inset }: { cluster: Cluster; inset: number }) {
   const up = lab.nodes.filter((n) => n.state.at === 'ready' || n.state.at === 'joining').length;
   const lost = groups.filter((g) => !g.quorum.held).length;

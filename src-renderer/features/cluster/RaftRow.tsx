@@ -12,7 +12,7 @@ interface RaftRowProps {
   group: RaftGroup;
   index: number;
   nodes: readonly string[];
-  /** Nodes that are cut from all others, or from the leader. */
+  /** The nodes that a network fault has cut off from all other nodes, or from this group's leader. */
   cutOff: readonly string[];
   isChosen: boolean;
   onChoose: () => void;

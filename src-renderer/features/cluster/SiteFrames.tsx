@@ -2,7 +2,7 @@ import { cx } from '#renderer/ui/cx.ts';
 import styles from './SiteFrames.module.css';
 import type { SiteFrame } from './topology/boxes.ts';
 
-/** The regions and edges of the lab, drawn around their nodes. */
+/** Draws a frame around the nodes of each region and edge of the lab. */
 export function SiteFrames({ frames }: { frames: readonly SiteFrame[] }) {
   return frames.map(({ site, x, y, width, height }) => (
     <section

@@ -33,8 +33,8 @@ export function TopologyScreen({ lab, isFromEvents = false }: TopologyScreenProp
   const cluster = useCluster(lab, isFromEvents);
   useRttRecorder();
   const isInspectorOpen = useView((state) => state.isInspectorOpen);
-  // Use the reduced slide layout only in the audience window of a lecture. A lesson in projector mode keeps the table
-  // of programs, because the buttons for the programs are in that table.
+  // Only a lecture's audience window replaces the table of programs with a list of names. A lesson in projector mode
+  // keeps the table, because it has the buttons that control the programs.
   const isSlide = useIsProjected() && document.documentElement.hasAttribute('data-audience');
   return (
     <div className="fill-row">
@@ -52,8 +52,8 @@ export function TopologyScreen({ lab, isFromEvents = false }: TopologyScreenProp
 }
 
 /**
- * Projector mode: shows only the names of the connected programs, instead of their table. Their trips are reported in
- * captions.
+ * Lists the names of the connected programs. It replaces the table of programs in a lecture's audience window, where
+ * captions report the programs' trips.
  */
 function ProjectorPrograms() {
   const programs = (useTopic('program.list', null) ?? []).filter(({ nodes }) => nodes.length > 0);

@@ -23,7 +23,7 @@ export type Callout =
   | { at: 'electing'; group: string; since: number | null }
   | { at: 'no-quorum'; group: string; online: number; needed: number; since: number | null };
 
-/** The callout shows an election for this long. */
+/** How long after an election the topology view keeps showing the message about it. */
 const NEWS_MS = 5 * 60_000;
 /** A period without acks is attributed to an election if it ends at most this long after the election. */
 const GAP_SLACK_MS = 3_000;
@@ -63,8 +63,8 @@ export function viewElection(group: RaftGroup | null, events: readonly TimelineE
 }
 
 /**
- * Whether the event leaves groups without a leader. In lame duck mode a node hands over first, so its groups always
- * have one.
+ * Whether an event takes a node away suddenly, so that the Raft groups it led have no leader until an election. Lame
+ * duck mode does not count, because the node hands over its leadership first.
  */
 function takesLeader({ kind }: TimelineEvent): boolean {
   const operation = operationOfEvent(kind);

@@ -8,7 +8,10 @@ export interface JoinScope {
   id: string;
   label: string;
   detail?: string;
-  /** How the servers react to such a fault; empty if there is nothing surprising. */
+  /**
+   * A note for the user on how the servers react to a fault on these connections; empty if the reaction is
+   * unsurprising.
+   */
   note: string;
   target: LinkTarget;
 }

@@ -9,7 +9,8 @@ import { useTimeline } from '#renderer/state/timeline.ts';
 
 /**
  * Returns the nodes and links to draw for a past moment that has no recorded snapshot; `null` if there are none.
- * Normally they are those of the live lab. For an imported recording, they are derived from the recording's events.
+ * Normally the live lab's nodes and links are used. For an imported recording, they are derived from the recording's
+ * events.
  */
 export function useLabFrame(): LabSnapshot | null {
   const live = useLiveTopic('lab.snapshot', null) ?? null;

@@ -20,7 +20,7 @@ export interface LinkView {
   sentence: string;
 }
 
-/** A round trip: "0.3 ms", or "< 0.1 ms" instead of a rounded zero. */
+/** Formats a round-trip time, such as "0.3 ms". A time that would round to zero gives "< 0.1 ms". */
 export function formatRtt(ms: number | null): string {
   return ms !== null && ms < 0.05 ? '< 0.1 ms' : latency(ms);
 }
@@ -162,7 +162,10 @@ function cut(label: string, sentence: string): LinkView {
   return { shape: 'cut', tone: 'cut', icon: 'cut', label, figure: false, sentence };
 }
 
-/** The nodes without a route: "n3 has no route to n1 and n2.", "n1 and n3 have no route."; empty when all routes are up. */
+/**
+ * Describes the links that have no route, such as "n3 has no route to n1 and n2." or "n1 and n3 have no route." Returns
+ * an empty string if `without` is empty.
+ */
 export function formatApart(without: readonly Pick<LinkSnapshot, 'from' | 'to'>[]): string {
   const [first] = without;
   if (!first) return '';
@@ -177,8 +180,8 @@ export function formatApart(without: readonly Pick<LinkSnapshot, 'from' | 'to'>[
 }
 
 /**
- * Returns the view of a link that passes data, but delayed or throttled. The label shows what the fault adds, and the
- * sentence what the servers report.
+ * Returns how to draw a link that a fault delays or throttles. The label names the fault's effect. The sentence adds
+ * the round-trip time that the servers report, or says that they have no route.
  */
 function delayed(mark: LinkMark, link: Connection): LinkView {
   const hasRoute = link.route !== 'none';

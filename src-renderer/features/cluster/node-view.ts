@@ -6,14 +6,19 @@ import { ago, lasting } from '#renderer/ui/times.ts';
 export type Tone = 'ok' | 'late' | 'down' | 'cut' | 'fault' | 'accent' | 'plain';
 
 export interface NodeView {
-  /** `process`: a process exists, even if it is paused. `gone`: there is none, and the card has a dashed frame. */
+  /**
+   * Whether the node has an operating system process. A paused node has one. With `gone`, the node's card gets a dashed
+   * frame.
+   */
   presence: 'process' | 'gone';
   word: string;
   icon: IconName;
   tone: Tone;
   /** Caption and value at the right of the card's head. */
   aside: { caption: string; value: string };
-  /** What the server is waiting for; `null` if that is not known. */
+  /**
+   * A note on the node's state, such as what the server is waiting for or when a pause ends; `null` if there is none.
+   */
   detail: string | null;
 }
 
@@ -129,7 +134,7 @@ export function byWhom(actor: Actor | null): string {
   }
 }
 
-/** "signal SIGKILL", "exit code 1", or "exit code unknown". */
+/** Formats how a process exited: "signal SIGKILL", "exit code 1", or "exit code unknown". */
 export function formatExit(exit: { exitCode: number | null; signal: string | null }): string {
   if (exit.signal !== null) return `signal ${exit.signal}`;
   return exit.exitCode === null ? 'exit code unknown' : `exit code ${exit.exitCode}`;
@@ -205,7 +210,10 @@ function describeStopped(name: string, state: NodeState & { at: 'stopped' }): No
   };
 }
 
-/** What happened to a node and who did it, short enough for a card: it has room for about 20 letters. */
+/**
+ * Appends to `what` who did it, as in "Killed by CLI". The result must fit on a node's card, which has room for about
+ * 20 letters.
+ */
 function formatCaption(what: string, actor: Actor | null): string {
   if (actor === 'cli') return `${what} by CLI`;
   return actor === 'assistant' ? `${what} by assistant` : what + byWhom(actor);

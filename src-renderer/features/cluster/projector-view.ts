@@ -20,8 +20,8 @@ const ROLES: Partial<Record<RaftMember['role'], ProjectorLabel>> = {
 };
 
 /**
- * Chooses the one word to show for a node: a problem of its process, else a fault on the node, else its role in the
- * group.
+ * Chooses the one word to show for a node: the state of its process if that is not healthy, else a fault on the node,
+ * else its role in the shown Raft group.
  *
  * @param member `none` if the shown group has no replica on this node
  */
@@ -39,8 +39,9 @@ export function projectorLabel(
 const GAP_SHOWN_MS = 8_000;
 
 /**
- * Returns the single figure of projector mode: how long publishers are waiting or have just waited, otherwise their ack
- * rate. `null` without a load.
+ * Returns the one number about the load that projector mode shows. During and shortly after a period without acks, it
+ * is that period's length. Otherwise it is the ack rate, or the total of acks once the load has ended. `null` without a
+ * load.
  */
 export function projectorFigure(
   load: LoadStatus | undefined,

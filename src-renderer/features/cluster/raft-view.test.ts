@@ -20,7 +20,10 @@ const member = (node: string, role: RaftMember['role'], over: Partial<RaftMember
   ...over,
 });
 
-/** A group of three; `roles` such as "L F O": leader, follower, offline, catching up (C), unknown (U). */
+/**
+ * Builds a Raft group of three nodes. `roles` has a letter per node, such as "L F O": leader (L), follower (F), offline
+ * (O), catching up (C) or unknown (U).
+ */
 function group(id: string, roles: string, over: Partial<RaftGroup> = {}): RaftGroup {
   const names: Record<string, RaftMember['role']> = {
     L: 'leader',

@@ -105,13 +105,19 @@ export function formatMember(member: RaftMember | undefined): string {
   }
 }
 
-/** The short figure next to the arrow of a member that catches up: "94%", or how many messages are missing. */
+/**
+ * Returns the short figure shown for a member that is catching up: its progress, such as "94%", or else how many
+ * messages it lacks.
+ */
 export function catchUpFigure(member: RaftMember): string {
   if (member.percent !== null) return percent(Math.floor(member.percent));
   return member.behind === null ? '' : compactCount(member.behind);
 }
 
-/** The live members other than the leader, which can lead after a step-down. */
+/**
+ * Returns the nodes that can take over if the group's leader steps down: its followers, including those that are
+ * catching up.
+ */
 export function successors(group: RaftGroup): string[] {
   return group.members
     .filter((m) => m.node !== group.leader && (m.role === 'follower' || m.role === 'catching-up'))

@@ -1,7 +1,7 @@
 import type { RaftGroup, RaftMember } from '#domain/lab/raft.ts';
 import { count, percent } from '#renderer/ui/figures.ts';
 
-/** One chip on a node card. Consumers are only counted; streams are named. */
+/** A small label on a node's card that shows a Raft role. It can name a stream, but consumers are only counted. */
 export interface RoleChip {
   id: string;
   role: 'leader' | 'follower' | 'late' | 'cut';

@@ -17,7 +17,7 @@ import { useIsProjected } from './use-is-projected.ts';
 
 export interface Cluster extends ShownCluster {
   lab: LabSnapshot;
-  /** The group whose roles the topology view shows. */
+  /** The Raft group whose roles the topology view shows. */
   group: RaftGroup | null;
   /** The faults that are active at the time selected on the timeline, oldest first. */
   faults: Injection[];
@@ -83,8 +83,8 @@ function useGroupOf(groups: readonly RaftGroup[]): RaftGroup | null {
   const chosen = useClusterView((state) => state.group);
   const loaded = useTopicPart('load.status', null, (load) => (load && load.at !== 'idle' ? load.plan.stream : null));
   const isProjected = useIsProjected();
-  // In projector mode, show no group while the stream that a lecture has selected does not exist yet. The usual
-  // fallback would show the audience one of the presenter's own streams.
+  // In projector mode, show no group if the selected one does not exist, as when a lecture has not yet created its
+  // stream. The usual fallback would show the audience one of the presenter's own streams.
   if (isProjected && chosen !== null) return groups.find(({ id }) => id === chosen) ?? null;
   return shownGroup(groups, chosen, loaded);
 }

@@ -28,7 +28,7 @@ interface CutDrag {
   };
 }
 
-/** Shorter drags do not draw a line. In px. */
+/** The minimum length of a drag that draws a line, in px. */
 const MIN_DRAG_PX = 8;
 
 /** Lets the user draw a line across links to cut them. Esc cancels, and a line that crosses no link does nothing. */
@@ -79,7 +79,10 @@ export function useCutDrag({ lines, links, joins, nodes, isOff }: CutDragInput):
   };
 }
 
-/** The pointer's position in the pixels of the topology view, which projector mode scales. */
+/**
+ * Converts the pointer's position to the topology view's own coordinates, undoing any scaling such as that of projector
+ * mode.
+ */
 function pointOn({ clientX, clientY, currentTarget }: PointerEvent<HTMLElement>): Point {
   const box = currentTarget.getBoundingClientRect();
   const scale = box.width / Math.max(1, currentTarget.offsetWidth);

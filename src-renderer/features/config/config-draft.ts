@@ -14,8 +14,8 @@ export function withField(config: Config, name: string, value: unknown): Config 
 }
 
 /**
- * Returns a field's effective value: the server's default if the field is absent, and -1 for 0 where both mean "no
- * limit".
+ * Returns a field's effective value. An absent field has the server's default. In a field where both 0 and -1 mean "no
+ * limit", 0 becomes -1.
  */
 export function effective(field: AnyField, config: Config): unknown {
   const value = own(config, field.name);

@@ -4,7 +4,7 @@ import { problemId, type FormProblem } from './problem.ts';
 
 /** A configuration while it is edited, and the user's progress in the form. */
 export interface DraftState<Step extends string> {
-  /** `false` until the user has chosen how to start. */
+  /** Whether the user has chosen a starting point for the form, such as a template. */
   hasBegun: boolean;
   config: Config;
   /** The configuration that the form started with. Changed fields are marked by comparing with it. */
@@ -13,7 +13,7 @@ export interface DraftState<Step extends string> {
   visited: ReadonlySet<Step>;
   /** The configuration at the start of the current step. The code panel marks the changes since then. */
   atStep: Config;
-  /** Fields that the user has visited. Only their errors are shown. */
+  /** The fields that the user has visited. The form shows errors only for these fields. */
   touched: ReadonlySet<string>;
   /** The error for each typed text that cannot be parsed, by the path of its field. */
   unreadable: Readonly<Record<string, string>>;
@@ -28,7 +28,10 @@ export interface DraftState<Step extends string> {
   setUnreadable: (path: string, text: string | null) => void;
   touch: (...names: string[]) => void;
   go: (step: Step) => void;
-  /** Applies a remedy for a problem. An empty patch dismisses the advice. */
+  /**
+   * Applies a remedy for a problem by setting the fields in `patch`. An empty patch changes nothing and dismisses the
+   * problem.
+   */
   takeWay: (problem: FormProblem, patch: Readonly<Record<string, unknown>>) => void;
   clear: () => void;
 }

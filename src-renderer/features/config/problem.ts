@@ -3,13 +3,16 @@ export interface FormProblem {
   field: string;
   /** An error prevents submitting the form. Advice does not. */
   severity: 'error' | 'advice';
-  /** The server's own code for the refusal. */
+  /** The JetStream error code with which the server would refuse this value. */
   code?: number | undefined;
   /** The id of the advice rule. Errors have none. */
   rule?: string | undefined;
   title?: string | undefined;
   text: string;
-  /** The remedies, each applied with one click. An empty patch keeps the current choice. */
+  /**
+   * The remedies, each of which the user can apply with one click. `patch` has the field values to set. An empty patch
+   * means that the user keeps the current value.
+   */
   ways?: readonly { label: string; patch: Readonly<Record<string, unknown>> }[] | undefined;
 }
 

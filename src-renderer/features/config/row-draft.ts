@@ -3,7 +3,7 @@ import type { DraftState } from './draft-store.ts';
 import type { FieldRowDraft } from './fields/FieldRow.tsx';
 import { problemId, type FormProblem } from './problem.ts';
 
-/** Converts typed texts that cannot be parsed to problems of their fields. */
+/** Converts the parse errors of typed input, keyed by path, to form problems of the fields that they belong to. */
 export function unreadableProblems(unreadable: Readonly<Record<string, string>>): FormProblem[] {
   return Object.entries(unreadable).map(([path, text]) => ({
     field: path.split('.')[0] ?? path,

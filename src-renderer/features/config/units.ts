@@ -30,7 +30,7 @@ const BITS: readonly Unit[] = [
 ];
 const PLAIN: NumberUnits = { units: [{ id: '', label: '', factor: 1 }], preferred: '' };
 
-/** The default unit by field name, for fields that need a different default than other durations or sizes. */
+/** The preferred unit for specific fields, by field name. It overrides the default unit for durations or sizes. */
 const usual: Record<string, string> = {
   max_age: 'd',
   max_msg_size: 'MiB',

@@ -7,7 +7,10 @@ import { ConfirmDialog } from '#renderer/ui/ConfirmDialog.tsx';
 
 const HOUR_MS = 3_600_000;
 
-/** The dialog that allows changes on servers outside the lab. By default, they become read-only again after an hour. */
+/**
+ * The dialog in which the user allows Jetlab to make changes through a read-only connection. By default, the connection
+ * becomes read-only again after an hour.
+ */
 export function AllowChangesDialog({ id, label, onClose }: Pick<Connection, 'id' | 'label'> & { onClose: () => void }) {
   const host = useHost();
   const [isShort, setShort] = useState(true);

@@ -19,7 +19,7 @@ const OPTIONS = ([null, ...CONNECTION_COLOURS] as const).map((colour) => {
   return { id: colour ?? ('none' as const), label, content };
 });
 
-/** Selects the colour that marks every window of a connection. */
+/** A dropdown for a connection's colour, which marks every window that shows this connection. */
 export function ColourSelect({ value, onChange, 'aria-invalid': _, ...ids }: ColourSelectProps) {
   return (
     <Select

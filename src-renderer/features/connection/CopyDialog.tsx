@@ -26,7 +26,7 @@ const LIMITS = [
 
 interface CopyDialogProps {
   from: ConnectionId;
-  /** `null` copies the whole account. */
+  /** The name of the stream to copy; `null` to copy all streams of the account. */
   stream: string | null;
   onClose: () => void;
 }

@@ -8,8 +8,8 @@ import styles from './ClusterList.module.css';
 const WORDS = { running: 'Copied', done: 'Copied', failed: 'Failed after', cancelled: 'Cancelled after' };
 
 /**
- * Shows what was copied into the lab, and what was not copied and why. It shows the total, and a result for each stream
- * if a whole account is copied.
+ * Shows the progress of a copy into the lab: the total copied, and anything that was not copied, with the reason. If a
+ * whole account is copied, it also shows a result for each stream.
  */
 export function CopyProgress({ job: { at, streams, error } }: { job: CopyJob }) {
   const sum = copiedSum(streams);

@@ -23,7 +23,7 @@ const RESULTS: Record<DiagnosisStep['result'], { icon: IconName; word: string }>
   skipped: { icon: 'minus', word: 'not tested' },
 };
 
-/** The steps of a connection test, and the cause and remedy if one failed. */
+/** Shows the steps of a connection test. If a step failed, it also shows the cause and the remedy. */
 export function DiagnosisView({ diagnosis: { works, servers } }: { diagnosis: Diagnosis }) {
   return (
     <>

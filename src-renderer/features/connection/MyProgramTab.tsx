@@ -19,7 +19,10 @@ import styles from './ConnectionsScreen.module.css';
 import { NodeAddresses } from './NodeAddresses.tsx';
 import { Snippets } from './Snippets.tsx';
 
-/** What a program needs in order to reach the lab: addresses, a login, and a sample in each language. */
+/**
+ * The tab that shows what a user's program needs to reach the lab: addresses, a login, and sample code in each
+ * language.
+ */
 export function MyProgramTab() {
   const lab = useTopic('lab.snapshot', null);
   if (lab) return <Addresses lab={lab} />;

@@ -3,7 +3,7 @@ import { Input } from '#renderer/ui/Input.tsx';
 import { TextArea } from '#renderer/ui/TextArea.tsx';
 
 interface SecretInputProps extends FieldIds {
-  /** Whether to show a multi-line input, as credentials need. */
+  /** Whether the input has several lines, which the content of a credentials file needs. */
   isLong: boolean;
   value: string;
   onChange: (value: string) => void;
@@ -11,7 +11,7 @@ interface SecretInputProps extends FieldIds {
   autoFocus?: boolean;
 }
 
-/** An input for a password, a token or a key, which the browser does not remember. */
+/** An input for a password, a token or a key. The browser does not save what is typed into it. */
 export function SecretInput({ isLong, ...rest }: SecretInputProps) {
   return isLong ? (
     <TextArea {...rest} rows={5} />

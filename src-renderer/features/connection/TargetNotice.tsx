@@ -19,8 +19,8 @@ export function TargetNotice() {
   const connection = target?.kind === 'remote' ? target.connection : null;
   const isAsked = useRef(false);
   useEffect(() => {
-    // Every request retries the connection and reports the missing secret again, so open the dialog only the first
-    // time. After that the user can reopen it with a button.
+    // Open the dialog that asks for the secret only once, because every request retries the connection and reports the
+    // missing secret again. The user can reopen the dialog with a button.
     if (connection === null || secret === null || isAsked.current) return;
     isAsked.current = true;
     askForSecret(connection, secret);
@@ -55,7 +55,7 @@ function wordsOf({ at, connection: { label }, problem, since, server }: Remote) 
   );
 }
 
-/** Shown instead of a screen that works only on the lab, while the window is connected to other servers. */
+/** The placeholder that replaces a lab-only screen while the window is connected to servers outside the lab. */
 export function LabOnly({ title }: { title: string }) {
   const target = useTopic('site.state', null);
   const label = target?.kind === 'remote' ? target.connection.label : 'other servers';

@@ -9,7 +9,7 @@ import { ConsumerTable } from './list/ConsumerTable.tsx';
 
 interface ConsumersOfStreamProps {
   stream: string;
-  /** The rest of the path: the consumer's name, then its tab. */
+  /** The remaining segments of the URL path: the consumer's name, then the id of its tab. */
   rest: readonly string[];
 }
 

@@ -163,8 +163,8 @@ export const deleteConsumer = defineAction<OnConsumer>({
       if (currentPath().startsWith(consumerPath(stream, consumer))) navigate(streamPath(stream, 'consumers'));
     };
     const change = { kind: 'remove', name: consumer } as const;
-    // Asks which messages the deletion would remove. Errors are ignored, so that an unresponsive stream does not
-    // prevent the deletion.
+    // Ask the host which messages the stream would lose if the consumer were deleted. Ignore errors, so that an
+    // unresponsive stream does not prevent the deletion.
     const losses = await host.call('consumer.losses', { stream, change }).catch(() => null);
     if (losses === null) return remove();
     openDialog((close) => (
@@ -183,8 +183,8 @@ export const deleteConsumer = defineAction<OnConsumer>({
 });
 
 /**
- * Returns the command palette's entries for consumers: one per stream that creates a consumer, and the actions of each
- * consumer whose Raft group is known.
+ * Returns the command palette's entries for consumers. Each stream gets an entry for creating a consumer on it. Each
+ * consumer whose Raft group is known gets entries for its actions.
  */
 export function consumerOffers(world: World): Offer[] {
   const known = (world.groups ?? []).flatMap(({ stream, consumer }) =>

@@ -1,6 +1,6 @@
 import type { ConsumerSummary } from '#features/consumer/model/consumer.ts';
 
-/** A consumer for tests: caught up, nothing wrong. */
+/** Builds the summary of a healthy, caught-up consumer for tests. `part` overrides its values. */
 export function sampleConsumer(
   part: Omit<Partial<ConsumerSummary>, 'figures'> & { figures?: Partial<ConsumerSummary['figures']> } = {},
 ): ConsumerSummary {

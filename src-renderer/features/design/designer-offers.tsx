@@ -61,7 +61,7 @@ const views: [view: View, title: string][] = [
   ['compare', 'Compare the design with the cluster'],
 ];
 
-/** The equivalent terminal command for each view. */
+/** For each view, the subcommand of `jetlab design` that shows the same information. */
 const COMMANDS: Partial<Record<View, string>> = {
   streams: 'advise',
   isolation: 'isolation',

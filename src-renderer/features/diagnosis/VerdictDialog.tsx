@@ -149,7 +149,7 @@ function titleOf(question: Question): string {
 
 interface CauseProps {
   finding: Finding;
-  /** When the figures were read. */
+  /** When the diagnosis read the figures that it shows as evidence. */
   at: number;
   onLeave: () => void;
 }
@@ -191,7 +191,8 @@ export function RemedyView({ remedy, onLeave }: { remedy: Remedy; onLeave?: () =
       <SafeText text={text} />.
       {named && action && (
         <ActionButton
-          // Close this dialog, because it would cover a dialog or a page that the action opens.
+          // Close the diagnosis dialog before the action runs, because it would cover any dialog or page that the
+          // action opens.
           action={{
             ...action,
             run: (context, tools) => {

@@ -5,7 +5,10 @@ import { hasPython } from '#broker/testing/has-python.ts';
 import type { CliLab } from '#cli/testing/run-cli.ts';
 import { accusations, commandOf, programsLab, tryProgram } from './testing/programs.ts';
 
-/** `JETLAB_TRIALS=all` runs every situation once, instead of the short set three times. */
+/**
+ * With `JETLAB_TRIALS=all`, each program goes through all situations once. Otherwise it goes through the default
+ * situations three times.
+ */
 const isWhole = process.env['JETLAB_TRIALS'] === 'all';
 const ROUNDS = isWhole ? [1] : [1, 2, 3];
 
@@ -53,7 +56,8 @@ test.concurrent.for(runs)(
         accused: expect.arrayContaining([mistake]),
       });
 
-    // An independent count: every order has a different payload, and its invoice has the same payload as the order.
+    // Check the report's figures against the streams. Duplicates can be counted by payload: every order has a different
+    // payload, and its invoice has the same payload as the order.
     const { orders, invoices } = await readStreams(lab);
     const sum = (figure: 'lost' | 'storedTwice' | 'handledTwice') =>
       report.situations.reduce((all, { verdict }) => all + (verdict?.[figure] ?? 0), 0);

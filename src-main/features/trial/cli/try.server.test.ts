@@ -10,7 +10,7 @@ import type { WatchedProgram } from '#domain/program/program.ts';
 import { linkProject } from '#platform/workspace/project-folder.ts';
 import { accusations, commandOf, programsLab, tryProgram } from './testing/programs.ts';
 
-/* To try all fifteen example programs in every situation of the short set, run `npm test -- long trials`. */
+/* To run all fifteen example programs through the default situations, use `npm test -- long trials`. */
 
 let lab: CliLab;
 beforeAll(async () => void (lab = await programsLab()));

@@ -111,8 +111,8 @@ function planOf(words: string[], options: TryOptions, { project, actor, site: { 
     });
   const showsOutput = options.showOutput === true;
   const lineOf = (name: 'drive' | 'check') => {
-    // Ignore the shell commands of jetlab.yaml if an assistant runs the trial. It must pass them as options, so that
-    // the user is asked about them.
+    // Ignore the shell commands of jetlab.yaml if an AI assistant runs the trial. The assistant must pass such commands
+    // as options, so that the user is asked to approve them.
     const line = options[name] ?? (actor === 'assistant' ? undefined : settings[name]);
     return line ? ({ words: [line], showsOutput, isShellLine: true } as const) : null;
   };

@@ -1,7 +1,7 @@
 import { isKeyWrite, isObjectChunk, isObjectWrite } from '#domain/program/ledger.ts';
 import type { Mistake, MistakeKind } from '#domain/program/verdict.ts';
 
-/** Why something is a mistake, and how to fix it. */
+/** Explains why a program's behaviour is a mistake, and how to fix it. */
 export interface Advice {
   why: string;
   mend: string;
@@ -235,7 +235,7 @@ const JOB_ENDED: Omit<Advice, 'code'> = {
  * Returns the advice for a mistake, with code for the program's client library where the code fits.
  *
  * @param client the field `lang` of the program's CONNECT
- * @param shape.isWorker whether its publishes are results of messages that it acks
+ * @param shape.isWorker whether the program publishes its results for messages that it consumes and acks
  */
 export function adviceOn(
   { kind, message }: Mistake,

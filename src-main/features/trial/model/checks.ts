@@ -2,7 +2,7 @@ import { found, notChecked, ruledOut, type CheckResult } from '#domain/check-res
 import type { Harm, ProgramVerdict, Work } from '#domain/program/verdict.ts';
 import type { Played } from './played.ts';
 
-/** The harms that have a column in the table of a trial, in its order. */
+/** The kinds of harm that have a column in the trial's result table, in the order of the columns. */
 export const COUNTED = ['lost', 'stored-twice', 'handled-twice', 'out-of-order'] as const satisfies Harm[];
 export type Counted = (typeof COUNTED)[number];
 
@@ -18,12 +18,12 @@ const WORDS: Record<Counted, string> = {
 
 const GIVE_CHECK = 'Give --check a command that asks your database, or --payload a message that leads to a result';
 
-/** How many messages of a verdict have this harm. */
+/** Returns how many messages suffered this harm, according to the verdict. */
 export function countOf(harm: Counted, { lost, storedTwice, handledTwice, outOfOrder }: ProgramVerdict): number {
   return { lost, 'stored-twice': storedTwice, 'handled-twice': handledTwice, 'out-of-order': outOfOrder }[harm];
 }
 
-/** Whether a worker acks its inputs, and stores no results that Jetlab can see. */
+/** Whether Jetlab cannot see a worker's results: the worker acks its inputs, but writes to no stream or bucket. */
 export function isUnseen({ needsAcks, resultsIn }: Work): boolean {
   return needsAcks && resultsIn.length === 0;
 }

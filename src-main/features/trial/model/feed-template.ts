@@ -1,15 +1,15 @@
 const UUID = /^[\da-f]{8}(?:-[\da-f]{4}){3}-[\da-f]{12}$/i;
 const ID_FIELD = /^(?:id|uuid|key)$|[_-]id$|[a-z]I[dD]$/;
 /**
- * Marks where a numeric template field goes. The field has no quotes, so it is put in only after the JSON is
- * serialized.
+ * A placeholder for a numeric template field. Such a field has no quotes and so is not valid JSON. It replaces the
+ * placeholder after the payload is serialized.
  */
 const NUMBER = '\u0000number';
 
 /**
- * Turns a JSON payload into a template that gives each message ids of its own, so that a worker does not skip it as
- * known. It changes the field `id`, or else the first field that is named or shaped like an id. `null` if the payload
- * has none.
+ * Turns a JSON payload into a template that gives each message a new id, so that a worker does not skip the message as
+ * a duplicate. The id is the field `id`, or else the first field whose name or value looks like an id. Returns `null`
+ * if the payload has no such field.
  *
  * @param firstNumber where numeric ids begin
  */

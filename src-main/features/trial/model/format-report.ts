@@ -9,8 +9,8 @@ import type { ExplainedMistake, SituationResult, TrialReport } from './report.ts
 export const FIGURE_TITLES = ['Went on', 'Longest pause', 'Lost', 'Stored twice', 'Handled twice', 'Out of order'];
 
 /**
- * Returns a situation's cells for the columns in `FIGURE_TITLES`. A dash means that the check does not apply, and a
- * question mark that it was not made.
+ * Returns the table cells of a situation, one for each column in `FIGURE_TITLES`. A dash means that a check does not
+ * apply. A question mark means that the check was not made.
  */
 export function figuresOf({ wentOn, verdict, skipped, checks }: SituationResult): string[] {
   if (verdict === null || skipped !== null) return FIGURE_TITLES.map(() => (skipped === null ? '?' : '–'));
@@ -40,7 +40,7 @@ export function headlineOf({ program, harm, count }: ExplainedMistake): string {
   return `${program} ${HARM_LABELS[harm](formatCountOf(count, 'message'))}`;
 }
 
-/** The labelled paragraphs that explain a mistake, without its code example. */
+/** Returns the paragraphs that explain a mistake, as pairs of label and text. The code example is left out. */
 export function partsOf({ message, count, did, why, mend }: ExplainedMistake): [string, string][] {
   const example: [string, string][] =
     message === null ? [] : [[count === 1 ? 'Message' : 'First', formatMessage(message)]];
@@ -56,7 +56,7 @@ export function mistakesOf({ situations }: TrialReport) {
     .toSorted((a, b) => Number(a.mistake.isAllowed) - Number(b.mistake.isAllowed));
 }
 
-/** Notes beside the table: situations that were skipped, and what could not be observed. */
+/** Returns the notes that accompany the result table: which situations were skipped, and what could not be observed. */
 export function remarksOf({ situations, fed, notes }: TrialReport): string[] {
   // Do not list these two situations as skipped: they apply to few programs, so nearly every report would name them.
   const usual = situations.filter(({ id }) => id !== 'holder-stalled' && id !== 'node-killed');

@@ -8,12 +8,12 @@ export interface Played {
   title: string;
   /** Why the situation was skipped. */
   skipped: string | null;
-  /** The proofs of its faults. */
+  /** The evidence that the situation's faults took effect. */
   proofs: string[];
-  /** Whether the programs continued by themselves; `null` if that was not tested. */
+  /** Whether the programs under test kept working, or recovered without help; `null` if that was not tested. */
   wentOn: boolean | null;
   verdict: ProgramVerdict | null;
-  /** The mistakes that the verdict found, and those that explain why the programs did not continue. */
+  /** The mistakes in the verdict, plus any mistake that explains why a program stopped working. */
   mistakes: Mistake[];
   /** Questions that the verdict leaves open, and faults without a proof. */
   unknown: string[];

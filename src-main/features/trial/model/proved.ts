@@ -4,8 +4,8 @@ import type { Checks } from './checks.ts';
 import type { SituationResult, TrialReport } from './report.ts';
 
 /**
- * Says what a trial has shown, and what it has not. A harm counts as ruled out only if a fault was played, and no
- * situation has found the harm or left it open.
+ * Returns sentences on what a trial has proved and what it has not. A harm, such as a lost message, counts as ruled out
+ * only if a fault was injected and every check for that harm has ruled it out.
  *
  * @param untried the situations that apply to the program, and that Jetlab could not play
  */

@@ -5,8 +5,8 @@ import { checksOf, type Checks } from './checks.ts';
 import type { Played } from './played.ts';
 
 /**
- * The harms that are allowed by default. Several workers, or several publishes at a time, change the order, and most
- * programs expect that.
+ * The harms that do not fail a trial by default. Messages get out of order whenever there are several workers or
+ * concurrent publishes, and most programs expect that.
  */
 export const USUALLY_ALLOWED: readonly Allowed[] = ['out-of-order'];
 
@@ -29,7 +29,7 @@ export interface TrialReport {
   startedAt: number;
   endedAt: number;
   allowed: Harm[];
-  /** The subjects on which Jetlab sent messages for the programs. */
+  /** The subjects on which Jetlab published messages as input for the programs under test. */
   fed: string[];
   /** Whether the program is a job that ends, and was run once for each situation. */
   isJob: boolean;
@@ -65,7 +65,7 @@ export function resultOf(
   });
   const isFailed = mistakes.some(({ isAllowed }) => !isAllowed);
   const checks = checksOf(played);
-  // A check that was not made does not matter if its harm is allowed.
+  // List the checks that could not be made. Leave out those that look for an allowed harm.
   const open = Object.entries(checks).flatMap(([harm, check]) =>
     check.result === 'not-checked' && !allowed.includes(harm as Harm) ? `${check.text}: ${check.because}.` : [],
   );
@@ -74,7 +74,10 @@ export function resultOf(
   return { ...played, mistakes, checks, unknown, outcome };
 }
 
-/** The outcome of the whole trial. A trial in which no fault was played does not pass, because it proves nothing. */
+/**
+ * Returns the outcome of the whole trial. To pass, at least one situation with a fault must have passed, unless the
+ * trial consists of `steady` alone.
+ */
 export function outcomeOf(situations: readonly SituationResult[]): TrialReport['outcome'] {
   const outcomes = situations.map(({ outcome }) => outcome);
   if (outcomes.includes('fail')) return 'fail';

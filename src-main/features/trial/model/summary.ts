@@ -13,7 +13,7 @@ import type { TrialReport } from './report.ts';
 
 const Paragraphs = z.array(z.tuple([z.string(), z.string()]));
 
-/** The report of a trial as texts, for the window. */
+/** The report of a trial, formatted for display in the window. */
 export const TrialSummary = z.object({
   outcome: z.enum(['pass', 'fail', 'inconclusive']),
   headline: z.string(),
@@ -21,7 +21,7 @@ export const TrialSummary = z.object({
   scope: Paragraphs,
   columns: z.array(z.string()),
   rows: z.array(z.object({ id: z.string(), title: z.string(), outcome: z.string(), cells: z.array(z.string()) })),
-  /** The mistakes that are not allowed. */
+  /** The mistakes that fail the trial. Mistakes whose harm the user allows are left out. */
   mistakes: z.array(z.object({ headline: z.string(), parts: Paragraphs, code: z.string().nullable() })),
   remarks: z.array(z.string()),
 });

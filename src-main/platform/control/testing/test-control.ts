@@ -40,7 +40,7 @@ export const logLine = (seq: number, text = 'Server is ready'): LogLine => ({
   text,
 });
 
-/** A control server in its own folder, for a host that serves a part of the contract. */
+/** A control server for tests, in a temporary workspace. Its host implements only a subset of the contract. */
 export class TestControl implements AsyncDisposable {
   readonly #folder = tempFolder();
   parts = partHost();
@@ -106,14 +106,16 @@ export class TestControl implements AsyncDisposable {
 }
 
 interface StartOptions {
-  /** Called while only the pages are served, before the control server starts. */
+  /** Called after the page server has opened and before the control server starts. */
   meanwhile?: (pages: PageServer) => Promise<unknown>;
   rendererDir?: string | null;
   helloMs?: number;
   heartbeatMs?: number;
 }
 
-/** A host that serves a part of the contract, for tests of the connection to it. */
+/**
+ * Creates a host that implements only a subset of the contract, for tests of the connection between client and host.
+ */
 export function partHost() {
   const settings = new Cell<Settings>(initialSettings);
   const log = new ItemFeed<LogLine>({ held: () => [logLine(0)], everyMs: 5, bound: 100_000 });

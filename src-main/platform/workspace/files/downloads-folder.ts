@@ -4,8 +4,9 @@ import { join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 
 /**
- * The folder for downloads, or `JETLAB_DOWNLOADS` if it is set. Linux reports the folder with `xdg-user-dir`, in the
- * language of the desktop. macOS and Windows only show a translated name; the folder is always called Downloads.
+ * Returns the user's downloads folder. `JETLAB_DOWNLOADS` overrides it. On Linux the folder's name depends on the
+ * desktop's language, so `xdg-user-dir` is asked. On macOS and Windows it is always `Downloads` on disk, and only the
+ * displayed name is translated.
  */
 export async function downloadsFolder(): Promise<string> {
   const wanted = process.env['JETLAB_DOWNLOADS'];

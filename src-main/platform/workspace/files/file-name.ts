@@ -1,8 +1,8 @@
 /** Names that Windows uses for devices, with any extension. */
 const RESERVED = /^(con|prn|aux|nul|com[0-9¹²³]|lpt[0-9¹²³]|conin\$|conout\$)(\.|$)/i;
 /**
- * Characters that are not allowed in file names, separators of every platform, and characters that change the reading
- * direction.
+ * Matches characters that are not allowed in file names, the path separators of all platforms, and Unicode characters
+ * that change the text direction.
  */
 const FORBIDDEN = /[\p{Cc}\p{Bidi_Control}<>:"/\\|?*]/gu;
 const LONGEST_BYTES = 200;

@@ -34,9 +34,9 @@ export class FolderGuard {
 }
 
 /**
- * Whether a path is the folder or lies below it, by its text alone.
+ * Whether `path` is `folder` or lies below it. Only the strings are compared; symbolic links are not followed.
  *
- * @param paths the rules of a system: `path.win32` or `path.posix`
+ * @param paths the path functions to use: `path.win32` or `path.posix`
  */
 export function isBelow(folder: string, path: string, paths: typeof nodePath = nodePath): boolean {
   // Between two drives or shares there is no relative path, so Node returns an absolute one.
@@ -62,8 +62,8 @@ function staysInside(folder: string, path: string): boolean {
   const segments: string[] = [];
   let current = root;
   const follow = (target: string): void => {
-    // Resolves a path inside the folder starting from the folder's real path, because the folder itself can be behind a
-    // symbolic link, as /tmp is on macOS.
+    // If `target` is inside the folder, continue from the folder's real path (`root`). The folder itself can be behind
+    // a symbolic link, as /tmp is on macOS.
     const isInFolder = target === folder || target.startsWith(folder + sep);
     const start = isInFolder ? folder : parse(target).root;
     if (start !== '') current = isInFolder ? root : resolve(current, start);
@@ -73,8 +73,8 @@ function staysInside(folder: string, path: string): boolean {
   let links = 0;
   for (let segment = segments.shift(); segment !== undefined; segment = segments.shift()) {
     const next = join(current, segment);
-    // A path may leave the root through its parents and come back in. The parents are real folders, so they need no
-    // check for links.
+    // A path may go up into the ancestors of `root` and come back down. `root` is a real path, so its ancestors need no
+    // check for symbolic links.
     const isAbove = isBelow(next, root);
     if (!isAbove && !isBelow(root, next)) return false;
     const target = isAbove ? null : linkTargetOf(next);

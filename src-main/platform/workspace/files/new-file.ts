@@ -8,8 +8,8 @@ import { numbered } from './file-name.ts';
 const MAX_NUMBERS = 10_000;
 
 /**
- * A file that gets its name only when it is complete, and never replaces another file. Its content first goes to a
- * temporary file in the same folder.
+ * Writes a new file without ever replacing an existing one. The content goes to a temporary file in the same folder,
+ * which gets the final name only when it is complete.
  *
  * @throws JetlabError `file-unwritable`
  */
@@ -26,7 +26,7 @@ export class NewFile {
     this.#handle = handle;
   }
 
-  /** A path for the temporary file. */
+  /** Returns a random path in `directory` for the temporary file that holds the content until it is complete. */
   static partPath(directory: string): string {
     return join(directory, `.${randomBytes(6).toString('hex')}.part`);
   }

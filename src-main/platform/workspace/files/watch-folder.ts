@@ -8,7 +8,7 @@ const SETTLE_MS = 150;
 export function watchFolder(dir: string, changed: () => void): () => void {
   mkdirSync(dir, { recursive: true });
   let timer: NodeJS.Timeout | undefined;
-  // Waits a moment, because editors write in several steps.
+  // Debounce the changes, because editors save a file in several steps.
   const later = (): void => {
     clearTimeout(timer);
     timer = setTimeout(changed, SETTLE_MS);
@@ -19,8 +19,8 @@ export function watchFolder(dir: string, changed: () => void): () => void {
     watcher = watch(dir, { persistent: false }, later);
     watcher.on('error', () => undefined);
   } catch {
-    // Ignored: the system has no file watches left. Changes then go unnoticed, but opening the list again still reads
-    // the current files.
+    // Ignored: the operating system's limit on file watchers is reached. Changes then go unnoticed until the user opens
+    // the list of files again.
   }
   return () => {
     clearTimeout(timer);

@@ -12,7 +12,7 @@ import { loggedNode } from './boot-view.ts';
 import { BootLog } from './BootLog.tsx';
 import styles from './BootTopology.module.css';
 
-/** The nodes during a start: which processes and routes are up. */
+/** Draws the nodes while the lab starts, and shows which processes and routes are up. */
 export function BootTopology({ lab, now }: { lab: LabSnapshot; now: number }) {
   const [ref, size] = useSize<HTMLDivElement>();
   const names = lab.nodes.map((n) => n.name).join(' ');

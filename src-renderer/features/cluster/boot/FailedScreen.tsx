@@ -62,7 +62,7 @@ export function FailedScreen({ lab }: { lab: LabSnapshot }) {
   );
 }
 
-/** The last log lines from the failure and from crashed nodes. */
+/** Collects each node's last log lines, from the details of the start error and from the nodes that crashed. */
 function logTails(lab: LabSnapshot): { node: string; text: string }[] {
   const reported = lab.failure?.details['logTail'];
   const node = lab.failure?.details['node'];

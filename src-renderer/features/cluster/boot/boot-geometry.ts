@@ -1,6 +1,6 @@
 import type { Point } from '../topology/boxes.ts';
 
-/** Positions of the nodes during a start. */
+/** The layout of the node cards on the screen that is shown while the lab starts. */
 export interface BootGeometry {
   cards: (Point & { node: string })[];
   /** Returns the centre of a node's card. Lines run between these centres, and the cards cover their ends. */

@@ -23,8 +23,8 @@ const titles: Record<BootStepId, { running: string; done: string; waiting: strin
 };
 
 /**
- * If the meta leader's election takes longer than this, the boot step explains that servers with stored data
- * deliberately wait before they elect.
+ * If electing the meta leader takes longer than this, the start screen explains why: servers with stored data
+ * deliberately wait before they hold an election.
  */
 const SLOW_ELECTION_MS = 2_000;
 

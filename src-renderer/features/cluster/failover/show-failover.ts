@@ -21,7 +21,7 @@ const OWN = {
   max_age: nanos({ minutes: 10 }),
 };
 
-/** The example stream, with a limit because the load runs until the user stops it. */
+/** The example stream for an empty lab. It has a message limit, because the load runs until the user stops it. */
 const ORDERS = { ...ordersExample, max_msgs: 1_000_000 };
 
 const START_MS = 60_000;
@@ -90,8 +90,8 @@ function loadedStream({ load, groups }: World): string | null {
 }
 
 /**
- * Starts the load. In an empty lab it creates the example stream ORDERS, which the later chapters of the manual use
- * too.
+ * Starts a publish load and returns the name of its stream. In an empty lab that is the example stream ORDERS, which
+ * the manual's later chapters also use. Otherwise it is FAILOVER.
  */
 async function startLoad(host: HostClient, { load, streams }: World): Promise<string> {
   if (isLoadActive(load)) await host.call('load.stop', null);

@@ -15,7 +15,7 @@ import { showFailover } from '../failover/index.ts';
 import { LabAddress } from '../inspector/LabAddress.tsx';
 import styles from './FirstSteps.module.css';
 
-/** The three ways to start using Jetlab, each with a button that begins it. */
+/** Shows the given "Get started" steps for a new user: connect a program, draw a design, see a failover. */
 export function FirstSteps({ lab, steps }: { lab: LabSnapshot; steps: readonly FirstStep[] }) {
   const host = useHost();
   return (

@@ -11,7 +11,7 @@ import { IconButton } from '#renderer/ui/IconButton.tsx';
 import { showFailover } from '../failover/index.ts';
 import styles from './FirstSteps.module.css';
 
-/** The first steps in one row, for a window that is too narrow for the panel beside the nodes. */
+/** Shows the "Get started" steps in one row, if the window is too narrow for their panel beside the nodes. */
 export function FirstStepsStrip({ lab }: { lab: LabSnapshot }) {
   const host = useHost();
   const steps = useFirstSteps();

@@ -17,8 +17,8 @@ export function ClusterInspector({ cluster }: { cluster: Cluster }) {
   const close = () => showInspector(false);
   const operation = useTopic(cluster.hasFigures ? 'member.operation' : null, null);
   const isGone = selection.at === 'node' && !cluster.nodes.some(({ name }) => name === selection.node);
-  // Show the change of members if it is selected, or if the selected node has been removed. With nothing selected, show
-  // a recent change too, even one started from the command line or a lesson.
+  // Show the latest change of cluster membership if the user selected it, or if the selected node has been removed. If
+  // nothing is selected, also show a recent change, even one started from the command line or a lesson.
   if (
     operation &&
     (selection.at === 'change' || isGone || (selection.at === 'nothing' && isRecent(operation, cluster.now)))

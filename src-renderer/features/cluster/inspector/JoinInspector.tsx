@@ -130,7 +130,7 @@ function JoinFaults({ join, cluster, own, ends, name }: JoinFaultsProps) {
   );
 }
 
-/** What the servers report, and the traffic through Jetlab's proxies. */
+/** Shows the connections between two sites as the servers report them, and the traffic through Jetlab's proxies. */
 function ConnectionSection({ join, cluster }: { join: JoinSnapshot; cluster: Cluster }) {
   const { up, down } = join.bytesPerSecond;
   const { connections = [] } = join;

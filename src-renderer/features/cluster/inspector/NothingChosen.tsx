@@ -15,8 +15,8 @@ export function NothingChosen({ cluster, onClose }: { cluster: Cluster; onClose:
   const host = useHost();
   const select = useClusterView((state) => state.select);
   const left = useFirstSteps();
-  // Keeps the step "connect" on screen after a program has connected, until the user leaves, so that they see its
-  // confirmation.
+  // The "connect" step is done as soon as a program connects. Keep it on screen until the user leaves this panel, so
+  // that the user sees the confirmation.
   const [keepsConnect, setKeepsConnect] = useState(false);
   if (left.includes('connect') && !keepsConnect) setKeepsConnect(true);
   const steps = cluster.isLive ? [...new Set([...(keepsConnect ? (['connect'] as const) : []), ...left])] : [];

@@ -10,8 +10,8 @@ import { usePointBox } from './use-point-box.ts';
 
 interface PointRingProps {
   /**
-   * The elements to highlight, by priority: the wanted element, then the controls that lead to it. The first one on
-   * screen gets the ring.
+   * The names of the elements that the ring may highlight, by priority: the element that the user should find, then the
+   * controls that lead to it. The first one that is on screen gets the ring.
    */
   points: readonly PointName[];
   /** The label on the ring, such as "Step 3". */
@@ -20,8 +20,8 @@ interface PointRingProps {
 }
 
 /**
- * Draws a ring around the control that the current step of a lesson or lecture points at. The ring ignores the pointer.
- * The lesson's panel gives the same information as text.
+ * Draws a ring around the control that the current step of a lesson or lecture refers to. Mouse events pass through the
+ * ring. The lesson's panel gives the same information as text.
  */
 export function PointRing({ points, label, onTaken }: PointRingProps) {
   const ring = useRef<HTMLDivElement>(null);

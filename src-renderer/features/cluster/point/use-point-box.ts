@@ -11,10 +11,11 @@ const POLL_MS = 250;
 const RING_GAP = 5;
 
 /**
- * Keeps the element `ring` positioned around the first visible element of `points`, in pixels of the page. Hides the
- * ring if none is visible. `onTaken` gets the highlighted point, or `null` while there is none. The hook measures at
- * most once per frame, after scrolling or a change of size or position, and updates the ring only if the result has
- * changed.
+ * Keeps the element `ring` positioned around the first visible element of those named in `points`, in page pixels.
+ * Hides the ring if none is visible. `onTaken` gets the name of the highlighted element, or `null` while there is none.
+ *
+ * The hook measures after scrolling or a change of size or position, at most once per frame. It updates the ring only
+ * if the result has changed.
  */
 export function usePointBox(
   ring: RefObject<HTMLElement | null>,

@@ -17,7 +17,7 @@ const HEADS = [
   'Leader’s report',
 ];
 
-/** Shows the peers' log positions, which the bars draw, as numbers in a table. */
+/** A table of each Raft peer's log positions. It has the same data as the log bars, as numbers. */
 export function PeerTable({ log }: { log: RaftLog }) {
   return (
     <div className={styles.tableScroll}>

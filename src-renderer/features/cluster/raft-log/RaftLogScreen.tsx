@@ -15,7 +15,10 @@ import { PeerRow } from './PeerRow.tsx';
 import { PeerTable } from './PeerTable.tsx';
 import styles from './RaftLogScreen.module.css';
 
-/** The logs of the chosen Raft group: one bar for each peer, as the peer reports it. */
+/**
+ * The screen that shows the Raft logs of the selected group. Each peer's log is drawn as a bar, from that peer's own
+ * report.
+ */
 export function RaftLogScreen({ lab }: { lab: LabSnapshot }) {
   const cluster = useCluster(lab, false);
   const { group, isLive } = cluster;

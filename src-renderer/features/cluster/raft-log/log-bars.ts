@@ -17,8 +17,8 @@ export interface LogBar {
     applied: number;
   } | null;
   /**
-   * The position on the axis (0 to 1) of the last entry that the leader knows this peer to have; `null` if that is
-   * unknown or before the axis.
+   * The position on the axis (0 to 1) of the last entry that this peer has acknowledged to the leader; `null` if that
+   * entry is unknown or lies before the start of the axis.
    */
   acknowledged: number | null;
   /** Whether entries before the start of the log were compacted into a snapshot. */
@@ -31,7 +31,7 @@ interface LogBars {
   bars: LogBar[];
 }
 
-/** Positions of the peers' logs on one axis of Raft indexes. */
+/** Lays out each peer's log as a bar on a shared axis of Raft indexes. */
 export function layoutLog(log: RaftLog, window: LogWindow): LogBars {
   const ends = log.peers.flatMap((peer) => {
     const reported = reportOf(peer);
@@ -88,7 +88,8 @@ function ticksOf(from: number, to: number): number[] {
 
 /**
  * Returns how many of the leader's entries the peer lacks. Leader and peer are polled at slightly different times while
- * the log grows, so this takes the newer of the peer's own index and the leader's record of it.
+ * the log grows. So the peer's position is the higher of two indexes: the one that the peer reports, and the one that
+ * the leader reports for it.
  */
 export function lagOf(log: RaftLog, peer: RaftPeer): number | null {
   const leader = log.peers.find((peer) => peer.node === log.leader);
@@ -102,7 +103,10 @@ export function formatState(state: string): string {
   return state === '' ? 'Not known' : `${state.slice(0, 1)}${state.slice(1).toLowerCase()}`;
 }
 
-/** The known votes as a sentence. A server reports only its own vote in its current term. */
+/**
+ * Returns a sentence on who voted for whom in the newest term. It may be incomplete, because a server reports only its
+ * own vote in its current term.
+ */
 export function describeVote(log: RaftLog): string {
   const reported = log.peers.flatMap((peer) => {
     const own = reportOf(peer);

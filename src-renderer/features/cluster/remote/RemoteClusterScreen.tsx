@@ -69,12 +69,15 @@ function routesIn(servers: readonly RemoteServer[]): number {
   return servers.length - 1;
 }
 
-/** The option value that selects this connection's own login instead of another connection's. */
+/**
+ * In the login dropdown, the value of the option that uses this connection's own login rather than another
+ * connection's.
+ */
 const OWN = '';
 
 /**
- * Explains why the information about the servers is incomplete, and lets the user choose a connection whose login may
- * see the rest, such as that of the system account.
+ * Explains why the information about the servers is incomplete. Lets the user pick another saved connection whose login
+ * has the permissions to read the rest, such as a login to the system account.
  */
 function SystemLogin({ servers: { problem, system } }: { servers: TargetServers }) {
   const host = useHost();

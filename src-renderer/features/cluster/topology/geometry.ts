@@ -15,8 +15,8 @@ const MIN_ROW_GAP = 64;
 const FULL_CALLOUT_GAP = 184;
 
 /**
- * The minimum width in projector mode. It fits two cards with a label between them, or one card with a figure at each
- * side.
+ * The minimum width of the topology view in projector mode. It fits two node cards with a link label between them, or
+ * one card with a figure at each side.
  */
 const PROJECTOR_WIDTH = 840;
 
@@ -34,19 +34,23 @@ export function topologyFit(size: Size, min: number): number {
   return Math.max(min, Math.min(1, size.width / leastWidth(16)));
 }
 
-/** Like `topologyFit`, for the height. Without scaling, a short view would cut off the buttons of the lowest cards. */
+/**
+ * Returns the scale factor at which the topology view fits vertically, between `min` and 1. Without scaling, a short
+ * window would cut off the buttons of the lowest node cards.
+ */
 export function heightFit(size: Size, minSize: Size, min: number): number {
   return Math.max(min, wholeFit({ ...size, width: Infinity }, minSize, 1));
 }
 
-/** The scale factor at which a topology view of the minimum size fits in both directions; at most `max`. */
+/** Returns the largest scale factor, up to `max`, at which `minSize` fits into `size` in both directions. */
 export function wholeFit(size: Size, minSize: Size, max: number): number {
   // Round down, so that rounding never causes a scroll bar.
   return Math.floor(100 * Math.min(max, size.width / minSize.width, size.height / minSize.height)) / 100;
 }
 
 /**
- * Positions of everything in the topology view, for a given size. Pure, so that tests can check each size.
+ * Computes the position of everything in the topology view for a given size. It is a pure function, so that tests can
+ * check many sizes.
  *
  *     raft groups     [ n1 ]     publish load
  *              \       callout      /
@@ -54,7 +58,8 @@ export function wholeFit(size: Size, minSize: Size, max: number): number {
  *                    progress
  *     legend
  *
- * @param isProjectorLayout projector mode: the corners hold a few words only, and there is no legend, so the nodes can be larger
+ * @param isProjectorLayout whether the layout is for projector mode. The corner panels then hold only a few words, and
+ *   there is no legend, so the nodes can be larger
  */
 export function layoutTopology(
   size: Size,

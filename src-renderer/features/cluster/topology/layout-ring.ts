@@ -8,8 +8,8 @@ const MAX_ROW_GAP = 140;
 const CALLOUT = { width: 240, height: 52 };
 const PROGRESS = { width: 240, height: 50 };
 /**
- * Two vertical offsets from the top of the last row of cards: to the link between its two cards, and to the status
- * messages below that link.
+ * Vertical offsets from the top of the last row of cards. `LAST_LINK_Y` is where the link between that row's two cards
+ * runs. `MESSAGES_Y` is where the status messages below that link begin.
  */
 const LAST_LINK_Y = 22;
 const MESSAGES_Y = 42;
@@ -22,7 +22,10 @@ export interface Frame {
   top: number;
   bottom: number;
   cornerWidth: number;
-  /** Projector mode shows no status messages between the cards, and its cards have a different height. */
+  /**
+   * Whether the layout is for projector mode, which has no status messages between the cards and a different card
+   * height.
+   */
   isProjectorLayout: boolean;
 }
 

@@ -3,11 +3,14 @@ import { CARD, LABEL_HEIGHT, TUCK, type Box, type LinkLine, type SiteFrame, type
 
 /** The gap between two rows, which leaves space for the label of a link. */
 const ROW_GAP = 40;
-/** How far the middle one of three nodes is shifted outwards, to leave space for the link between the other two. */
+/**
+ * In a site of three nodes, the middle card is shifted outwards by this distance. That leaves space for the link
+ * between the first and the third node.
+ */
 const SHIFT = 116;
 /**
- * The horizontal offset, from the edge of the cards, of the link between the first and the third node. It centres that
- * link in the space that the shifted middle card leaves free.
+ * In a site of three nodes, the horizontal distance from the edge of the first and third card to the link between them.
+ * It centres that link in the space beside the shifted middle card.
  */
 const BESIDE = 60;
 const FRAME = { head: 30, pad: 12, gap: 16 };
@@ -166,9 +169,9 @@ function drawJoin(join: Ends, frames: readonly SiteFrame[], inner: { left: numbe
 }
 
 /**
- * Returns the two tallest spaces above, between or below the horizontal lines that connect the sites, the upper one
- * first. The Raft table and the load panel go there. The spaces beside the first line leave room for the catch-up
- * progress and the election message.
+ * Finds room for the Raft table and the load panel. The horizontal lines between the sites, at the heights `levels`,
+ * divide the middle column into spaces. Returns the two tallest spaces, the upper one first. Room is reserved around
+ * the first line for the catch-up progress and the election message.
  */
 function spacesBetween(top: number, bottom: number, levels: readonly number[]): Pick<Box, 'y' | 'height'>[] {
   const edges = [top, ...levels, bottom];

@@ -5,15 +5,16 @@ type Line = Omit<LinkLine, 'label'>;
 /** The width of a label with text, and of one with only an icon. */
 const WIDTHS = [110, 32];
 /**
- * The distances that a label keeps from other lines, tried in this order, so that it is clear to which line it belongs.
+ * The minimum distances between a label and other lines, tried from largest to smallest. The distance makes clear which
+ * line the label belongs to.
  */
 const CLEARANCES = [28, 16, 0];
 /** The positions to try, as fractions of a line's length: the middle first, then further and further from it. */
 const SHARES = Array.from({ length: 45 }, (_, i) => 0.5 + (i % 2 === 0 ? 1 : -1) * Math.ceil(i / 2) * 0.02);
 
 /**
- * Puts the label of each line as near to its middle as possible, without covering a box or another label. Short lines
- * choose first, because they have the least choice.
+ * Puts each line's label as near to the middle of the line as possible, without covering a box in `taken` or another
+ * label. The labels of short lines are placed first, because they have the fewest possible positions.
  */
 export function placeLabels(lines: readonly Line[], taken: readonly Box[]): LinkLine[] {
   const boxes = [...taken];

@@ -16,7 +16,10 @@ import type { Cluster } from '../use-cluster.ts';
 
 type Run = (tools: ActionTools) => Promise<void>;
 
-/** The letter shortcuts for the focused node. Destructive actions, whose button must be held down, have none. */
+/**
+ * The single-letter shortcuts for the focused node. Destructive actions get no shortcut, because they require holding
+ * down a button.
+ */
 const NODE_KEYS: Record<string, (node: string, cluster: Cluster) => Run> = {
   x: (node, cluster) => isolate(isolateNode, node, cluster),
   b: (node, cluster) => isolate(blackHoleNode, node, cluster),

@@ -5,7 +5,7 @@ import { runningVersions } from './running-versions.ts';
 
 const BATCHES_SINCE = '2.12.0';
 
-/** Warns that servers before 2.12 panic when they receive an atomic batch as a replica. */
+/** Warns if a node runs a nats-server older than 2.12, which panics when it replicates an atomic batch. */
 export function BatchWarning() {
   const lab = useTopic('lab.snapshot', null);
   const old = runningVersions(lab?.nodes ?? []).filter(({ version }) => compareVersions(version, BATCHES_SINCE) < 0);

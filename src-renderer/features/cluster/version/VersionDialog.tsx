@@ -17,7 +17,10 @@ const OPTIONS = [
   ...SERVER_LINES.toReversed().map((line) => ({ id: line, label: line })),
 ];
 
-/** The dialog that chooses the nats-server version for one node, or for all if `node` is `null`, and restarts them. */
+/**
+ * The dialog in which the user chooses the nats-server version for one node, or for all nodes if `node` is `null`. The
+ * affected nodes are restarted.
+ */
 export function VersionDialog({ node, onClose }: { node: NodeName | null; onClose: () => void }) {
   const lab = useTopic('lab.snapshot', null);
   const change = useCall('lab.useVersion');

@@ -10,7 +10,7 @@ interface FieldGroupProps {
   draft: FieldRowDraft;
   /** Version of the oldest server in the cluster; `null` while it is unknown. */
   version: string | null;
-  /** Custom rows by field name; `null` leaves the field out. */
+  /** Functions that render a custom row instead of the default one, by field name. `null` hides the field. */
   rows?: Readonly<Record<string, ((field: AnyField) => ReactNode) | null>>;
   hints?: Readonly<Record<string, { text: string; tone?: 'plain' | 'late' } | undefined>>;
 }

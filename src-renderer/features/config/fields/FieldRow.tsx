@@ -11,7 +11,10 @@ import { ProblemNotes } from './ProblemNotes.tsx';
 /** The part of the form's state that the row of one field needs. */
 export interface FieldRowDraft {
   config: Config;
-  /** Whether the form creates or updates. In an update, some fields can no longer change. */
+  /**
+   * Whether the form creates a stream or consumer, or updates an existing one. Some fields cannot be changed in an
+   * update.
+   */
   mode: 'create' | 'update';
   /** Names of the fields that differ from the form's initial values. */
   changed: ReadonlySet<string>;
@@ -22,8 +25,8 @@ export interface FieldRowDraft {
   touch: (name: string) => void;
   onWay: (problem: FormProblem, patch: Readonly<Record<string, unknown>>) => void;
   /**
-   * Set in a narrow panel. The help then becomes a tooltip, and the row does not say whether the field can be changed
-   * later.
+   * Whether the row is in a narrow panel. The help then becomes a tooltip, and the row does not say whether the field
+   * can be changed later.
    */
   isCompact?: boolean;
 }
@@ -33,7 +36,7 @@ interface FieldRowProps {
   draft: FieldRowDraft;
   /** The effect of the current value, shown instead of the field's general help. */
   hint?: string | undefined;
-  /** `late` marks the hint as a warning. */
+  /** The hint's colour. `late` is the colour for warnings. */
   hintTone?: 'plain' | 'late';
   placeholder?: string;
   autoFocus?: boolean;
@@ -41,7 +44,10 @@ interface FieldRowProps {
   control?: ((ids: { 'aria-labelledby': string; 'aria-describedby': string }) => React.ReactNode) | undefined;
 }
 
-/** One field of a configuration: label, control, help, whether it can change later, and its problems. */
+/**
+ * The form row for one configuration field. It shows the label, input control, help and problems, and whether the field
+ * can be changed later.
+ */
 export function FieldRow({
   field,
   draft,

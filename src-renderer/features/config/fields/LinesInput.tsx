@@ -7,7 +7,7 @@ interface LinesInputProps extends Omit<ComponentProps<typeof TextArea>, 'value' 
   onChange: (lines: string[]) => void;
 }
 
-/** A list of strings, one per line. Blank lines stay visible but are not part of the value. */
+/** An input for a list of strings, one per line. Blank lines stay visible but are not part of the value. */
 export function LinesInput({ value, onChange, placeholder, ...rest }: LinesInputProps) {
   const [typed, setTyped] = useState(value.join('\n'));
   const shown = same(linesOf(typed), value) ? typed : value.join('\n');

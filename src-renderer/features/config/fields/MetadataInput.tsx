@@ -8,7 +8,10 @@ interface MetadataInputProps {
   onChange: (value: Record<string, unknown> | undefined) => void;
 }
 
-/** Name-value pairs. Rows without a name stay visible but are not part of the value. */
+/**
+ * An input for metadata, with a row for each name and value. Rows without a name stay visible but are not part of the
+ * value.
+ */
 export function MetadataInput({ value, onChange }: MetadataInputProps) {
   const [rows, setRows] = useState<readonly Pair[]>(() => pairsOf(value));
   const shown = sameValue(pairsOf(metadataOf(rows, value)), pairsOf(value)) ? rows : pairsOf(value);

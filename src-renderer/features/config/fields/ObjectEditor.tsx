@@ -8,18 +8,21 @@ interface ObjectEditorProps {
   /** The field's name in the JetStream API, which determines the properties to edit. */
   name: string;
   label: string;
-  /** The noun for the add and remove buttons: "mirror". */
+  /** The name of the object in the labels of the add and remove buttons, such as "mirror". */
   noun: string;
   value: unknown;
   onChange: (value: unknown) => void;
-  /** Reports unparsable input, by the path of its part. */
+  /**
+   * Reports that the input for a property cannot be parsed. `part` is the property's path, and `text` the error, or
+   * `null` once the input is valid.
+   */
   onUnreadable: (part: string, text: string | null) => void;
   onBlur: () => void;
 }
 
 /**
- * Edits a field whose value is an object. Shows only an add button until the object exists, then a control for each of
- * its parts.
+ * Edits a field whose value is an object. While the field is not set, it shows only an add button. After that it shows
+ * a control for each property.
  */
 export function ObjectEditor({ name, label, noun, value, onChange, onUnreadable, onBlur }: ObjectEditorProps) {
   if (value === undefined || value === null)

@@ -3,7 +3,7 @@ export type Pair = readonly [key: string, value: string];
 /** Whether this metadata key is one that the server adds. Such entries are neither shown nor edited. */
 const isServers = (key: string) => key.startsWith('_nats.');
 
-/** Entries of metadata as rows, without the server's own. */
+/** Converts metadata to rows of name and value. Leaves out the entries that the server adds (`_nats.*`). */
 export function pairsOf(value: unknown): Pair[] {
   return Object.entries(asObject(value)).flatMap(([key, text]): Pair[] =>
     isServers(key) ? [] : [[key, typeof text === 'string' ? text : JSON.stringify(text)]],
@@ -11,8 +11,8 @@ export function pairsOf(value: unknown): Pair[] {
 }
 
 /**
- * Converts rows to metadata. Skips rows without a name, lets the later of two equal names win, and keeps the server's
- * own entries of the old value. `undefined` when nothing is left.
+ * Converts the form's rows to metadata, and carries over the server's `_nats.*` entries from `old`. Rows without a name
+ * are skipped. If a name occurs twice, the later row wins. Returns `undefined` if there are no entries.
  */
 export function metadataOf(pairs: readonly Pair[], old: unknown): Record<string, unknown> | undefined {
   const kept = Object.entries(asObject(old)).filter(([key]) => isServers(key));

@@ -1,6 +1,9 @@
 import type { ControlSpec } from './FieldControl.tsx';
 
-/** One editable property of an object field, such as `mirror`. It is named by its path: `external.api`. */
+/**
+ * One editable property of a configuration field that holds an object, such as `mirror`. Its name is its path in that
+ * object, such as `external.api`.
+ */
 export interface ObjectPart extends ControlSpec {
   doc: string;
   /** Set if the part is a nested list of subject transforms, each a pair of subjects. */

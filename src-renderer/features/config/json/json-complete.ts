@@ -58,7 +58,9 @@ function valuesOf(fields: readonly AnyField[], path: string): Completion['option
   }
 }
 
-/** Returns the parts of the object at a path. List indexes in the path are ignored. */
+/**
+ * Returns the editable properties of the object at a path in the configuration. List indexes in the path are ignored.
+ */
 function partsAt(path: string): readonly ObjectPart[] {
   const names = path.split('.').filter((name) => !/^\d+$/.test(name));
   const last = names.at(-1) ?? '';

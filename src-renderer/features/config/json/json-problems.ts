@@ -6,7 +6,7 @@ import '#domain/problem-texts.ts';
 
 export type ReadConfig = { at: 'read'; config: Config } | { at: 'unreadable'; problems: EditorProblem[] };
 
-/** Checks a value, as zod's `safeParse` does. */
+/** The part of a Zod schema that the JSON editor needs to validate a configuration. */
 export interface ConfigSchema {
   safeParse: (value: unknown) => {
     success: boolean;

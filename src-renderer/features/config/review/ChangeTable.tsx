@@ -23,7 +23,7 @@ interface ChangeTableProps {
   notes: Readonly<Record<string, ChangeNote | undefined>>;
 }
 
-/** Old value, new value and consequences of each changed field. */
+/** A table with the old value, the new value and the consequences of each changed field. */
 export function ChangeTable({ label, fields, before, after, notes }: ChangeTableProps) {
   const names = [...changedNames(fields, before, after)];
   if (names.length === 0) return <p className={styles.fine}>You have not changed anything.</p>;

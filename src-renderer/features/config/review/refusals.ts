@@ -10,8 +10,8 @@ interface Change {
 }
 
 /**
- * Converts changes to the notes of the review table, and reports those that the server refuses as problems of their
- * fields.
+ * Takes the changes of an edit. Returns a note per field for the review table, and a form error for each change that
+ * the server would refuse.
  */
 export function refusalsOf(changes: readonly Change[]): { notes: Record<string, ChangeNote>; refusals: FormProblem[] } {
   return {

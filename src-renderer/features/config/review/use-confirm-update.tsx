@@ -3,8 +3,9 @@ import { Note } from '#renderer/ui/Note.tsx';
 import { useConfirmation } from '#renderer/ui/use-confirmation.tsx';
 
 /**
- * Before an update that deletes data or locks a stream or bucket, asks the user to type its name. The caller must
- * render the returned `dialog`. `confirmUpdate` resolves with whether the update may be sent.
+ * Returns `confirmUpdate`, which resolves with whether an update may be sent. If the update deletes data or locks a
+ * stream or bucket, the user must first type the name of that stream or bucket. The caller must render the returned
+ * `dialog`.
  */
 export function useConfirmUpdate() {
   const { confirm, dialog } = useConfirmation();

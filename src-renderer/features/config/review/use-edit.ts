@@ -7,7 +7,8 @@ import { sameValue } from '../config-draft.ts';
 import { createDraft } from '../draft-store.ts';
 
 /**
- * Holds the draft of an edit. It starts from the configuration that the host reads, and starts over after `reload`.
+ * Holds the form's draft for editing an existing stream or consumer. The draft starts as the configuration on the
+ * server. `reload` reads that configuration again and discards the edits.
  *
  * @param first the step that the form begins with
  */

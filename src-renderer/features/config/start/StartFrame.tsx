@@ -36,12 +36,12 @@ export function StartSection({ title, lead, isRow = false, children }: StartSect
 interface StartCardsProps {
   cards: readonly { id: string; title: string; text: string }[];
   onChoose: (id: string) => void;
-  /** Whether the first card takes the focus, because the page has no earlier control. */
+  /** Whether the first card gets the focus when the page opens. Set it if no other control comes before the cards. */
   takesFocus?: boolean;
   isSmall?: boolean;
 }
 
-/** Shows the ways to begin as cards, each with a sentence. A click on a card opens the form. */
+/** Shows the starting points for a form as cards, each with a short description. A click on a card opens the form. */
 export function StartCards({ cards, onChoose, takesFocus = false, isSmall = false }: StartCardsProps) {
   const first = useRef<HTMLButtonElement>(null);
   useFirstFocus(first, takesFocus);

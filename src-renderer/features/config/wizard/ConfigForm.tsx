@@ -36,7 +36,7 @@ interface ConfigFormProps<Step extends string> extends FormProps<Step> {
   /** The names of the fields in a step. */
   namesIn: (step: Step) => readonly string[];
   code: (language: CodeLanguage) => LinedCode;
-  /** Shown above the code. */
+  /** Content for the side panel, shown above the generated code. */
   aside: ReactNode;
   asideLabel: string;
   /** The fields of the current step. */

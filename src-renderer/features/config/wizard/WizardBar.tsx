@@ -11,7 +11,7 @@ import { SaveTemplate } from '../start/SaveTemplate.tsx';
 
 interface WizardBarProps<Step extends string> {
   kind: ConfigTemplate['kind'];
-  /** The list of streams or consumers that the wizard adds to. Closing the wizard navigates to it. */
+  /** The label and path of the list screen (streams or consumers) to which the wizard returns when it is closed. */
   parent: { label: string; path: string };
   name: string;
   draft: DraftState<Step | 'json'>;

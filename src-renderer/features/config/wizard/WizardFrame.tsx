@@ -79,7 +79,7 @@ export function WizardFrame<T extends string>({
     goOn();
   };
   const onKey = (event: KeyboardEvent) => {
-    // Require Mod, because Enter alone starts a new line in a list of subjects.
+    // The shortcut needs Mod (Ctrl, or Command on macOS), because Enter alone starts a new line in a list of subjects.
     if (!matches(event.nativeEvent, 'Mod+Enter')) return;
     event.preventDefault();
     event.stopPropagation();
@@ -96,7 +96,8 @@ export function WizardFrame<T extends string>({
           noValidate
           onSubmit={submit}
           onKeyDown={onKey}
-          // Use the capture phase, because buttons consume Enter, and choices and lists are made of buttons.
+          // Handle keys on buttons in the capture phase, because buttons stop Enter from bubbling. The form's choice
+          // and list controls consist of buttons too.
           onKeyDownCapture={(event) => {
             if (event.target instanceof HTMLButtonElement) onKey(event);
           }}

@@ -7,7 +7,7 @@ interface FormLabels {
   stepsNote: string;
   /** The text beside the form's main button: how many fields to correct, or how many warnings there are. */
   summary: string;
-  /** Why the last step cannot be submitted; `null` when it can, and on all other steps. */
+  /** Why the form cannot be submitted. It is set only in the last step, and is `null` otherwise. */
   blocked: string | null;
 }
 

@@ -12,8 +12,8 @@ interface StepFacts<Id extends string> {
 }
 
 /**
- * Returns the state of each step for the list on the left. A step shows a problem only after the user has seen its
- * field.
+ * Returns the state of each step, for the wizard's list of steps. A step shows a problem only after the user has seen
+ * the field that has the problem.
  */
 export function stepStates<Id extends string>(
   draft: Pick<DraftState<string>, 'step' | 'visited' | 'touched'>,

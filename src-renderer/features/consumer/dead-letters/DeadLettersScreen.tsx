@@ -16,7 +16,10 @@ import { LetterList } from './LetterList.tsx';
 import { RepublishDialog } from './RepublishDialog.tsx';
 import { useLetters } from './use-letters.ts';
 
-/** Messages that reached max_deliver or were terminated, with ways to read them and publish them again. */
+/**
+ * The screen that lists dead letters: messages that reached max_deliver or were terminated. The user can read them and
+ * publish them again.
+ */
 export function DeadLettersScreen({ links }: { links: ReactNode }) {
   const capture = useTopic('deadLetters.capture', null);
   const [filter, setFilter] = useState('');

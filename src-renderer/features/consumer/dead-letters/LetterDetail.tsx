@@ -37,7 +37,8 @@ export function LetterDetail({ letter, onClose, onChanged }: LetterDetailProps) 
   useUnsaved(draft !== null && { name: 'The changes of the dead letter' });
   const retention = useTopic('stream.list', null)?.find((item) => item.name === letter.stream)?.retention;
   const [wanted, setWanted] = useState<boolean | null>(null);
-  // Remove the old message by default only in a work queue, where no other consumer needs it.
+  // By default, republishing deletes the original message only in a work queue stream, where no other consumer needs
+  // it.
   const removesMessage = wanted ?? retention === 'workqueue';
   const [result, setResult] = useState<PublishResult | null>(null);
   const { isBusy, error: refused, run: act } = useWork('deadLetters');
@@ -51,14 +52,15 @@ export function LetterDetail({ letter, onClose, onChanged }: LetterDetailProps) 
     const answer = await host.call('deadLetters.republish', asked);
     setResult(answer.result);
     const { title, text } = resultNote(answer.result);
-    // A removed letter leaves the list and closes this panel, so report the result in a toast.
+    // If the dead letter was removed, it disappears from the list and this panel closes. So report the result in a
+    // toast.
     if (answer.removed.length > 0) toast({ tone: 'plain', icon: 'check', title: `Published again. ${title}`, text });
     else announce(title);
     if (answer.removed.length > 0) onChanged();
   };
   /**
-   * Asks for confirmation if publishing the message again would do more than reach the consumer that gave up on it, for
-   * example reach other consumers too.
+   * Publishes the dead letter again. Asks for confirmation first if that has side effects, such as reaching consumers
+   * other than the one that gave up on the message.
    */
   const confirm = () =>
     act(async () => {

@@ -142,7 +142,10 @@ function perMinute(value: number | undefined): string {
   return value === undefined ? 'unknown' : `${figure(value)} a minute`;
 }
 
-/** Returns a consumer's rates since it was first shown, over at most one minute; `null` during the first second. */
+/**
+ * Samples a consumer's counters while the component is shown, and returns its delivery rates over at most the last
+ * minute. Returns `null` during the first second.
+ */
 function useDeliveryRates({ stream, name, figures }: ConsumerSummary): DeliveryRates | null {
   const [looks, setLooks] = useState<readonly DeliverySample[]>([]);
   const consumerSeq = figures.delivered.consumer_seq;

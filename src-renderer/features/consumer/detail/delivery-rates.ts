@@ -16,7 +16,10 @@ export interface DeliveryRates {
    * sequence.
    */
   redeliveredPerMinute: number;
-  /** Redeliveries because of a nak, and because of ack_wait. `null` while the naks are unknown. */
+  /**
+   * The redeliveries per minute, split by cause: a nak, or an expired ack_wait. `null` while the number of naks is
+   * unknown.
+   */
   causes: { nakedPerMinute: number; ackWaitPerMinute: number } | null;
 }
 

@@ -21,7 +21,7 @@ export interface Position {
   link: ReactNode;
 }
 
-/** The positions of consumers between the first and the last sequence of their stream. */
+/** Converts each consumer's sequences to fractions of its stream's range, which runs from `first` to `last`. */
 export function positionsOf(first: number, last: number, marks: readonly Mark[]): Position[] {
   const span = last - first + 1;
   const share = (sequence: number) =>

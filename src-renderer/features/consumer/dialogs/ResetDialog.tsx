@@ -28,7 +28,7 @@ const positions = [
   { id: 'time', label: 'Time' },
 ] as const;
 
-/** Asks from which position a consumer continues. */
+/** The dialog for resetting a consumer. It asks at which position in the stream the consumer should continue. */
 export function ResetDialog({ stream, consumer, onReset, onClose }: ResetDialogProps) {
   const [at, setAt] = useState<To['at']>('first');
   const [sequence, setSequence] = useState('');

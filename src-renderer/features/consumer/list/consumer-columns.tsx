@@ -85,7 +85,10 @@ export function consumerColumns(options: {
   return columns.filter((column) => column !== false);
 }
 
-/** Shows a consumer's state as text. If there is a health finding, its mark replaces the icon of the state. */
+/**
+ * Shows a consumer's state as a chip. If there is a health finding about the consumer, the finding's icon replaces the
+ * chip's own icon.
+ */
 function Trouble({ row }: { row: ConsumerSummary }) {
   const { kind, icon, text } = troubleKind(row);
   const about: Asset = { kind: 'consumer', stream: row.stream, consumer: row.name };

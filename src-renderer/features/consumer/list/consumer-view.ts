@@ -23,8 +23,9 @@ export function troubleKind({ figures, trouble, leader, kind }: ConsumerSummary)
 }
 
 /**
- * Formats the time since the ack floor last moved, such as "12 s" or "3 d 1 h"; "never" or a dash if nothing is acked.
- * After a restart, the server has the ack floor but no longer knows its time.
+ * Formats the time since the ack floor last moved, such as "12 s" or "3 d 1 h". Returns "never" if nothing was acked,
+ * and a dash if the consumer uses no acks. Returns "not known" after a server restart, which keeps the ack floor but
+ * loses its time.
  */
 export function lastAckAge(
   { figures, ack_policy }: Pick<ConsumerSummary, 'figures' | 'ack_policy'>,

@@ -19,10 +19,10 @@ import styles from './Playground.module.css';
 
 interface DeliveryDetailProps {
   delivery: Delivery;
-  /** The consumer does not use acks. */
+  /** Whether the consumer's ack policy is `none`. */
   isNoAck: boolean;
   maxDeliver: number;
-  /** Sends the answer to the delivery. Rejects if the host refuses it. */
+  /** Sends the user's answer to this delivery, such as an ack or a nak. Rejects if the host refuses it. */
   onAnswer: (answer: Answer) => Promise<unknown>;
 }
 

@@ -34,8 +34,8 @@ const units = [
 ];
 
 /**
- * Edits how long each delivery waits for its ack, with one row per delivery. The last value applies to all further
- * deliveries.
+ * Edits a consumer's `backoff` list: how long the server waits for an ack after each delivery attempt. It has one row
+ * per attempt. The last value applies to all further attempts.
  */
 export function BackoffEditor({ value, onChange, onUnreadable, onBlur }: BackoffEditorProps) {
   const give = (next: number[]) => onChange(next.length === 0 ? undefined : next);

@@ -30,7 +30,10 @@ interface ConsumerFormProps extends FormProps<ConsumerStep> {
   stream: string;
   /** What the configuration is validated against, such as the stream and its other consumers. */
   checkContext: ConsumerCheckContext;
-  /** Additional problems of an update, which the rules for creation do not cover. */
+  /**
+   * Further problems to show when an existing consumer is edited. The validation rules for a new consumer do not find
+   * them.
+   */
   more?: readonly FormProblem[];
   deadLetters: DeadLetterPlan | null;
 }
@@ -79,10 +82,7 @@ export function ConsumerForm({ stream, checkContext, more = [], deadLetters, ...
   );
 }
 
-/**
- * Drops the advice to create a stream for dead letters from the problems, because the form shows that offer in a
- * section of its own.
- */
+/** Filters out the advice to create a dead-letter stream, because the form has a separate section for that offer. */
 function withoutOffers(problems: readonly (FormProblem | ConsumerProblem)[]): FormProblem[] {
   return problems.filter((problem) => !('offers' in problem) || problem.offers === undefined);
 }

@@ -2,7 +2,7 @@ import { Note } from '#renderer/ui/Note.tsx';
 import { Switch } from '#renderer/ui/Switch.tsx';
 import styles from './ConsumerForm.module.css';
 
-/** Which stream records the dead letters of a consumer. */
+/** The state of the wizard's offer to create a stream that stores the advisories about a consumer's dead letters. */
 export interface DeadLetterPlan {
   stream: string;
   /** The name of an existing stream that records the dead letters, if there is one. */

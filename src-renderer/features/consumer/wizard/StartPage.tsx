@@ -9,7 +9,7 @@ interface StartPageProps {
   stream: string;
   consumers: readonly ConsumerSummary[];
   onBegin: (config: Config, intent: ConsumerIntentId | null, view: 'form' | 'json') => void;
-  /** Begins with a copy of a consumer that exists. */
+  /** Starts the form with a copy of an existing consumer's configuration. */
   onCopy: (consumer: string) => void;
   isBusy: boolean;
 }

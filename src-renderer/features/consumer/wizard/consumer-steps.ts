@@ -38,12 +38,14 @@ export function kindOf(config: Pick<ConsumerConfig, 'deliver_subject'>): 'pull' 
   return config.deliver_subject === undefined ? 'pull' : 'push';
 }
 
-/** The fields of a step that a consumer of this kind has. */
+/** Returns the fields of a wizard step that apply to a pull or a push consumer, according to `kind`. */
 export function fieldsOf(step: ConsumerStep, kind: 'pull' | 'push'): ConsumerField[] {
   return consumerFields.filter((field) => field.group === step && (field.of === 'both' || field.of === kind));
 }
 
-/** Converts the configuration to this kind, and removes the fields that the kind does not have. */
+/**
+ * Converts a configuration to that of a pull or a push consumer, and removes the fields that only the other kind has.
+ */
 export function asKind(config: ConsumerConfig, kind: 'pull' | 'push'): ConsumerConfig {
   const gone = new Set<string>(
     consumerFields.filter((field) => field.of !== 'both' && field.of !== kind).map((field) => field.name),

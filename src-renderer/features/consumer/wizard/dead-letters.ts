@@ -18,7 +18,10 @@ export function capturingStreamOf(stream: string, streams: readonly StreamSummar
   return streams.find((stream) => stream.subjects.some((subject) => isSubset(exhausted, subject)))?.name ?? null;
 }
 
-/** Whether this configuration can produce dead letters at all. */
+/**
+ * Whether the server eventually stops redelivering an unacked message: the consumer uses acks and has a `max_deliver`
+ * limit.
+ */
 export function mayGiveUp({ max_deliver, ack_policy }: ConsumerConfig): boolean {
   return (ack_policy ?? 'none') !== 'none' && (max_deliver ?? -1) > 0;
 }

@@ -8,8 +8,8 @@ import { filtersOf } from './filters.ts';
 import { useServers } from './use-servers.ts';
 
 /**
- * The context for checking a new consumer: its stream, the other consumers, and the messages that match its filters
- * now.
+ * Loads what is needed to validate a new consumer: its stream, the stream's other consumers, and how many messages
+ * match its filters now.
  */
 export function useCheckContext(
   stream: string,

@@ -6,8 +6,8 @@ import type { DeadLetterPlan } from './DeadLetterOffer.tsx';
 import { useServers } from './use-servers.ts';
 
 /**
- * Finds out whether some stream already stores this consumer's dead letters. If none does, it manages the offer to
- * create one together with the consumer.
+ * Checks whether a stream already stores the advisories about this consumer's dead letters. If none does, the hook
+ * manages the wizard's offer to create such a stream together with the consumer.
  */
 export function useDeadLetterPlan(
   stream: string,
@@ -15,7 +15,7 @@ export function useDeadLetterPlan(
 ): {
   /** `null` if the consumer can produce no dead letters. */
   plan: DeadLetterPlan | null;
-  /** The stream to create first; `null` if none is needed. */
+  /** The name of the dead-letter stream to create before the consumer; `null` if none is to be created. */
   makes: string | null;
   make: () => Promise<void>;
 } {

@@ -2,7 +2,10 @@ import { compareVersions } from '#domain/config/config-field.ts';
 import { useTopic } from '#renderer/host/index.ts';
 import { useServerCount } from '#renderer/state/world.ts';
 
-/** The number of servers, and the version of the oldest, which determines the available fields. */
+/**
+ * Returns the number of servers, and the oldest nats-server version among them. That version determines which fields
+ * the form offers.
+ */
 export function useServers(): { count: number; version: string | null } {
   const lab = useTopic('lab.snapshot', null);
   const count = useServerCount() ?? 3;

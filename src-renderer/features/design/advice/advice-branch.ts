@@ -6,7 +6,10 @@ import { useDesign } from '../document/design-state.ts';
 interface AdviceScope {
   /** The subject prefix that the stream proposals are for; empty for the whole design. */
   branch: string;
-  /** `new` proposes only additional streams, and leaves the design's existing ones as they are. */
+  /**
+   * What a proposal may change. With `all`, it may replace the design's existing streams. With `new`, it only adds
+   * streams.
+   */
   changes: 'all' | 'new';
 }
 

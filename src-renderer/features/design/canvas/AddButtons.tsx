@@ -17,7 +17,7 @@ interface AddProps {
 
 const IN_STRIP: readonly BoxKind[] = ['service', 'subject', 'stream', 'consumer', 'bucket', 'object-store'];
 const IN_COLUMNS: readonly BoxKind[] = ['service', 'subject', 'stream', 'bucket', 'reader'];
-/** The height of the free strip below the drawing, which holds the `AddSlots`. */
+/** The height of the strip below the drawing that is reserved for the buttons that add boxes (`AddSlots`). */
 export const SLOTS_HEIGHT = 40;
 
 /** The buttons above the canvas that add boxes, with undo and redo. */

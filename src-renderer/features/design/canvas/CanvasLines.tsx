@@ -12,7 +12,10 @@ interface CanvasLinesProps {
   chosen: readonly Link[];
 }
 
-/** The lines behind the cards. A wide transparent stroke on each line makes it easy to select. */
+/**
+ * Draws the connecting lines behind the canvas's cards. Each line has a wide transparent stroke, so that it is easy to
+ * click.
+ */
 export const CanvasLines = memo(function CanvasLines({ drawing, emphasis, chosen }: CanvasLinesProps) {
   return (
     <svg className={styles.lines} width={drawing.width} height={drawing.height} aria-hidden="true">

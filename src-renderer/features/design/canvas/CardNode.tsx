@@ -51,7 +51,10 @@ export function domIdOf(key: string): string {
   return `canvas-${encodeURIComponent(key)}`;
 }
 
-/** One card of the drawing, with the same shapes as in an export, and the handles from which lines are dragged. */
+/**
+ * Draws one card on the canvas, with the same SVG shapes as the exported map. It adds the handles from which the user
+ * drags new lines.
+ */
 export const CardNode = memo(
   function CardNode({ data }: NodeProps<CardNodeType>) {
     const { card, chosen, emphasis } = data;
@@ -85,9 +88,9 @@ export const CardNode = memo(
 );
 
 /**
- * Returns the handles from which lines are dragged, positioned relative to the card's corner. An item of the card that
- * is not drawn as a full row has a handle only while it is selected. An `isQuiet` handle is visible only while the
- * pointer is on its card.
+ * Returns the handles from which the user drags new lines, positioned relative to the card's corner. The card and each
+ * of its rows have a handle. Smaller items on the card have one only while they are selected. A handle with `isQuiet`
+ * is visible only while the pointer is on the card.
  */
 function handlesOf({ card, chosen }: CardData): { item: Item; left: number; top: number; isQuiet: boolean }[] {
   const hasRows = card.parts[0]?.form === 'row';

@@ -43,7 +43,7 @@ export function DragHints({ scene, drag }: { scene: Scene; drag: LineDrag }) {
   );
 }
 
-/** The sentence below the canvas that says what a release would do now. */
+/** Shows a sentence below the canvas that says what would happen if the user dropped the dragged line now. */
 export function DragStatus({ drag }: { drag: LineDrag }) {
   const pointer = usePointer();
   const outcome = pointer && drag.dropAt(pointer)?.outcome;
@@ -70,8 +70,9 @@ function usePointer(): Point | null {
 const Targets = memo(function Targets({ scene, drag }: { scene: Scene; drag: LineDrag }) {
   const isCrowded = drag.outcomes.size > MAX_LABELLED;
   return [...drag.outcomes].map(([item, outcome]) => {
-    // Label only streams and the boxes to the right of the source, where most lines end. Labels on other boxes would
-    // only hide their names, and so would a "refused" label on a row inside a card.
+    // Most lines end at a stream or at a box to the right of where the drag began, so label only those targets.
+    // Elsewhere a label would just hide the box's name. For the same reason, a row inside a card gets no "refused"
+    // label.
     const isRefusedRow = 'refusal' in outcome && scene.cardOf(item)?.key !== item.key;
     const isAhead = item.x > drag.source.x || item.key.startsWith('stream');
     const isLabelled = !isCrowded && isAhead && !isRefusedRow && !/^(?:subject|domain) /.test(item.key);

@@ -4,8 +4,8 @@ import { Icon } from '#renderer/ui/Icon.tsx';
 import { refusalText, takeInstead, useCanvas } from './canvas-state.ts';
 
 /**
- * Shows the result of the last editing gesture on the canvas: why it was refused, or the edit that it made and the
- * alternative edits that the user can choose instead.
+ * Shows the result of the last editing gesture on the canvas. If the gesture was refused, it shows why. Otherwise it
+ * shows the edit that was made, and the alternative edits that the user can choose instead.
  */
 export function GestureStatus({ design }: { design: Design }) {
   const refusal = useCanvas((state) => state.refusal);

@@ -11,12 +11,13 @@ import type { PlainViolation } from '../lint/plain-violation.ts';
 import styles from './Notes.module.css';
 import type { Scene } from './scene.ts';
 
-/** If more core NATS lines than this have a violation, each gets only a small mark instead of a callout. */
+/** If more core NATS lines than this have a lint violation, each gets only a small icon instead of a box with text. */
 const MAX_CALLOUTS = 2;
 /** The smallest y of a callout's centre at which the callout does not cover the column headings. */
 const MIN_CALLOUT_Y = 62;
 /**
- * How far a violation's mark moves down while the design plays, to avoid the measured rate in the middle of its line.
+ * How far the icon of a lint violation on a line moves down while the design plays. Play shows the measured rate in the
+ * middle of the line, where the icon would cover it.
  */
 const FIGURE_CLEARANCE = 20;
 
@@ -111,7 +112,8 @@ function spotOf(scene: Scene, { target, service }: PlainViolation): Spot | null 
   const item = scene.item(from ?? '') ?? scene.item(`domain ${domain}`);
   if (!item) return null;
   const isCard = scene.cardOf(item)?.key === item.key;
-  // If the subject is not drawn as a full row, put the note on its card, because such subjects are too close together.
+  // Subjects that are drawn smaller than a full row are too close together for notes. Put the note on the card that
+  // contains the subject instead.
   const box = isCard || item.height >= 22 ? item : (scene.cardOf(item) ?? item);
   return { key: box.key, x: box.x, y: box.y + (isCard ? 0 : 11), isOnLane: false, isOnLine: false };
 }

@@ -19,7 +19,10 @@ import { useCardNodes } from './use-card-nodes.ts';
 import { MAX_ZOOM, MIN_ZOOM, useKeepInView } from './viewport.ts';
 
 interface SystemCanvasProps extends Omit<KeyContext, 'onMenu'> {
-  /** All routes of the system. Those through the selected or hovered item are highlighted; `null` turns that off. */
+  /**
+   * All paths that messages take through the design, from publisher to reader. The paths through the selected or
+   * hovered item are highlighted. `null` turns that highlighting off.
+   */
   routes: readonly Route[] | null;
   /** The parts to highlight. If set, it overrides the highlight from `routes`. */
   emphasis: Emphasis | null;

@@ -13,7 +13,7 @@ export interface KeyContext {
   onOpen: (item: Item) => void;
   onBack: () => void;
   onMenu: (menu: 'line' | 'context') => void;
-  /** `null` where cards cannot be moved. */
+  /** Called when the user moves a card; `null` if the cards of this canvas cannot be moved. */
   onMove: ((card: Card, position: number[]) => void) | null;
 }
 
@@ -26,7 +26,7 @@ const ARROWS: Record<string, readonly [right: number, down: number]> = {
 /** How many pixels a key moves a card. */
 const STEP = 24;
 
-/** Returns what a key does on the canvas; `null` if it has no meaning there. */
+/** Returns the function to run for a key press on the canvas; `null` if the key has no meaning there. */
 export function commandOfKey(event: KeyboardEvent, context: KeyContext): (() => void) | null {
   const { scene, selection, onOpen, onBack, onMenu } = context;
   const is = (keys: string): boolean => matches(event.nativeEvent, keys);

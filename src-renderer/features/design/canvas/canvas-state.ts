@@ -6,8 +6,9 @@ import { announce } from '#renderer/ui/announcer.ts';
 import { useDesign } from '../document/design-state.ts';
 
 /**
- * The edit that the last gesture applied (`offer`), and the other edits that the gesture could have meant (`others`).
- * It is kept while the user can still switch to one of those.
+ * The outcome of the user's last gesture on the canvas, such as drawing a line. `offer` is the edit that was applied,
+ * and `others` are the edits that the gesture could also have meant. It is kept while the user can still switch to one
+ * of those.
  */
 export interface Taken {
   offer: Offer;
@@ -21,7 +22,7 @@ interface CanvasState {
   keys: readonly string[];
   /** The element whose name is being typed in place. */
   naming: ElementId | null;
-  /** Whether that element has just been created, and still has its default name. */
+  /** Whether the element in `naming` has just been created, and still has its default name. */
   isNamingNew: boolean;
   /** The key of the item from which the user drags a line. */
   source: string | null;
@@ -56,9 +57,10 @@ export function select(keys: readonly string[]): void {
 }
 
 /**
- * Applies the first of the edits that a gesture can mean (its offers), or shows why the gesture is refused.
+ * Carries out a gesture on the canvas, such as drawing a line. If the gesture can mean several edits, the first is
+ * applied. If the gesture is refused, the reason is shown.
  *
- * @param asksName whether the user names the element that the gesture creates
+ * @param asksName whether to open a name field on the element that the gesture creates
  */
 export function perform(outcome: Outcome | null, { asksName = false } = {}): void {
   if (outcome === null) return;

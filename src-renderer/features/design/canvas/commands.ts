@@ -56,8 +56,8 @@ export function remove({ canvas }: Scene, { items, links }: Selection): void {
 }
 
 /**
- * Maps each item to the outcome of drawing a line to it from the element `from`. Leaves out items for which such a line
- * has no meaning.
+ * Returns, for each item on the canvas, what would happen if the user drew a line from the element `from` to that item.
+ * Items for which such a line has no meaning are left out.
  */
 export function outcomesFrom({ canvas, items }: Scene, from: ElementId): Map<Item, Outcome> {
   return new Map(

@@ -29,7 +29,10 @@ export class Scene {
     for (const card of drawing.cards) for (const { key } of [card, ...card.parts]) this.#cards.set(key, card);
   }
 
-  /** Finds an item by its key, or the item that shows an element. */
+  /**
+   * Finds an item of the drawing. `key` is either the item's own key, or the id of a design element that the item
+   * shows.
+   */
   item(key: string): Item | undefined {
     return this.#byKey.get(key) ?? this.#byElement.get(key);
   }

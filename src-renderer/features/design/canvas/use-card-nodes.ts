@@ -16,8 +16,8 @@ interface CardNodesOptions {
 }
 
 /**
- * Connects the cards of a drawing to React Flow, which drags them and selects them with a rectangle. Returns the props
- * for React Flow, and the drawing with the dragged card at its current position.
+ * Turns the cards of a drawing into React Flow nodes, so that the user can drag them and select them with a rectangle.
+ * Returns the props for React Flow, and the drawing with the dragged card at its current position.
  */
 export function useCardNodes({ drawing, chosen, emphasis, layOutWith, onMove }: CardNodesOptions) {
   const [held, setHeld] = useState<{ card: Card; position: number[] } | null>(null);

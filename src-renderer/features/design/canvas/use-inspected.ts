@@ -43,8 +43,8 @@ export function useInspected(keys: readonly string[], chosenNow: () => Chosen | 
   });
   useEffect(() => inspect(), [keys]);
 
-  // In a narrow window, close the inspector when the design stops playing. It would otherwise switch from the
-  // stand-in's settings to the service's form, and cover the final balance.
+  // In a narrow window, close the inspector when the design stops playing. Otherwise the inspector would switch from
+  // the stand-in's settings to the service's form, and cover the final message counts on the lines.
   const isPlayed = usePlay(isPlaying);
   const closeKnobs = useEffectEvent(() => {
     if (!isDocked) useDesign.getState().choose(null);

@@ -22,7 +22,7 @@ const states: Record<ApplyReport['steps'][number]['state'], [icon: IconName, wor
 
 interface ApplyReportViewProps {
   report: ApplyReport;
-  /** The title after a success. */
+  /** The report's title if all steps succeeded. */
   done?: string;
   /** Closes the report. Set only if the report is not inside a dialog. */
   onClose?: () => void;

@@ -79,7 +79,8 @@ export function CompareView({ id }: { id: string }) {
     try {
       await saver.flush();
       const input = { design: { id }, remove: [...removing], environment };
-      // Compare again, because the streams may have received messages since the comparison on screen.
+      // Compare again before asking for confirmation. The streams may have received messages since the displayed
+      // comparison, so a step may now delete data.
       const asked = stepsToConfirm((await host.call('design.compare', input)).steps);
       const question = {
         title: 'Apply the design',

@@ -18,8 +18,9 @@ interface KeptRenamesProps extends Pick<OutputOf<'design.compare'>, 'renames' | 
 }
 
 /**
- * Shows notes about subject renames on the servers that applying the design will not undo, and about streams that miss
- * messages because a mapping sends them elsewhere.
+ * Shows two kinds of warning about subject rewriting on the servers. One is for a subject rename that stays in effect
+ * after the design is applied. The other is for a stream that misses messages, because a mapping sends them to another
+ * subject.
  */
 export function KeptRenames({ renames, mappedAway, design }: KeptRenamesProps) {
   return (

@@ -6,8 +6,8 @@ import { Icon } from '#renderer/ui/Icon.tsx';
 import styles from './TrafficBar.module.css';
 
 /**
- * Shows the state of the live traffic sampling and of the simulation, and the subjects seen on the servers that the
- * design does not contain.
+ * Shows the state of the live traffic sampling and of the simulation. It also lists subjects that were seen on the
+ * servers but are missing from the design.
  */
 export function TrafficBar({ traffic, isOn }: { traffic: DesignTraffic | undefined; isOn: boolean }) {
   const simulation = useTopic('design.simulation', null);

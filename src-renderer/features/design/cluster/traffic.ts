@@ -5,7 +5,10 @@ import type { Design } from '#features/design/model/document.ts';
 import { useTopic } from '#renderer/host/index.ts';
 import type { Rates } from '../view/design-model.ts';
 
-/** Whether live rates are drawn. The host then subscribes to all subjects, and samples them under heavy traffic. */
+/**
+ * Whether the designer shows live message rates. To measure them, the host subscribes to all subjects. Under heavy
+ * traffic it only takes samples.
+ */
 export const useTraffic = create<{ isOn: boolean }>()(() => ({ isOn: false }));
 
 export interface LiveRates {

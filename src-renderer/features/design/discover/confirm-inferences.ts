@@ -5,9 +5,12 @@ import { applyChange, replaceItems } from '#features/design/model/edit/change.ts
 type Inference = OutputOf<'design.discover'>['inferences'][number];
 
 interface Confirmed {
-  /** The names that the user chose, by inferred name. */
+  /** Maps the name that Jetlab inferred for a placeholder to the name that the user chose instead. */
   names: Readonly<Record<string, string>>;
-  /** Inferred placeholders that the user rejected. Their values stay literals. */
+  /**
+   * The names of the inferred placeholders that the user rejected. The subjects keep their literal tokens in those
+   * positions.
+   */
   literal: ReadonlySet<string>;
 }
 

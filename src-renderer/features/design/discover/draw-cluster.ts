@@ -6,7 +6,10 @@ import { createDesign, shown } from '../document/design-files.ts';
 
 const NAME = 'cluster';
 
-/** Opens the cluster as a design in the System view. Reuses an earlier such design if it has exactly the same text. */
+/**
+ * Generates a design from the running cluster, and opens it in the System view. If an earlier call produced exactly the
+ * same design, that one is opened instead of a new copy.
+ */
 export function drawCluster(host: HostClient): Promise<void> {
   return shown('Jetlab could not read the cluster', async () => {
     const { text } = await host.call('design.discover', { seconds: 0, name: NAME, withBuckets: true });

@@ -12,11 +12,12 @@ import { startDesign } from './design-files.ts';
 import styles from './DesignStarts.module.css';
 import { BLANK, SAMPLES, type Start } from './starts.ts';
 
-/** The size for which a sample is laid out. Its picture is that drawing, scaled down. */
+/** The canvas size for which a sample design is laid out. Its preview image is that layout, scaled down. */
 const FRAME = { width: 880, height: 520 };
 
 /**
- * Shows the empty canvas and the samples as pictures. A click creates a design from one, and opens it on the canvas.
+ * Shows a card for an empty design, and a card with a preview for each sample design. A click creates a design from
+ * that card and opens it on the canvas.
  */
 export function DesignStarts({ isLarge }: { isLarge: boolean }) {
   return (

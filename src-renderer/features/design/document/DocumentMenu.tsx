@@ -19,7 +19,7 @@ import { useFollowFile } from './use-follow-file.ts';
 const savingLabels = { saved: 'saved', waiting: 'edited', saving: 'saving', failed: 'not saved' } as const;
 const MAX_LISTED = 8;
 
-/** The open design's name, whether it is saved, and the actions on its file. */
+/** Shows the open design's name and whether it is saved, with a menu of actions on its file. */
 export function DocumentMenu({ id }: { id: string }) {
   const host = useHost();
   const files = useTopic('design.files', null) ?? [];

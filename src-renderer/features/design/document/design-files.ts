@@ -45,7 +45,7 @@ export function saveToFile(): void {
   saveText(`${state.id}.yaml`, currentText(state));
 }
 
-/** Renames a design. Returns `null`, or the problem with the name. */
+/** Renames a design. Returns `null` on success, or else the error message. */
 export async function renameDesign(host: HostClient, id: string, title: string): Promise<string | null> {
   const to = idOf(title);
   if (to === id) return null;

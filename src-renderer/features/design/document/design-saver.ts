@@ -8,7 +8,7 @@ import { currentText, useDesign } from './design-state.ts';
 import { forgetKept, keepText } from './kept-text.ts';
 import { editsBetween } from './text-edit.ts';
 
-/** The save state of the design: whether the host has the text that this window shows. */
+/** The save state of the open design: whether the host has stored the text that this window shows. */
 export type Saving =
   | { at: 'saved'; when: number | null }
   | { at: 'waiting' }
@@ -32,8 +32,9 @@ const LATER_MS = 2_000;
 const LONG_TEXT = 1_000_000;
 
 /**
- * Saves the open design shortly after each change, one save at a time. Each save names the version that it is based on,
- * so it never overwrites changes made elsewhere. Until the host has the text, the window keeps a copy.
+ * Saves the open design shortly after each change, one save at a time. Each save names the file version that it is
+ * based on, so it never overwrites changes made elsewhere. Until a save succeeds, the window keeps a backup in the
+ * browser's storage.
  */
 class DesignSaver {
   #host: HostClient | null = null;
@@ -43,7 +44,7 @@ class DesignSaver {
   #timer: ReturnType<typeof setTimeout> | undefined;
   #running: Promise<void> | null = null;
 
-  /** Starts watching a design. `version` is the host's version of `text`. */
+  /** Starts auto-saving a design. `text` is its saved content, and `version` the host's version id for that content. */
   watch(host: HostClient, id: string, text: string, version: string): void {
     this.#host = host;
     this.#id = id;

@@ -9,7 +9,7 @@ import { counted } from '#renderer/ui/figures.ts';
 import { toast } from '#renderer/ui/toasts.ts';
 import { doChange, nextTitles, redo, startHistory, undo, type History } from './history.ts';
 
-/** The selected part of a design, in every view and in the inspector. */
+/** The selected part of a design. All views and the inspector share this selection. */
 export type Chosen =
   /** A branch or a subject, by the path of its tokens. */
   | { kind: 'branch'; path: string }
@@ -32,7 +32,7 @@ interface Named {
 export interface TypedText {
   text: string;
   problems: readonly DesignProblem[];
-  /** The text is not a valid design. */
+  /** Whether the text could not be parsed as a design. */
   isBroken: boolean;
 }
 
@@ -159,8 +159,8 @@ export const useDesign = create<DesignState>()((set, get) => ({
 }));
 
 /**
- * Whether `a` and `b` are the same named item. Selecting an item again must keep its `chosenAs`, or its form would lose
- * the focus.
+ * Whether `a` and `b` select the same named item. If the user selects an item again, its `chosenAs` must be kept. That
+ * is the React key of the inspector's form, which would otherwise remount and lose the focus.
  */
 function isSameItem(a: Chosen | null, b: Chosen | null): boolean {
   const keyOf = (chosen: Chosen | null) =>

@@ -14,7 +14,7 @@ export interface History {
 
 interface Undone {
   change: Change;
-  /** Consecutive changes with the same key are one step for undo, such as typing in a field. */
+  /** Consecutive changes with the same key, such as the keystrokes in one field, are undone as one step. */
   mergeKey: string | null;
 }
 
@@ -62,7 +62,7 @@ export function redo(history: History): History {
   };
 }
 
-/** What undo and redo would do, for menus: "Rename orders to sales". */
+/** Returns the titles of the changes that undo and redo would affect, such as "Rename orders to sales". */
 export function nextTitles(history: History): { undo: string | null; redo: string | null } {
   return {
     undo: history.past.at(-1)?.change.title ?? null,

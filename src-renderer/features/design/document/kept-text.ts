@@ -17,7 +17,8 @@ export function keepText(id: string, base: string, text: string): void {
   try {
     localStorage.setItem(key(id), JSON.stringify({ base, text } satisfies Kept));
   } catch {
-    // The browser has no storage or no space. Then there is no local copy, but saving still works.
+    // Ignored: the browser's storage is unavailable or full. There is then no backup, but saving to the host still
+    // works.
   }
 }
 
@@ -30,8 +31,8 @@ export function forgetKept(id: string): void {
 }
 
 /**
- * Returns the backed-up text if it was made from this version of the file and differs from the file's text; otherwise
- * `null`.
+ * Returns the backup of a design's unsaved text. Returns `null` if there is none, if it is not based on this `version`
+ * of the file, or if it equals the file's `text`.
  */
 export function keptText(id: string, version: string, text: string): string | null {
   try {

@@ -12,7 +12,7 @@ export interface Start {
   id: string;
   title: string;
   about: string;
-  /** The default name of a design that is created from it. */
+  /** The default name of a design that is created from this starting point. */
   name: string;
   design: () => Design;
 }

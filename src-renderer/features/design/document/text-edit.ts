@@ -1,6 +1,6 @@
 import { DESIGN_PART, type TextEdit } from '#features/design/model/design.ts';
 
-/** The number of characters that are compared at once. */
+/** To find where two long texts differ, they are first compared in blocks of this many characters. */
 const BLOCK = 16_384;
 
 /**

@@ -12,7 +12,10 @@ import { Comparison } from './Comparison.tsx';
 import styles from './environments.module.css';
 import { ValuesTable } from './ValuesTable.tsx';
 
-/** What differs between the environments of one design, and how they compare with each other and with clusters. */
+/**
+ * The view that edits the values that differ between a design's environments, and compares the environments with each
+ * other and with clusters.
+ */
 export function EnvironmentsView({ id, design }: { id: string; design: Design }) {
   const [typed, setTyped] = useState('');
   const form = useRef<HTMLDivElement>(null);

@@ -23,7 +23,10 @@ import type { Side } from './sides.ts';
 interface RepairDialogProps {
   row: EnvironmentRow;
   sides: readonly Side[];
-  /** The URL path of this comparison, used to reopen the comparison in a window on another cluster. */
+  /**
+   * The URL path of this comparison. If the fix requires switching the window to another cluster, the comparison is
+   * reopened there from this path.
+   */
   path: string;
   onRepaired: () => void;
   onClose: () => void;
@@ -148,8 +151,8 @@ export function RepairDialog({ row, sides, path, onRepaired, onClose }: RepairDi
 }
 
 /**
- * Returns the possible fixes of a row, each as the column to copy from and the column to change. Fixes that delete
- * nothing, and that change the cluster on screen, come first.
+ * Returns the possible fixes for a row of the comparison. Each is a pair of column indexes: copy `from` one column `to`
+ * another. Fixes that delete nothing come first, and among those the ones that change this window's cluster.
  */
 function repairsOf({ presence, fields }: EnvironmentRow, sides: readonly Side[]): { from: number; to: number }[] {
   const known = [...sides.keys()].filter((at) => presence[at] !== 'unknown');

@@ -37,7 +37,10 @@ const FIELDS: Record<Entry['list'], readonly AnyField[]> = { streams: streamFiel
 const MAX_SHOWN = 40;
 const NONE = ' ';
 
-/** The table that edits each environment's values next to the values that all environments share. */
+/**
+ * The table for editing configuration values per environment. It shows them next to the values that all environments
+ * share.
+ */
 export function ValuesTable({ design }: { design: Design }) {
   const [wanted, setWanted] = useState('');
   const { environments = [] } = design;

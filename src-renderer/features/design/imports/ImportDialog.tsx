@@ -40,8 +40,8 @@ interface ImportDialogProps {
 const ALL = '';
 const MAX_REMARKS = 6;
 /**
- * The maximum number of remarks that are listed, including the collapsed ones. Further remarks appear only in the table
- * of lines.
+ * The maximum number of remarks about an import that the dialog lists, including the collapsed ones. Further remarks
+ * appear only in the table that shows each line of the imported file.
  */
 const MAX_FOLDED = 500;
 
@@ -183,7 +183,7 @@ export function ImportDialog({ host, onClose, given: first }: ImportDialogProps)
   );
 }
 
-/** What the import assumed, left out and changed, the most severe first. */
+/** Lists what the import assumed, left out and changed, most severe first. */
 function Account({ imported }: { imported: ImportedDesign }) {
   const account = useMemo(() => accountOf(imported), [imported]);
   const remarks = account.filter(({ kind }) => kind !== 'taken').map(describeEntry);

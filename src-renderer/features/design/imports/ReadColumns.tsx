@@ -16,7 +16,10 @@ interface ReadColumnsProps {
 
 const OPTIONS = COLUMN_USE_IDS.map((id) => ({ id, label: COLUMN_USES[id] }));
 
-/** The recognized meaning of each table column, with a sample cell. The user can change the meaning. */
+/**
+ * Shows how the import interprets each column of an imported table, with a sample cell. The user can choose another
+ * meaning for a column.
+ */
 export function ReadColumns({ columns, onChange }: ReadColumnsProps) {
   // Show each column title once, because several tables of a page can have the same columns.
   const unique = [

@@ -6,7 +6,7 @@ import {
   type GivenFile,
 } from '#features/design/model/import/given-file.ts';
 
-/** Files that the user gave: chosen, dropped or pasted. */
+/** The files that the user has picked, dropped or pasted for an import. */
 export interface Given {
   /** The name of the file or folder, without the extension. */
   name: string;

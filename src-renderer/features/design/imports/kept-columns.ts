@@ -8,7 +8,7 @@ import {
 const KEY = 'jetlab.import-columns';
 const MAX_FORMS = 50;
 
-/** The meanings that the user chose for the columns of an earlier file with the same titles. */
+/** Returns the column meanings that the user chose for an earlier imported table with the same column titles. */
 export function keptColumns(columns: readonly ReadColumn[]): ChosenColumns {
   const kept = Object.entries(all()[formOf(columns)] ?? {});
   return Object.fromEntries(kept.filter(([, use]) => COLUMN_USE_IDS.includes(use)));
@@ -22,7 +22,8 @@ export function keepColumns(columns: readonly ReadColumn[], chosen: ChosenColumn
   try {
     localStorage.setItem(KEY, JSON.stringify(Object.fromEntries([...kept, [form, chosen]])));
   } catch {
-    // Without storage, the columns of the next file are guessed again.
+    // Ignored: the browser's storage is unavailable. The meanings of the columns are then guessed again for the next
+    // file.
   }
 }
 

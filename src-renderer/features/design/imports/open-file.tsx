@@ -7,7 +7,10 @@ import { chooseFile, givenFiles, type Given } from './given.ts';
 import { ImportDialog } from './ImportDialog.tsx';
 import { readToOpen } from './read-given.ts';
 
-/** Asks for a file. A design is added to the workspace unchanged; other files are shown as an import first. */
+/**
+ * Opens the file picker. A Jetlab design file is added to the workspace unchanged. Any other file opens in the import
+ * dialog.
+ */
 export function openFile(host: HostClient): void {
   chooseFile((given) => void openGiven(host, given));
 }

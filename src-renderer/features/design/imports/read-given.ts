@@ -26,7 +26,7 @@ let next = 1;
 const waiting = new Map<number, (answer: ImportAnswer) => void>();
 
 /**
- * Imports the files.
+ * Converts the given files to a design in the import worker, without saving anything.
  *
  * @throws JetlabError `file-not-text`
  */

@@ -23,7 +23,8 @@ const NOTHING: Reading = { of: null, imported: null, fault: null, columns: [], c
 const PAUSE_MS = 200;
 
 /**
- * Imports the user's input, again after each change. While `isBusy`, the result is that of the previous input.
+ * Converts the user's files or text to a design for the import preview, and repeats that whenever the input changes.
+ * While `isBusy` is true, the result still belongs to the previous input.
  *
  * @param chosen the meanings that the user chose for the columns; `null` reuses those of the last file with the same
  * titles

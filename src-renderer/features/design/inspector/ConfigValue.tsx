@@ -34,8 +34,8 @@ export function ConfigValue({ field, value, otherwise, onTake, ...rest }: Config
         if ('wrong' in read) return read.wrong;
         if (read.value !== undefined && choices && !choices.includes(read.value as string))
           return `Enter one of these values: ${choices.join(', ')}.`;
-        // In an environment, store `false` explicitly if the shared value is `true`, because an absent value would not
-        // override it.
+        // If the value is for one environment and the value shared by all environments is `true`, store `false`
+        // explicitly. An absent value would not override the shared one.
         onTake(otherwise === true && text.trim() === 'false' ? false : read.value);
         return null;
       }}

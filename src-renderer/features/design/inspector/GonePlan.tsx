@@ -1,7 +1,7 @@
 import { EmptyState } from '#renderer/ui/EmptyState.tsx';
 import { Section } from '#renderer/ui/Inspector.tsx';
 
-/** Shown when an edit removed the selected part. */
+/** The inspector's message for a selected item that an edit has removed from the design. */
 export function GonePlan({ what }: { what: string }) {
   return (
     <Section>

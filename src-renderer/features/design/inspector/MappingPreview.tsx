@@ -15,7 +15,7 @@ import styles from './inspector.module.css';
 
 interface MappingPreviewProps {
   model: DesignModel;
-  /** A literal subject. */
+  /** The concrete subject, without placeholders, whose destination is shown. */
   subject: string;
   /** The design's subject with its placeholders, from which sample subjects are generated. */
   planned: string;

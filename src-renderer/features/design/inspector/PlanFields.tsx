@@ -20,8 +20,8 @@ interface PlanFieldsProps<Item extends Configured> extends PlanDraftSource<Item>
 }
 
 /**
- * Shows the fields in `first` and those that are set or have a problem, in the same form rows as the wizards. A button
- * reveals the others.
+ * Shows the configuration fields of a design's stream or consumer, with the same form rows as the wizards. At first it
+ * shows only the fields named in `first`, and those that are set or have a problem. A button reveals the others.
  */
 export function PlanFields<Item extends Configured>({
   first,

@@ -21,7 +21,9 @@ interface ReceiversProps {
   index: number;
 }
 
-/** The receivers of the subject: streams, their consumers, and core subscribers. */
+/**
+ * Lists who receives a subject's messages according to the design: streams, their consumers, and core NATS subscribers.
+ */
 export function Receivers({ model, subject, index }: ReceiversProps) {
   const facts = model.factsOfSubject(index);
   const pattern = toPattern(subject.subject);

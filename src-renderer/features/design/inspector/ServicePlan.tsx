@@ -106,7 +106,10 @@ export function ServicePlan({ design, name, onClose }: ServicePlanProps) {
   );
 }
 
-/** Moves the focus to the next button when a button removes its own row. */
+/**
+ * Wraps a list whose rows have remove buttons. When a row is removed, the focus moves to the next button instead of
+ * being lost.
+ */
 function KeepsFocus({ children }: { children: ReactNode }) {
   const list = useRef<HTMLDivElement>(null);
   useFocusStays(list);

@@ -7,21 +7,27 @@ import styles from './ValueField.module.css';
 interface ValueFieldProps {
   label: string;
   value: string;
-  /** Called when the user leaves the field or presses Enter. Returns `null`, or the problem with the text. */
+  /**
+   * Called with the text when the user leaves the field or presses Enter. Returns `null` to accept the text, or else an
+   * error message.
+   */
   onTake: (text: string) => string | null;
   placeholder?: string | undefined;
   help?: ReactNode;
   choices?: readonly string[] | undefined;
   isMono?: boolean;
   isLong?: boolean;
-  /** The field is in a table, whose column headers replace the label. */
+  /** Whether the field is a table cell. It then shows no label, because the column header serves as one. */
   isCell?: boolean;
 }
 
 /** The maximum height of the field in rows. A longer text scrolls. */
 const MAX_ROWS = 14;
 
-/** A value with its label on the left. It is saved when the user leaves the field. Esc restores the earlier value. */
+/**
+ * A text input with its label on the left. The value is saved when the user leaves the field. Esc restores the earlier
+ * value.
+ */
 export function ValueField({
   label,
   value,

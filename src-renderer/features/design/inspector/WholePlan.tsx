@@ -79,8 +79,8 @@ function chosenOf(on: string): Chosen {
 }
 
 /**
- * Lists the lint rules whose severity the design has changed. A rule is normally configured from one of its violations,
- * so without this list a disabled rule could not be enabled again.
+ * Lists the lint rules whose severity the design overrides. The user normally changes a rule's severity from the menu
+ * of a violation. A disabled rule has no violations, so only this list can enable it again.
  */
 function RulesPlan({ lint = {} }: { lint: Design['lint'] }) {
   const changed = Object.entries(lint);

@@ -3,7 +3,8 @@ import type { PlannedRole } from '#domain/access/roles.ts';
 type Responses = PlannedRole['allow_responses'];
 
 /**
- * Remembers the response limits of roles whose response permission was switched off in this window, by design and role.
+ * When the user switches off a role's permission to answer requests, the permission's limits are kept here, so that
+ * switching it on restores them. Keyed by design and role.
  */
 const limits = new Map<string, Responses>();
 

@@ -87,8 +87,8 @@ export function usePlanDraft<Item extends Config>({ fields, item, check, onPatch
 }
 
 /**
- * Whether the value is what an empty control produces, and is also the server's default. The design then leaves the
- * field out.
+ * Whether a field should be left out of the design. That is the case if its value is empty (such as '', 0 or `false`)
+ * and equals the server's default.
  */
 function isBlank(field: AnyField, value: unknown): boolean {
   const isChosen = typeof value === 'number' ? value > 0 : typeof value === 'string' && value !== '';

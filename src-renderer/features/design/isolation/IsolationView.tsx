@@ -22,8 +22,8 @@ const NONE = '';
 const MAX_NAMED = 6;
 
 /**
- * Shows which roles can read or write the subjects of which other roles: a table of all pairs, and the reasons for the
- * selected pair.
+ * Shows whether the design's roles are isolated from each other. A table says, for each pair of roles, whether one can
+ * read or write the other's subjects. Selecting a pair shows the reasons.
  */
 export function IsolationView({ id, model }: { id: string; model: DesignModel }) {
   const { design } = model;

@@ -17,7 +17,10 @@ interface MatrixProps {
  */
 const MAX_ROLES = 40;
 
-/** The table of who can access whose subjects, with a row for each role and a column for each owner of subjects. */
+/**
+ * The table of access between roles. Each cell shows what the role of its row can do with the subjects of the role of
+ * its column.
+ */
 export function Matrix({ roles, pairs, chosen, onChoose }: MatrixProps) {
   const found = new Map(pairs.map((pair) => [`${pair.who}\n${pair.whose}`, pair]));
   const reach = (name: string) =>

@@ -18,7 +18,10 @@ import { VIOLATION_HEIGHT, ViolationRow } from './ViolationRow.tsx';
 const MAX_SHOWN = 100;
 const OVERSCAN = 4;
 
-/** The lint violations of the current design, each with a quick fix. Errors block Apply. */
+/**
+ * The panel that lists the open design's lint violations, with their quick fixes. Errors can prevent the design from
+ * being applied.
+ */
 export const LintPanel = memo(function LintPanel() {
   const { report, isBehind } = useLint();
   const id = useDesign((state) => state.id);

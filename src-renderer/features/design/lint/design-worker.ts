@@ -14,8 +14,9 @@ import { reportOf } from './plain-violation.ts';
 import type { Answers, FromWorker, Question, ToWorker } from './worker-messages.ts';
 
 /*
- * Checks the design in a worker. The worker has its own copy and gets only the changes, so a large design is sent only
- * once. If several changes are waiting, it checks only the last version. It also prints long texts.
+ * The web worker that lints the open design. It keeps its own copy of the design and receives only the changes, so a
+ * large design is sent only once. If several changes are waiting, it lints only the final version. It also serializes
+ * large designs to YAML.
  */
 
 let design: Design | null = null;
@@ -59,7 +60,7 @@ addEventListener('message', (event: MessageEvent<ToWorker>) => {
   }
 });
 
-/** Schedules the lint run so that the worker first handles any waiting messages. */
+/** Schedules one lint run with a timer, so that any changes that are still queued for the worker are applied first. */
 function lintSoon(): void {
   if (isWaiting) return;
   isWaiting = true;

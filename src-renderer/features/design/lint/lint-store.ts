@@ -13,7 +13,7 @@ import type { Answers, FromWorker, Question, ToWorker } from './worker-messages.
 interface LintState {
   /** `null` until the first report about the open design. */
   report: LintReport | null;
-  /** The check of the newest edit is still running. */
+  /** Whether the linter is still checking the latest edit, so that `report` is out of date. */
   isBehind: boolean;
 }
 
@@ -89,7 +89,7 @@ export async function applyFix(violation: PlainViolation, fix = 0): Promise<void
   }));
 }
 
-/** Applies every fix that is safe. */
+/** Applies all lint fixes that are marked as safe, which means that they need no review. */
 export async function applySafeFixes(): Promise<void> {
   await doAsked((ask) => ({ do: 'fix-all', ask, revision: useLint.getState().report?.revision ?? 0 }));
 }

@@ -1,15 +1,18 @@
 import type { Fix, Violation } from '#features/design/model/lint/violation.ts';
 
-/** A violation as the worker sends it to the page. The functions of its fixes stay in the worker. */
+/**
+ * A lint violation in the form in which the worker sends it to the page. Its fixes lack their `change` functions, which
+ * stay in the worker.
+ */
 export type PlainViolation = Omit<Violation, 'fixes'> & {
-  /** The index among all violations of its revision. */
+  /** The violation's index in the worker's full list for this revision of the design. */
   at: number;
   fixes: Omit<Fix, 'change'>[];
 };
 
 /** The linter's result for one revision of a design. */
 export interface LintReport {
-  /** The revision of the design that was linted. With another revision the report is stale. */
+  /** The revision of the design that was linted. The report is stale if the design now has another revision. */
   revision: number;
   counts: Record<Violation['severity'], number>;
   /** The number of errors that prevent applying the design. Violations of the house rules do not count. */

@@ -8,8 +8,8 @@ import type { LintReport } from './plain-violation.ts';
 
 export type ToWorker =
   /**
-   * Opens a design. It is sent as text if possible, because having the worker parse it costs the page less than copying
-   * the objects.
+   * Gives the worker a newly opened design. The page sends YAML text if it has one, because copying a string to the
+   * worker is cheaper than copying the parsed objects.
    */
   | { do: 'open'; source: { text: string } | { design: Design }; revision: number }
   | { do: 'change'; steps: readonly EditStep[]; revision: number }
@@ -21,7 +21,10 @@ export type ToWorker =
   | { do: 'limits'; limits: LabLimits | null }
   | { do: 'question'; ask: number; question: Question };
 
-/** The queries that the worker runs, because they would block the rendering of a large design. */
+/**
+ * The analyses that the page can request from the worker. For a large design, running them in the page would block
+ * rendering.
+ */
 export type Question =
   | { about: 'streams'; branch: string; changes: 'all' | 'new' }
   | { about: 'isolation'; tenant: string | null };

@@ -20,7 +20,8 @@ interface AddSubjectProps {
 }
 
 /**
- * The input for new subjects. Enter adds one and keeps the input open, with the same durability and kind, for the next.
+ * The input for adding subjects to a design. Enter adds the typed subject. The input then stays open for the next
+ * subject, and keeps the chosen durability and kind.
  */
 export function AddSubject({ under, onClose }: AddSubjectProps) {
   const [text, setText] = useState(under === '' ? '' : `${under}.`);
@@ -139,8 +140,8 @@ function helpFor(text: string, subjects: readonly string[]): string {
 }
 
 /**
- * Returns the last typed subject without its last token. The input starts with that, because the next subject probably
- * has the same prefix.
+ * Returns the last subject of the typed text without its last token, such as `orders.` for `orders.created`. The input
+ * is prefilled with it, because the next subject probably has the same prefix.
  */
 function prefixOf(text: string): string {
   const last = text.slice(text.lastIndexOf(',') + 1).trim();

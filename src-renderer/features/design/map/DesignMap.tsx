@@ -31,7 +31,7 @@ export interface DesignMapProps {
   also: ReadonlySet<string>;
   /** Tokens that the search found. */
   found: ReadonlySet<string> | null;
-  /** The token that is being renamed, and its field. */
+  /** The path of the token that is being renamed, and the input element to show for it. */
   editing: { path: string; field: ReactNode } | null;
   showsRate: boolean;
   onSelect: (path: string, how: 'one' | 'toggle' | 'range') => void;
@@ -213,7 +213,10 @@ export function DesignMap(props: DesignMapProps) {
   );
 }
 
-/** Adds the token with the tab stop, so that it is rendered even when it is scrolled out of view. */
+/**
+ * Adds `current`, the token that takes the keyboard focus, to the tokens to render. It must stay in the DOM even when
+ * it is scrolled out of view.
+ */
 function withTabStop(shown: Placed[], current: Placed | undefined): Placed[] {
   if (!current || shown.includes(current)) return shown;
   return current.index < (shown[0]?.index ?? 0) ? [current, ...shown] : [...shown, current];

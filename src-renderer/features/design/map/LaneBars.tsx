@@ -14,8 +14,8 @@ interface LaneBarsProps {
 const INSET = 5;
 
 /**
- * Draws the marks of one row in the streams' columns (lanes): a bar for each stream that stores the row's subject. If
- * several streams do, their bars are hatched and joined.
+ * Draws the bars in one row of the subject map. Each stream has a column (its lane), which gets a bar if the stream
+ * stores the row's subject. If streams overlap on the subject, their bars are hatched and joined.
  */
 export function LaneBars({ facts, above, below, lanes, laneWidth, rowHeight }: LaneBarsProps) {
   const wide = Math.min(12, laneWidth - 6);

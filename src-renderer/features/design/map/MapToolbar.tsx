@@ -8,7 +8,7 @@ import styles from './MapView.module.css';
 interface MapToolbarProps {
   query: string;
   found: Found | null;
-  /** The number of the selected match, counted from 1; 0 for none. */
+  /** The position of the selected search match among all matches, counted from 1; 0 if none is selected. */
   at: number;
   subjects: number;
   input: RefObject<HTMLInputElement | null>;

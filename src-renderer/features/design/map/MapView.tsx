@@ -19,7 +19,10 @@ import { MapToolbar } from './MapToolbar.tsx';
 import styles from './MapView.module.css';
 import { RenameField } from './RenameField.tsx';
 
-/** The row heights, from spacious to dense. The font size stays the same, because text is never smaller than 11 px. */
+/**
+ * The row height in px for each zoom level, from spacious to dense. Zooming does not change the font size, because text
+ * must not get smaller than 11 px.
+ */
 const ROW_HEIGHTS = [33, 28, 25] as const;
 
 function rowHeightAt(zoom: number): number {

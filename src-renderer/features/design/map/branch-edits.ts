@@ -18,8 +18,8 @@ import { announce } from '#renderer/ui/announcer.ts';
 import { useDesign } from '../document/design-state.ts';
 
 /*
- * Applies an edit of the map as one change, selects the result and announces it. Returns `null`, or the problem if
- * nothing was changed.
+ * Applies a change to the design, selects the branch at the path `choose`, and announces the change to screen readers.
+ * Returns `null` on success, or an error message if the change has no effect.
  */
 
 function doing(change: Change, choose: string | null): string | null {
@@ -128,7 +128,10 @@ export function merge(paths: readonly string[], token: string): string | null {
   return withDesign((design) => doing(mergeBranches(design, paths, token), join(parent, token)));
 }
 
-/** Adds subjects with the same fields. Returns `null`, or the problem. */
+/**
+ * Adds several subjects to the design, all with the properties in `fields`. Returns `null` on success, or else an error
+ * message.
+ */
 export function addSubject(subjects: readonly string[], fields: Omit<PlannedSubject, 'subject'>): string | null {
   for (const subject of subjects) {
     const wrong = tokenProblem(subject);

@@ -9,12 +9,14 @@ import { copyUnder, duplicate, lastOf, moveUnder, removeBranches, spread, takeOu
 import { InsertDialog, MergeDialog, MoveDialog, SplitDialog } from './BranchDialogs.tsx';
 import { useMapView } from './map-view-state.ts';
 
-/** Says why an edit was not made. */
+/** Shows a toast with the reason why an edit was refused. Does nothing if `problem` is `null`. */
 export function showRefusal(problem: string | null): void {
   if (problem !== null) toast({ tone: 'late', title: 'Jetlab could not change the design', text: problem });
 }
 
-/** The menu of a branch. The context menu, the menu key and the button share it. */
+/**
+ * Builds the menu of actions on a branch. The same menu is opened by a right click, by the menu key and by a button.
+ */
 export function branchMenu(model: DesignModel, path: string): MenuGroup[] {
   const node = model.tree.at(path);
   if (!node) return [];
@@ -97,7 +99,7 @@ export function branchMenu(model: DesignModel, path: string): MenuGroup[] {
   ];
 }
 
-/** Pastes below a branch, or at the top level if the path is empty. */
+/** Pastes the cut or copied branch under the branch `parent`, or at the top level if `parent` is empty. */
 export function pasteUnder(parent: string): void {
   const { clipboard, clip } = useMapView.getState();
   if (!clipboard) return;

@@ -31,8 +31,9 @@ function expandAlternatives(trimmed: string): string[] {
 }
 
 /**
- * Returns the input's new text after a list of subjects was pasted into it; `null` if fewer than two were pasted. If
- * the input holds a prefix such as `orders.`, pasted single tokens are appended to it, and whole subjects replace it.
+ * Returns the subject input's new text after a list of subjects was pasted into it; `null` if fewer than two were
+ * pasted. If the input holds a prefix such as `orders.` and only single tokens are pasted, each token gets that prefix.
+ * If whole subjects are pasted, the prefix is dropped.
  */
 export function withPasted(text: string, pasted: string): string | null {
   const subjects = subjectsIn(pasted);

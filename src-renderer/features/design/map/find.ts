@@ -35,7 +35,10 @@ export function findTokens(tree: TokenTree, query: string): Found | null {
   return { paths: new Set(nodes.map((node) => node.path)), nodes, isMore };
 }
 
-/** A path matches only at the token in which the search text ends, not again at each token below. */
+/**
+ * Whether a token matches the search text. With `wholePath`, the match must end inside this token, so that the tokens
+ * below it do not all match too.
+ */
 function isHit(node: TokenNode, wanted: string, wholePath: boolean): boolean {
   if (!wholePath) return node.token.text.toLowerCase().includes(wanted);
   const path = node.path.toLowerCase();

@@ -4,7 +4,7 @@ import { middleOf, tokenWidth, type MapLayout, type Placed } from './map-layout.
 export interface Branch {
   key: string;
   path: string;
-  /** Whether the line is on the path to the selection. */
+  /** Whether the line leads to the selected token. */
   isOn: boolean;
 }
 
@@ -20,7 +20,10 @@ interface Drawn {
 
 const TRUNK = 10;
 
-/** The lines between the visible tokens. If a branch continues outside, its line goes to the edge of the view. */
+/**
+ * Returns the lines of the subject tree between the visible tokens. A line to a token that is scrolled out of view ends
+ * at the edge of the view.
+ */
 export function branchesInView({ layout, shown, rowHeight, view, on }: Drawn): Branch[] {
   const plain: Branch[] = [];
   const lit: Branch[] = [];

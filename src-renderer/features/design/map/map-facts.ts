@@ -3,17 +3,23 @@ export type Take = 'all' | 'part';
 
 /** What a row of the subject map shows about its subject, or about all subjects of a folded branch. */
 export interface RowFacts {
-  /** The declared durability. `mixed`: a folded branch has both kinds. `null`: nothing is declared. */
+  /**
+   * The durability that the design declares: whether losing a message is critical or tolerated. `mixed` is for a folded
+   * branch with both kinds of subject, and `null` means that nothing is declared.
+   */
   declared: 'critical' | 'tolerant' | 'mixed' | null;
   captured: 'stream' | 'part' | 'core' | 'overlap';
-  /** Whether the streams match the declared durability. */
+  /**
+   * How well the streams match the declared durability. `down` is an error: streams overlap, or a critical subject is
+   * not fully stored. `late` is a warning: a loss-tolerant subject is stored.
+   */
   verdict: 'fits' | 'late' | 'down';
   /**
    * How much of the subject each stream stores, in the order of the streams' columns; `undefined` where a stream stores
    * nothing of it.
    */
   lanes: readonly (Take | undefined)[];
-  /** The column indexes of the streams that overlap on this subject. Two or more, or none. */
+  /** The column indexes of the streams that overlap on this subject. Empty if there is no overlap. */
   conflict: readonly number[];
   consumers: readonly string[];
   /** Messages a second as last sampled; `null` while nothing is sampled. */
@@ -23,7 +29,9 @@ export interface RowFacts {
 /** A lane is the column of one stream on the subject map. Its bars mark the subjects that the stream stores. */
 export interface Lane {
   stream: string;
-  /** `draft`: the stream exists only in the design, not on the servers, and its bars are dashed. */
+  /**
+   * Whether the stream exists on the servers (`live`) or only in the design (`draft`). The bars of a draft are dashed.
+   */
   state: 'draft' | 'live';
   inConflict: boolean;
 }

@@ -1,6 +1,8 @@
 import type { TokenNode, TokenTree } from '#features/design/model/tree/token-tree.ts';
 
-/** A token on the map: the rows that it covers, and its own row if it has one. */
+/**
+ * A token with its position on the subject map: the range of rows that it spans, and whether it has a row of its own.
+ */
 export interface Placed {
   node: TokenNode;
   parent: Placed | null;
@@ -22,7 +24,7 @@ export interface MapLayout {
   rows: Placed[];
   /** Returns the token at a path; `undefined` if it does not exist or is inside a folded branch. */
   at(path: string): Placed | undefined;
-  /** Left edge of each depth, in CSS pixels. */
+  /** The left edge of the column for each token depth, in CSS pixels. */
   columns: number[];
   /** The width of all columns, including the padding at both ends. */
   width: number;
@@ -123,8 +125,8 @@ export function middleOf(at: Placed, rowHeight: number, view: { top: number; bot
 }
 
 /**
- * Returns the branches to fold so that at most `max` rows are left. It folds all branches at one depth: the deepest at
- * which the map fits, else the top level.
+ * Returns the paths of the branches to fold so that the map has at most `max` rows. All branches at one depth are
+ * folded. That is the greatest depth at which the map fits, or the top level if it fits at none.
  */
 export function foldsThatFit(tree: TokenTree, max: number): Set<string> {
   let deepest = 0;

@@ -3,7 +3,10 @@ import { create } from 'zustand';
 interface MapViewState {
   query: string;
   zoom: number;
-  /** What is being typed: a new name of a token, or a new subject after a branch. */
+  /**
+   * The inline input that is open on the map: it renames a token, or adds a subject under a branch. `null` if none is
+   * open.
+   */
   editing: { kind: 'rename'; path: string } | { kind: 'add'; under: string } | null;
   /** A branch that was cut or copied, to be pasted elsewhere. */
   clipboard: { path: string; how: 'move' | 'copy' } | null;

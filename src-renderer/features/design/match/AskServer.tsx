@@ -10,7 +10,7 @@ import styles from '../inspector/inspector.module.css';
 import { SubjectText } from '../parts/SubjectText.tsx';
 
 interface AskServerProps {
-  /** The subject for the server, without placeholders. */
+  /** The concrete subject, without placeholders, to ask the servers about. */
   subject: string;
   /** The streams that store the subject according to the design. */
   planned: readonly string[];

@@ -34,7 +34,10 @@ const MAX_SHOWN = 40;
 const LARGE = 2_000;
 const SETTLE_MS = 250;
 
-/** Shows which streams, consumers and subscribers match a subject, and at which token near misses fail to match. */
+/**
+ * Shows which streams, consumers and subscribers match a subject. For those that almost match, it shows the token at
+ * which the match fails.
+ */
 export function MatchTestView({ model, asked }: MatchTestViewProps) {
   const [typed, setTyped] = useState<string | null>(null);
   const text = useDeferredValue(typed ?? asked);

@@ -86,7 +86,8 @@ export function RehearsalPanel({ from, to }: { from: string; to: string }) {
 }
 
 function Progress({ acked, wanted }: { acked: number; wanted: number }) {
-  // The text says "at least", because the load continues until the last phase has ended.
+  // The text says "at least", because the rehearsal keeps publishing beyond `wanted` until the rename's last phase has
+  // ended.
   const words = `${counted(acked, 'acked message')} of at least ${count(wanted)}`;
   return (
     <>

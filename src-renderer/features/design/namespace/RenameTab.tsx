@@ -170,7 +170,8 @@ interface PhaseRowProps {
   phase: RenamePlan['phases'][number];
   isBusy: boolean;
   /**
-   * The history entry that carried out this phase, so that it can be undone. `null` if a later phase has been applied.
+   * The entry in the history of applied changes with which this phase can be undone. It is set only for the phase that
+   * was applied last.
    */
   last: Applied | null;
   onApply: (anyway: boolean) => Promise<void>;

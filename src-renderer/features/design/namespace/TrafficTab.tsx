@@ -30,7 +30,9 @@ const NO_PLAN = '*';
 const REFRESH_MS = 3_000;
 const MAX_SHOWN = 300;
 
-/** Which subjects are really used, how often, by whom, and with which payloads. */
+/**
+ * The tab that shows which subjects are in use on the servers: how often, by which clients, and with which payloads.
+ */
 export function TrafficTab() {
   const watch = useTopic('traffic.watch', null);
   const designs = useTopic('design.files', null) ?? [];

@@ -14,7 +14,10 @@ export function pathOfTab(tab: NamespaceTab, ...more: string[]): string {
   return ['/namespace', tab, ...more.map(encodeURIComponent)].join('/');
 }
 
-/** The links in the bar that these tabs share. `current` is `null` on the list of designs. */
+/**
+ * Returns the links for the Designer's tab bar: the list of designs, then the `TABS`. `current` is `null` while the
+ * list of designs is shown.
+ */
 export function tabLinks(current: NamespaceTab | null) {
   return [
     { to: DESIGNS_PATH, label: 'Designs', isCurrent: current === null },

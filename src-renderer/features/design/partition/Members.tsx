@@ -16,7 +16,7 @@ const STATES = { starting: 'Starting', up: 'Up', dead: 'Dead', ended: 'Ended' };
  */
 const BEHIND = 3;
 
-/** Each worker with the partitions that it holds. */
+/** Lists the workers of a partitioning trial, each with the partitions that it holds. */
 export function Members({ trial }: { trial: PartitionTrial }) {
   const unused = trial.partitions.flatMap(({ holder }, partition) => (holder === null ? partition : []));
   const hasBegun = trial.keys.every(({ done }) => done > 0);

@@ -9,7 +9,10 @@ interface SubjectTextProps {
   className?: string | undefined;
 }
 
-/** A subject in the data font, with light dots and highlighted placeholders and wildcards. */
+/**
+ * Renders a subject in the font for data, with dimmed dots between its tokens. Placeholders and wildcards are
+ * highlighted.
+ */
 export function SubjectText({ subject, wrongToken = null, className }: SubjectTextProps) {
   const tokens = subject.split('.');
   return (

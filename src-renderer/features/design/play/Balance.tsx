@@ -21,7 +21,10 @@ import { isBacklog, isRowOf, throughText } from './row-lines.ts';
 const MAX_ROWS = 100;
 const FIGURES = ['sent', 'stored', 'handled', 'waiting', 'lost', 'twice'] as const;
 
-/** What happened to the messages on each line, with the cause of each loss and the edit that prevents it. */
+/**
+ * The table that shows what happened to the messages on each line of a played design. For lost messages it names the
+ * cause, and the edit of the design that would prevent the loss.
+ */
 export function Balance({ canvas, selection }: { canvas: Canvas; selection: Selection }) {
   const status = usePlay((state) => state.status);
   if (status === null) return null;

@@ -11,12 +11,12 @@ import { boxStyle, elementOf, type Scene } from '../canvas/scene.ts';
 import styles from './Figures.module.css';
 import { isBacklog } from './row-lines.ts';
 
-/** How long a stream's box keeps showing that its publishers had to wait for acks, after that wait has ended. */
+/** After publishers had to wait for a stream's acks, the stream's box keeps showing that wait for this long. */
 const GAP_SHOWN_MS = 30_000;
 
 /**
- * Draws the measured figures on one box of the canvas. A box without space for them is only styled to show its state,
- * such as stopped.
+ * Draws the measured figures on one box of the canvas while the design plays. If the box is too small for figures, only
+ * its style shows its state, such as stopped.
  */
 export function BoxFigures({ scene, item, status }: { scene: Scene; item: Item; status: PlayStatus }) {
   const [kind, name] = kindAndName(elementOf(item) ?? ' ');

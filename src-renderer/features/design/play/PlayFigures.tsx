@@ -125,8 +125,9 @@ function endsAtReader({ to }: Link): boolean {
 }
 
 /**
- * Returns the number of lost messages to show on each drawn link. The losses of a balance row are shown on only one of
- * its links: preferably a link into a lane that carries no other line, else the link into a reader.
+ * Returns the number of lost messages to show on each connecting line (`Link`) of the canvas. A row of the balance
+ * table can span several links, but its losses are shown on only one. The first choice is an unshared link into a core
+ * NATS lane, and the second is the link into a reader.
  */
 function lostByLink({ balance }: PlayStatus, links: readonly Link[]): Map<Link, number> {
   const lost = new Map<Link, number>();

@@ -9,8 +9,9 @@ import { usePlay } from './play-state.ts';
 import styles from './Play.module.css';
 
 /**
- * Shows the lab's nodes with their buttons above the canvas, while the design plays. A window that is connected to
- * other servers cannot control the lab's nodes, so there it only says where the design plays.
+ * The strip above the canvas that shows the lab's nodes and their buttons while the design plays. A window that is
+ * connected to other servers cannot control the lab's nodes. In such a window, the strip only says where the design
+ * plays.
  */
 export function PlayStrip() {
   const isRemote = currentTarget() !== null;

@@ -32,7 +32,10 @@ export const failShareScale = withStops([0, 0.01, 0.02, 0.05, 0.1, 0.2, 0.5, 1],
   parse: (text) => Knobs.shape.failShare.safeParse(numberIn(text, '%?') / 100).data ?? null,
 });
 
-/** A scale whose slider moves from stop to stop, at equal distances. A typed value may lie between or beyond them. */
+/**
+ * Builds a slider scale that snaps to the values in `stops`, which are spaced evenly along the slider. A typed value
+ * may lie between or beyond them.
+ */
 function withStops(stops: readonly number[], text: Pick<SliderScale, 'neutral' | 'format' | 'parse'>): SliderScale {
   const last = stops.length - 1;
   const stopAt = (index: number): number => stops[Math.min(last, Math.max(0, index))] ?? text.neutral;
@@ -48,7 +51,10 @@ function withStops(stops: readonly number[], text: Pick<SliderScale, 'neutral' |
   };
 }
 
-/** The number in a text such as "20 ms"; `NaN` if the rest does not match the pattern of the unit. */
+/**
+ * Parses the number from a text such as "20 ms". `unit` is a regular expression for the part after the number. Returns
+ * `NaN` if the text does not match.
+ */
 function numberIn(text: string, unit: string): number {
   return Number(new RegExp(`^(\\d*\\.?\\d+) ?${unit}$`, 'i').exec(text.trim())?.[1]);
 }

@@ -8,7 +8,7 @@ import { useCanvas } from '../canvas/canvas-state.ts';
 import { shown } from '../document/design-files.ts';
 import { saver } from '../document/design-saver.ts';
 
-/** How long the window remembers the waiting messages of each line. */
+/** How long the window keeps the samples of each line's number of waiting messages. */
 export const HISTORY_MS = 30_000;
 
 interface PlayState {
@@ -61,7 +61,8 @@ export function PlayLink({ id, design }: { id: string; design: Design }): null {
   const status = useTopic('play.status', null) ?? null;
   useEffect(() => {
     const own = status?.designId === id ? status : null;
-    // Ignore a run that had already ended when the design was opened, whose status the host still reports.
+    // The host keeps reporting the status of its last run. Ignore that status if the run had already ended when the
+    // design was opened.
     const isOld = own?.state === 'ended' && usePlay.getState().status === null;
     if (own?.state === 'playing')
       usePlay.setState(({ history }) => ({ status: own, trace: observedPath(own), history: extended(history, own) }));

@@ -8,8 +8,8 @@ export function isBacklog(waiting: number | null): boolean {
 }
 
 /**
- * Returns the last canvas lines on the path of a balance row: the lines into its readers, or into its stream if it has
- * no reader.
+ * Returns the canvas lines at which the messages of a row of the balance table end. Those are the lines into the row's
+ * readers, or into its stream if it has no reader.
  */
 export function linesOfRow(row: BalanceRow): Line[] {
   const { through } = row;
@@ -24,7 +24,9 @@ export function linesOfRow(row: BalanceRow): Line[] {
   return between([start], readers);
 }
 
-/** Whether the messages of a row pass one of these elements: as their subject, stream, consumer or reader. */
+/**
+ * Whether a row of the balance table involves one of these design elements as its subject, stream, consumer or reader.
+ */
 export function isRowOf(row: BalanceRow, elements: ReadonlySet<ElementId>): boolean {
   const { planned, through } = row;
   return (
@@ -35,7 +37,8 @@ export function isRowOf(row: BalanceRow, elements: ReadonlySet<ElementId>): bool
 }
 
 /**
- * Returns the label for how a row's messages travel: "core NATS", "queue workers", or the name of the stream or bucket.
+ * Returns the label for how the messages of a balance row travel: "core NATS", "queue" plus the name of the queue
+ * group, or the name of the stream or bucket.
  */
 export function throughText(through: Through): string {
   if (through.kind === 'core') return through.queue === null ? 'core NATS' : `queue ${through.queue}`;

@@ -59,7 +59,7 @@ function commandOf(event: KeyboardEvent, id: string): (() => void) | null {
   return null;
 }
 
-/** Moves the focus to the selected violation. Space applies its first fix. */
+/** Opens the lint panel and focuses its selected violation. There the Space key applies the violation's first fix. */
 function focusViolations(): void {
   useLintView.getState().setOpen(true);
   const wanted = '[data-grid="violations"] [role="row"][tabindex="0"], [data-lint] button';

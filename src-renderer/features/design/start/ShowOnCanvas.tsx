@@ -2,7 +2,7 @@ import { useState } from 'react';
 import { useHost } from '#renderer/host/index.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 
-/** Draws the streams, consumers and buckets of the cluster on the canvas. */
+/** The button that opens the cluster's streams, consumers and buckets as a design on the canvas. */
 export function ShowOnCanvas() {
   const host = useHost();
   const [isBusy, setBusy] = useState(false);

@@ -15,7 +15,7 @@ interface FramingControlsProps {
 
 const MAX_FOUND = 12;
 
-/** The choice of the layout and the search field, at the right end of the bar above the canvas. */
+/** The layout switch and the search field of the system map. They sit at the right end of the bar above the canvas. */
 export function FramingControls({ system, by, onReframe }: FramingControlsProps) {
   return (
     <div className={styles.framing}>

@@ -24,7 +24,10 @@ interface MapMenusProps {
 
 const FILES = ['html', 'mermaid', 'c4', 'c4-plantuml'] as const;
 
-/** The menus below the canvas. They show the effects of a node outage, set the level of detail, and save the map. */
+/**
+ * The menus below the canvas. With them the user previews the effects of a node outage, sets the level of detail, and
+ * saves the map.
+ */
 export function MapMenus({ id, design, showsAll, nodes, asShown, onReframe, onStop }: MapMenusProps) {
   return (
     <>

@@ -134,8 +134,8 @@ export function SystemFoot({ id, scene, system, selection, rates, onOpen, onStop
 }
 
 /**
- * The button with the number of lint errors and warnings. It opens the Table view, which also lists those that belong
- * to no box.
+ * The button that shows the number of lint errors and warnings. It opens the Table view, which lists all of them,
+ * including those that the canvas cannot show on a box.
  */
 function LintCount({ id }: { id: string }) {
   const { error = 0, warning = 0 } = useLint((state) => state.report?.counts) ?? {};

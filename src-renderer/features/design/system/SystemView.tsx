@@ -45,11 +45,14 @@ import { useObserved } from './use-observed.ts';
 interface SystemViewProps {
   id: string;
   design: Design;
-  /** The live traffic; set only while the switch Traffic is on. */
+  /** The live message rates; set only while the "Traffic" switch is on. */
   traffic: DesignTraffic | undefined;
 }
 
-/** Up to this many subjects every line is easy to follow, so a selection dims nothing. */
+/**
+ * In a design with at most this many subjects, selecting a box does not dim the unrelated lines, because every line is
+ * easy to follow anyway.
+ */
 const FEW_SUBJECTS = 12;
 
 /** The System view: a canvas with the whole system, on which the user draws the design and plays it. */

@@ -3,11 +3,14 @@ import { within, type Size } from '#features/design/model/system/drawing.ts';
 import type { System } from '#features/design/model/system/system.ts';
 
 /**
- * The minimum width of the four columns, while the design is edited (`toDraw`) and while it plays (`toPlay`). In a
- * narrower frame the drawing is scaled down.
+ * The minimum width in px that the canvas's four columns need while the design is edited (`toDraw`) and while it plays
+ * (`toPlay`). If less width is available, the drawing is scaled down.
  */
 export const NARROWEST = { toDraw: 860, toPlay: 920 };
-/** The height that the boxes of services need for their figures. In a shorter frame the drawing is scaled down. */
+/**
+ * The canvas height in px that the services' boxes need to show their figures while the design plays. If less height is
+ * available, the drawing is scaled down.
+ */
 const HEIGHT_TO_PLAY = 480;
 const USUAL_MIN_SCALE = 0.8;
 /** The scales to try. Below the last one, the text would be unreadable. */

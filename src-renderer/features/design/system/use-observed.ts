@@ -4,8 +4,8 @@ import type { Observed } from '#features/design/model/system/observed.ts';
 import { useAnswer, useTopic } from '#renderer/host/index.ts';
 
 /**
- * The data that the cluster adds to the map while the switch Traffic is on: the current rates, and the subjects and
- * clients that Jetlab has observed in the Traffic tab.
+ * Returns the observed data that the system map shows while the "Traffic" switch is on: the current message rates, and
+ * the subjects and clients that the Traffic tab has seen.
  */
 export function useObserved(traffic: DesignTraffic | undefined): Observed | undefined {
   const isOn = traffic?.at === 'on';

@@ -9,7 +9,7 @@ interface CellEditorProps {
   start: string;
   selectAll: boolean;
   label: string;
-  /** Returns `null`, or the problem with the text. */
+  /** Saves the cell's text. Returns `null` on success, or else an error message. */
   onWrite: (text: string) => string | null;
   onStop: (move: 'down' | 'stay') => void;
 }

@@ -4,7 +4,7 @@ export interface Cell {
   column: number;
 }
 
-/** A selected block of cells, from its anchor to its current end. */
+/** A rectangular selection of cells, between the cell where it began (`anchor`) and the current cell (`at`). */
 export interface Block {
   anchor: Cell;
   at: Cell;
@@ -31,7 +31,9 @@ interface Bounds {
   page: number;
 }
 
-/** The next cell for a key (ARIA grid pattern); `null` for other keys. */
+/**
+ * Returns the cell to which a navigation key moves the focus, following the ARIA grid pattern; `null` for other keys.
+ */
 export function moveCell(
   at: Cell,
   key: { key: string; ctrlKey: boolean; metaKey: boolean },

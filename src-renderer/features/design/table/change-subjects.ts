@@ -4,8 +4,8 @@ import { addSubjects } from '#features/design/model/edit/items.ts';
 import { useDesign } from '../document/design-state.ts';
 
 /**
- * Updates several subjects with different fields and adds new subjects, as one change. Returns `null` on success, or
- * the problem if a subject would occur twice.
+ * Applies a patch to each subject in `changes`, keyed by index, and adds the subjects in `added`. All of that is one
+ * undo step. Returns `null` on success, or an error message, such as for a duplicate subject.
  */
 export function changeSubjects(
   changes: ReadonlyMap<number, Partial<PlannedSubject>>,

@@ -2,10 +2,12 @@ import Papa from 'papaparse';
 import type { PlannedSubject } from '#features/design/model/document.ts';
 import { columnNamed, TABLE_COLUMNS, type ColumnId, type TableColumn } from '#features/design/model/table/columns.ts';
 
-/** Cells of a spreadsheet or of this table, as text. */
+/** The text of the cells that were pasted from a spreadsheet or from the subject table. */
 export interface PastedCells {
   rows: string[][];
-  /** The columns, if the first row names them. That row is then not in `rows`. */
+  /**
+   * The column of each pasted cell, if the first pasted row holds column titles. That row is then left out of `rows`.
+   */
   heads: ColumnId[] | null;
 }
 
@@ -43,7 +45,7 @@ export function writeCells(rows: readonly (readonly string[])[]): string {
 
 interface PasteTarget {
   subjects: readonly PlannedSubject[];
-  /** Indexes of the subjects in the order of the screen. */
+  /** For each row of the table from top to bottom, the index of its subject in `subjects`. */
   order: readonly number[];
   /** The cell at which the paste begins. */
   row: number;

@@ -23,7 +23,7 @@ export const useTableView = create<TableViewState>()((set) => ({
   setFilter: (filter) => set({ filter }),
 }));
 
-/** Indexes of the visible subjects, in the order of the screen. */
+/** Filters and sorts the subjects for the table, and returns their indexes in display order. */
 export function visibleIndexes(subjects: readonly PlannedSubject[], sort: TableSort | null, filter: string): number[] {
   const wanted = filter.trim().toLowerCase();
   const indexes: number[] = [];

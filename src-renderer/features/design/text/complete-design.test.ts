@@ -8,7 +8,7 @@ const design = {
   streams: [{ name: 'ORDERS' }],
 };
 const complete = completeDesign(() => design);
-/** The labels that are offered at the `|` in the text. */
+/** Returns the labels of the completions for a text in which `|` marks the cursor. */
 function at(text: string): string[] | null {
   const position = text.indexOf('|');
   return complete(text.replace('|', ''), position)?.options.map((option) => option.label) ?? null;

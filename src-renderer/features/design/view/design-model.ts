@@ -12,7 +12,7 @@ import { coverSource, factsOfBranch, factsOfSubject, lanesOf, type CoverSource }
  */
 export interface DesignModel {
   design: Design;
-  /** Streams that the cluster has. */
+  /** The names of the streams that exist on the cluster. */
   live: ReadonlySet<string>;
   tree: TokenTree;
   lanes: readonly Lane[];
@@ -83,7 +83,10 @@ export function modelOf(design: Design, live: ReadonlySet<string>, rates: Rates,
   };
 }
 
-/** The small text below a placeholder on the map: "enum 3", "uuid". `null` for a literal. */
+/**
+ * Returns the type label that the subject map shows below a placeholder, such as "enum 3" or "uuid". `null` for a
+ * literal token.
+ */
 export function formatType(token: string, placeholders: ReadonlyMap<string, Placeholder>): string | null {
   const read = tokenOf(token);
   if (read.is === 'any' || read.is === 'tail') return 'wildcard';

@@ -3,7 +3,7 @@ import type { Design } from '#features/design/model/document.ts';
 import { useTopic } from '#renderer/host/index.ts';
 import { modelOf, type DesignModel, type Rates } from './design-model.ts';
 
-/** The model of the open design. Only changed parts are computed again. */
+/** Returns the view model of the open design. After an edit, only the parts whose inputs changed are recomputed. */
 export function useModel(design: Design, rates: Rates): DesignModel {
   const streams = useTopic('stream.list', null);
   const names = (streams ?? []).map((stream) => stream.name).join('\n');

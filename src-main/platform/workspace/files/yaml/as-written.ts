@@ -28,9 +28,9 @@ class Readings {
 }
 
 /**
- * Parses a document with its schema, and preserves each value as it is written. Where the schema allows any value,
- * `1.10` and a 64-bit id keep their digits (see `exactNumber`), and `007` is a string. Where it expects a string, it
- * gets the characters as written. Where it expects an enum value, letter case does not matter.
+ * Parses a YAML document with a schema, and preserves each value as it is written. In a field that allows any value,
+ * `1.10` and a 64-bit id keep their digits (see `exactNumber`), and `007` is a string. A string field gets the
+ * characters as written. In an enum field, letter case does not matter.
  */
 export function readAsWritten<T>(
   document: Document,
@@ -76,8 +76,9 @@ function freeValueOf(value: number | boolean, source: string): unknown {
 }
 
 /**
- * Replaces each scalar by its current interpretation, and records the scalars that have further ones to try. After the
- * last interpretation, YAML's own value is used again, so that the error names what the user wrote.
+ * Replaces each scalar by the interpretation that `tries` selects for it, such as a number or a string. Adds the paths
+ * of scalars with interpretations left to `hasMore`. The last one is always the value as YAML read it, so that an error
+ * names what the user wrote.
  */
 function choose(
   value: unknown,

@@ -9,8 +9,8 @@ import { readYamlFile } from './read-yaml-file.ts';
 const FEW = 1_000;
 const TIMES = 8;
 /**
- * Below this time, garbage collection or another program dominates the result. With quadratic growth, the long text
- * takes far longer.
+ * The lower bound for the short text's measured time, in microseconds. Shorter times are mostly noise from garbage
+ * collection or other programs. Quadratic growth is still detected, because the long text then takes far longer.
  */
 const MIN_US = 5_000;
 

@@ -1,8 +1,8 @@
 import { isScalar, visit, type Document } from 'yaml';
 
 /**
- * Finds unquoted text that YAML reads as syntax, so that a part of the value is lost: a first word that begins with `!`
- * is a tag, and a comma between braces begins the next field.
+ * Finds unquoted text that YAML reads as syntax, so that part of the value is lost. There are two cases: a leading word
+ * with `!` becomes a tag, and a comma inside `{ }` starts the next field.
  */
 export function misreadText(document: Document.Parsed): { offset: number; text: string }[] {
   const found = document.warnings

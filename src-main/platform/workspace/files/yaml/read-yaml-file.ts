@@ -27,7 +27,10 @@ export type YamlSyntax = { document: Document.Parsed; lines: LineCounter } | Ref
 
 export type YamlSource = string | YamlSyntax;
 
-/** A problem that a custom check finds beyond the schema, with the path of the affected field. */
+/**
+ * A problem that a caller's own check has found, in addition to the schema validation. `path` leads to the affected
+ * field.
+ */
 export interface Wrong {
   path: PropertyKey[];
   text: string;
@@ -37,11 +40,13 @@ export interface Wrong {
 const MAX_CHARACTERS = 200_000;
 
 /**
- * Reads a YAML file with its schema, and keeps its values as they are written. Problems are in the order of the text.
- * If there are any, there is no result.
+ * Parses a YAML file and validates it against a schema, keeping its values as they are written. If the file has
+ * problems, they are returned in the order of the text, and `file` is `null`.
  *
- * @param check finds problems that the schema cannot find: names that must exist, and fields that must not be ignored
- * @param remark finds what is probably a mistake. With it, fields that the schema drops are remarks too
+ * @param check finds further problems, such as a reference to a missing name, or an unknown field that must not be
+ *   ignored
+ * @param remark finds probable mistakes, which become warnings (`remarks`). If it is given, unknown fields also become
+ *   warnings
  */
 export function readYamlFile<T>(
   source: YamlSource,

@@ -1,18 +1,18 @@
 import { z } from 'zod';
 import { nearestName } from '#domain/text/nearest-name.ts';
 
-/** A field of a file that its schema does not have. */
+/** A field that appears in a YAML file but is not defined in the file's schema. */
 export interface UnknownField {
   path: PropertyKey[];
   name: string;
   value: unknown;
-  /** The fields that are possible in its place. */
+  /** The field names that the schema allows at this position. */
   known: string[];
-  /** The known field that it probably misspells. */
+  /** The allowed name that the user probably meant; `null` if none is similar. */
   nearest: string | null;
 }
 
-/** Finds the fields that the schema has dropped. */
+/** Finds the fields that the schema does not define, by comparing its input (`raw`) with its output (`kept`). */
 export function unknownFields(
   schema: z.ZodType,
   raw: unknown,

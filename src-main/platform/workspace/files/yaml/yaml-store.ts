@@ -20,7 +20,7 @@ export interface StoreEntry<T, Shipped> {
 }
 
 interface StoreOptions<T, Shipped extends string> {
-  /** The label for the files that come with Jetlab, as opposed to those of the `workspace`. */
+  /** The value of `from` for the files that come with Jetlab. The user's own files have `from: 'workspace'`. */
   shipped: Shipped;
   dirs: Record<Shipped | 'workspace', string>;
   parse(syntax: YamlSyntax): ReadYaml<T>;
@@ -45,7 +45,7 @@ const MAX_BYTES = 800_000;
  */
 export class YamlStore<T, Shipped extends string> {
   readonly #parts: StoreOptions<T, Shipped>;
-  /** Parsed files by path, with the time and size of the file. */
+  /** The cache of parsed files, by path. */
   readonly #known = new Map<string, KnownFile<T>>();
   #isLoaded = false;
   #isClosed = false;
@@ -75,7 +75,9 @@ export class YamlStore<T, Shipped extends string> {
     this.#isLoaded = true;
   }
 
-  /** Wraps the source of a topic that lists the files, so that its first value comes only when they are loaded. */
+  /**
+   * Wraps the source of a topic that lists this store's files, so that it delivers nothing until `load` has finished.
+   */
   whenLoaded<V>(source: ValueSource<V>): ValueSource<V> {
     if (this.#isLoaded) return source;
     return {
@@ -106,7 +108,7 @@ export class YamlStore<T, Shipped extends string> {
     return fileText(name, readLimited(this.#pathOf(name, from), SMALL_FILE), TextDecoder);
   }
 
-  /** Writes a file of the workspace, even if its text has problems. */
+  /** Saves a file in the workspace, even if its text is not valid. */
   save(name: string, text: string): void {
     const { workspace } = this.#parts.dirs;
     mkdirSync(workspace, { recursive: true, mode: 0o700 });
