@@ -3,15 +3,15 @@ import { join } from 'node:path';
 import { defineConfig } from 'vitest/config';
 
 /**
- * Project options that make Node load the sources directly, as `npm run dev` does, and cache the compiled code. This is
- * faster than going through Vite, which only the window's tests need.
+ * Vitest project options that make Node load the sources directly, as `npm run dev` does, and cache the compiled code.
+ * This is faster than going through Vite, which only the renderer's tests need.
  */
 const byNode = {
   experimental: { viteModuleRunner: false, nodeLoader: false },
   env: { NODE_COMPILE_CACHE: join(import.meta.dirname, 'node_modules/.cache/compiled') },
 };
 
-/** Tests that need no server and no build. */
+/** Defines a Vitest project for tests that need no nats-server and no build. */
 function pure(name: string, folders: string, how = {}) {
   return {
     test: {
@@ -23,13 +23,13 @@ function pure(name: string, folders: string, how = {}) {
       exclude: ['**/*.server.test.ts', '**/*.long.test.ts', '**/*.predictions.test.ts', '**/node_modules/**'],
       // Use one more worker than there are cores, because the tests of the TCP links spend most of their time waiting.
       maxWorkers: availableParallelism() + 1,
-      // Generous for a busy machine; it still catches a test that hangs.
+      // Long enough for a busy machine, but still catches a test that hangs.
       testTimeout: 240_000,
     },
   };
 }
 
-/** Tests with real nats-server processes. */
+/** Defines a Vitest project for tests that start nats-server processes. */
 function onServers(name: string, include: string[], exclude: string[]) {
   return {
     test: {
@@ -47,7 +47,7 @@ function onServers(name: string, include: string[], exclude: string[]) {
   };
 }
 
-/** Tests that take minutes each. */
+/** Defines a Vitest project for tests that take minutes each. */
 function long(name: string, include: string[], exclude: string[], { fileParallelism = false } = {}) {
   return {
     test: {
@@ -111,8 +111,8 @@ export default defineConfig({
       pure('window', 'src-renderer'),
       onServers('server', ['{broker,src-main,scripts}/**/*.server.test.ts'], [...CLI, ...EXTENDED, ...PREDICTIONS]),
       onServers('server-extended', EXTENDED, []),
-      // `npm test` skips this project. Each test starts the CLI many times, so these tests cause a third of the work of
-      // all server tests.
+      // `npm test` skips this project. Each of its tests starts the CLI many times, so it accounts for a third of the
+      // work of all server tests.
       onServers('cli', CLI, []),
       onServers('predictions', PREDICTIONS, []),
       long('package', PACKAGE, [], { fileParallelism: true }),

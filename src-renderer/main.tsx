@@ -18,7 +18,7 @@ for (const family of ['Inter', 'JetBrains Mono']) document.fonts.load(`1em "${fa
 quoteFor(navigator.platform.startsWith('Win') ? 'windows' : 'posix');
 explainBrowser();
 registerActions();
-// Load the screen's code while React renders the window around it.
+// Start loading the current screen's code now, in parallel with rendering the rest of the window.
 screenOf(partsOf(currentPath())).component.preload?.();
 
 const transport = window.jetlab

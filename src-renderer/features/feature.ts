@@ -11,12 +11,12 @@ export interface Screen {
   path: string;
   title: string;
   icon: IconName;
-  /** The shortcut. Screens are ordered by it. */
+  /** The keyboard shortcut that opens the screen. Screens are ordered by their shortcuts. */
   keys: string;
-  /** At the top of the rail, or at its foot. */
+  /** Whether the screen's icon is at the top or at the bottom of the navigation rail. */
   at: 'top' | 'foot';
   component: ComponentType & { preload?(): void };
-  /** Replaces `component` for servers outside the lab. */
+  /** Shown instead of `component` while the window is connected to servers outside the lab. */
   remote?: ComponentType;
   /** Set if the screen has nothing to show for servers outside the lab. */
   isLabOnly?: true;
@@ -27,33 +27,33 @@ export interface Screen {
 }
 
 /**
- * A list that a feature adds to the Learn screen, such as its lessons. Its path is `/lab/` and its name; the first list
- * is also shown at `/lab`.
+ * A list that a feature adds to the Learn screen, such as the list of lessons. Its path is `/lab/<name>`. The first
+ * list is also shown at `/lab`.
  */
 export interface LabList {
   name: string;
   title: string;
-  /** The position among the lists. */
+  /** The position of this list among the tabs of the Learn screen. */
   order: number;
   /** The topic with the items of the list, used to count them. */
   items: PlainTopic;
   screen: ComponentType<LabListProps>;
-  /** Further path segments after `/lab/` that show this list. */
+  /** Alternatives to `name`: other path segments after `/lab/` that show this list. */
   also?: readonly string[];
   /** The name by which a lesson can highlight the list's link. */
   point?: PointName;
 }
 
 interface LabListProps {
-  /** Links to all lists, for the bar of the screen. */
+  /** The links to all lists of the Learn screen, to be shown in the screen's title bar. */
   tabs: ReactNode;
-  /** The next segment of the path, which names the selected item. */
+  /** The path segment after the list's name. It names the selected item. */
   selected: string | null;
 }
 
 /**
- * The contributions of a feature to the window. The shell reads them from every feature in order, and knows no feature
- * by name.
+ * What a feature adds to the window, such as screens, palette entries and shortcuts. The app shell collects these from
+ * all features in order, and never refers to a specific feature.
  */
 export interface WindowFeature {
   screens?: readonly Screen[];
@@ -61,8 +61,8 @@ export interface WindowFeature {
   /** Palette entries that navigate to views which have a path but no shortcut. */
   routes?: readonly (readonly [path: string, icon: IconName, title: string])[];
   /**
-   * The feature's rows in the command palette. The rows of `offersAboutWindow` are listed after all rows about the
-   * cluster.
+   * The feature's rows in the command palette. `offers` are about the cluster. `offersAboutWindow` are about the window
+   * itself, and are listed after the `offers` of all features.
    */
   offers?: readonly OfferSource[];
   offersAboutWindow?: readonly OfferSource[];
@@ -78,7 +78,10 @@ export interface WindowFeature {
    * `claims` returns true, else to the feature that has no `claims`.
    */
   opens?: { claims?(text: string): boolean; open(host: HostClient, name: string, text: string): Promise<void> };
-  /** Opens a file with this extension from the operating system. The feature reads the file itself. */
+  /**
+   * Handles a file with this extension that the user opens from the operating system. `open` gets the file's path, not
+   * its text.
+   */
   opensFile?: { extension: string; open(path: string): Promise<void> };
   /** The components that the feature inserts at named places (slots) in the screens of other features. */
   slots?: Partial<Slots>;

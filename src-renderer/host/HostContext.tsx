@@ -24,7 +24,8 @@ export function HostProvider({ host, past = null, children }: HostProviderProps)
 }
 
 /**
- * Returns the client for the moment on screen: that of the live host, or one that reads the recording of a past moment.
+ * Returns the host client for the moment on screen. This is the live client, or while a past moment is shown, a client
+ * that reads from the recording.
  */
 export function useHost(): HostClient {
   return useHosts().shown;

@@ -4,8 +4,8 @@ const waiting = new Set<() => void>();
 let timer: ReturnType<typeof setTimeout> | undefined;
 
 /**
- * Schedules a notification to run once, together with all others of the same frame, so that a burst of values causes
- * one render.
+ * Schedules a callback to run once, in one batch with all callbacks scheduled within the same `FRAME_MS`. A burst of
+ * values from the host then causes only one render.
  */
 export function notifySoon(notification: () => void): void {
   waiting.add(notification);

@@ -5,7 +5,7 @@ import type { Transport } from './transport.ts';
 export interface JetlabBridge {
   platform: string;
   send(frame: ClientFrame): void;
-  /** Returns a function that unsubscribes. */
+  /** Subscribes to the frames from the host. Returns a function that unsubscribes. */
   onFrame(callback: (frame: HostFrame) => void): () => void;
 }
 

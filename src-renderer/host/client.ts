@@ -38,8 +38,8 @@ export function createHostClient(
     onConnection(next) {
       connection = next;
       if (next.at === 'open') {
-        // Reset `newsAt` only when the connection reopens. While it is lost, `newsAt` tells how old the data on screen
-        // is.
+        // Reset `newsAt` when the connection opens, not when it is lost. While disconnected, `newsAt` is needed to tell
+        // how old the data on screen is.
         newsAt = null;
         wire.opened();
       } else wire.lost();

@@ -14,21 +14,24 @@ export interface PastSource {
   log(nodes: readonly string[]): Promise<Batch<LogLine>>;
   /** Calls `listener` whenever the moment changes or its values arrive. Returns a function that unsubscribes. */
   subscribe(listener: () => void): () => void;
-  /** Whether the moment belongs to another workspace, whose timeline this host does not have. */
+  /**
+   * Whether the shown moment comes from an imported recording. The live host does not have the timeline events of such
+   * a recording.
+   */
   isForeign(): boolean;
 }
 
-/** The throttle for reading log lines while the moment moves. */
+/** The minimum time between two reads of log lines while the playback position is moving. */
 const LOG_MS = 250;
 
 /**
- * Replaces the live host while the window shows a past moment. Only this file distinguishes live and past.
+ * Creates the client that replaces the live one while the window shows a past moment. Only this file distinguishes live
+ * and past.
  *
- * - `watch` follows the topic's `past` setting: the value comes from the recording or from the live host, or there is
- *   none.
+ * - `watch` gives the recorded value, the live value or no value, depending on the topic's `past` setting.
  * - `follow` reads `node.log` from the recording and `timeline.live` from the live host. Other feeds deliver nothing.
- * - `call` follows the command's `effect`: local commands go to the live host, reads are rejected with `not-recorded`,
- *   and writes with `not-live`.
+ * - `call` depends on the command's `effect`. Local commands go to the live host. Reads are rejected with
+ *   `not-recorded`, and writes with `not-live`.
  */
 export function createPastClient(live: HostClient, source: PastSource): HostClient {
   const isLive = (topic: TopicName) => LIVE_TOPICS.includes(topic);

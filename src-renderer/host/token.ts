@@ -1,8 +1,9 @@
 const KEY = 'jetlab.token';
 
 /**
- * The token or pass with which this window connects: from the address's fragment on the first load, then from the tab's
- * session storage. Removes the fragment from the address bar, so that a copied address or a screenshot has no token.
+ * Returns the credential with which this window connects: the host's token, or a one-time pass. On the first load it
+ * comes from the URL fragment, and later from the tab's session storage. The fragment is removed from the address bar,
+ * so that a copied URL or a screenshot does not reveal it.
  */
 export function takeToken(): string | null {
   const given = new URLSearchParams(location.hash.slice(1));

@@ -13,7 +13,9 @@ export type Connection =
   | { at: 'lost'; since: number; retryAt: number }
   | { at: 'refused'; reason: string };
 
-/** The transport of frames to and from the host. main.tsx chooses one at the start. */
+/**
+ * Carries frames to and from the host. At startup, main.tsx chooses the implementation: Electron IPC or a WebSocket.
+ */
 export interface Transport {
   /**
    * Sends a frame. Frames are dropped while the connection is not open, so the client resends what it needs each time

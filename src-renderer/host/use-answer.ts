@@ -5,7 +5,9 @@ import type { CommandName, InputOf, OutputOf } from '#features/contracts.ts';
 import { useHost } from './HostContext.tsx';
 
 interface Answer<K extends CommandName> {
-  /** The last result, which stays until the next one arrives. `null` before the first, and after a refusal. */
+  /**
+   * The last result, which stays until the next one arrives. `null` before the first result, and after a failed call.
+   */
   answer: OutputOf<K> | null;
   error: ErrorData | null;
   /** Whether the result or error belongs to the current input. */

@@ -4,7 +4,7 @@ import { useHost } from './HostContext.tsx';
 import { useWork } from './use-work.ts';
 
 interface CallState<K extends CommandName> {
-  /** Resolves with the output, or with `undefined` after a refusal. Then `error` has the refusal. */
+  /** Calls the command and resolves with its output. If the call fails, resolves with `undefined` and sets `error`. */
   call: (input: InputOf<K>) => Promise<OutputOf<K> | undefined>;
   isBusy: boolean;
   error: ErrorData | null;

@@ -31,7 +31,7 @@ export interface FeedItems<T> {
   dropped: number;
 }
 
-/** The newest `keep` items of a feed as a value to render. */
+/** Subscribes to a feed, and returns its newest `keep` items. The component renders again when more items arrive. */
 export function useFeedItems<K extends FeedName>(
   name: K | null,
   params: ParamsOf<K>,

@@ -5,9 +5,9 @@ import type { HostClient } from './client.ts';
 import { useHost, useLiveHost } from './HostContext.tsx';
 
 /**
- * Subscribes to a topic, a value that the host keeps and sends again after each change. Returns `undefined` until the
- * first value has arrived. All components that use the same topic share one subscription, which ends with the last of
- * them. `null` as name subscribes to nothing.
+ * Subscribes to a topic, which is a value that the host sends again after each change. Returns `undefined` until the
+ * first value has arrived. Components that use the same topic share one subscription, which ends when the last of them
+ * unmounts. If `name` is `null`, subscribes to nothing.
  */
 export function useTopic<K extends TopicName>(name: K | null, params: ParamsOf<K>): ValueOf<K> | undefined {
   return useTopicOf(useHost(), name, params);

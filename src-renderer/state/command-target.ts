@@ -5,16 +5,17 @@ import { useTopic } from '#renderer/host/index.ts';
 import type { World } from './world.ts';
 
 /**
- * The target of the terminal commands that this window shows. `undefined` until the host has reported the window's
- * target.
+ * Returns the servers and workspace that CLI commands shown in this window must address. `undefined` until the host has
+ * reported the window's target.
  */
 export function useCommandTarget(): CommandTarget | undefined {
   return targetOf(useTopic('site.state', null));
 }
 
 /**
- * Adds the options that select this window's servers to a command of Jetlab or of the `nats` command line. Without
- * them, `nats` would use the context that is selected in the terminal. `null` if no command can reach these servers.
+ * Takes a `jetlab` or `nats` CLI command, and adds the options that point it at this window's servers. Without these
+ * options, `nats` would use whichever context is selected in the terminal. Returns `null` if no command can reach the
+ * servers.
  */
 export function commandHere(
   { site, destination }: Pick<World, 'site' | 'destination'>,
@@ -31,7 +32,7 @@ function targetOf(targetState: TargetState | undefined): CommandTarget | undefin
   const { workspace = null } = targetState;
   if (targetState.kind === 'lab') return { context: null, workspace };
   const { id, label } = targetState.connection;
-  // Prefix the name with the connection's kind, unless the connection is a context of the `nats` command line. Without
-  // the prefix, `--context` would prefer a `nats` context of the same name.
+  // A context of the `nats` CLI is passed by its name alone. Any other connection gets its kind as a prefix, because
+  // `--context` would otherwise prefer a `nats` context of the same name.
   return { context: id.startsWith('context/') ? label : `${id.split('/')[0]}/${label}`, workspace };
 }

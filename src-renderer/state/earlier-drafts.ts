@@ -4,8 +4,8 @@ import { hasUnsaved, setUnsaved } from '#renderer/ui/unsaved.ts';
 export const DRAFTS_KEY_PREFIX = 'jetlab.drafts.';
 
 /**
- * Registers the drafts that survived a reload as unsaved work, even if their screens have not loaded yet. When a screen
- * loads, its own store takes over that registration.
+ * After a reload, reports the drafts in session storage as unsaved work, even if the screens that own them have not
+ * loaded yet. Once such a screen loads, it reports its drafts itself.
  */
 export function registerStoredDrafts(): void {
   for (const key of Object.keys(sessionStorage)) {

@@ -8,7 +8,7 @@ import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
 export interface EventLog {
   readonly events: readonly TimelineEvent[];
   readonly byId: ReadonlyMap<number, TimelineEvent>;
-  /** All events from this time on are here; `null` until the first event arrives. */
+  /** The time from which the log has every event; `null` until the first event arrives. */
   readonly completeFrom: number | null;
 }
 
@@ -18,8 +18,8 @@ export const EMPTY_LOG: EventLog = { events: [], byId: new Map(), completeFrom: 
 export const MAX_EVENTS = 120_000;
 
 /**
- * Adds a batch of the live feed to the log. `restarted`: the feed has started again, so events before this batch may be
- * missing.
+ * Adds a batch of events from the live feed to the log. `restarted` is true if the feed has started over, so that
+ * events before this batch may be missing.
  */
 export function addLive(log: EventLog, batch: readonly TimelineEvent[], restarted: boolean): EventLog {
   if (batch.length === 0) return log.completeFrom === null ? log : { ...log };

@@ -21,7 +21,10 @@ export function finishFirstSteps(host: HostClient, steps = STEPS): void {
   host.call('settings.update', { firstStepsDone: [...new Set([...done, ...steps])] }).catch(() => undefined);
 }
 
-/** The language of the sample programs, and the function that changes it. The workspace remembers it. */
+/**
+ * Returns the programming language chosen for sample code, and a setter for it. The choice is saved in the workspace's
+ * settings.
+ */
 export function useSampleLanguage(): [string, (language: string) => void] {
   const host = useHost();
   const language = useTopic('settings.value', null)?.sampleLanguage ?? 'TypeScript';

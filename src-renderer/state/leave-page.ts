@@ -6,7 +6,10 @@ type Confirm = () => Promise<boolean>;
 let confirm: Confirm | null = null;
 let isLeavingSafely = false;
 
-/** Sets the confirmation that the desktop app uses. A browser asks by itself, at `beforeunload`. */
+/**
+ * Sets the function with which the desktop app asks the user before unsaved work is lost. A browser needs none, because
+ * it shows its own prompt at `beforeunload`.
+ */
 export function confirmLeavingWith(ask: Confirm | null): void {
   confirm = ask;
 }
@@ -21,7 +24,10 @@ export function takeSafeLeave(): boolean {
   return answer;
 }
 
-/** Loads another page of this host, or this page again. Asks first if that loses unsaved work. */
+/**
+ * Calls `load`, which reloads this page or replaces it with another. If that would lose unsaved work, the user is asked
+ * first.
+ */
 export function leavePage(load: () => void): void {
   isLeavingSafely = unsavedWork().every(({ survivesReload, isInDialog }) => survivesReload || isInDialog);
   if (isLeavingSafely || confirm === null) load();

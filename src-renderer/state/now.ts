@@ -37,8 +37,8 @@ function onTick(everyMs: number, notify: (now: number) => void): () => void {
 }
 
 /**
- * Returns the current time, but stops advancing when updates from the host stop. Otherwise a duration on screen would
- * keep growing for something that may have ended.
+ * Returns the current time, but stops advancing shortly after the host stops sending updates. Otherwise a duration on
+ * screen, such as that of a fault, would keep growing although the fault may have ended.
  */
 export function usePresent(everyMs = 1_000): number {
   const now = useNow(everyMs);

@@ -5,9 +5,9 @@ import { useView } from './view.ts';
 interface PresenterState {
   /** Whether this is the presenter's window: it shows the presenter's panel, and the audience windows mirror it. */
   isPresenting: boolean;
-  /** Everything but the selected node is dimmed. */
+  /** Whether the spotlight is on, which dims everything but the selected node. */
   spotlight: boolean;
-  /** The screen is blanked, in this window and in those that follow it. */
+  /** Whether the screen is blanked, both in this window and in the audience windows that mirror it. */
   blank: boolean;
   present(isPresenting: boolean): void;
   setSpotlight(isOn: boolean): void;

@@ -38,7 +38,10 @@ class ReplaySource implements PastSource {
   readonly #host: HostClient;
   readonly #listeners = new Emitter();
   #held: Held[] = [];
-  /** The part that is shown; `none` where nothing was recorded, `null` while that is not known. */
+  /**
+   * The part of the recording that contains the playback position. `none` if nothing was recorded at that time, and
+   * `null` while that is not known yet.
+   */
   #shown: Held | 'none' | null = null;
   #isAsking = false;
   #loadTimeout: ReturnType<typeof setTimeout> | undefined;
@@ -52,7 +55,8 @@ class ReplaySource implements PastSource {
   }
 
   /**
-   * Whether the screens show a past moment. They switch to it only once it is known whether the moment was recorded.
+   * Whether the screens show a past moment. After the user selects one, this stays false until the host has said
+   * whether that moment was recorded.
    */
   isShown = (): boolean => useMoment.getState().moment.at === 'past' && this.#shown !== null;
 

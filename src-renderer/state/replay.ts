@@ -7,7 +7,10 @@ export const SPEEDS = [0.25, 0.5, 1, 2, 4, 8, 16] as const;
 export type Speed = (typeof SPEEDS)[number];
 
 interface ReplayState {
-  /** An imported recording that is shown instead of this workspace, with its own timeline and range. */
+  /**
+   * The imported recording that is shown instead of this workspace's own data; `null` if none is open. It has its own
+   * timeline and time range.
+   */
   opened: Recording | null;
   isPlaying: boolean;
   speed: Speed;

@@ -3,8 +3,8 @@ import { useLiveHost } from '#renderer/host/index.ts';
 import { replaySourceOf } from './replay-source.ts';
 
 /**
- * What the screens show: the present lab, a recorded moment, or a moment without a recording, for which there are only
- * the events of the timeline.
+ * What the screens show. `live`: the present. `recorded`: a past moment that was recorded. `not-recorded`: a past
+ * moment for which only the timeline's events exist.
  */
 export type Shown = 'live' | 'recorded' | 'not-recorded';
 

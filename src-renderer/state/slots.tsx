@@ -32,7 +32,7 @@ export interface SlotProps {
   'screen.below': object;
   /** After the name of the lab, at the top of the window. */
   'lab.name': object;
-  /** In the panel that the lab's name opens, after the addresses of the lab. */
+  /** In the panel that opens when the user clicks the lab's name, below the lab's addresses. */
   'lab.more': { onDone: () => void };
   /** A section of the settings, before the keyboard shortcuts. */
   'settings.more': object;

@@ -14,8 +14,9 @@ interface DraftFormat<Draft> {
 }
 
 /**
- * Keeps the drafts of a store in the session storage, which belongs to one window and survives a reload, and registers them
- * as unsaved work. A draft that may contain a secret, or that the storage refuses, stays in memory only.
+ * Persists the drafts of `store` in session storage, which belongs to one window and survives a reload. Also reports
+ * them as unsaved work, so that the user is warned before they are lost. A draft stays in memory only if it may contain
+ * a secret, or if writing to session storage fails.
  */
 export function storeDrafts<Draft>(
   kind: string,

@@ -8,7 +8,10 @@ interface TimelineState {
   log: EventLog;
   /** The events of this workspace. They keep arriving while an imported recording is shown. */
   own: EventLog;
-  /** The id of the selected event. With `null`, the newest notable event is shown. */
+  /**
+   * The id of the selected event; `null` for none. The timeline then shows the newest event, not counting advisories
+   * and short publish gaps.
+   */
   selected: number | null;
   receive(batch: readonly TimelineEvent[], restarted: boolean): void;
   receiveRange(from: number, batch: readonly TimelineEvent[]): void;

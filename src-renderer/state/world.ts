@@ -14,12 +14,14 @@ import { notifySoon, useHost, useTopic, type HostClient } from '#renderer/host/i
 import { isLive, useMoment } from './moment.ts';
 
 /**
- * The state that actions depend on: the host's snapshots as this window mirrors them. Each is `undefined` until the
- * host has responded.
+ * The state that actions depend on: this window's copies of several topics of the host. Each is `undefined` until the
+ * host has sent it.
  */
 export interface World {
   isConnected: boolean;
-  /** `false` while the timeline shows a past moment. Actions that change the lab are disabled then. */
+  /**
+   * Whether the window shows the present instead of a past moment. Actions that change the lab are enabled only then.
+   */
   isLive: boolean;
   /** The window's target. */
   site: TargetState | undefined;
@@ -35,8 +37,8 @@ export interface World {
   /** What the desktop app around this page can do; `null` in a browser. */
   desktop: ValueOf<'window.value'> | undefined;
   /**
-   * Returns the value of a topic that is not listed above. The topic is subscribed to only at its first use, because
-   * for some topics the host reads dozens of files, which would delay the start of the lab.
+   * Returns the value of a topic that is not listed above. The topic is subscribed to only when it is first requested.
+   * For some topics the host reads dozens of files, so subscribing up front would delay the start of the lab.
    */
   topic<K extends PlainTopic>(name: K): ValueOf<K> | undefined;
 }
@@ -163,7 +165,7 @@ export function useServerCount(): number | null {
 
 const NOWHERE: Destination = { servers: [], login: NO_LOGIN_HELP };
 
-/** How a program connects to the servers of this window. */
+/** Returns what a program needs to connect to this window's servers. */
 export function useDestination(): Destination {
   const source = worldOf(useHost());
   return useSyncExternalStore(source.subscribe, () => source.current().destination ?? NOWHERE);

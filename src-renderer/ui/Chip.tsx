@@ -38,7 +38,7 @@ interface ChipProps {
   children: ReactNode;
 }
 
-/** A small label with an icon. Icon and word carry the meaning, never the colour alone. */
+/** A small label with an icon. Its meaning must be clear from the icon and the text, never from the colour alone. */
 export function Chip({ kind = 'outline', icon, title, className, children }: ChipProps) {
   const shown = icon === undefined ? iconOfKind[kind] : icon;
   return (

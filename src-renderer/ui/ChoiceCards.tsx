@@ -6,7 +6,7 @@ import { cx } from './cx.ts';
 interface ChoiceCardsProps<T extends string> {
   label: string;
   options: readonly { id: T; label: ReactNode; figure?: ReactNode; text?: string }[];
-  /** `null` before one is chosen. */
+  /** The id of the chosen option; `null` if none is chosen yet. */
   value: T | null;
   onChange: (value: T) => void;
   isDisabled?: boolean;

@@ -18,7 +18,7 @@ interface ConfirmDialogProps {
    * The name or word that the user must type to confirm. Pass `null` if no data will be lost; then no typing is needed.
    */
   word: string | null;
-  /** A verb with its object: "Wipe n1". */
+  /** The label of the confirm button: a verb with its object, such as "Wipe n1". */
   confirmLabel: string;
   /**
    * A suffix for the confirm button's label that says where the action takes effect: " on shop". By default it names
@@ -29,7 +29,10 @@ interface ConfirmDialogProps {
   onConfirm: (typed: string) => Promise<unknown>;
   /** Converts a rejection of `onConfirm` to the error data to show. */
   explain: (thrown: unknown) => ErrorData;
-  /** `false` disables the confirm button, for example while the caller is still counting what will be lost. */
+  /**
+   * Whether the confirm button can be enabled. Pass `false`, for example, while still counting the data that will be
+   * lost.
+   */
   isReady?: boolean;
   onClose: () => void;
 }

@@ -12,7 +12,7 @@ export interface Column<T> extends SortColumn<T> {
   title: string;
   /** A CSS grid track: `minmax(160px, 2fr)`, `96px`. */
   width: string;
-  /** Aligns numbers to the right, in the data font. */
+  /** Whether the column holds numbers. They are right-aligned and shown in the monospace font. */
   isNumber?: boolean;
   cell: (row: T) => ReactNode;
 }
@@ -51,7 +51,7 @@ interface DataTableProps<T> {
   onEnter?: (key: string) => void;
   sort: Sort;
   onSort: (sort: Sort) => void;
-  /** Buttons that show on hover, focus and selection. */
+  /** Renders a row's buttons. They are visible while the row is hovered, focused or selected. */
   rowActions?: (row: T) => ReactNode;
   rowHeight?: number;
   /** Shown below the head if there are no rows. */

@@ -95,8 +95,8 @@ function Content({ title, role, submits, children }: ContentProps) {
   useFocusBack(dialog);
   const [hasInput, setHasInput] = useState(false);
   useUnsaved(hasInput && { name: `Your input in “${title}”`, isInDialog: true });
-  // Records that the user has entered something. A paste counts too, because a code editor handles it without an input
-  // event.
+  // Records that the user has entered something. It is also called on paste, because a code editor fires no input event
+  // for a paste.
   const noteInput = (): void => setHasInput(true);
   return (
     <AriaDialog ref={dialog} role={role} className={cx(styles.dialog)}>

@@ -11,7 +11,7 @@ interface ErrorNoteProps {
   actions?: ReactNode;
 }
 
-/** An error with its message and help. The user can open the server's original message. */
+/** Shows an error's message and help text. The user can expand the server's original message. */
 export function ErrorNote({ error, causeTitle = 'Server message', actions }: ErrorNoteProps) {
   const description = typeof error.details['description'] === 'string' ? error.details['description'] : undefined;
   const words = error.cause ?? description;

@@ -5,15 +5,15 @@ import { Icon } from './Icon.tsx';
 
 interface FieldProps {
   label: ReactNode;
-  /** `left`: label next to the control, for forms. `above`: for drawers and dialogs. */
+  /** Where the label goes. Use `left` of the control in full-screen forms, and `above` it in drawers and dialogs. */
   layout?: 'left' | 'above';
   /** A sentence below or next to the control. */
   help?: ReactNode;
   /** One sentence about the invalid value. */
   error?: string | null | undefined;
-  /** `true` marks a value that differs from the default with an accent bar. */
+  /** Whether the value differs from its default. The field is then marked with a bar in the accent colour. */
   changed?: boolean;
-  /** The control; gets the ids that link it to label, help and error. */
+  /** Renders the control. It is passed the ARIA attributes that link the control to the label, help text and error. */
   children: (ids: FieldIds) => ReactNode;
 }
 

@@ -7,7 +7,7 @@ import tooltip from './Tooltip.module.css';
 import { useHold } from './use-hold.ts';
 
 interface HoldButtonProps {
-  /** A verb: "Kill −9". */
+  /** The button's text, which should be a verb, such as "Kill −9". */
   label: string;
   /** The action and its target, for the hint: "kill n1" gives "Hold to kill n1". */
   hint: string;

@@ -6,7 +6,7 @@ import styles from './Input.module.css';
 interface InputProps extends Omit<ComponentProps<'input'>, 'onChange' | 'size' | 'className' | 'value'> {
   value: string;
   onChange: (value: string) => void;
-  /** Uses the data font, for subjects, names and numbers. */
+  /** Uses the monospace font, for subjects, names and numbers. */
   mono?: boolean;
   icon?: IconName;
   /** Content inside the field's right edge, such as a unit, a key hint or a clear button. */

@@ -55,7 +55,7 @@ interface SectionProps {
   children: ReactNode;
 }
 
-/** A part of an inspector, split from the next by a hairline. */
+/** A section of an inspector. A thin line separates it from the next section. */
 export function Section({ title, end, children }: SectionProps) {
   return (
     <section className={styles.section}>

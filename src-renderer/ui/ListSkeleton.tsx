@@ -4,7 +4,7 @@ import { Skeleton } from './Skeleton.tsx';
 import { useLongWait } from './use-long-wait.ts';
 
 interface ListSkeletonProps {
-  /** The widths of the bars, row by row, in pixels. */
+  /** The widths in pixels of the placeholder bars, with one array for each row. */
   rows: readonly (readonly number[])[];
   /** The CSS `grid-template-columns` of each row. */
   columns: string;

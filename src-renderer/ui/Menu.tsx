@@ -37,7 +37,9 @@ interface MenuProps extends MenuFrameProps {
   groups: readonly MenuGroup[];
 }
 
-/** A button with a menu: arrows move, type to find, Esc closes. */
+/**
+ * A button that opens a menu. In the menu, the arrow keys move, typing jumps to a matching entry, and Esc closes it.
+ */
 export function Menu({ label, groups, ...frame }: MenuProps) {
   return <MenuFrame {...frame} list={<MenuList label={label} groups={groups} />} />;
 }

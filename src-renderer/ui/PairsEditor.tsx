@@ -12,7 +12,10 @@ interface PairsEditorProps {
   valuePlaceholder?: string;
 }
 
-/** Edits names and values in rows. It allows two rows with the same name; the caller reports that as a problem. */
+/**
+ * An editor for name-value pairs, with one row for each pair. It accepts duplicate names; the caller must report them
+ * as a problem.
+ */
 export function PairsEditor({
   noun,
   pairs,

@@ -2,7 +2,7 @@ import { Segmented } from './Segmented.tsx';
 
 interface ReplicaChoiceProps {
   value: number;
-  /** How many servers can have a replica. */
+  /** The number of servers that are available to hold replicas. */
   servers: number;
   onChange: (replicas: number) => void;
 }

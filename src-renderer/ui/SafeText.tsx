@@ -8,7 +8,10 @@ interface SafeTextProps {
   className?: string | undefined;
 }
 
-/** Draws text from outside Jetlab. Shows the names of invisible, control and direction-changing characters. */
+/**
+ * Renders untrusted text, such as a subject or header. Invisible, control and direction-changing characters are
+ * replaced by their names.
+ */
 export function SafeText({ text, className }: SafeTextProps) {
   const parts = visibleParts(text);
   return (

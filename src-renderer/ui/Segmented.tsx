@@ -16,7 +16,10 @@ interface SegmentedProps<T extends string> {
   className?: string | undefined;
 }
 
-/** A choice between a few options that are all visible. One tab stop, at the chosen option; arrows move, Space chooses. */
+/**
+ * A segmented control: a choice between a few options that are all visible. It has one tab stop, at the chosen option.
+ * The arrow keys move the focus, and Space chooses the focused option.
+ */
 export function Segmented<T extends string>({
   label,
   options,
@@ -56,8 +59,8 @@ export function Segmented<T extends string>({
 }
 
 /**
- * When the user tabs into the group, moves the focus to the chosen option. It would otherwise stop at the first option,
- * where Enter would change the choice.
+ * When the user tabs into the group, moves the focus to the chosen option. The focus would otherwise land on the first
+ * option, where Enter would change the choice.
  */
 function enterAtChosen({ target, relatedTarget }: FocusEvent): void {
   const group = target.parentElement;

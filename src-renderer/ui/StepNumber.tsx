@@ -5,7 +5,7 @@ import styles from './StepNumber.module.css';
 interface StepNumberProps {
   /** The step's number, starting at 1. */
   number: number;
-  /** `problem`: the step has an error. */
+  /** The step's state. `problem` means that the step has an error. */
   state: 'to-come' | 'now' | 'done' | 'skipped' | 'problem';
 }
 

@@ -7,7 +7,7 @@ export interface Step<T extends string> {
   label: string;
   /** The choices made in the step, in a few words. */
   summary?: string;
-  /** `problem`: the step has an error. */
+  /** The step's state. `problem` means that the step has an error. */
   state: 'open' | 'done' | 'problem';
 }
 

@@ -9,8 +9,8 @@ interface UnitInputProps {
   label: string;
   value: number;
   /**
-   * The `value` that an empty field stands for, and the `word` shown as its placeholder. With `null`, the field must
-   * not be empty.
+   * What an empty field means: it stands for `value`, and shows `word` as its placeholder. If this prop is `null`, the
+   * field must not be empty.
    */
   none?: { value: number; word: string } | null;
   units: readonly Unit[];
@@ -32,7 +32,9 @@ interface UnitInputProps {
 }
 
 interface Typed extends WrittenValue {
-  /** The value that the typed text was parsed to. If the caller passes a different value, the text is replaced. */
+  /**
+   * The value parsed from the typed text. If the `value` prop changes to something else, the typed text is replaced.
+   */
   value: number;
 }
 

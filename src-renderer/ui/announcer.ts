@@ -1,8 +1,8 @@
 import { Emitter } from '#domain/emitter.ts';
 
 /**
- * Queues announcements for screen readers, at most one per second; those that are waiting are combined. The
- * `LiveAnnouncer` component shows `current()` in the page's single live region.
+ * This module queues announcements for screen readers. It makes at most one per second, and combines the sentences that
+ * are waiting. The `LiveAnnouncer` component shows `current()` in the page's single live region.
  */
 const SPACING_MS = 1_000;
 const MAX_IN_ONE = 4;

@@ -8,7 +8,8 @@ export function bytesOf(base64: string): Uint8Array<ArrayBuffer> {
 
 export function base64Of(bytes: Uint8Array): string {
   const parts: string[] = [];
-  // Convert in chunks, because the number of arguments of a call is limited.
+  // Convert in chunks, because `String.fromCharCode` gets one argument per byte, and engines limit the number of
+  // arguments.
   for (let at = 0; at < bytes.length; at += 8_192) {
     parts.push(String.fromCharCode(...bytes.subarray(at, at + 8_192)));
   }

@@ -1,8 +1,8 @@
 import type { ReactNode } from 'react';
 
 /**
- * The drawings of all icons on a 16 unit grid. The `Icon` component sets the stroke; `filled` shapes take the current
- * colour.
+ * The SVG shapes of all icons, on a 16 × 16 grid. The `Icon` component sets their stroke. Shapes marked as `filled` are
+ * filled with the current text colour.
  */
 export const iconShapes = {
   cluster: (

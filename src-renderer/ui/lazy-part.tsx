@@ -4,7 +4,10 @@ import { Emitter } from '#domain/emitter.ts';
 const waiting = new Emitter();
 let arrived = 0;
 
-/** A component whose code loads when it is first shown, or when `preload` is called. Needs a `WhenLoaded` around it. */
+/**
+ * Creates a component whose code is loaded when it is first shown, or when `preload` is called. It must be rendered
+ * inside a `WhenLoaded`.
+ */
 export function lazyPart<Props>(load: () => Promise<ComponentType<Props>>) {
   const part = lazy(async () => {
     const component = await load();
@@ -16,8 +19,9 @@ export function lazyPart<Props>(load: () => Promise<ComponentType<Props>>) {
 }
 
 /**
- * A `Suspense` that shows its children as soon as the code of their lazy components has loaded. React alone would keep
- * the fallback for 300 ms, which suits a network but not code that is loaded from disk.
+ * A `Suspense` boundary that shows its children as soon as the code of their lazy components has loaded. A plain
+ * `Suspense` would keep showing the fallback for 300 ms. That suits code from a network, but not code from the local
+ * disk.
  */
 export function WhenLoaded(props: Pick<SuspenseProps, 'children' | 'fallback'>) {
   useSyncExternalStore(onArrival, () => arrived);

@@ -11,8 +11,8 @@ let last: HTMLElement | null = null;
 let newest: HTMLElement | null = null;
 
 /**
- * Remembers which control had the focus last outside dialogs, menus and the inspector, so that it can get the focus
- * back. Used once, by the shell.
+ * Tracks the last focused control outside dialogs, menus and the inspector, so that the focus can return to it when one
+ * of those closes. The app shell calls this hook once.
  */
 export function useScreenFocus(): void {
   useEffect(() => {
@@ -39,14 +39,15 @@ export function isInLayer(element: Element): boolean {
 }
 
 /**
- * When a panel with the focus closes, moves the focus to the control that had it before, or to the title of the screen.
+ * If a panel closes while it has the focus, moves the focus back to the previously focused control. If that control is
+ * gone, focuses the screen's title.
  */
 export function useFocusBack(panel: RefObject<HTMLElement | null>): void {
   useEffect(() => {
     const { current } = panel;
     return () => {
-      // Do nothing if the focus is on a control outside the panel. If it was inside, it has moved to `body` by now,
-      // because React has removed the panel.
+      // Do nothing if the focus is on a control outside the panel. Focus on `body` counts as inside, because that is
+      // where the focus goes when React removes the panel.
       if (document.activeElement !== document.body && current?.contains(document.activeElement) !== true) return;
       requestAnimationFrame(() => {
         if (document.activeElement !== document.body) return;
@@ -60,7 +61,7 @@ export function useFocusBack(panel: RefObject<HTMLElement | null>): void {
 
 const TAB_STOPS = 'a[href], button, input, select, textarea, summary, [tabindex]';
 
-/** The controls inside `part` that Tab reaches, in their order. */
+/** Returns the controls inside `part` that the Tab key can reach, in document order. */
 export function tabStopsOf(part: HTMLElement): HTMLElement[] {
   return [...part.querySelectorAll<HTMLElement>(TAB_STOPS)].filter(
     (item) => item.tabIndex >= 0 && !item.matches(':disabled') && item.checkVisibility(),

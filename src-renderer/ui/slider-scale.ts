@@ -5,7 +5,7 @@ export interface SliderScale {
   /** Converts a value to its position on the track: 0 at the left end, 1 at the right. */
   toShare(value: number): number;
   fromShare(share: number): number;
-  /** The value after this many steps, within the limits. */
+  /** Returns `value` moved by this many steps, clamped to the slider's limits. */
   step(value: number, steps: number): number;
   /** Formats a value, such as "+120 ms" or "no limit". */
   format(value: number): string;

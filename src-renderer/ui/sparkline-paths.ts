@@ -11,8 +11,8 @@ export interface SparklinePaths {
 }
 
 /**
- * Returns the paths of a small chart without axes. Unlike `chart-lines.ts`, this does not use d3, because the first
- * screen draws these charts and must not wait for more code.
+ * Returns the SVG paths of a sparkline, a small chart without axes. Unlike `chart-lines.ts`, this does not use d3,
+ * because the app's first screen has sparklines and should not have to wait for d3 to load.
  */
 export function sparklinePaths(points: readonly PathPoint[], baseline: number): SparklinePaths {
   const runs: [x: number, y: number][][] = [[]];

@@ -1,7 +1,10 @@
 import { isJetlabError } from '#domain/errors.ts';
 import { parseAmount } from '#domain/text/amount.ts';
 
-/** A unit of a number field. `factor` converts it to the base unit of the value. */
+/**
+ * A unit that a number field offers, such as days or GiB. A number in this unit times `factor` gives the value in the
+ * base unit.
+ */
 export interface Unit {
   id: string;
   label: string;
@@ -48,7 +51,7 @@ export function readValue({ text, unit }: WrittenValue, none: number | null, uni
   return Math.round((typed.startsWith('-') ? -amount : amount) * factor);
 }
 
-/** Whether the typed text has its own unit. */
+/** Whether the typed text includes a unit, as in `7d`. */
 export const hasUnit = (text: string): boolean => /[a-zµ]/i.test(text);
 
 /**

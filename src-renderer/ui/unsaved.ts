@@ -7,7 +7,10 @@ export interface Unsaved {
   name: string;
   /** Whether the work is in the session storage, so that only closing the window loses it. */
   survivesReload?: boolean;
-  /** Whether the work is the input of an open dialog. A button of that dialog may leave the page without asking. */
+  /**
+   * Whether the work is the input of an open dialog. `leavePage` does not ask about such work, so that a button in that
+   * dialog can leave the page.
+   */
   isInDialog?: boolean;
 }
 
@@ -16,7 +19,10 @@ interface Store<State> {
   subscribe(listener: (state: State) => void): unknown;
 }
 
-/** The registry of unsaved work, by its source. `app/use-unsaved-guard.ts` asks before any of it is lost. */
+/**
+ * The unsaved work, keyed by the store or component that reported it. `app/use-unsaved-guard.ts` asks the user before
+ * any of it is lost.
+ */
 const registry = new Map<string, readonly Unsaved[]>();
 const listeners = new Emitter();
 
@@ -43,7 +49,10 @@ export function setUnsaved(source: string, work: readonly Unsaved[]): void {
   listeners.emit();
 }
 
-/** Registers the unsaved work in a store that lives as long as the page. */
+/**
+ * Watches a store that holds unsaved work, and keeps the registry up to date with what `select` returns. It never
+ * unsubscribes, so use it only for stores that live as long as the page.
+ */
 export function trackUnsaved<State>(source: string, store: Store<State>, select: (state: State) => Unsaved[]): void {
   setUnsaved(source, select(store.getState()));
   store.subscribe((state) => setUnsaved(source, select(state)));

@@ -5,8 +5,9 @@ import { ConfirmDialog } from './ConfirmDialog.tsx';
 type Question = Pick<ComponentProps<typeof ConfirmDialog>, 'title' | 'word' | 'confirmLabel' | 'children'>;
 
 /**
- * Lets a running action ask for confirmation with a `ConfirmDialog`, while the action shows its own progress and
- * errors. Render the returned `dialog`. `confirm` opens it, and resolves with whether the user has agreed.
+ * Lets an async action stop and ask the user for confirmation in a `ConfirmDialog`. The action remains responsible for
+ * showing its progress and errors. Render the returned `dialog`. `confirm` opens it, and resolves with whether the user
+ * has agreed.
  */
 export function useConfirmation() {
   const [open, setOpen] = useState<{ question: Question; resolve: (isConfirmed: boolean) => void } | null>(null);

@@ -1,6 +1,6 @@
 import { useEffect, type RefObject } from 'react';
 
-/** The number of frames to wait for the last dialog or menu to close and give back the focus. */
+/** The number of animation frames to wait for a closing dialog or menu to release the focus. */
 const FRAMES = 30;
 
 /**

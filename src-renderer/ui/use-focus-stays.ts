@@ -15,11 +15,12 @@ export function useFocusStays(form: RefObject<HTMLElement | null>): void {
       if (stops[at]?.isConnected !== false || document.activeElement !== document.body) return;
       successorOf(stops, at, tabStopsOf(current))?.focus();
     });
-    // Leaving a field can replace the form before the next control has the focus, so track the focus on `focusout` too.
+    // Track the focus on `focusout` as well as `focusin`. Leaving a field can rerender the form before the next control
+    // has received the focus.
     const follow = ({ type, target, relatedTarget }: FocusEvent): void => {
       const next = type === 'focusin' ? target : relatedTarget;
-      // Ignore the focus inside a dialog or menu, and keep tracking the control that opened it, because a choice there
-      // can remove that control.
+      // If the focus moves into a dialog or menu, keep tracking the control that opened it. A choice made in the dialog
+      // or menu can remove that control.
       if (!(next instanceof HTMLElement) || isInLayer(next)) return;
       const byKeys = target instanceof HTMLElement && (type === 'focusout' || target.matches(':focus-visible'));
       stops = byKeys && current.contains(next) ? tabStopsOf(current) : [];

@@ -31,13 +31,13 @@ interface Hold {
 }
 
 /**
- * Implements hold-to-confirm: the user must hold one element for 900 ms with the pointer, Space or Enter. Leaving the
- * element, releasing it or losing the focus ends the hold without effect, and coming back does not resume it. The
- * duration is taken from the press and release events, so a long enough hold counts even if a busy window runs the
- * timer only after the release.
- *
+ * Implements hold-to-confirm: the user must hold one element down for 900 ms with the pointer, Space or Enter. Moving
+ * off the element, releasing early or losing the focus cancels the hold, and moving back does not resume it. The
+ * duration is measured between the press and release events. A long enough hold therefore counts even if the window is
+ * so busy that the timer fires only after the release.
  * A press changes the state from `rest` to `holding`, and after 900 ms to `working`. When `onHeld` has finished, the
- * state is `done` for 1.2 s. Releasing too early gives `hint` for 2 s. Both then return to `rest`.
+ * state is `done` for 1.2 s. After an early release, it is `hint` for 2 s. Both `done` and `hint` then return to
+ * `rest`.
  */
 export function useHold(onHeld: () => void | Promise<unknown>, isDisabled: boolean, showsDone = true): Hold {
   const [state, setState] = useState<HoldState>('rest');
@@ -89,7 +89,8 @@ export function useHold(onHeld: () => void | Promise<unknown>, isDisabled: boole
     handlers: {
       onPointerDown: (event) => {
         if (event.button !== 0) return;
-        // Capture the pointer, because a note that appears can move the element away from under it.
+        // Capture the pointer, so that the hold continues if the layout shifts, for example when a note appears above
+        // the element.
         event.currentTarget.setPointerCapture(event.pointerId);
         pressedIn.current = event.currentTarget.getBoundingClientRect();
         begin(event);

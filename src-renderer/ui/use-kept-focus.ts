@@ -3,8 +3,8 @@ import type { ButtonProps } from 'react-aria-components/Button';
 
 /**
  * Keeps the focus on a button that becomes disabled when pressed, such as Save. A disabled element loses the focus and
- * gets no key events, so Esc would no longer close the surrounding menu. While it has the focus, the button therefore
- * ignores presses instead of being disabled.
+ * gets no key events, so Esc would no longer close the surrounding menu. To avoid that, the button is not really
+ * disabled while it has the focus; it only ignores presses.
  */
 export function useKeptFocus({ isDisabled = false, isPending = false, onFocusChange }: ButtonProps) {
   const [isFocused, setFocused] = useState(false);

@@ -29,10 +29,11 @@ interface SliderState {
 }
 
 /**
- * Handles the input of a slider: a drag or a press on the track moves it; arrows step, by ten with Shift; Home and End
- * go to the ends; Backspace and a double-click return to neutral. The value is reported when the slider stops moving.
- * React Aria's Slider is not used because its steps are all of one size, whereas a scale steps to round values, and
- * because it reports after every key press, and each report injects a fault.
+ * Handles the input of a slider. Dragging or clicking on the track moves it. An arrow key moves it by one step, or by
+ * ten with Shift. Home and End go to the ends. Backspace and a double-click return to the neutral value. `onCommit` is
+ * called once the slider stops moving.
+ * React Aria's Slider does not fit, for two reasons. Its steps are all the same size, whereas a `SliderScale` steps to
+ * round values. It also commits after every key press, and here each commit injects a fault.
  */
 export function useSlider({ value, scale, isDisabled, onCommit }: SliderInput): SliderState {
   const [draft, setDraft] = useState<number | null>(null);

@@ -22,8 +22,8 @@ export const diagnose = defineAction<Question>({
 });
 
 /**
- * The palette's entries that diagnose nodes and streams. The entries for consumers are offered with the other consumer
- * actions.
+ * Returns a Diagnose entry for the command palette for each node and each stream. The Diagnose entries for consumers
+ * are created elsewhere, together with the other consumer actions.
  */
 export function doctorOffers(world: World): Offer[] {
   const assets = [

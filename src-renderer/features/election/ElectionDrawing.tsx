@@ -109,7 +109,10 @@ function Message({ step, from, to, travelMs }: MessageProps) {
   );
 }
 
-/** Returns the position of a line's label: above the line if it is horizontal, on its outer side if it is steep. */
+/**
+ * Returns the position of a line's label. It is above a nearly horizontal line. For a steep line, it is on the side
+ * that faces away from the centre of the drawing.
+ */
 function besideOf(from: Point, to: Point) {
   const [x, y] = [(from.x + to.x) / 2, (from.y + to.y) / 2];
   if (Math.abs(to.y - from.y) < 60) return { x, y: y - 16, textAnchor: 'middle' as const };

@@ -19,8 +19,8 @@ interface ElectionLayerProps {
   width: number;
   height: number;
   /**
-   * Whether the cards are so close that only the link labels fit between them. A candidate's vote count is then shown
-   * on its card.
+   * Whether the node cards are so close that only the link labels fit between them. A candidate's vote count is then
+   * shown on the candidate's card.
    */
   isTight: boolean;
 }
@@ -103,7 +103,10 @@ function Dot({ travel, segment, onEnd }: { travel: Travel; segment: [Point, Poin
   );
 }
 
-/** The line between two nodes in the direction of the message. */
+/**
+ * Returns the ends of the drawn link on which a message travels, the sender's end first; `null` if that link is not
+ * drawn.
+ */
 function segmentOf(
   { from, to }: Travel,
   lines: ElectionLayerProps['lines'],

@@ -5,8 +5,8 @@ import { navigate } from '#renderer/state/route.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 
 /**
- * Shows what the group's members are doing while there is no leader, and links to the replay. It is part of the
- * election message in the topology view.
+ * Part of the topology view's notice about an election. Shows which node is asking for votes, or else a button that
+ * opens the replay of the election.
  */
 export function ElectionNews({ group, isElecting }: { group: string; isElecting: boolean }) {
   const election = useTopic('election.last', null)?.find((item) => item.group === group);

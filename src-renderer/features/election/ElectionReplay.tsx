@@ -23,8 +23,8 @@ export function ElectionReplay({ group, isLive }: { group: RaftGroup | null; isL
   const elections = useTopic('election.last', null);
   const election = elections?.find((election) => election.group === group?.id);
   if (election && group) return <Replay election={election} label={group.label} />;
-  // While live, show nothing until the host has sent the elections, which takes only a moment. Do not wait in a
-  // recording, because older recordings contain no elections.
+  // In the live view, show nothing until the host has sent the elections, which takes only a moment. When showing a
+  // recording, do not wait: files from older versions contain no elections.
   if (elections === undefined && isLive) return null;
   const name = group?.label ?? 'the group';
   return (

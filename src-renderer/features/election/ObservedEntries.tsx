@@ -8,7 +8,7 @@ import styles from './ObservedEntries.module.css';
 const MAX_SHOWN = 6;
 const HEADS = ['Entry', 'Term', 'Appended by', 'Stored by', 'State'];
 
-/** The newest observed entries of a Raft log, in transit from the leader to the followers. */
+/** A table of the newest Raft log entries that Jetlab saw a group's leader send to its followers. */
 export function ObservedEntries({ group }: { group: string }) {
   const observed = useTopic('election.heard', { group });
   if (!observed) return null;

@@ -32,7 +32,7 @@ const STYLE_PROPERTIES = [
 /** The GIF encoder. It is reused because its worker cannot be terminated. */
 let encoder: Encoder | null = null;
 
-/** The replay as an animated GIF: each step as the screen draws it, in the colours of the theme that is shown. */
+/** Renders an election replay as an animated GIF. Each step looks as it does on screen, in the current theme. */
 export async function electionClip(
   title: string,
   steps: readonly ElectionStep[],

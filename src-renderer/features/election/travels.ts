@@ -11,8 +11,8 @@ export interface Travel {
 }
 
 /**
- * The duration of one animation step. A real election lasts a few milliseconds, so in the animation each message waits
- * until the message that caused it has arrived.
+ * The duration of one animation step. A real election lasts only a few milliseconds, which is too fast to follow. The
+ * animation therefore delays each message until the message that caused it has arrived.
  */
 const STEP_MS = 800;
 const ELECTION_MS = 2_000;
@@ -34,8 +34,8 @@ export function travelsOf(messages: readonly ObservedMessage[], since: number): 
 }
 
 /**
- * The appearance of a message. Replies that only confirm entries are left out, because they are as frequent as
- * heartbeats.
+ * Returns the style in which a Raft message is drawn, or `null` if it is not drawn. Replies to appends are drawn only
+ * if they refuse the append, because the others are as frequent as heartbeats.
  */
 function appearanceOf(message: ObservedMessage): Travel['variant'] | null {
   switch (message.kind) {

@@ -10,9 +10,9 @@ import type { World } from '#renderer/state/world.ts';
 import { ConfirmDialog } from '#renderer/ui/ConfirmDialog.tsx';
 import { pathOfFile, pathOfRun, type OneFile } from './lab-path.ts';
 
-/** The experiment file that an action runs, including unsaved changes. */
+/** The experiment file that an action runs. If the file has unsaved changes, the action runs the changed text. */
 export type OnExperiment = Pick<ExperimentEntry, 'file' | 'from' | 'name' | 'destructive'> & {
-  /** The number of problems in the shown text. */
+  /** The number of problems that validation found in the experiment's text. An experiment with problems cannot run. */
   problems: number;
 };
 

@@ -12,8 +12,8 @@ const result = (id: string, title: string, over: Partial<LiveResult> = {}): Live
 });
 
 /**
- * A run for tests: the leader is killed at 10 s, replaced at 15 s, and running again at 20 s. The test can change any
- * field.
+ * Builds an experiment run for tests. The leader is killed at 10 s, a new leader is elected at 15 s, and the killed
+ * node runs again at 20 s. `over` overrides any field.
  */
 export function sampleRun(over: Partial<ExperimentRun> = {}): ExperimentRun {
   return {

@@ -4,7 +4,7 @@ import { useAnswer, useTopic } from '#renderer/host/index.ts';
 
 export type RunState = { at: 'waiting' } | { at: 'refused'; error: ErrorData } | { at: 'here'; run: ExperimentRun };
 
-/** A run: live while it is running, otherwise from its file. */
+/** Loads an experiment run. The current run is updated live; any other run is read from its file. */
 export function useRun(runId: string): RunState {
   const status = useTopic('experiment.status', null);
   const live = status?.at === 'run' && status.run.runId === runId ? status.run : null;

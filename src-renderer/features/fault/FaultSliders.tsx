@@ -16,7 +16,8 @@ interface FaultSlidersProps {
 }
 
 /**
- * Sliders for the delay, bandwidth and slicing of a link. Each change injects a fault, and the neutral value clears it.
+ * Sliders for a link's delay, bandwidth limit and slicing (passing data in small pieces). Moving a slider injects a
+ * fault. Moving it back to its neutral value, such as no delay, clears that fault.
  */
 export function FaultSliders({ target, direction, faults, isOff }: FaultSlidersProps) {
   const tools = useToolsNow();

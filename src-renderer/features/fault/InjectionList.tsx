@@ -14,7 +14,10 @@ interface InjectionListProps {
   injections: readonly Injection[];
 }
 
-/** Lists injected faults with what they hit, their proof, when they began and when they end. */
+/**
+ * Lists injected faults. Each row shows the affected nodes or links, the fault's proof, and when the fault began and
+ * ends.
+ */
 export function InjectionList({ label, injections }: InjectionListProps) {
   const now = useNow();
   const list = useRef<HTMLUListElement>(null);

@@ -16,14 +16,15 @@ interface LinkControlsProps {
   /** The active faults: now, or at the past moment that is selected on the timeline. */
   injections: readonly Injection[];
   /**
-   * Which buttons for stopping traffic to show. `hold` leaves out cut and black hole; the inspector of a node uses it,
-   * because its Isolate control already offers those two.
+   * Which buttons for blocking traffic to show: `all` shows Cut, Black hole and Hold, and `hold` shows only Hold. The
+   * node inspector passes `hold`, because its Isolate control already offers a cut and a black hole.
    */
   stops?: 'all' | 'hold';
 }
 
 /**
- * The controls for all faults of a link: their direction, delay and bandwidth, cut, black hole, and holding back data.
+ * The controls that inject faults on a link. The user chooses a direction, and can then set a delay or a bandwidth
+ * limit, cut the link, make it a black hole, or hold back its data.
  */
 export function LinkControls({ target, injections, stops = 'all' }: LinkControlsProps) {
   const { world } = useActionTools();
@@ -82,8 +83,8 @@ function BlackHoleButton({ target, faults }: StopProps) {
 }
 
 /**
- * The button that holds back a link's data in the chosen direction. While both directions are chosen, a menu asks for
- * one.
+ * The button that holds back a link's data in the chosen direction. If `direction` is `both`, it opens a menu in which
+ * the user picks one direction.
  */
 function HoldButton({ target, faults, direction }: StopProps & { direction: FaultDirection }) {
   const tools = useActionTools();

@@ -13,7 +13,10 @@ import { LinkControls } from './LinkControls.tsx';
 import { RttChart } from './RttChart.tsx';
 
 interface LinkFaultsPanelProps {
-  /** The link whose round trip is drawn: a route, or the connections between two sites. */
+  /**
+   * The id of the link whose round-trip time is charted. It stands for a route, or for the connections between two
+   * sites.
+   */
   link: string;
   /** The link's name for use in a sentence, such as "the link n1 to n2". */
   name: string;
@@ -31,8 +34,8 @@ interface LinkFaultsPanelProps {
 }
 
 /**
- * The panel for the faults of a link between nodes or sites. It has their controls, and shows their proof and measured
- * effect.
+ * The panel for the faults of a link between nodes or sites. It has the controls that inject faults, and shows the
+ * proof and measured effect of the active ones.
  */
 export function LinkFaultsPanel({
   link,

@@ -12,8 +12,8 @@ interface RollBackDialogProps {
 }
 
 /**
- * The dialog that replaces a node's stored data with the copy that was made earlier. It explains what this simulates,
- * and the user confirms by typing the node's name.
+ * The dialog that rolls a node's disk back to a copy that the user made earlier. The dialog explains which real failure
+ * this simulates. The user confirms by typing the node's name.
  */
 export function RollBackDialog({ node, host, onClose }: RollBackDialogProps) {
   const [second, setSecond] = useState(false);

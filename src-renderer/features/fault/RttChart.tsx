@@ -7,13 +7,13 @@ import { useRttSamples } from './rtt-store.ts';
 
 interface RttChartProps {
   link: string;
-  /** Whether a fault changes the round trip. The line is then drawn in the fault colour. */
+  /** Whether a fault affects the link's round-trip time. The chart's line is then drawn in the fault colour. */
   isChanged: boolean;
 }
 
 const SIZE = { width: 316, height: 44 };
 
-/** The round trip of a route over two minutes, as the servers measured it once a second. */
+/** Charts a route's round-trip time over the last two minutes. The servers measure it once a second. */
 export function RttChart({ link, isChanged }: RttChartProps) {
   const samples = useRttSamples(link);
   const now = useNow();

@@ -19,8 +19,8 @@ interface StorageFaultsProps {
 }
 
 /**
- * The controls for faults of a node's disk. Limiting and copying the disk work at any time, the other faults only while
- * the node is stopped.
+ * The controls for faults of a node's disk. The user can limit the disk's size or make a copy of the disk at any time.
+ * The other faults require the node to be stopped.
  */
 export function StorageFaults({ node, isDown }: StorageFaultsProps) {
   const [typed, setTyped] = useState(writeBytes(USUAL_LIMIT_BYTES));

@@ -5,7 +5,7 @@ import { isSetFault } from './read-link.ts';
 
 const setCount = (world: World): number => (world.faults ?? []).filter(isSetFault).length;
 
-/** Clears one fault. Clearing a kill starts the killed nodes. */
+/** Clears one fault. If the fault killed nodes, clearing it starts them again. */
 export const clearFault = defineAction<{ id: string; title: string }>({
   id: 'fault.clear',
   icon: 'close',

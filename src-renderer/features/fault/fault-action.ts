@@ -9,14 +9,14 @@ interface FaultSpec<C> extends Pick<
   Action<C>,
   'id' | 'icon' | 'title' | 'label' | 'detail' | 'available' | 'done' | 'keys'
 > {
-  /** `hold` for faults that kill a process or lose data. */
+  /** Set to `hold` if the fault kills a process or loses data. The user must then hold the button down to inject it. */
   kind?: Action<C>['kind'];
   recipe: (context: C, world: World) => FaultRecipe;
 }
 
 /**
- * Defines an action that injects one fault. What it does and its terminal command are both derived from `recipe`, which
- * describes the fault.
+ * Defines an action that injects the fault which `recipe` describes. The action's `run` function and its equivalent CLI
+ * command are both derived from that recipe.
  */
 export function faultAction<C>({ recipe, kind = 'plain', ...spec }: FaultSpec<C>): Action<C> {
   return defineAction<C>({

@@ -2,8 +2,8 @@ import type { Injection } from '#domain/lab/fault.ts';
 import { length } from '#renderer/ui/times.ts';
 
 /**
- * Returns sentences for a screen reader about the faults that began, were proved, were not proved or ended between two
- * snapshots.
+ * Compares two snapshots of the faults, and returns sentences for a screen reader. They announce that a fault began,
+ * was proved, could not be proved, or ended.
  */
 export function faultChanges(before: readonly Injection[], after: readonly Injection[]): string[] {
   return after.flatMap((item) => {

@@ -59,8 +59,9 @@ export function faultOffers(world: World): Offer[] {
 }
 
 /**
- * Returns the node roles that a fault can target: leader and follower of the chosen group and of each stream, the meta
- * leader, and the node that the load is connected to.
+ * Returns the roles by which a fault can select a node. These are the leader and a follower of each stream (and of a
+ * consumer, if its Raft group is selected in the cluster view), the meta leader, and the node that the load generator
+ * is connected to.
  */
 function roles(groups: readonly RaftGroup[]): NodeAim[] {
   const chosen = useClusterView.getState().group;
@@ -148,7 +149,7 @@ function consumerFaultOffers(aim: OnConsumer, world: World): Offer[] {
  */
 function linkOffers(target: LinkTarget, world: World): Offer[] {
   const node = 'node' in target ? target.node : undefined;
-  // Add both orders of the pair as search words, because users may type either, with a hyphen.
+  // Add both "n1-n2" and "n2-n1" as search words, because users may type either.
   const pair = target.at === 'pair' ? ` ${target.from}-${target.to} ${target.to}-${target.from}` : '';
   const site = target.at === 'site' ? ' region site edge gateway leaf' : '';
   const extras = { words: `link network fault slow${pair}${site}`, onlyWhenSought: true, ...(node ? { node } : {}) };

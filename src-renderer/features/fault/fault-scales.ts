@@ -2,7 +2,7 @@ import { isJetlabError } from '#domain/errors.ts';
 import { formatBytes, parseBytes } from '#domain/text/bytes.ts';
 import type { SliderScale } from '#renderer/ui/slider-scale.ts';
 
-/** The longest delay that the host accepts. The slider's track ends at a shorter delay. */
+/** The longest delay that the host accepts. Dragging the slider reaches only `TRACK_MS`. */
 const LONGEST_MS = 10_000;
 const TRACK_MS = 2_000;
 
@@ -38,8 +38,8 @@ export function jitterScale(delayMs: number): SliderScale {
 const SLOWEST = 1_000;
 const FASTEST = 1_000_000_000;
 /**
- * The highest rate on the slider's track, beyond which it shows "no limit". A small lab on loopback stays below this
- * rate.
+ * The highest rate on the slider's track, in bytes per second. Past this point the slider shows "no limit". The traffic
+ * of a small lab on loopback stays below this rate.
  */
 const TRACK_FASTEST = 100_000_000;
 /** Positions at or beyond this fraction of the slider's track mean "no limit". */

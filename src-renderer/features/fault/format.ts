@@ -127,7 +127,7 @@ const PAIR = /^(n\d+)-(n\d+)$/;
  */
 export function formatAim({ recipe, resolved }: Injection): string {
   const roles = aimsOf(recipe).flatMap((aim) => formatRole(aim) ?? []);
-  // Drop reversed duplicates, because two nodes of different regions have a link in each direction.
+  // List each pair of nodes once. Two nodes in different regions have two links, such as "n1-n4" and "n4-n1".
   const named = resolved.filter((name, i) => !resolved.slice(0, i).includes(name.replace(PAIR, '$2-$1')));
   const isMany = named.length > MAX_LINKS && named.every((name) => PAIR.test(name));
   const found = isMany ? `${named.length} links` : named.map(resolvedName).join(', ');

@@ -14,8 +14,8 @@ export interface OnLink {
 }
 
 /**
- * Creates an availability check that disables the action while a fault of the same kind already blocks all selected
- * links.
+ * Creates the `available` check of an action that blocks links. The action is disabled while the links are already cut,
+ * or already blocked in the way that `how` names.
  */
 function notYet(how: 'cut' | 'black-hole' | 'hold', linkDirection?: Direction) {
   return ({ target }: OnLink, world: World): true | string => {

@@ -5,7 +5,7 @@ import { byWhom } from './format.ts';
 import { directionNames, type LinkTarget, type Direction } from './link-target.ts';
 import { readLink, stops, type LinkFaults, type DirectionFaults } from './read-link.ts';
 
-/** How the topology view draws a link with faults; `null` without a fault. */
+/** How the topology view draws a link that has at least one fault. */
 export interface LinkMark {
   /** `cut`: no data passes in at least one direction. `wave`: data passes later or slower. */
   shape: 'cut' | 'wave';
@@ -14,7 +14,7 @@ export interface LinkMark {
    * if that was the user.
    */
   label: string;
-  /** The full sentence, for assistive technology and the inspector. */
+  /** A sentence that describes the link's faults, for assistive technology and the inspector. */
   sentence: string;
   faults: LinkFaults;
 }

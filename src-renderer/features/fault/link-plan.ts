@@ -12,8 +12,8 @@ export type Shaping =
   | { kind: 'link.slice'; maxBytes: number; delayMs: number };
 
 /**
- * Plans the step that sets a link's delay, bandwidth limit or slicing. No step clears the old value, because the host
- * ends faults that the new one replaces completely.
+ * Plans the step that sets a link's delay, bandwidth limit or slicing. No step is needed to clear the old value: the
+ * host itself ends any fault that the new fault completely replaces.
  */
 export function planShape(target: LinkTarget, direction: FaultDirection, shaping: Shaping): Step[] {
   return [{ does: 'inject', recipe: shapeRecipe(target, direction, shaping) }];

@@ -141,8 +141,8 @@ function reaches(injection: Injection, target: LinkTarget): boolean {
 }
 
 /**
- * Returns the node or site from which a fault's `forward` direction starts. `null` for a client link, where it starts
- * from the applications.
+ * Returns the node or site that sends in a fault's `forward` direction. Returns `null` for a client link, where the
+ * applications send in that direction.
  */
 export function startOf(injection: Injection, link: LinkAim): NodeName | null {
   if ('client' in link) return null;
@@ -159,7 +159,9 @@ function startOfTarget(target: Exclude<LinkTarget, SiteTarget>): NodeName | null
   return target.at === 'pair' ? target.from : target.node;
 }
 
-/** The node at the centre of a fault: the end that all its links share. */
+/**
+ * Returns the node that all links of a fault have in common, such as n1 for n1-n2 and n1-n3; `null` if there is none.
+ */
 function centreOf(injection: Injection): NodeName | null {
   const { recipe, resolved } = injection;
   if ('link' in recipe && 'around' in recipe.link && recipe.link.around.by === 'node') return recipe.link.around.node;

@@ -12,11 +12,11 @@ export interface NodeMark {
   icon: IconName;
   /** A short label, such as "Partly isolated". */
   word: string;
-  /** The full sentence, for assistive technology and the tooltip. */
+  /** A sentence that describes the fault, for assistive technology and the tooltip. */
   sentence: string;
 }
 
-/** Whether at least one direction of the link is blocked, as the proxy reports or by a fault. */
+/** Whether at least one direction of the link is blocked, according to either the link's proxy or the active faults. */
 function isStopped(link: LinkSnapshot, injections: readonly Injection[]): boolean {
   if (link.mode === 'reset' || link.mode === 'hold') return true;
   const { forward, backward } = readLink(injections, { at: 'pair', ...link });
@@ -24,8 +24,8 @@ function isStopped(link: LinkSnapshot, injections: readonly Injection[]): boolea
 }
 
 /**
- * Returns how isolated a node is: `whole` if all its links are blocked. A node that lost only its link to an isolated
- * node does not count as isolated.
+ * Returns how isolated a node is: `whole` if all its links are blocked, `partly` if some are. A link to a wholly
+ * isolated node does not count: isolating n3 does not make n1 and n2 partly isolated.
  */
 export function isolationOf(
   node: NodeName,
@@ -42,7 +42,10 @@ function isAlone(node: NodeName, links: readonly LinkSnapshot[], injections: rea
   return own.length > 0 && own.every((link) => isStopped(link, injections));
 }
 
-/** Whether a cut separates a group member from its leader. Its process may be running. */
+/**
+ * Whether blocked links separate a member of a Raft group from the group's leader. The member's process may still be
+ * running.
+ */
 export function isCutOff(
   node: NodeName,
   leader: NodeName | null,

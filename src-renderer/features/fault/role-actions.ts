@@ -5,8 +5,8 @@ import { faultAction } from './fault-action.ts';
 import { formatRole } from './format.ts';
 
 /**
- * A node that is named by its role. The host resolves the role when it injects the fault; until then, the window shows
- * the node that has the role now.
+ * The context of an action that selects a node by its role, such as "the leader of ORDERS". The host resolves the role
+ * to a node when it injects the fault. Until then, the window shows the node that currently has the role.
  */
 export interface OnRole {
   aim: NodeAim;

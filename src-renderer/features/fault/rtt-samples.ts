@@ -1,7 +1,7 @@
 import type { LinkSnapshot } from '#domain/lab/lab.ts';
 import { sparklinePaths, type SparklinePaths } from '#renderer/ui/sparkline-paths.ts';
 
-/** A route's round trip at one moment; `null` while there was none to measure. */
+/** A route's round-trip time at one moment. `ms` is `null` if there was no measurement. */
 export interface RttSample {
   at: number;
   ms: number | null;
@@ -37,7 +37,10 @@ export function rttFigures(samples: readonly RttSample[]): { p50: number; p99: n
   return p50 === undefined || p99 === undefined ? null : { p50, p99 };
 }
 
-/** Paths of a step line over the chart's span, newest at the right; gaps where nothing was measured. */
+/**
+ * Returns the SVG paths that draw the samples as a step line, with the newest at the right. The line has gaps where
+ * nothing was measured.
+ */
 export function rttPath(
   samples: readonly RttSample[],
   now: number,

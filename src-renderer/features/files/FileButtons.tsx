@@ -10,10 +10,13 @@ interface FileButtonsProps {
   entry: { file: string; from: string };
   text: FileText;
   canSave: boolean;
-  /** Resolves with the saved file and its path, or with `null` if the text has problems. */
+  /**
+   * Saves the text. Resolves with the file's name and the app route that shows it, or with `null` if the text has
+   * problems.
+   */
   save(text: string): Promise<{ file: string; path: string } | null>;
   remove(): Promise<unknown>;
-  /** The route of the file list. */
+  /** The app route of the screen that lists the files. */
   list: string;
 }
 

@@ -16,7 +16,10 @@ interface YamlEditorProps {
   complete?: CodeEditorProps['complete'];
 }
 
-/** The text of a file, with its problems below. Each problem links to its position. */
+/**
+ * An editor for a YAML file, with a list of the file's problems below it. Each problem links to its position in the
+ * text.
+ */
 export function YamlEditor({ label, text, onChange, problems, complete }: YamlEditorProps) {
   const [goTo, setGoTo] = useState<{ at: number } | null>(null);
   const marks = useMemo(
@@ -49,7 +52,7 @@ interface ProblemListProps {
   onChoose: (problem: FileProblem) => void;
 }
 
-/** The problems of the text. A click goes to the position of a problem. */
+/** Lists the problems found in the YAML text. Clicking a problem moves the editor to its position. */
 function ProblemList({ problems, onChoose }: ProblemListProps) {
   return (
     <section className={styles.problems} aria-label="Problems">

@@ -20,7 +20,9 @@ interface FileSource {
 
 export interface FileText {
   path: string;
-  /** The text on screen: the draft, else the file. `null` until the file was read. */
+  /**
+   * The text to show: the unsaved draft if there is one, otherwise the saved text. `null` until the file has been read.
+   */
   text: string | null;
   isChanged: boolean;
   problems: readonly FileProblem[];

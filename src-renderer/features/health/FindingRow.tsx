@@ -52,7 +52,7 @@ export function FindingRow({ finding, now, isOpenAtFirst }: FindingRowProps) {
   );
 }
 
-/** The cause as a sentence, in which the asset's name links to the asset. */
+/** Shows the sentence that states a finding's cause. The name of the affected asset in it is a link. */
 function Cause({ finding: { cause, about, account } }: { finding: HealthFinding }) {
   // Show no link for an asset of another account, because this login cannot open it.
   if (account !== undefined) return <SafeText text={cause} />;

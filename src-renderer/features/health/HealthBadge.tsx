@@ -4,7 +4,7 @@ import { describeCount, SEVERITIES, splitBySnooze } from './health-view.ts';
 import styles from './HealthBadge.module.css';
 import { useSnoozes } from './use-health.ts';
 
-/** A badge on the rail icon of the screen that lists health findings. It shows their worst severity. */
+/** A badge in the navigation rail that shows the worst severity among the health findings. */
 export function HealthBadge() {
   const report = useTopic('health.report', null);
   const snoozes = useSnoozes();

@@ -43,7 +43,8 @@ function NoReport() {
   const target = useTopic('site.state', null);
   if (target?.kind !== 'remote' && phase !== 'ready' && phase !== 'degraded')
     return <Unreadable icon="monitor" what="Findings" phase={phase} />;
-  // Show the connection's problem if it has one. A login of the system account, for example, has no streams.
+  // If the connection has a problem, show it. For example, the user may be logged in to the system account, which has
+  // no streams.
   if (target?.kind === 'remote' && target.problem !== null) {
     return (
       <EmptyState icon="monitor" title={target.problem.message}>
@@ -115,7 +116,7 @@ function Report({ report }: { report: HealthReport }) {
   );
 }
 
-/** "24 checks of 3 nodes and 5 streams": the scope of the report. */
+/** Describes what the health report covers, such as "24 checks of 3 nodes and 5 streams". */
 function useScopeText({ checks }: HealthReport): string {
   const nodes = useTopic('lab.snapshot', null)?.nodes.length ?? 0;
   const streams = useTopic('stream.list', null)?.length ?? 0;

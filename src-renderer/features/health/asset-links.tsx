@@ -24,8 +24,8 @@ export function AssetLink({ asset, name: text = nameOfAsset(asset) }: AssetLinkP
 }
 
 /**
- * Opens the node, stream or consumer that an alert is about, or else the list of all findings. Switches the window to
- * the alert's servers if necessary.
+ * Opens the node, stream or consumer that an alert is about. If there is no page for it, opens the list of all
+ * findings. If the alert came from another target, the window switches to that target.
  */
 export function openAsset({ site, about: asset }: Pick<Alert, 'site' | 'about'>): void {
   const hasPath = asset !== null && (site === null || (asset.kind !== 'node' && asset.kind !== 'connection'));
@@ -35,7 +35,10 @@ export function openAsset({ site, about: asset }: Pick<Alert, 'site' | 'about'>)
   navigate(path);
 }
 
-/** Selects a node, because nodes have no route of their own. */
+/**
+ * If the asset is a node, selects it in the cluster view. Navigating is not enough, because a node has no URL path of
+ * its own.
+ */
 function choose(asset: Asset): void {
   if (asset.kind === 'node') useClusterView.getState().openNode(asset.node, 'node');
 }

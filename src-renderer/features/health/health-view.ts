@@ -81,8 +81,8 @@ export function describeCount(findings: readonly HealthFinding[]): string {
 const marks = new WeakMap<HealthReport, Map<string, HealthFinding[]>>();
 
 /**
- * Returns the findings about one node, stream or consumer that get a health mark in lists, worst first. Leaves out
- * findings of severity `info`, and findings about another account, which have `account` set.
+ * Returns the findings about one node, stream or consumer, worst first, for the health mark beside its name. Leaves out
+ * findings of severity `info`, and findings about other accounts (those with `account` set).
  */
 export function findingsAbout(report: HealthReport, about: Asset): readonly HealthFinding[] {
   const known = marks.get(report) ?? new Map<string, HealthFinding[]>();

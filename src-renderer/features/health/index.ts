@@ -8,5 +8,5 @@ export { HealthMark } from './HealthMark.tsx';
 export { openAsset } from './asset-links.tsx';
 export { useWorst } from './use-health.ts';
 
-/** Loaded when it is first shown. */
+/** The Health tab. Its code is loaded when it is first shown. */
 export const HealthTab = lazyPart(async () => (await import('./HealthTab.tsx')).HealthTab);

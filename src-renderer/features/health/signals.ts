@@ -14,7 +14,7 @@ export interface Signal {
   figure: string;
   /** The asset with the largest figure; `null` if there is none. */
   worst: Asset | null;
-  /** A text that is shown after the name of the worst asset, or alone if there is none. */
+  /** A remark such as "on n2", shown after the name of `worst`. If `worst` is `null`, the remark is shown alone. */
   text: string;
 }
 
@@ -70,7 +70,7 @@ function ofConsumers(
 
 function ofReplicas(groups: Lists['groups']): Description {
   const streams = groups?.filter(({ kind }) => kind === 'stream') ?? [];
-  // Without streams the lag is unknown: the account may have none, or may lack permission to list them.
+  // If no streams are listed, report the lag as unknown, not as 0: the login may just lack permission to list them.
   if (streams.length === 0) return UNKNOWN;
   const members = streams.flatMap(({ stream, members: all }) =>
     all.filter(({ role }) => role !== 'leader').map((member) => ({ ...member, stream: stream ?? '' })),

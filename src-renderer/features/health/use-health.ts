@@ -12,7 +12,7 @@ export function useSnoozes(): readonly Snooze[] {
   return all.filter((item) => item.site === target);
 }
 
-/** The worst finding about an asset that the user has not snoozed. */
+/** Returns an asset's worst finding, ignoring the findings that the user has snoozed. */
 export function useWorst(about: Asset): HealthFinding | undefined {
   const report = useTopic('health.report', null);
   const snoozes = useSnoozes();

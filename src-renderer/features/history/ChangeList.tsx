@@ -15,11 +15,11 @@ import styles from './ChangeList.module.css';
 interface ChangeListProps {
   span: Span;
   asset: Asset & { id: string };
-  /** Shows the moment of a change on the charts. */
+  /** Called with the time of the change that the user points at, so that the charts can show that time. */
   onPoint: (moment: number | null) => void;
 }
 
-/** How often the list is updated while the time range moves with the clock. */
+/** How often the list is reloaded while the time range ends at the current time. */
 const STEP_MS = 30_000;
 
 /** Lists the changes that were observed in the chosen time range, newest first. */

@@ -29,8 +29,8 @@ const HEIGHT = 100;
 const STEP = 3;
 
 /**
- * Charts the figures of a stream, consumer or node together with its events on one time axis. The pointer or the arrow
- * keys show the values of a moment.
+ * Charts the metrics and the events of a stream, consumer or node on one time axis. The user picks a time with the
+ * pointer or the arrow keys to see the values at that time.
  */
 export function Charts({ asset, span, now, moment, onMoment }: ChartsProps) {
   const [ref, { width }] = useSize<HTMLDivElement>();

@@ -10,8 +10,8 @@ export function concerns({ group, facts, node }: TimelineEvent, asset: Asset): b
   if (group === null) return true;
   if (asset.node !== null) return node === asset.node || facts['from'] === asset.node;
   const stream = asset.stream ?? '';
-  // The event of an action on a consumer has the stream's Raft group as its `group`, so compare the consumer that its
-  // facts name.
+  // When a user acts on a consumer, the event's `group` is the stream's Raft group, not the consumer's. So also compare
+  // the consumer name in the event's `facts`.
   const consumer = facts['consumer'] ?? null;
   if (group === streamGroupId(stream)) return consumer === null || consumer === asset.consumer;
   return group === consumerGroupId(stream, asset.consumer ?? '');

@@ -38,14 +38,17 @@ export function spanOf(range: Range, { now, startedAt }: { now: number; startedA
   return { from: range === 'start' && startedAt !== null ? Math.min(startedAt, to - ms) : to - ms, to };
 }
 
-/** The range between two moments, in either order, and at least a minute. */
+/**
+ * Returns the time range between `a` and `b`, which may be in either order. A range shorter than a minute is widened to
+ * a minute.
+ */
 export function between(a: number, b: number): Span {
   const [from, to] = a < b ? [a, b] : [b, a];
   const missing = Math.max(0, SHORTEST_MS - (to - from));
   return { from: Math.round(from - missing / 2), to: Math.round(to + missing / 2) };
 }
 
-/** Zooms the range by a factor around a moment. It never extends past now. */
+/** Scales a time range by `factor` around the time `around`. The result never ends after `now`. */
 export function zoomed({ from, to }: Span, factor: number, around: number, now: number): Span {
   const next = between(around - (around - from) * factor, around + (to - around) * factor);
   const length = Math.min(next.to - next.from, LAST.week);

@@ -9,8 +9,8 @@ type OnMoment = (moment: number | null) => void;
 const SLOP = 4;
 
 /**
- * Pointer handling for the charts. Hovering shows the values of a moment. Dragging selects a time range, which is
- * returned as `marked` until the release.
+ * Returns the pointer handlers for the charts. Hovering shows the values at the time under the pointer. Dragging
+ * selects a time range; during the drag, `marked` holds the selection.
  */
 export function useMomentPointer(span: Span, width: number, onMoment: OnMoment) {
   const choose = useRange((state) => state.choose);

@@ -331,8 +331,8 @@ function useReveal(store: KeyStore, selected: string | null): void {
 }
 
 /**
- * Returns the prefix to propose for a new key: the current branch of the key tree, or else the branch of the selected
- * key.
+ * Returns the prefix to propose for a new key. If the current row of the key tree is a branch, this is that branch's
+ * path. Otherwise it is the selected key up to its last delimiter.
  */
 function prefixOf(current: string | null, selected: string | null, delimiter: string): string {
   const path = current === null ? null : branchPath(current);

@@ -3,7 +3,7 @@ import { lazyPart } from '#renderer/ui/lazy-part.tsx';
 /** Key-value buckets. */
 export { kvOffers } from './kv-actions.tsx';
 
-/** Loaded when it is first shown. */
+/** The screen for key-value buckets. Its code is loaded when it is first shown. */
 export const KvScreen = lazyPart(async () => (await import('./KvScreen.tsx')).KvScreen);
 
 /**

@@ -10,7 +10,10 @@ interface MemoryLossNoteProps {
   note?: string;
 }
 
-/** Warns if stopping these servers would empty streams with memory storage. Otherwise renders nothing. */
+/**
+ * Warns if stopping the servers in `stops` would lose the messages of streams with memory storage. Otherwise renders
+ * nothing.
+ */
 export function MemoryLossNote({ cause, stops, note }: MemoryLossNoteProps) {
   const lab = useTopic('lab.snapshot', null);
   const streams = useTopic('stream.list', null) ?? [];

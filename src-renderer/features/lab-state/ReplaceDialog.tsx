@@ -22,8 +22,8 @@ type ReplaceDialogProps = { onClose: () => void; onDone: () => void } & (
 );
 
 /**
- * Confirms replacing the lab's data with a saved state, and says what is lost. If the current lab is not saved first,
- * the user must type the state's name and hold the button down.
+ * The dialog in which the user confirms replacing the lab's data with a saved state. It says what will be lost. Unless
+ * the current lab is saved first, the user must type the saved state's name and hold the confirm button down.
  */
 export function ReplaceDialog({ kind, state, onClose, onDone }: ReplaceDialogProps) {
   const name = kind === 'restore' ? state.name : state.title;

@@ -10,7 +10,10 @@ import { toast } from '#renderer/ui/toasts.ts';
 import { MemoryLossNote } from './MemoryLossNote.tsx';
 import { WorkNote } from './WorkNote.tsx';
 
-/** Asks for a name and saves the lab, which stops for some seconds meanwhile. */
+/**
+ * The dialog that asks for a name and saves a copy of the lab under it. The lab is stopped for a few seconds while it
+ * is saved.
+ */
 export function SaveStateDialog({ onClose }: { onClose: () => void }) {
   const [name, setName] = useState('');
   const [note, setNote] = useState('');

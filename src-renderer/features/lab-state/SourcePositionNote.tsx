@@ -2,7 +2,10 @@ import { describeLostPositions, losesSourcePositions } from '#features/stream/mo
 import { useAnswer } from '#renderer/host/index.ts';
 import { Note } from '#renderer/ui/Note.tsx';
 
-/** Warns if moving this stream would lose its position in its sources, so that it copies their messages again. */
+/**
+ * Warns if moving this stream would make it forget how far it has read its sources. The stream would then copy their
+ * messages again.
+ */
 export function SourcePositionNote({ name }: { name: string }) {
   const { answer } = useAnswer('stream.get', { name });
   return answer && losesSourcePositions(answer) ? <Note kind="late">{describeLostPositions(name)}</Note> : null;

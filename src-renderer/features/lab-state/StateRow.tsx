@@ -17,7 +17,7 @@ import styles from './LabStates.module.css';
 
 interface StateRowProps {
   state: LabState;
-  /** This state is the one that the lab was last saved as or restored to. */
+  /** Whether this is the saved state that was most recently saved or restored. */
   isCurrent: boolean;
   isBusy: boolean;
   onRestore: () => void;

@@ -8,7 +8,7 @@ import { counted } from '#renderer/ui/figures.ts';
  */
 export interface ShapeChoice {
   name: string;
-  /** "3 nodes", "two regions". */
+  /** The name shown in the window, such as "3 nodes" or "two regions". */
   label: string;
   shape: PlainShape;
 }
@@ -20,8 +20,8 @@ export const SHAPES: readonly ShapeChoice[] = [
 ];
 
 /**
- * Returns the predefined topology that the lab has now; `null` if it has a custom one from a file, or its members were
- * changed.
+ * Returns the entry of `SHAPES` that matches the lab's current topology. Returns `null` if none matches, as can happen
+ * with a custom topology from a file, or after nodes were added or removed.
  */
 export function shapeNow(lab: LabSnapshot | null | undefined): ShapeChoice | null {
   const sites = lab?.sites;

@@ -7,7 +7,7 @@ import { Field } from '#renderer/ui/Field.tsx';
 import { Input } from '#renderer/ui/Input.tsx';
 import { Select } from '#renderer/ui/Select.tsx';
 
-/** Edits the origins whose pages may connect by WebSocket. */
+/** The field for the allowed origins: the web origins whose pages may connect to the lab by WebSocket. */
 export function OriginsField({ origins }: { origins: readonly string[] }) {
   const write = useCall('listener.write');
   const [typed, setTyped] = useState<string | null>(null);
@@ -43,7 +43,7 @@ export function OriginsField({ origins }: { origins: readonly string[] }) {
   );
 }
 
-/** Chooses the address of this computer on which the lab listens for the network. */
+/** The field that selects on which of this computer's IP addresses the lab accepts connections from other machines. */
 export function AddressField({ address, interfaces }: { address: string } & Pick<ListenerState, 'interfaces'>) {
   const write = useCall('listener.write');
   const options = [

@@ -25,12 +25,12 @@ const POLL_MS = 5_000;
 interface ListenerSectionProps {
   state: ListenerState;
   name: ListenerName;
-  /** What the listener is for. */
+  /** A text for the user that explains what the listener is for. */
   text: string;
-  /** The change that opens the listener, and the one that closes it. */
+  /** The settings to write when the user switches the listener on (`opened`) or off (`closed`). */
   opened: Partial<Listeners>;
   closed: Partial<Listeners>;
-  /** The listener's own setting, which is shown while it is open. */
+  /** An input for a setting specific to this listener. It is shown while the listener is on. */
   field?: ReactNode;
 }
 

@@ -9,14 +9,14 @@ interface LoadButtonProps {
   size?: 'sm' | 'md';
 }
 
-/** Puts load on a stream, or stops the load that runs on it. */
+/** The button that starts the load generator on a stream, or stops it if it is already publishing to that stream. */
 export function LoadButton({ stream, variant = 'outline', size = 'md' }: LoadButtonProps) {
   const isOnIt = useTopicPart(
     'load.status',
     null,
     (load) => load !== undefined && load.at !== 'idle' && load.at !== 'ended' && load.plan.stream === stream,
   );
-  // Load is only available in the lab.
+  // The load generator works only in the lab, so show no button for other servers.
   if (currentTarget() !== null) return null;
   return isOnIt ? (
     <ActionButton action={stopLoad} context={null} variant={variant} size={size} words="label" />

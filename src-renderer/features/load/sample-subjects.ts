@@ -18,7 +18,7 @@ export function sampleSubjects(subjects: readonly string[]): string[] {
   return [...new Set(all)].slice(0, MAX_SUBJECTS);
 }
 
-/** Returns the wanted subjects that the stream does not capture. */
+/** Returns the subjects in `wanted` that match none of the stream's subjects in `captured`. */
 export function notCaptured(wanted: readonly string[], captured: readonly string[]): string[] {
   return wanted.filter((subject) => !captured.some((pattern) => subjectsCollide(subject, pattern)));
 }

@@ -25,8 +25,8 @@ interface ChangeDialogProps {
 const explain = (thrown: unknown): ErrorData => toErrorData(thrown, 'member.change');
 
 /**
- * Previews a change of the cluster's members, and starts it. A change that deletes a node or may lose data needs the
- * same confirmation as wiping a node.
+ * The dialog that previews a change of the cluster's members, and starts it. If the change deletes a node or may lose
+ * data, the user must confirm it in the same way as wiping a node.
  */
 export function ChangeDialog({ change, title = formatChange(change), children, onClose }: ChangeDialogProps) {
   const host = useHost();
@@ -46,7 +46,7 @@ export function ChangeDialog({ change, title = formatChange(change), children, o
   const begin = async (): Promise<void> => {
     if (plan === null) return;
     await startChange(host, plan).catch((thrown: unknown) => {
-      // Load the preview again, because the host also refuses a change whose preview is outdated.
+      // Reload the preview, because an outdated preview is one reason why the host refuses a change.
       setRefusals((count) => count + 1);
       throw thrown;
     });

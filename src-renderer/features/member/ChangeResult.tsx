@@ -13,8 +13,8 @@ import { verdictOf } from './operation-view.ts';
 const MAX_ROWS = 100;
 
 /**
- * Shows the result of a change of members: its outcome, what happened to the load's messages, and the members that the
- * servers report for each Raft group.
+ * Shows the result of a change of cluster members: its outcome, what happened to the load generator's messages, and the
+ * members that the servers report for each Raft group.
  */
 export function ChangeResult({ operation }: { operation: MemberOperation }) {
   const { result, load, error, endedAt } = operation;

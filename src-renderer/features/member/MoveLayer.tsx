@@ -6,8 +6,8 @@ import styles from './MoveLayer.module.css';
 import { journeysOf, tagsOf } from './operation-view.ts';
 
 /**
- * The distance in px from a card's left edge to the centre of its label, chosen so that the label lies between the ends
- * of the card's links.
+ * The distance in px from the left edge of a node's card to the centre of the card's label, such as "Leaving". At this
+ * offset the label lies between the points where links meet the card.
  */
 const TAG_X = 104;
 
@@ -31,9 +31,9 @@ interface MoveLayerProps {
 }
 
 /**
- * Draws a running change over the cluster diagram: a label on each affected node, and the moving replicas on the link
- * from their old to their new node. A replica advances along the link as the servers report progress. Hidden from
- * screen readers, because the inspector has the same as text.
+ * Draws a running change of cluster members over the cluster diagram. Each affected node gets a label. Each moving
+ * replica is drawn on the link from its old to its new node, and advances as the servers report progress. The drawing
+ * is hidden from screen readers, because the inspector has the same information as text.
  */
 export function MoveLayer({ operation, groups, links, geometry }: MoveLayerProps) {
   const { cards, width, height } = geometry;
@@ -77,7 +77,10 @@ export function MoveLayer({ operation, groups, links, geometry }: MoveLayerProps
   );
 }
 
-/** The ends of a line from one card to another, without the parts that the cards cover. */
+/**
+ * Returns the start and end of the visible part of a line between two node cards, which is the part that neither card
+ * covers.
+ */
 function visiblePart({ from, to }: { from: Point; to: Point }, source: Card, target: Card): [Point, Point] {
   const [start, end] = distanceTo(source, from) <= distanceTo(source, to) ? [from, to] : [to, from];
   const points = Array.from({ length: 101 }, (_, i) => between(start, end, i / 100));
@@ -91,7 +94,7 @@ function between(a: Point, b: Point, share: number): Point {
   return { x: a.x + share * (b.x - a.x), y: a.y + share * (b.y - a.y) };
 }
 
-/** The distance of a point from a card; 0 on it. */
+/** Returns the distance from a point to the edge of a node's card; 0 if the point is inside the card. */
 function distanceTo({ x, y, width, height }: Card, point: Point): number {
   return Math.hypot(Math.max(x - point.x, 0, point.x - x - width), Math.max(y - point.y, 0, point.y - y - height));
 }

@@ -10,8 +10,8 @@ import { copiedShare, isEmptied } from './operation-view.ts';
 const MAX_ROWS = 100;
 
 /**
- * Lists the replicas that a change moves, each with its old and new node, its copied messages, and the steps that the
- * server has reported.
+ * Lists the replicas that a change of cluster members moves. Each row shows the old and the new node, how many messages
+ * have been copied, and the steps that the server has reported.
  */
 export function MoveList({ operation }: { operation: MemberOperation }) {
   const { moves } = operation;

@@ -16,7 +16,9 @@ import { StepList } from './StepList.tsx';
 
 const MAX_ROWS = 100;
 
-/** What a change will do: the nodes before and after it, each group that it affects, and its steps. */
+/**
+ * Previews a change of cluster members: the nodes before and after it, the effect on each Raft group, and the steps.
+ */
 export function PlanPreview({ plan, onLeave }: { plan: MemberPlan; onLeave: () => void }) {
   const { kind, title, text } = summarizePlan(plan);
   const { change, groups, notes, steps } = plan;
@@ -72,7 +74,7 @@ export function PlanPreview({ plan, onLeave }: { plan: MemberPlan; onLeave: () =
   );
 }
 
-/** The nodes before and after a change; nothing if they stay the same. */
+/** Shows the lab's nodes before and after a change of members. Renders nothing if the nodes stay the same. */
 function NodesAfter({ plan: { nodesAfter, newNode, change, isGone } }: { plan: MemberPlan }) {
   const now = useTopic('lab.snapshot', null)?.nodes.map(({ name }) => name) ?? [];
   if (now.join() === nodesAfter.join()) return null;

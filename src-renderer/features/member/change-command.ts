@@ -1,7 +1,7 @@
 import type { MemberChange } from '#domain/member/member-change.ts';
 import { shellWord } from '#domain/text/shell-word.ts';
 
-/** The `jetlab` command that makes a change. */
+/** Returns the `jetlab` CLI command that performs this change of cluster members. */
 export function changeCommand(change: MemberChange): string {
   if ('node' in change) return `jetlab node ${change.kind} ${change.node}`;
   if (change.kind !== 'move') return `jetlab node ${change.kind}`;

@@ -1,7 +1,7 @@
 import type { MemberChange } from '#domain/member/member-change.ts';
 import type { IconName } from '#renderer/ui/Icon.tsx';
 
-/** The icon of each kind of change. */
+/** The icon for each kind of change of cluster members. */
 export const CHANGE_ICONS: Record<MemberChange['kind'], IconName> = {
   add: 'plus',
   evacuate: 'evacuate',

@@ -12,8 +12,8 @@ const ChangeDialog = lazyPart(async () => (await import('./ChangeDialog.tsx')).C
 const MoveDialog = lazyPart(async () => (await import('./MoveDialog.tsx')).MoveDialog);
 
 /**
- * Returns `true` if the user can request a change of members now, or else the reason why not. Further reasons for a
- * refusal appear only in the change's preview.
+ * Returns `true` if the user can request a change of cluster members now, or else the reason why not. The host may
+ * still refuse a specific change; the preview of that change then says why.
  */
 function canChange(world: World): true | string {
   const phase = world.lab?.phase;
@@ -22,7 +22,7 @@ function canChange(world: World): true | string {
   return operation?.state !== 'running' || `“${formatChange(operation.plan.change)}” is still running.`;
 }
 
-/** Defines an action that opens the preview of a change. */
+/** Defines an action that opens the preview dialog for a change of cluster members. */
 function changeAction<C>(
   kind: MemberChange['kind'],
   changeOf: (context: C) => MemberChange,

@@ -7,7 +7,7 @@ import { count, counted, percent } from '#renderer/ui/figures.ts';
 export interface Journey {
   from: string;
   to: string;
-  /** Their progress, from 0 to 1. */
+  /** The combined progress of these replicas, from 0 to 1. */
   share: number;
   /** Names one moving replica with its progress, and counts the others: "ORDERS 64% +2". */
   label: string;
@@ -48,8 +48,8 @@ export function journeysOf(
 }
 
 /**
- * Returns the progress of a move from 0 to 1. Copying counts for only 70%, because the group's members must still
- * change after it.
+ * Returns the progress of a replica's move, from 0 to 1. A complete copy of the messages counts as 0.7, because the
+ * Raft group must still change its members afterwards.
  */
 function shareOf(move: ReplicaMove): number {
   return move.state === 'done' ? 1 : move.state === 'waiting' ? 0 : 0.7 * (copiedShare(move) ?? 0);
@@ -85,8 +85,8 @@ export function isEmptied({ id }: ReplicaMove, { plan, result }: MemberOperation
 }
 
 /**
- * Returns the most severe outcome of a change. It is `ok` only if the servers have reported the members and, if a load
- * ran, its messages were checked.
+ * Sums up the result of a change of members by its most severe problem. `kind` is `ok` only once the servers have
+ * reported the resulting members. If the load generator ran, its messages must also have been checked.
  */
 export function verdictOf({ state, plan, result, load }: MemberOperation): {
   kind: 'ok' | 'late' | 'down';

@@ -2,7 +2,10 @@ import type { GroupOutcome, MemberPlan } from '#domain/member/member-change.ts';
 import type { ChipKind } from '#renderer/ui/Chip.tsx';
 import { counted } from '#renderer/ui/figures.ts';
 
-/** How the preview marks each outcome, the worst first. An outcome that harms nothing has no chip. */
+/**
+ * The chip that the preview shows for each outcome that a change can have for a Raft group, worst first. A harmless
+ * outcome has no chip (`null`).
+ */
 export const OUTCOMES: Record<GroupOutcome, { chip: ChipKind; word: string } | null> = {
   lost: { chip: 'down', word: 'Lost' },
   'at-risk': { chip: 'down', word: 'At risk' },
@@ -13,7 +16,7 @@ export const OUTCOMES: Record<GroupOutcome, { chip: ChipKind; word: string } | n
   leads: null,
 };
 
-/** The groups of a plan, the worst outcome first. */
+/** Returns the Raft groups that a planned change affects, sorted with the worst outcome first. */
 export function worstFirst({ groups }: MemberPlan): MemberPlan['groups'] {
   const order = Object.keys(OUTCOMES);
   return groups.toSorted((a, b) => order.indexOf(a.outcome) - order.indexOf(b.outcome));

@@ -2,7 +2,7 @@ import { useClusterView } from '#renderer/state/cluster-view.ts';
 import { navigate } from '#renderer/state/route.ts';
 import { useView } from '#renderer/state/view.ts';
 
-/** Shows the running or the last change in the inspector of the Cluster screen. */
+/** Shows the running or the most recent change of cluster members in the inspector of the Cluster screen. */
 export function inspectChange(): void {
   navigate('/cluster');
   useClusterView.getState().select({ at: 'change' });
@@ -10,8 +10,9 @@ export function inspectChange(): void {
 }
 
 /**
- * Goes to the Cluster screen to show a change that has just begun. Opens the inspector only if the window is wide
- * enough for it not to cover the cluster diagram. The widths match Inspector.module.css.
+ * Goes to the Cluster screen to show a change of members that has just begun. Also opens the inspector, unless the
+ * window is so narrow that the inspector would cover the cluster diagram. The width thresholds match those in
+ * Inspector.module.css.
  */
 export function watchChange(): void {
   const isNarrowed = document.documentElement.matches('[data-projector], [data-narrowed], [data-presenting]');

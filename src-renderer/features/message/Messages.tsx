@@ -23,7 +23,7 @@ interface MessagesProps {
   wanted: number | null;
 }
 
-/** The list of a stream's messages and the one that is selected. */
+/** Shows the list of a stream's messages, and a panel with the selected message. */
 export function Messages({ facts, wanted }: MessagesProps) {
   const { stream } = facts;
   const [filter, setFilter] = useState<string | null>(null);

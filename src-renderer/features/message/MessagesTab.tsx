@@ -6,7 +6,7 @@ import { Messages } from './Messages.tsx';
 
 interface MessagesTabProps {
   stream: string;
-  /** The path segments after the tab: a sequence to show. */
+  /** The URL path segments after `/messages`. The first one, if any, is the sequence of the message to select. */
   rest: readonly string[];
 }
 

@@ -1,4 +1,4 @@
-/** The extra columns of a stream's message list. The browser stores them. */
+/** The settings for the extra columns of a stream's message list. They are kept in local storage. */
 export interface ViewSettings {
   /** The JSON paths of the payload that are shown as columns. */
   columns: readonly string[];

@@ -8,7 +8,10 @@ import { connectionKey, filterConnections } from './connections-view.ts';
 import styles from './ConnectionsTab.module.css';
 import { ConnectionTable } from './ConnectionTable.tsx';
 
-/** The client connections of all nodes: those of applications, and Jetlab's own if the user wants them. */
+/**
+ * The tab that lists the client connections of all nodes. Jetlab's own connections are hidden unless the user chooses
+ * to show them.
+ */
 export function ConnectionsTab({ nodes }: { nodes: readonly string[] }) {
   const connections = useTopic('node.connections', { nodes: [...nodes] });
   const [text, setText] = useState('');

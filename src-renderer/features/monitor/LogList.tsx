@@ -14,7 +14,7 @@ interface LogListProps {
   /** The index of the current match, which is scrolled into view when it changes. */
   current: number | null;
   isFollowing: boolean;
-  /** Names the node on each line: for merged logs. */
+  /** Whether each line shows the name of its node. Used when the logs of several nodes are merged. */
   withNode: boolean;
 }
 

@@ -20,8 +20,8 @@ import { useLogSearch } from './use-log-search.ts';
 const MAX_LINES = 15_000;
 
 /**
- * Returns the log of one node, or the logs of several nodes merged by time. With very many new lines the list updates
- * late, so that input stays responsive.
+ * Returns the log of one node, or the logs of several nodes merged by time. The result is deferred: when many lines
+ * arrive, it lags behind so that the UI stays responsive.
  */
 function useLog(nodes: readonly string[]): FeedItems<LogLine> {
   const { items, dropped } = useFeedItems('node.log', { nodes: [...nodes] }, MAX_LINES);
@@ -31,9 +31,9 @@ function useLog(nodes: readonly string[]): FeedItems<LogLine> {
 }
 
 interface LogViewProps {
-  /** One node, or several merged by time. */
+  /** The nodes whose logs are shown. Several logs are merged by time. */
   nodes: readonly string[];
-  /** For the inspector: smaller bar, no export. */
+  /** Whether to use the compact layout for the inspector, with a smaller toolbar and no export. */
   isNarrow?: boolean;
   /** Controls before the search, such as the choice of nodes. */
   children?: ReactNode;
@@ -126,7 +126,10 @@ export function LogView({ nodes, isNarrow = false, children }: LogViewProps) {
   );
 }
 
-/** Freezes the lines while the view does not follow the end of the log, and counts the new lines meanwhile. */
+/**
+ * Returns the log lines to show. While `isFollowing` is false, they stay frozen, and `newer` counts the lines that have
+ * arrived since.
+ */
 function useHeld<T>(items: readonly T[], isFollowing: boolean): { lines: readonly T[]; newer: number } {
   const [held, setHeld] = useState<readonly T[] | null>(null);
   if (isFollowing && held !== null) setHeld(null);

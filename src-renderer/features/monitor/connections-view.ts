@@ -77,7 +77,7 @@ export function formatUptime(c: ClientConnection): string {
   return ms === null ? (c.uptime ?? '–') : lasting(ms);
 }
 
-/** Durations as the server writes them ("1m23s", "210µs", "2d3h"), in milliseconds; `null` for anything else. */
+/** Parses a duration in the server's format ("1m23s", "210µs", "2d3h") into milliseconds; `null` for any other text. */
 export function goDuration(text: string | null): number | null {
   if (!text) return null;
   const units: Record<string, number> = {

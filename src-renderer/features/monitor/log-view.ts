@@ -24,9 +24,10 @@ export interface FilteredLog {
 }
 
 /**
- * Whether a log line is a harmless one that Jetlab itself causes. Every node advertises port 1 for routes, where
- * nothing listens, so that the other nodes use the proxies; they try that port once and log an error. Each /healthz
- * request to a node that is not current also logs a warning.
+ * Whether a log line is a harmless one that Jetlab itself causes. There are two kinds.
+ * Route errors for port 1: every node advertises that unused port for routes, which forces the other nodes to connect
+ * through Jetlab's proxies. They still try port 1 once, and log an error.
+ * Failed health checks: a node that is not current logs a warning for each of Jetlab's /healthz requests.
  */
 export function isNoise(line: LogLine): boolean {
   if (line.text.startsWith('Healthcheck failed')) return true;
@@ -75,7 +76,7 @@ export function markMatches(text: string, search: string): TextPart[] {
   return parts;
 }
 
-/** Lines of several nodes in the order of their times; lines of one node keep the order they were written in. */
+/** Merges the log lines of several nodes by time. The lines of each node keep the order in which they were written. */
 export function mergeLog(lines: readonly LogLine[]): LogLine[] {
   return lines.toSorted((a, b) => (a.node === b.node ? a.seq - b.seq : a.at - b.at));
 }

@@ -83,7 +83,7 @@ const COLUMNS: readonly Column<ObjectBucketSummary>[] = [
   },
 ];
 
-/** Every object store of the cluster. */
+/** The screen that lists all object stores of the cluster. */
 export function BucketList() {
   const host = useHost();
   const tools = useToolsNow();

@@ -58,8 +58,8 @@ export function BucketScreen({ bucket, selected }: BucketScreenProps) {
   const [filter, setFilter] = useState('');
   const [sort, setSort] = useState<Sort>({ column: 'name', isDescending: false });
   const [isOver, setOver] = useState(false);
-  // Restore the focus when the focused element disappears, but only within the header. That is not done for the table,
-  // because it unmounts rows while it scrolls.
+  // Restore the focus when a focused element in the header disappears. The table is excluded, because it unmounts rows
+  // whenever it scrolls.
   const head = useRef<HTMLDivElement>(null);
   useFocusStays(head);
   // Plain inputs instead of FileButton, because a shortcut and a menu item open these file choosers too.

@@ -11,8 +11,8 @@ import { cellsOf } from './chunk-cells.ts';
 import styles from './ObjectInspector.module.css';
 
 /**
- * Draws an object's chunks as cells, to show which chunks are stored and where. With many chunks, a cell represents
- * several.
+ * Draws an object's chunks as cells, to show which chunks are stored and where. If the object has many chunks, each
+ * cell stands for several of them.
  */
 export function ChunkSection({ bucket, entry }: { bucket: string; entry: ObjectEntry }) {
   const { answer: found, error } = useAnswer('object.chunks', { bucket, name: entry.name });

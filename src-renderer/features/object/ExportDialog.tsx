@@ -14,10 +14,7 @@ interface ExportDialogProps {
   onClose: () => void;
 }
 
-/**
- * The dialog that exports a bucket's objects to a folder. If the user enters no folder, they go to the downloads
- * folder.
- */
+/** The dialog that exports a bucket's objects to a folder. The default is the downloads folder. */
 export function ExportDialog({ host, bucket, onClose }: ExportDialogProps) {
   const [directory, setDirectory] = useState('');
   const [error, setError] = useState<ErrorData | null>(null);

@@ -16,8 +16,8 @@ interface LeftoversDialogProps {
 }
 
 /**
- * Finds and removes chunks that belong to no object. It warns the user that these may be from another program's upload
- * that is still running.
+ * The dialog that finds and removes chunks that belong to no object. It warns that such chunks may come from an upload
+ * that another program has not finished yet.
  */
 export function LeftoversDialog({ host, bucket, onClose }: LeftoversDialogProps) {
   const [found, setFound] = useState<OutputOf<'object.orphans'> | null>(null);

@@ -117,7 +117,7 @@ export function Preview({ bucket, entry }: { bucket: string; entry: ObjectEntry 
   );
 }
 
-/** Every byte of a small object as base64. */
+/** Reads a small object completely, and returns its bytes as base64. */
 async function wholeOf(first: Part, read: (at: number) => Promise<Part>): Promise<string> {
   const { size } = first.entry;
   if (size <= STEP_BYTES) return first.base64;

@@ -12,7 +12,10 @@ interface RemoveBucketDialogProps {
   onClose: () => void;
 }
 
-/** Says what is lost with the bucket and whether it can be undone, then asks for the bucket's name. */
+/**
+ * The dialog that deletes an object store. It says which data is lost and whether the deletion can be undone. The user
+ * confirms by typing the bucket's name.
+ */
 export function RemoveBucketDialog({ host, bucket, onClose }: RemoveBucketDialogProps) {
   const found = useTopic('object.buckets', null)?.find((item) => item.config.bucket === bucket);
   const { losses, error } = useLosses(host, `OBJ_${bucket}`, { kind: 'remove' });

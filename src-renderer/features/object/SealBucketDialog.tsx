@@ -9,7 +9,10 @@ interface SealBucketDialogProps {
   onClose: () => void;
 }
 
-/** Explains what sealing does, then asks for the bucket's name. */
+/**
+ * The dialog that seals an object store. It explains what sealing does, and the user confirms by typing the bucket's
+ * name.
+ */
 export function SealBucketDialog({ host, bucket, onClose }: SealBucketDialogProps) {
   const seal = async (confirm: string) => {
     await host.call('object.sealBucket', { bucket, confirm });

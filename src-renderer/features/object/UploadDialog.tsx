@@ -26,7 +26,10 @@ interface UploadDialogProps {
 
 const MAX_LISTED = 200;
 
-/** Before an upload, shows the target names and which objects it replaces. */
+/**
+ * The dialog shown before an upload. It lists the object names that the files will get, and which existing objects they
+ * will replace.
+ */
 export function UploadDialog({ bucket, plan, entries, onUpload, onClose }: UploadDialogProps) {
   const [name, setName] = useState(plan[0]?.name ?? '');
   const [chunk, setChunk] = useState('128 KiB');

@@ -26,7 +26,7 @@ interface BucketMenuContext {
   pickFolder: (() => void) | null;
 }
 
-/** The actions on a whole bucket. */
+/** Returns the menu entries for actions that apply to a whole bucket. */
 export function bucketMenu({ host, tools, bucket, summary, pickFolder }: BucketMenuContext): MenuGroup[] {
   const isSealed = summary?.sealed === true;
   return [

@@ -1,9 +1,12 @@
-/** The maximum number of cells that a user can distinguish in the inspector. */
+/**
+ * The maximum number of cells in the drawing of an object's chunks. More would be too small to tell apart in the
+ * inspector.
+ */
 const MAX_CELLS = 1_000;
 
 /**
- * Returns the cells that picture an object's chunks, `true` where the chunks are stored. With more than `MAX_CELLS`
- * chunks, each cell represents `perCell` of them.
+ * Returns the cells for the drawing of an object's chunks. A cell is `true` if its chunks are stored. With more than
+ * `MAX_CELLS` chunks, each cell stands for `perCell` chunks.
  */
 export function cellsOf(stored: number, chunks: number): { cells: boolean[]; perCell: number } {
   const total = Math.max(stored, chunks);

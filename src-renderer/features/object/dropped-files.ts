@@ -11,7 +11,7 @@ const MAX_FILES = 10_000;
 
 /** All files of a drop, including those in nested folders. */
 export async function filesOfDrop(transfer: DataTransfer): Promise<PickedFile[]> {
-  // Read the entries before the first await, because the list is emptied after the event.
+  // Read `transfer.items` before the first await, because the browser empties that list once the drop handler returns.
   const entries = [...transfer.items].flatMap((item) => item.webkitGetAsEntry() ?? []);
   const found: PickedFile[] = [];
   for (const entry of entries) await walk(entry, '', found);

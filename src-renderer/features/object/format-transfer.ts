@@ -29,7 +29,7 @@ export function formatProgress({ bytes: done, totalBytes, objects }: Transfer): 
   return objects ? `${size}, ${objects.done} of ${counted(objects.total, 'object')}` : size;
 }
 
-/** The time left, or the result. */
+/** Formats a transfer's status: the time left while it runs, otherwise a text such as "paused" or "failed". */
 export function formatEnd(transfer: Transfer): string {
   const { state, bytesPerSecond, totalBytes, bytes: done, faults, resumed } = transfer;
   switch (state) {

@@ -18,7 +18,7 @@ interface ObjectMenuContext {
   isSealed: boolean;
 }
 
-/** The actions on one object, except download. */
+/** Returns the menu entries for one object. Download is not among them. */
 export function objectMenu({ host, bucket, entry, isSealed }: ObjectMenuContext): MenuGroup[] {
   const { name, revision } = entry;
   return [

@@ -8,7 +8,7 @@ export interface PlannedUpload {
   replaced: ObjectEntry | null;
 }
 
-/** The target names of chosen files, and the objects that they replace. */
+/** Returns the object name that each chosen file will get, and the existing object that it would replace, if any. */
 export function planUploads(
   picked: readonly PickedFile[],
   folder: string,
@@ -21,7 +21,8 @@ export function planUploads(
 }
 
 /**
- * Whether a name has non-ASCII characters. `@nats-io/obj` 3.4 uses a different subject for such names, or refuses them.
+ * Whether an object name has characters outside printable ASCII. The client library `@nats-io/obj` 3.4 mishandles such
+ * names: it maps them to a different subject, or refuses them.
  */
 export function isBeyondAscii(name: string): boolean {
   return /[^\u0020-\u007e]/.test(name);

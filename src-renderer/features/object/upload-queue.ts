@@ -6,7 +6,10 @@ import type { HostClient } from '#renderer/host/index.ts';
 import { base64Of } from '#renderer/ui/base64.ts';
 import { trackUnsaved } from '#renderer/ui/unsaved.ts';
 
-/** A file that waits for its upload or is being uploaded. After the start, the host reports it as a transfer. */
+/**
+ * A file in the upload queue. Once its upload has started, the host also reports it as a transfer, whose id is
+ * `transfer`.
+ */
 export interface QueuedFile {
   id: number;
   bucket: string;

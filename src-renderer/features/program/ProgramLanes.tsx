@@ -148,8 +148,8 @@ function Reported({
 }
 
 /**
- * Capitalizes a text that was written to follow the program's name. The name is left out, because the row already shows
- * it.
+ * Capitalizes the first letter of a text, so that it can stand alone. Elsewhere these texts follow the program's name,
+ * but the row already shows that name.
  */
 function sentence(text: string): string {
   return text.charAt(0).toUpperCase() + text.slice(1);

@@ -1,6 +1,9 @@
 import type { TripKind } from '#domain/program/trip.ts';
 
-/** The trips that a user can choose, in the order of the menu, and the messages that each affects. */
+/**
+ * The kinds of trip that a user can choose, in menu order. `of` is what a trip affects, and is the heading of its group
+ * in the menu.
+ */
 export const TRIP_LABELS: Record<TripKind, { label: string; of: 'Publishes' | 'Deliveries' | 'Connection' }> = {
   'program.lose-publish': { label: 'Lose the next publish', of: 'Publishes' },
   'program.lose-ack': { label: 'Store it, and lose its ack', of: 'Publishes' },

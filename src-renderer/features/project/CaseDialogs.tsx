@@ -19,7 +19,7 @@ import { pathOfRequest, REQUESTS_PATH } from './request-paths.ts';
 const QUIET_MS = 400;
 const MAX_FILES = 500;
 
-/** Lists the contents of a case, and writes it into the downloads folder. */
+/** The dialog that saves a case file to the downloads folder. It lists what the file will contain. */
 export function SaveCaseDialog({ onClose }: { onClose: () => void }) {
   const [typed, setTyped] = useState('');
   const [withData, setWithData] = useState(true);

@@ -14,14 +14,14 @@ const NONE = ' ';
 const useChosen = create<{ chosen: string | null }>(() => ({ chosen: null }));
 
 /**
- * Returns the environment with which a request is sent. An environment that names a connection can be used only in a
- * window whose target is that connection. In other windows, `elsewhere` explains why nothing is sent.
+ * Returns the environment to use for sending a request. If the environment names a connection, the request can be sent
+ * only from a window that shows this connection. In any other window, `elsewhere` explains why it cannot be sent.
  */
 export function useEnvironment(environments: Environments, path: string) {
   const connections = useTopic('connection.list', null);
   const windowTarget = currentTarget();
-  // Resolves a connection's name as `--context` does: if both exist, the context of the `nats` command line wins over
-  // Jetlab's own connection.
+  // Finds a connection's id by name, as the `--context` flag does. If a context of the `nats` CLI and a connection
+  // saved in Jetlab have the same name, the context wins.
   const idOf = (context: string) =>
     (
       connections?.find(({ id }) => id === `context/${context}`) ??

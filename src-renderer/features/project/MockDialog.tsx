@@ -12,7 +12,7 @@ const CHECK_AFTER_MS = 250;
 
 interface MockDialogProps {
   path: string;
-  /** `false` for a new mock, which has only a draft. */
+  /** Whether the mock has been saved as a file. A new mock exists only as a draft. */
   isFile: boolean;
   onClose: () => void;
 }

@@ -89,7 +89,7 @@ interface MockProps {
   running: RunningMock | undefined;
   /** Whether it has an unsaved draft. */
   isChanged: boolean;
-  /** `null` for a mock whose file is not in the folder. */
+  /** Opens the editor for the mock's file; `null` if the mock has no file in the mocks folder. */
   onEdit: (() => void) | null;
 }
 

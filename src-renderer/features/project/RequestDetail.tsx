@@ -52,7 +52,8 @@ export function RequestDetail({ path, found, onRename }: RequestDetailProps) {
     else if (text !== null && isChanged) void request.save(text);
   };
   const actions = { run, save };
-  // A shortcut pressed in the name field is queued until the request has been renamed.
+  // If the user presses the Run or Save shortcut in the name field, the action waits here until the request has been
+  // renamed.
   const queued = useRef<{ path: string; action: keyof typeof actions } | null>(null);
   useEffect(() => {
     if (queued.current?.path !== path) return;
@@ -191,7 +192,7 @@ function Conflict({ path, request, onClose }: { path: string; request: RequestTe
   return (
     <WhenLoaded>
       <MergeDialog
-        // The key restarts the merge if the file changes again.
+        // This React key remounts the dialog, and so restarts the merge, if the file changes again.
         key={theirs.version}
         title={`Another program changed ${path}`}
         what="text"

@@ -104,8 +104,9 @@ export function RequestsView({ tabs, open }: { tabs: ReactNode; open: string | n
 }
 
 /**
- * Returns a React key that changes with the open request, but not when it is renamed. Leaving the name field renames
- * the request, and a new key would then remount the button that the user is pressing.
+ * Returns a React key for the request editor. The key changes when another request is opened, but not when the open
+ * request is renamed. A rename happens when the name field loses the focus, so a new key would remount the button that
+ * the user is just pressing.
  */
 function useDetailKey(path: string | null): { key: number; keepFor: (path: string) => void } {
   const [state, setState] = useState({ path, key: 0, renamedTo: path });

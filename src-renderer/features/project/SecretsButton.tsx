@@ -7,7 +7,10 @@ import { Input } from '#renderer/ui/Input.tsx';
 import { Popover } from '#renderer/ui/Popover.tsx';
 import styles from './project.module.css';
 
-/** Stores the secrets that a request refers to in the keychain. Renders nothing for a request without secrets. */
+/**
+ * The button with which the user enters the secrets that a request uses. They are stored in the computer's keychain.
+ * Renders nothing if the request uses no secrets.
+ */
 export function SecretsButton({ names }: { names: readonly string[] }) {
   if (names.length === 0) return null;
   return (

@@ -106,7 +106,7 @@ function Results({ result: { sent, others, unread }, onOpen }: { result: Result;
   );
 }
 
-/** Each folder that has a file, with a slash at its end. */
+/** Returns every folder that occurs in these file paths, including parent folders. Each ends with a slash. */
 function foldersOf(files: readonly string[]): string[] {
   const all = files.flatMap((file) => [...file.matchAll(/\//g)].map(({ index }) => file.slice(0, index + 1)));
   return [...new Set(all)];

@@ -137,8 +137,8 @@ export function ServicesView({ tabs }: { tabs: ReactNode }) {
 }
 
 /**
- * Lists the observed changes of the services. Jetlab polls them only while this view is open, so for each change it
- * knows only between which two polls it happened.
+ * Lists the changes that Jetlab has observed in the services. It polls the services only while this view is open, so a
+ * change has no exact time, only the two polls between which it happened.
  */
 function Changes({ found: { firstAt, changes } }: { found: FoundServices }) {
   if (firstAt === null) return null;

@@ -10,7 +10,10 @@ const [WIDTH, HEIGHT] = [316, 48];
 /** The longest time between two points that the line still connects. A longer gap means that Jetlab was not polling. */
 const MAX_APART_MS = 30_000;
 
-/** The mean processing time of an endpoint between polls, as the service measures it. */
+/**
+ * Charts an endpoint's mean processing time for each interval between two polls. The times come from the service's own
+ * statistics.
+ */
 export function TimesChart({ points }: { points: readonly EndpointPoint[] }) {
   const [first, last] = [points[0], points.at(-1)];
   const times = points.flatMap(({ averageMs }) => averageMs ?? []);

@@ -4,7 +4,10 @@ import { ProjectName } from './ProjectName.tsx';
 import { ProjectPanel } from './ProjectPanel.tsx';
 import { askAboutCase, requestOffers } from './request-actions.tsx';
 
-/** Projects: the lab of a folder, its requests and mocks, and the running services. */
+/**
+ * The projects feature: a lab that is set up from the files in a folder, that folder's saved requests and mocks, and
+ * the view of running services.
+ */
 export const project: WindowFeature = {
   screens: [
     {

@@ -13,7 +13,8 @@ const CHECK_AFTER_MS = 250;
 export type RequestText = ReturnType<typeof useRequestText>;
 
 /**
- * The text of a request with its unsaved changes, its problems, and changes that other programs have made to its file.
+ * Manages the text of a request file in the editor. Returns the text with its unsaved changes, the problems found in
+ * it, and any change that another program has made to the file.
  */
 export function useRequestText(path: string, { files, change }: ValueOf<'request.files'>) {
   const host = useHost();
@@ -48,7 +49,10 @@ export function useRequestText(path: string, { files, change }: ValueOf<'request
     isSaving: saving.isBusy,
     ...(checked.answer ?? { problems: [], remarks: [] }),
     error: (isFile ? read.error : null) ?? saving.error ?? checked.error,
-    /** The file, if another program has changed it since the draft began. */
+    /**
+     * The file's current text and version, if another program has changed the file since the user began editing;
+     * otherwise `null`.
+     */
     theirs: isChanged && saved !== null && draft.base?.version !== saved.version ? saved : null,
     /** Whether the file that the draft is based on has been removed. */
     isRemoved: !isFile && draft !== undefined && draft.base !== null,

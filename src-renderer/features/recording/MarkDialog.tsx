@@ -14,7 +14,7 @@ interface MarkDialogProps {
   onClose: () => void;
 }
 
-/** Gives a moment a name, which appears on the timeline. */
+/** The dialog in which the user names a moment of the recording. The name then appears on the timeline. */
 export function MarkDialog({ at, onClose }: MarkDialogProps) {
   const [name, setName] = useState('');
   const mark = useCall('recording.mark');

@@ -44,7 +44,7 @@ function formatMissing({ state, dropped, trouble }: Recording): string[] {
 
 interface RecordingRowProps {
   recording: Recording;
-  /** Runs a call. The dialog shows its error, if any. */
+  /** Runs a call to the host. If the call fails, the Recordings dialog shows the error. */
   attempt: (run: () => Promise<unknown>) => Promise<unknown>;
   onShow: (at?: number) => void;
 }

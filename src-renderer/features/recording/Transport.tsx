@@ -73,7 +73,10 @@ export function Transport() {
 const STEP_MS = 100;
 const CALM_STEP_MS = 1_000;
 
-/** Advances the playback position. At the end of an opened recording it stops; at the present it returns to live. */
+/**
+ * Advances the playback position while a recording plays. Playback stops at the end of an opened recording. If it
+ * reaches the present time, the window returns to the live view.
+ */
 function usePlayer(): void {
   const isPlaying = useReplay((state) => state.isPlaying);
   const isPast = useMoment((state) => state.moment.at === 'past');

@@ -1,6 +1,7 @@
 /**
- * Whether the screen at a path can show a past moment. `always`: yes, because it does not depend on the cluster.
- * `recorded`: yes, from recorded topics. `never`: no, because it reads the running cluster.
+ * Returns how the screen at this path behaves when the user selects a past moment. `always`: it works as usual, because
+ * it does not depend on the cluster. `recorded`: it shows recorded data. `never`: it cannot be shown, because it reads
+ * from the running cluster.
  */
 export function followsMoment(parts: readonly string[]): 'always' | 'recorded' | 'never' {
   const [screen = 'cluster', , tab] = parts;

@@ -17,7 +17,7 @@ const hosts: Record<AppInfo['host'], string> = {
 };
 
 /**
- * The settings section that shows the versions, how the nats-server program was verified, and Jetlab's paths on disk.
+ * The settings section that shows the versions, how the nats-server binary was verified, and Jetlab's paths on disk.
  */
 export function About() {
   const host = useHost();
@@ -60,8 +60,8 @@ export function About() {
 }
 
 /**
- * The switch that checks for new releases. Shown only in release packages, because other builds are updated by whoever
- * made them.
+ * The switch that turns on the daily check for new Jetlab releases. It is shown only in release packages, because other
+ * builds are updated by whoever built them.
  */
 function ReleaseSwitch({ site }: { site: string }) {
   const isOn = useTopic('settings.value', null)?.looksForReleases ?? false;

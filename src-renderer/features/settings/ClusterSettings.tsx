@@ -18,7 +18,7 @@ interface ClusterSettingsProps {
   onChange: (part: Partial<Settings>) => void;
 }
 
-/** Settings for ports, start and storage. */
+/** The settings of the local cluster: its ports, whether it starts with the app, and its storage. */
 export function ClusterSettings({ settings, onChange }: ClusterSettingsProps) {
   const lab = useTopic('lab.snapshot', null);
   const tools = useToolsNow();

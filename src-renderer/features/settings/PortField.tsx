@@ -12,7 +12,10 @@ interface PortFieldProps {
   onChange: (value: number | null) => void;
 }
 
-/** The bounds of `Settings.portBase`. A lab also uses ports up to 4,002 above its first port. */
+/**
+ * The lowest and highest value of `Settings.portBase`, the lab's first port. The lab's other ports reach up to
+ * `portBase + 4002`.
+ */
 const LOWEST = 1_024;
 const HIGHEST = 4_992;
 const DEFAULT = 4_222;

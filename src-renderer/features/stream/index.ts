@@ -6,5 +6,5 @@ export { useLosses } from './dialogs/use-losses.ts';
 export { undoToast } from './snapshots/undo-toast.ts';
 export { newStream, ordersExample, streamOffers } from './stream-actions.tsx';
 
-/** Loaded when it is first shown. */
+/** The Streams screen. Its code is loaded when it is first shown. */
 export const StreamsScreen = lazyPart(async () => (await import('./StreamsScreen.tsx')).StreamsScreen);

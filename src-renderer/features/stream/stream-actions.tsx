@@ -145,8 +145,8 @@ export const purgeStream = defineAction<OnStream>({
 });
 
 /**
- * Opens the purge dialog from a menu. A menu entry cannot be held down like a destructive button, so the dialog asks
- * for the stream's name instead.
+ * Opens the purge dialog from a menu. Destructive buttons are confirmed by holding them down, which a menu entry does
+ * not support. The dialog therefore asks the user to type the stream's name.
  */
 export const openPurge = defineAction<OnStream>({
   id: 'stream.openPurge',
@@ -168,7 +168,7 @@ export const openSeal = defineAction<OnStream>({
   },
 });
 
-/** Copies the whole configuration, as the server has it. */
+/** Copies the stream's whole configuration, as the server reports it, to the clipboard as JSON. */
 export const copyStreamCode = defineAction<OnStream>({
   id: 'stream.copyJson',
   icon: 'copy',

@@ -3,8 +3,8 @@ import { confirmStop } from '#renderer/actions/index.ts';
 import type { World } from '#renderer/state/world.ts';
 
 /**
- * Starts a lesson or lecture. If it stops nodes, and that could empty the user's memory streams, asks for confirmation
- * first.
+ * Starts a lesson or lecture. Asks the user for confirmation first if it would stop nodes and could thereby empty the
+ * user's streams with memory storage.
  */
 export function confirmNodeStops(
   world: World,

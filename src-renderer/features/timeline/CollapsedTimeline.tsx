@@ -13,7 +13,7 @@ import { LiveMark } from './LiveMark.tsx';
 import { shownEvent } from './step-events.ts';
 import { useTimeEnd, useTimeView, windowAt } from './time-view.ts';
 
-/** The timeline in one line: a strip of events, and the text of the chosen or newest one. */
+/** The timeline collapsed to one line: a strip of events, and the text of the selected event, or else of the newest. */
 export function CollapsedTimeline() {
   const [ref, { width }] = useSize<HTMLDivElement>();
   const now = useTimeEnd(1_000);

@@ -11,8 +11,8 @@ interface ElectionLaneProps {
 }
 
 /**
- * The timeline's lane for elections. It draws a flag for each election, with the group and its new leader, and for each
- * quorum that is lost or regained.
+ * The timeline's lane for elections. It draws a flag for each election, labelled with the Raft group and its new
+ * leader. It also draws a flag when a group loses or regains quorum.
  */
 export function ElectionLane({ flags, selected }: ElectionLaneProps) {
   return (

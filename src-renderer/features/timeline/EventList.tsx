@@ -19,8 +19,8 @@ interface EventListProps {
 }
 
 /**
- * The events of the plot as an invisible list for keyboard and assistive technology: one tab stop, arrow keys move, Enter
- * goes to the moment. The plot marks the chosen event.
+ * An invisible list of the plot's events, for keyboard users and assistive technology. It has one tab stop. The arrow
+ * keys select an event, which the plot highlights, and Enter shows the moment of that event.
  */
 export function EventList({ events }: EventListProps) {
   const selected = useTimeline((state) => state.selected);

@@ -15,7 +15,9 @@ import { useHistory } from './use-timeline-feed.ts';
 interface EventStripProps {
   window: TimeWindow;
   width: number;
-  /** The position of a time label that the axis labels must not cover, in px. */
+  /**
+   * The x position in px of a time label that is drawn over the axis. Axis labels that would overlap it are left out.
+   */
   clear: number;
   /** Selects the events to show. Pass a stable function. */
   isWanted: (event: TimelineEvent) => boolean;

@@ -27,7 +27,7 @@ export function Marks({ marks, window, width, clear }: MarksProps) {
     const x = positions[i] ?? -1;
     if (width === 0 || x < 0 || x > width) return null;
     const fitsAfter = isFree(x, x + NAME) && isEmpty(x, x + NAME);
-    // Require space for two names, because the previous mark may have its name on this side.
+    // Require room for two names on the left, because the previous mark may have its own name in that same space.
     const fitsBefore = isFree(x - NAME, x) && isEmpty(x - 2 * NAME, x);
     const words = `Go to the mark ${mark.name}, ${clock(mark.at)}`;
     return (

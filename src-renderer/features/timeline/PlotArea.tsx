@@ -122,7 +122,10 @@ function labelShift(x: number, width: number): number {
   return Math.min(Math.max(-HALF_LABEL, -x), width - ZOOM_WIDTH - x - 2 * HALF_LABEL);
 }
 
-/** The marks on the timeline: those of the opened recording, else those of all sessions in this workspace. */
+/**
+ * Returns the named moments to draw on the timeline. They come from the opened recording if there is one, and otherwise
+ * from all recordings made in this workspace.
+ */
 function useShownMarks(): RecordingMark[] {
   const recordings = useTopic('recording.list', null);
   const openedId = useReplay((state) => state.opened?.id ?? null);

@@ -39,8 +39,8 @@ export function TimelineDock({ transport, tools = null }: TimelineDockProps) {
 }
 
 /**
- * Keeps a subscription to the user's programs open on every screen. The lab observes programs only while there is a
- * subscriber, and the timeline would otherwise miss their events.
+ * Subscribes to the list of the user's programs, whichever screen is open. The host observes programs only while that
+ * topic has a subscriber, so the timeline would otherwise miss their events.
  */
 function ProgramWatch() {
   useTopic('program.list', null);

@@ -19,7 +19,7 @@ export interface ActionMark {
   more: number;
 }
 
-/** The count of events that fit in no row, at their position on the axis. */
+/** A label such as "+12" that stands in for events for which neither row of the Actions lane has room. */
 export interface ActionOverflow {
   id: number;
   left: number;
@@ -34,8 +34,9 @@ const COUNT_WIDTH = 24;
 const MERGE = 3;
 
 /**
- * Lays out the timeline's Actions lane in at most two rows. It first places the events' marks, newest first, and
- * replaces those that do not fit by a count. It then fits the labels into the remaining space, also newest first.
+ * Lays out the timeline's Actions lane in at most two rows. First, the events' marks are placed, newest first. Marks
+ * that do not fit are replaced by a count such as "+12". Then the labels are fitted into the remaining space, also
+ * newest first.
  */
 export function layoutActions(
   placed: readonly Placed[],
@@ -142,7 +143,10 @@ class PixelRow {
   }
 }
 
-/** Counts the events that fit in no row: one count per 40 px, so that the number of elements stays bounded. */
+/**
+ * Turns the events that fit in neither row into counts such as "+12". There is at most one count per 40 px, which
+ * limits the number of DOM elements.
+ */
 function counted(left: readonly Placed[], width: number): ActionOverflow[] {
   const buckets = new Map<number, Placed[]>();
   for (const item of left) {

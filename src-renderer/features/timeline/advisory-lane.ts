@@ -8,7 +8,10 @@ export interface Tick {
   count: number;
 }
 
-/** At most one tick per this many pixels, so that 100,000 advisories are a few hundred elements. */
+/**
+ * The lane draws at most one tick per this many pixels, so that even 100,000 advisories need only a few hundred DOM
+ * elements.
+ */
 const BUCKET = 4;
 
 export function layoutAdvisories(placed: readonly Placed[]): Tick[] {

@@ -3,7 +3,10 @@ import type { EventKind } from '#features/timeline/model/event-kinds.ts';
 import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
 import { endOf } from './plot.ts';
 
-/** The state of a node at a past moment, from events. `unknown`: there is no earlier event about it. */
+/**
+ * The state of a node at a past moment, derived from timeline events. It is `unknown` if no event about the node
+ * precedes that moment.
+ */
 export interface PastNode {
   at: 'up' | 'starting' | 'paused' | 'lame-duck' | 'down' | 'unknown';
   /** The time since which the node has this state. */
@@ -15,7 +18,10 @@ export interface PastNode {
 
 export interface PastCluster {
   nodes: Record<string, PastNode>;
-  /** Leader by group; `null` if the group had none. Groups without an event are left out. */
+  /**
+   * The leader of each Raft group, by group id. `node` is `null` if the group had no leader. Groups that no event
+   * mentions are left out.
+   */
   leaders: Record<string, { node: string | null; since: number; term: number | null }>;
   /** Groups without quorum at that moment. */
   withoutQuorum: ReadonlySet<string>;
@@ -42,7 +48,10 @@ function stateAfter(kind: EventKind): Pick<PastNode, 'at' | 'how'> | null {
   };
 }
 
-/** How each event of the whole cluster changes the nodes: a node in one of the `from` states gets the `to` state. */
+/**
+ * How cluster-wide events, such as `lab.start`, change the nodes' states. A node in one of the `from` states gets the
+ * `to` state.
+ */
 const CLUSTER_TRANSITIONS: Partial<
   Record<EventKind, { from: readonly PastNode['at'][]; to: Pick<PastNode, 'at' | 'how'> }>
 > = {
@@ -52,7 +61,10 @@ const CLUSTER_TRANSITIONS: Partial<
   'lab.reset': { from: ['unknown', 'up', 'starting', 'paused', 'lame-duck'], to: { at: 'down', how: 'stopped' } },
 };
 
-/** Node states and group leaders at a past moment, from events only. The state before the first event is unknown. */
+/**
+ * Reconstructs the nodes' states and the Raft groups' leaders at a past moment, using only timeline events. The state
+ * before the first event is unknown.
+ */
 export function clusterAt(events: readonly TimelineEvent[], time: number, nodes: readonly string[]): PastCluster {
   const states: Record<string, PastNode> = Object.fromEntries(nodes.map((n) => [n, UNKNOWN]));
   const leaders: PastCluster['leaders'] = {};
@@ -90,7 +102,10 @@ function nodeAfter(event: TimelineEvent, before: PastNode, time: number): PastNo
   return { ...nextState, since: event.at, by: event.actor };
 }
 
-/** Removes leaders whose node went down after the election. The next election event names the new leader. */
+/**
+ * Marks a group as having no leader if its leader's node went down after being elected. The group has none until its
+ * next election event.
+ */
 function dropDeadLeaders(leaders: PastCluster['leaders'], states: PastCluster['nodes']): void {
   for (const leader of Object.values(leaders)) {
     const state = leader.node === null ? undefined : states[leader.node];

@@ -20,8 +20,9 @@ const GAP = 4;
 const MERGE = 14;
 
 /**
- * Lays out the timeline's Elections lane as flags, and labels as many as fit, newest first. The selected event is
- * labelled first, and if it shares a flag with others, the flag shows its text.
+ * Lays out the flags of the timeline's Elections lane. As many flags as possible get a label: first that of the
+ * selected event, then the others from newest to oldest. If the selected event is merged with others into one flag,
+ * that flag shows the selected event's text.
  */
 export function layoutElections(placed: readonly Placed[], limit: number, selected: number | null): Flag[] {
   const flags = grouped(placed).map((group) => flagOf(group, selected));

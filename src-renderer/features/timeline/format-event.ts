@@ -3,7 +3,10 @@ import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
 import type { IconName } from '#renderer/ui/Icon.tsx';
 import { exactLength } from '#renderer/ui/times.ts';
 
-/** Whether an action breaks something: it is drawn hatched and magenta. Other actions are plain ticks. */
+/**
+ * Whether this kind of event is a fault. The timeline draws faults hatched and in magenta, and other actions as plain
+ * ticks.
+ */
 export function isFault(kind: EventKind): boolean {
   return kindInfo(kind).isFault === true;
 }
@@ -35,12 +38,12 @@ export function referenceTo(event: TimelineEvent): string {
   return event.kind === 'publish.gap' ? `publish gap of ${event.title}${event.open ? ' so far' : ''}` : event.title;
 }
 
-/** How much earlier the cause was: "4.712 s earlier". */
+/** Formats how long before its effect a cause happened, such as "4.712 s earlier". */
 export function earlierBy(cause: TimelineEvent, effect: TimelineEvent): string {
   return `${exactLength(Math.max(0, effect.at - cause.at))} earlier`;
 }
 
-/** How much later an effect was: "4.712 s later". */
+/** Formats how long after its cause an effect happened, such as "4.712 s later". */
 export function laterBy(cause: TimelineEvent, effect: TimelineEvent): string {
   return `${exactLength(Math.max(0, effect.at - cause.at))} later`;
 }
@@ -63,7 +66,7 @@ export function factsOf(event: TimelineEvent): [name: string, value: string][] {
   return (
     Object.entries(event.facts)
       .filter(([name, value]) => value !== null && value !== '' && !SHOWN_ELSEWHERE.has(name))
-      // Leave out the length of an event that still lasts. Its title shows the running time.
+      // Leave out the duration of an event that is still in progress, because its title already shows the time so far.
       .filter(([name]) => !(event.open && name === 'lengthMs'))
       .map(([name, value]) => [
         FACT_LABELS[name] ?? spaced(name),
@@ -72,7 +75,7 @@ export function factsOf(event: TimelineEvent): [name: string, value: string][] {
   );
 }
 
-/** Labels of facts whose stored names do not read well. */
+/** Display labels for those keys of `event.facts` that would be unclear to the user. */
 const FACT_LABELS: Record<string, string> = { toldBy: 'source' };
 
 function factNumber(name: string, value: number): string {

@@ -1,4 +1,4 @@
-/** Entry of the feature: the timeline below every screen, and the state of the cluster at a past moment. */
+/** The timeline below every screen, and the reconstruction of the cluster's state at a past moment. */
 export { clusterAt, type PastCluster, type PastNode } from './cluster-at.ts';
 export { EventStrip } from './EventStrip.tsx';
 export { chooseEvent, momentAfter } from './step-events.ts';

@@ -3,14 +3,14 @@ import type { EventKind } from '#features/timeline/model/event-kinds.ts';
 import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
 
 /**
- * The events that end the bars of all killed or stopped nodes, because the whole cluster has started, stopped or been
- * reset.
+ * The events that start, stop or reset the whole cluster. Each of them ends the bars that the timeline draws for killed
+ * or stopped nodes.
  */
 const ENDS_ALL = new Set<EventKind>(['lab.ready', 'lab.stop', 'lab.reset']);
 
 /**
- * Gives kills and stops a duration, so that the plot can draw them as bars. The host reports them as instants. Each
- * lasts until the node is ready again, or goes down again.
+ * Gives the events for killing or stopping a node a duration, so that the plot can draw them as bars. The host reports
+ * these events without one. Each bar lasts until the node is ready again, or is killed or stopped again.
  */
 export function lastingFaults(events: readonly TimelineEvent[]): TimelineEvent[] {
   const endOfNode = new Map<string, number>();
@@ -34,7 +34,10 @@ export function lastingFaults(events: readonly TimelineEvent[]): TimelineEvent[]
   return drawn.toReversed();
 }
 
-/** Whether the event is an instant action that leaves its node without a process until it is ready again. */
+/**
+ * Whether the event is an action, such as a kill or a restart, that takes its node down until the node is reported
+ * ready again.
+ */
 function takesDown({ kind }: TimelineEvent): boolean {
   const operation = operationOfEvent(kind);
   return operation !== null && operation.leavesGroups && (operation.after === 'down' || operation.after === 'starting');

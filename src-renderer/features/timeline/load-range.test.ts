@@ -3,7 +3,10 @@ import { sampleEvent } from '#domain/lab/testing/samples.ts';
 import type { TimelineEvent } from '#features/timeline/model/timeline.ts';
 import { loadRange, RANGE_LIMIT } from './load-range.ts';
 
-/** A host that returns either the newest or the oldest events that fit, because the contract does not say which. */
+/**
+ * Creates a fake host. If a range has more events than the limit, it returns either the newest or the oldest ones,
+ * because the contract allows both.
+ */
 function hostOf(events: TimelineEvent[], keeps: 'newest' | 'oldest') {
   const calls: [number, number][] = [];
   return {

@@ -19,8 +19,8 @@ const MIN_GAP_WIDTH = 3;
 const MERGE = 2;
 
 /**
- * Lays out the lane of the load or of a program: a line while acks arrive, broken by the periods without acks. The
- * longest periods get their labels first.
+ * Lays out the timeline lane of the load generator or of a program. It is a line while acks arrive, with gaps for the
+ * periods without acks. If not all gaps can be labelled, the longest ones are preferred.
  */
 export function layoutPublish(placed: readonly Placed[], limit: number): { running: Stretch[]; gaps: Gap[] } {
   const runs = placed.filter((p) => kindInfo(p.event.kind).traffic === 'run');

@@ -4,8 +4,8 @@ import { useTimeline } from '#renderer/state/timeline.ts';
 import { timeEnd, useTimeView } from './time-view.ts';
 
 /**
- * The shortest period without acks that the event panel shows automatically. A shorter one must not replace the
- * election or the kill that the user is looking at.
+ * A period without acks is shown in the event panel automatically only if it lasts at least this long. A shorter one
+ * should not displace the election or node kill that the user is looking at.
  */
 const SHORT_GAP_MS = 1_000;
 
@@ -39,8 +39,8 @@ export function neighbour(events: readonly TimelineEvent[], id: number | null, b
 }
 
 /**
- * The time to allow for an event's effect to appear in the recording. At the event's own time the effect is not visible
- * yet, because that is when the event was requested or first observed.
+ * How long after an event its effect can be expected in the recording. An event's own time is too early, because it is
+ * the time of the request or of the first observation.
  */
 const JUST_AFTER_MS = 500;
 

@@ -14,8 +14,8 @@ interface TimeViewState {
   zoomBy(factor: number, around: number): void;
   panBy(ms: number, now: number): void;
   /**
-   * Shows a past moment on all screens. A time in the future returns to live. If a recording is open, the time is
-   * clamped to its range instead.
+   * Shows a past moment on all screens. While a recording is open, `time` is clamped to the recording's range.
+   * Otherwise, a `time` at or after `now` returns to the live view.
    */
   scrubTo(time: number, now: number): void;
   /** Scrolls the plot as little as needed to show a time. The screens stay live. */

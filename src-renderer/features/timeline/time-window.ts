@@ -40,7 +40,9 @@ export function clampSpan(span: number): number {
   return Math.min(MAX_SPAN_MS, Math.max(MIN_SPAN_MS, span));
 }
 
-/** Shifts the time range as little as needed to show `at` at least a tenth away from its edges. */
+/**
+ * Shifts the time range as little as needed to include the time `at`, with a margin of 10% of the range on either side.
+ */
 export function reveal(w: TimeWindow, at: number): TimeWindow {
   const margin = spanOf(w) / 10;
   const by = at < w.from + margin ? at - margin - w.from : at > w.to - margin ? at + margin - w.to : 0;

@@ -11,7 +11,10 @@ import { timeEnd, useTimeView } from './time-view.ts';
 const MAX_OFFERED = 40;
 const SHOWN_UNSOUGHT = 3;
 
-/** The newest events, newest first, without advisories and runs of load. */
+/**
+ * Returns up to `max` of the latest events, newest first. Leaves out advisories and the load generator's `load.run`
+ * events.
+ */
 export function recentEvents(events: readonly TimelineEvent[], max = MAX_OFFERED): TimelineEvent[] {
   const found: TimelineEvent[] = [];
   for (let i = events.length - 1; i >= 0 && found.length < max; i -= 1) {
@@ -21,7 +24,7 @@ export function recentEvents(events: readonly TimelineEvent[], max = MAX_OFFERED
   return found;
 }
 
-/** Rows of the palette that lead to a moment: "n1 killed, 14:32:06.118". */
+/** Returns the command palette's rows that jump to a recent event, such as "n1 killed, 14:32:06.118". */
 export function timelineOffers(world: World): Offer[] {
   return recentEvents(useTimeline.getState().log.events).flatMap((event, index) =>
     offer(showMoment(event), null, world, {

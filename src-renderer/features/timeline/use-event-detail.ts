@@ -9,12 +9,13 @@ export interface EventDetail {
 }
 
 /**
- * Returns the cause and effects of an event. Uses the events that this window has loaded until the host's response
- * arrives.
+ * Returns the cause and the effects of an event. They are requested from the host. Until it responds, they are taken
+ * from the events that this window has already loaded.
  */
 export function useEventDetail(event: TimelineEvent | null): EventDetail {
   const log = useTimeline((state) => state.log);
-  // If the call fails, shows the event as this window knows it.
+  // The call's error is ignored. Without an answer, the cause and effects come from the events that this window has
+  // loaded.
   const { answer: detail, isCurrent } = useAnswer('timeline.event', event ? { id: event.id } : undefined);
   const held = useMemo(
     () => ({

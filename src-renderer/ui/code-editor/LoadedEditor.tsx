@@ -22,8 +22,8 @@ const labelled = (label: string) =>
   EditorView.contentAttributes.of({ 'aria-label': label, 'aria-multiline': 'true', tabindex: '0' });
 
 /**
- * Renders CodeMirror in a shadow root. There it uses adopted style sheets instead of inline styles, which the Content
- * Security Policy forbids.
+ * Renders CodeMirror in a shadow root. In a shadow root, CodeMirror uses adopted style sheets. Elsewhere it would use
+ * inline styles, which the Content Security Policy forbids.
  */
 export function LoadedEditor({
   label,
@@ -74,10 +74,11 @@ export function LoadedEditor({
       }),
     });
     view.dom.style.height = '100%';
-    // A dialog's focus trap handles Tab itself, and does not look into shadow roots. So the shadow host must be the tab
-    // stop.
+    // Make the element that hosts the shadow root a tab stop. A dialog's focus trap handles Tab itself, and cannot see
+    // the elements inside a shadow root.
     element.tabIndex = 0;
-    // The shadow host delegates the focus to its first focusable element, the scroller, so pass it on to the text.
+    // The shadow root delegates the focus to its first focusable element, which is CodeMirror's scroll container. Pass
+    // the focus on from there to the editable text.
     view.scrollDOM.addEventListener('focus', () => view.focus());
     editor.current = { view, changing };
     return () => {

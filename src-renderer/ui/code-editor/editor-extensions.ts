@@ -24,12 +24,15 @@ import {
 import type { CodeEditorProps, EditorLanguage } from './editor-text.ts';
 import { editorTheme } from './editor-theme.ts';
 
-/** Keys that the editor leaves to the page. Ctrl Enter submits the form, whereas the editor would insert a line. */
+/**
+ * Shortcuts that the editor must not handle, so that they reach the page. Ctrl+Enter should submit the form, but
+ * CodeMirror would insert a line.
+ */
 const OF_PAGE = new Set(['Mod-Enter']);
 
 /**
- * Handles Esc while completions are still loading: cancels them, but lets the key pass on to the page, because the user
- * sees no list to close.
+ * Handles Esc while completions are still loading. It cancels the loading, but still lets Esc reach the page, because
+ * the user cannot see a completion list that Esc would close.
  */
 const escapeUnseen: Command = (view) => {
   if (completionStatus(view.state) === 'pending') closeCompletion(view);
@@ -84,7 +87,8 @@ export function completionFrom(complete: () => CodeEditorProps['complete']): Ext
     override: [
       async (context) => {
         const { state, pos, explicit } = context;
-        // Abort and repeat a pending request after each key. Otherwise a late empty result would leave the list closed.
+        // Make CodeMirror abort a pending completion request, and start a new one, whenever the text changes. Otherwise
+        // an empty result for the older text could arrive late and keep the completion list closed.
         context.addEventListener('abort', () => undefined, { onDocChange: true });
         const found = await complete()?.(state.doc.toString(), pos);
         if (!found || found.options.length === 0 || (!explicit && found.from === pos)) return null;

@@ -47,7 +47,10 @@ export function clampProblem(problem: EditorProblem, length: number): EditorProb
   return from < length ? { ...problem, from, to: from + 1 } : { ...problem, from: Math.max(0, length - 1), to: length };
 }
 
-/** The smallest single change from one text to another. Applying only this keeps the editor's selection. */
+/**
+ * Returns the smallest single replacement that turns `before` into `after`. Applying it, instead of replacing the whole
+ * text, preserves the editor's selection.
+ */
 export function changeBetween(before: string, after: string): { from: number; to: number; insert: string } {
   const max = Math.min(before.length, after.length);
   let from = 0;

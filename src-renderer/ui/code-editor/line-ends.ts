@@ -33,7 +33,7 @@ function endsOf(text: string): number[] {
   return ends;
 }
 
-/** How many of the ascending numbers are below the limit. */
+/** Counts the numbers in the sorted array `ascending` that are less than `limit`. */
 function countBefore(ascending: readonly number[], limit: number): number {
   let [low, high] = [0, ascending.length];
   while (low < high) {

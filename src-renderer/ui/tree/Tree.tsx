@@ -51,11 +51,14 @@ interface TreeProps {
   onActivate: (id: string) => void;
   isSelected: (id: string) => boolean;
   /**
-   * Called on Space, on a press with Ctrl or Shift, and on Shift with an arrow key. `range` selects from the previously
-   * selected row.
+   * Called on Space, on a click with Ctrl or Shift, and on Shift with an arrow key. With `how` set to `range`, the
+   * caller should select all rows from the previously selected one to this one.
    */
   onSelect: (id: string, how: 'toggle' | 'range') => void;
-  /** The next row whose name begins with the text, searching from an index and wrapping around; -1 for none. */
+  /**
+   * Returns the index of the next row whose name begins with `text`, or -1. The search starts at `from` and wraps
+   * around.
+   */
   find: (text: string, from: number) => number;
   /** The content of a row. */
   children: (index: number) => ReactNode;
@@ -68,9 +71,10 @@ const INDENT = 16;
 const OVERSCAN = 8;
 
 /**
- * A tree that draws only the rows in view (ARIA tree pattern): one tab stop, arrows move and open, type to find, Space
- * and Shift select. Because rows are mounted and unmounted while scrolling, the focus stays on the tree itself, and
- * aria-activedescendant names the current row.
+ * A tree that renders only the rows in view (ARIA tree pattern). It has one tab stop. The arrow keys move between rows
+ * and expand them, typing jumps to a matching row, and Space or Shift selects.
+ * Rows are mounted and unmounted while scrolling. The focus therefore stays on the tree itself, and
+ * `aria-activedescendant` names the current row.
  */
 export function Tree(props: TreeProps) {
   const { label, count, rowAt, indexOf, current, onCurrent, onToggle, onActivate, isSelected, onSelect, find } = props;

@@ -94,7 +94,7 @@ function ChartTable({ run }: { run: ChartedRun }) {
   );
 }
 
-/** The legend of the lines, with the newest figures. */
+/** The legend of the charts. It includes the latest p50 and p99 latencies. */
 function ChartLegend({ run }: { run: ChartedRun }) {
   const newest = newestLatency(run.samples);
   return (

@@ -57,8 +57,8 @@ export interface PlacedMark {
   kind: Mark['kind'];
   title: string;
   /**
-   * The position of the mark's label; `null` if there is no space for it. The text summary and the list still name
-   * every mark.
+   * The position of the mark's label; `null` if there is no space for the label. A mark without a label is still named
+   * in the chart's text summary.
    */
   label: { row: number; isBefore: boolean } | null;
 }
@@ -72,7 +72,7 @@ export interface ChartView {
   faultRows: number;
   leaderless: PlacedBand[];
   marks: PlacedMark[];
-  /** The present time of the run; `null` after its end. */
+  /** The position and label of the "now" marker on the time axis; `null` once the run has ended. */
   now: { x: number; label: string } | null;
 }
 

@@ -9,7 +9,10 @@ export function timeTicks(lengthMs: number): number[] {
   return Array.from({ length: Math.floor(lengthMs / step) + 1 }, (_, i) => i * step);
 }
 
-/** The end of the axis: the run's length, rounded up so that the axis of a running experiment changes rarely. */
+/**
+ * Returns the length of the time axis in milliseconds. It is the run's length, rounded up so that the axis rarely
+ * changes while the experiment is running.
+ */
 export function axisLength(lengthMs: number): number {
   const step = lengthMs < 30_000 ? 5_000 : lengthMs < 60_000 ? 10_000 : lengthMs < 300_000 ? 30_000 : 120_000;
   return Math.max(10_000, Math.ceil((lengthMs + 1) / step) * step);

@@ -1,4 +1,4 @@
-/** The paragraphs of a wrapped text. An empty line separates them; any other line break is a space. */
+/** Splits a hard-wrapped text into paragraphs at its empty lines. Line breaks within a paragraph become spaces. */
 export function paragraphsOf(text: string): string[] {
   return text
     .split(/\n\s*\n/)

@@ -83,7 +83,7 @@ function Side({ state, runs, scales, label, onPick }: SideProps) {
   );
 }
 
-/** Returns the runs to choose from. The run that is shown is always included, even if the list lacks it. */
+/** Returns the options of a run selector. They always include the selected `run`, even if it is not in `runs`. */
 function choices(runs: readonly RunSummary[], run: ExperimentRun) {
   const listed = runs.map((run) => ({ id: run.runId, label: `Run ${run.number}, ${run.name}` }));
   return listed.some((item) => item.id === run.runId)

@@ -10,8 +10,8 @@ import { reportName } from './format.ts';
 import styles from './ReportButton.module.css';
 
 /**
- * Shows buttons that save the reports of a run, the reports' paths, and the command that checks a report without the
- * app.
+ * Shows the buttons that save a run's report as JSON or HTML. Also shows the paths of the report files, and the
+ * terminal command that checks a report without the app.
  */
 export function ReportButton({ run }: { run: ExperimentRun }) {
   const host = useHost();

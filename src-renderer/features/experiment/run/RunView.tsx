@@ -68,7 +68,10 @@ export function RunView({ run, runs }: RunViewProps) {
   );
 }
 
-/** The buttons of a run: Stop while it runs, and afterwards those for its report and for running it again. */
+/**
+ * The buttons of an experiment run. While it is in progress, there is only Stop. Afterwards, the user can save its
+ * report or run the experiment again.
+ */
 function RunActions({ run }: { run: ExperimentRun }) {
   const entry = useTopic('experiment.files', null)?.find((item) => item.name === run.name);
   if (run.at !== 'ended') return <StopButton />;

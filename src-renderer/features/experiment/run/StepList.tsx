@@ -6,7 +6,7 @@ import { seconds } from '../chart/chart-text.ts';
 import { stepStyle } from './format.ts';
 import styles from './StepList.module.css';
 
-/** The steps of a run with their evidence. Keeps the present step visible. */
+/** Lists the steps of an experiment run with their evidence, and scrolls the running step into view. */
 export function StepList({ steps }: { steps: readonly StepStatus[] }) {
   const running = useRef<HTMLLIElement>(null);
   const current = steps.findIndex(({ state }) => state === 'running');

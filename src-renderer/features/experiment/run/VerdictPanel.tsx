@@ -101,7 +101,7 @@ function ResultRow({ result }: { result: LiveResult }) {
   );
 }
 
-/** Compares the verdict with the one that the file expects. */
+/** Returns a sentence that says which verdict the experiment file expects; empty if the run has no verdict. */
 function asExpected({ verdict, expected }: ExperimentRun): string {
   if (!verdict) return '';
   return verdict.word === expected

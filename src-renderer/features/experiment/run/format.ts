@@ -10,7 +10,10 @@ export interface Reported {
   text: string;
 }
 
-/** The present phase of the run, for the chip next to its name. */
+/**
+ * Returns the icon, tone and text for a run's current phase, such as "Clearing faults". They are shown in the chip next
+ * to the run's name.
+ */
 export function runState(run: Pick<ExperimentRun, 'at' | 'steps' | 'verdict' | 'expected' | 'failure'>): Reported {
   const step = run.steps.findIndex((step) => step.state === 'running');
   switch (run.at) {
@@ -105,7 +108,10 @@ function storedOf({ indeterminate, indeterminateStored }: ExperimentRun['figures
   return indeterminateStored === null || indeterminate === 0 ? '' : ` (${count(indeterminateStored)} of them stored)`;
 }
 
-/** Icon, style and word of a step. Injected faults have their own style. */
+/**
+ * Returns the icon, style and status word for a step of a run. A finished step that injected a fault has the style
+ * `fault`.
+ */
 export function stepStyle(step: StepStatus): {
   icon: IconName;
   variant: 'done' | 'fault' | 'running' | 'failed' | 'todo';

@@ -32,7 +32,7 @@ const PREVIEW = [
   ['leases', '3', '1 kB', '1', '15 s'],
 ];
 
-/** All key-value buckets. */
+/** The screen that lists all key-value buckets. */
 export function BucketList() {
   const buckets = useTopic('kv.buckets', null);
   const phase = useTopic('lab.snapshot', null)?.phase;

@@ -14,12 +14,12 @@ import { DeleteBucketDialog } from './DeleteBucketDialog.tsx';
 interface BucketMenuProps {
   bucket: string;
   summary: KvBucketSummary | undefined;
-  /** The selected key, whose messages "Show bucket as a stream" shows first. */
+  /** The selected key. The menu item "Show bucket as a stream" starts with the messages of this key. */
   selected: string | null;
   size?: 'sm' | 'md';
 }
 
-/** The actions on a whole bucket. */
+/** The menu of actions that apply to a whole bucket. */
 export function BucketMenu({ bucket, summary, selected, size = 'md' }: BucketMenuProps) {
   const isReadOnly = summary?.config.mirror !== null;
   return (

@@ -13,7 +13,9 @@ interface BucketSummaryPanelProps {
   isNew: boolean;
 }
 
-/** The changes in the draft, and the configuration of the bucket's stream. */
+/**
+ * The side panel of the bucket form. It lists the unsaved changes, and shows the configuration of the bucket's stream.
+ */
 export function BucketSummaryPanel({ draft, changes, isNew }: BucketSummaryPanelProps) {
   return (
     <Inspector label="Changes" head={<h2>{isNew ? 'New bucket' : 'Changes'}</h2>}>

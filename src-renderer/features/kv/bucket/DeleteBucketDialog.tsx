@@ -12,7 +12,10 @@ interface DeleteBucketDialogProps {
   onClose: () => void;
 }
 
-/** Says what is lost with the bucket, with current counts, then asks for its name. */
+/**
+ * The dialog that deletes a bucket. It shows current counts of the data that would be lost, and the user confirms by
+ * typing the bucket's name.
+ */
 export function DeleteBucketDialog({ bucket, host, onClose }: DeleteBucketDialogProps) {
   const buckets = useTopic('kv.buckets', null);
   const found = buckets?.find(({ config }) => config.bucket === bucket);

@@ -5,8 +5,8 @@ import type { KvBucketDraft } from '#features/kv/model/kv-config.ts';
 import { useBucketForm } from '#renderer/features/bucket/index.ts';
 
 /**
- * Holds the state of the form for a KV bucket. Besides the options, it has two choices that show or hide fields:
- * `origin` (own keys, a mirror or sources) and `republishes`.
+ * Holds the state of the form for a KV bucket: the bucket's options, and two choices that show or hide fields. `origin`
+ * is whether the bucket has its own keys, is a mirror, or has sources. `republishes` is whether republishing is on.
  */
 export function useKvForm(now: KvBucketDraft | null, checkContext: BucketCheckContext) {
   const [origin, setOrigin] = useState(originOf(now));

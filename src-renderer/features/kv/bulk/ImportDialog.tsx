@@ -25,7 +25,10 @@ interface ImportDialogProps {
   onClose: () => void;
 }
 
-/** Imports keys from a text: dry run first, then a job that writes them. */
+/**
+ * The dialog that imports keys from a file or from typed text. It first shows a dry run, and then starts a job that
+ * writes the keys.
+ */
 export function ImportDialog({ bucket, onClose }: ImportDialogProps) {
   const host = useHost();
   const [text, setText, forget] = useKept('import', bucket, () => '');
@@ -43,8 +46,8 @@ export function ImportDialog({ bucket, onClose }: ImportDialogProps) {
     isOpen.current = true;
     return () => void (isOpen.current = false);
   }, []);
-  // The host holds the parsed keys of a dry run until they are written. Tell it to discard them when a new dry run
-  // replaces them, or when the dialog closes.
+  // After a dry run, the host keeps the parsed keys until they are written. Tell the host to discard these keys when
+  // the user does another dry run or closes the dialog.
   const planned = plan?.upload;
   useEffect(() => {
     if (planned === undefined) return undefined;

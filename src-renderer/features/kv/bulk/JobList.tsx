@@ -14,8 +14,8 @@ import { toast } from '#renderer/ui/toasts.ts';
 import styles from './bulk.module.css';
 
 /**
- * Lists the bulk writes of a bucket, or of all buckets for `null`. Each row counts the keys that were stored, were
- * refused, or have no result.
+ * Lists the bulk write jobs of a bucket, or of all buckets if `bucket` is `null`. Each row shows how many keys the job
+ * stored, how many were refused, and how many have no known result.
  */
 export function JobList({ bucket }: { bucket: string | null }) {
   const jobs = useTopic('kv.jobs', null) ?? [];

@@ -10,8 +10,8 @@ import { Segmented } from '#renderer/ui/Segmented.tsx';
 interface MarkersDialogProps {
   bucket: string;
   /**
-   * Whether the bucket needs space at once. The dialog then preselects all markers, not only those older than 30
-   * minutes.
+   * Whether storage space must be freed urgently. The dialog then preselects all delete markers, not only those older
+   * than 30 minutes.
    */
   isUrgent: boolean;
   onClose: () => void;
@@ -23,7 +23,7 @@ const AGES = [
   { id: '86400000', label: 'Older than 1 d' },
 ] as const;
 
-/** Counts the markers of deleted keys, which use storage, and purges them. */
+/** The dialog that counts a bucket's delete markers, which still use storage, and lets the user purge them. */
 export function MarkersDialog({ bucket, isUrgent, onClose }: MarkersDialogProps) {
   const host = useHost();
   const [age, setAge] = useState<(typeof AGES)[number]['id']>(isUrgent ? '0' : '1800000');

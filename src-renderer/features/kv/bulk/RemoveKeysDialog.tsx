@@ -16,7 +16,7 @@ interface RemoveKeysDialogProps {
   onClose: () => void;
 }
 
-/** Deletes or purges many keys, and explains the difference. */
+/** The dialog that deletes or purges several keys. It explains how a delete differs from a purge. */
 export function RemoveKeysDialog({ bucket, chosen, onDone, onClose }: RemoveKeysDialogProps) {
   const host = useHost();
   const [error, setError] = useState<ErrorData | null>(null);

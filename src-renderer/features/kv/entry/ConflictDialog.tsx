@@ -9,7 +9,7 @@ import { comparableText, textOf } from './value-text.ts';
 interface ConflictDialogProps {
   keyName: string;
   conflict: Extract<Trouble, { at: 'conflict' }>;
-  /** Overwrites the current revision with a value. */
+  /** Called to write `value` over the other client's `revision` of the key. */
   onPut: (value: Uint8Array, revision: number) => void;
   onTakeTheirs: () => void;
   onClose: () => void;

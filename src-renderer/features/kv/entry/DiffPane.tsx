@@ -20,7 +20,10 @@ interface DiffPaneProps {
   onClose: () => void;
 }
 
-/** Compares a revision of a key with another one or with the edit. JSON is formatted first. */
+/**
+ * Shows a diff between one revision of a key and either another revision or the text in the editor. JSON values are
+ * pretty-printed before they are compared.
+ */
 export function DiffPane({ bucket, keyName, from, draft, isEdited, revisions, onClose }: DiffPaneProps) {
   const [to, setTo] = useState('edit');
   const before = useRevisionText(bucket, keyName, from);

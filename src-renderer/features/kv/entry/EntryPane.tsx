@@ -48,7 +48,7 @@ export function EntryPane(props: EntryPaneProps) {
   const current = entry.base?.entry ?? null;
   const isGone = current !== null && current.operation !== 'put';
   const isReadOnly = summary?.config.mirror !== null && summary !== undefined;
-  // A new value gets the same TTL as the old one, counted from the new write, unless the user types another.
+  // Unless the user types a TTL, a new value gets the TTL of the old value. That TTL starts again with the new write.
   const keptTtl = current === null || isGone ? '' : ttlText(current.ttl);
   const ttl = typedTtl ?? keptTtl;
   const ttlProblem = problemOfTtl(ttl);

@@ -32,7 +32,10 @@ interface MergeDialogProps {
   onClose: () => void;
 }
 
-/** Resolves a conflict between two edits. Shows the base, both versions and a merge of them. */
+/**
+ * The dialog that resolves a conflict between two edits. It shows the original, both edited versions, and the result of
+ * merging them.
+ */
 export function MergeDialog(props: MergeDialogProps) {
   const { title, what, verb, base, mine, theirs, children, onTheirs, onMine, onMerged, onClose } = props;
   const isText = base.text !== null && mine.text !== null && theirs.text !== null;

@@ -32,8 +32,8 @@ function NewKeyDialog({ bucket, prefix, onMade, onClose }: NewKey & { onClose: (
   const { typed, draft, ttl } = form;
   const change = (part: Partial<typeof form>) => {
     keep({ ...form, ...part });
-    // Discard the draft if only a key name was typed, so that next time the name is proposed from the selected branch
-    // again.
+    // Do not remember the form while it has only a key name and no value. The next time that the dialog opens, it then
+    // proposes a name from the selected branch of the key tree again.
     if ((part.draft ?? draft) === emptyDraft) forget();
   };
   const setKey = (next: string) => change({ typed: next });

@@ -12,7 +12,8 @@ export interface Base {
 }
 
 /**
- * The edited value with the revision that it is based on. The host stores it only if the key still has this revision.
+ * An edited value, with the revision that the edit started from. The host writes the value only if the key is still at
+ * that revision.
  */
 export interface Edit {
   draft: PayloadDraft;
@@ -24,7 +25,10 @@ interface Edits {
   change: (name: string, next: (now: Edit | undefined) => Edit | undefined) => void;
 }
 
-/** Unsaved edits by bucket and key, so that the user can look at other keys. Kept until the window closes. */
+/**
+ * The unsaved edits, by bucket and key, so that the user can look at other keys without losing an edit. They are kept
+ * until the window closes.
+ */
 export const useEdits = create<Edits>((set) => ({
   edits: {},
   change: (name, next) => set(({ edits }) => ({ edits: { ...edits, [name]: next(edits[name]) } })),

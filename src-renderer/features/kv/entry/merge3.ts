@@ -21,7 +21,10 @@ interface Hunk {
   lines: string[];
 }
 
-/** Merges values. If lines conflict and all three are JSON documents, merges them field by field. */
+/**
+ * Does a three-way merge of a key's value, line by line. If lines conflict and `base`, `mine` and `theirs` are all
+ * JSON, merges them field by field instead.
+ */
 export function mergeValues(base: string, mine: string, theirs: string): Merged {
   const merged = merge3(base, mine, theirs);
   const documents = [base, mine, theirs].map(readDocument);
@@ -74,7 +77,7 @@ export function merge3(base: string, mine: string, theirs: string): Merged {
   while (left.length > 0 || right.length > 0) {
     const begin = Math.min(left[0]?.from ?? Infinity, right[0]?.from ?? Infinity);
     merged.push(...lines.slice(at, begin));
-    // Collect the changes of both sides that touch each other into one group.
+    // Group the hunks that overlap or touch, whichever side they come from.
     const taken = { left: [] as Hunk[], right: [] as Hunk[] };
     let end = begin;
     for (;;) {

@@ -141,8 +141,8 @@ export function useEntry(options: { bucket: string; key: string; from: 'any' | '
       return send({ bytes, over, ttl: ttl.trim(), headers: base?.entry?.headers ?? {}, writeId: newWriteId() });
     },
     /**
-     * Resolves a conflict by overwriting the other client's revision. Keeps its TTL, unless the user has changed the
-     * TTL.
+     * Resolves a conflict by overwriting the other client's revision. The write keeps the TTL of that revision, unless
+     * the user has changed the TTL.
      */
     putOver: (bytes: Uint8Array, revision: number) => {
       if (trouble?.at !== 'conflict') return Promise.resolve();

@@ -7,7 +7,7 @@ import { useHost } from '#renderer/host/index.ts';
 const SOON_MS = 250;
 
 export interface History {
-  /** Newest first; `null` until it was read. */
+  /** The key's revisions, newest first; `null` until they have been read. */
   revisions: readonly KvRevision[] | null;
   isWhole: boolean;
   error: ErrorData | null;

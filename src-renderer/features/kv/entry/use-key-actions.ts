@@ -8,7 +8,10 @@ import { toast } from '#renderer/ui/toasts.ts';
 import type { EntryState } from './use-entry.ts';
 import type { History } from './use-history.ts';
 
-/** The actions of a key's history: restore, delete with its undo, purge. A refusal is shown as a persistent toast. */
+/**
+ * Returns the actions of a key's history pane: restore a revision, delete the key (with undo), and purge the key. If an
+ * action is refused, the error is shown as a persistent toast.
+ */
 export function useKeyActions(options: { bucket: string; key: string; entry: EntryState; history: History }) {
   const { bucket, key, entry, history } = options;
   const host = useHost();

@@ -12,7 +12,7 @@ export function comparableText(base64: string): string {
   return json.isJson && text.trim() !== '' ? json.text : text;
 }
 
-/** `null` if the bytes are not UTF-8. */
+/** Decodes the bytes as UTF-8; `null` if they are not valid UTF-8. */
 export function textOf(bytes: Uint8Array): string | null {
   try {
     return strict.decode(bytes);

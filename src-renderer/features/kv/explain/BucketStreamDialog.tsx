@@ -18,7 +18,7 @@ interface TapeDialogProps {
   onClose: () => void;
 }
 
-/** Shows a bucket as its stream, with the messages that puts, deletes and purges created. */
+/** Shows the stream that backs a bucket, with the message that each put, delete and purge created. */
 export function BucketStreamDialog({ bucket, keyName, onClose }: TapeDialogProps) {
   const [of, setOf] = useState<'all' | 'key'>(keyName === null ? 'all' : 'key');
   const key = of === 'key' ? keyName : null;

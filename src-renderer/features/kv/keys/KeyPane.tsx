@@ -163,7 +163,7 @@ export function KeyPane(props: KeyPaneProps) {
   );
 }
 
-/** Returns the branch path in a row's id; `null` if the row is a key. */
+/** Extracts the path from the id of a branch row, `b:<path>`. Returns `null` for the id of a key row. */
 export function branchPath(id: string): string | null {
   return id.startsWith('b:') ? id.slice(2) : null;
 }

@@ -19,7 +19,10 @@ interface KeyRowProps {
   now: number;
 }
 
-/** The parts of a row: the name, a mark for a recent change, and the revision or the number of keys below. */
+/**
+ * The content of one row in the key list. A key shows its name, a mark if it changed recently, and its revision. A
+ * branch shows its name and the number of keys in it.
+ */
 export function KeyRow({ store, row, isFlat, search, now }: KeyRowProps) {
   if (row === undefined) return null;
   const { table, tree } = store;

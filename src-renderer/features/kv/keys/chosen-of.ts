@@ -5,8 +5,8 @@ import { branchPath } from './KeyPane.tsx';
 export type Chosen = InputOf<'kv.removeKeys'>['chosen'];
 
 /**
- * Converts the selected rows to keys and patterns. A selected branch becomes a wildcard pattern if the tree is split at
- * dots.
+ * Converts the selected rows of the key tree to keys and wildcard patterns. If the delimiter is a dot, a selected
+ * branch becomes a pattern such as `vehicle.>`. With any other delimiter, the branch's keys are listed one by one.
  */
 export function chosenOf(store: KeyStore, ids: ReadonlySet<string>, delimiter: string): Chosen & { count: number } {
   const keys = new Set<string>();

@@ -22,13 +22,13 @@ export type ListingState =
 
 const LOG_KEPT = 500;
 const RATE_MS = 3_000;
-/** The redraw interval for changing figures. */
+/** The delay before a redraw, so that many updates in a short time cause only one. */
 const DRAW_MS = 250;
 
 /**
- * Holds this window's copy of one bucket's keys. Rows from the host go into a table, from which the tree on screen is
- * built. The store also logs the changes, measures their rate, and counts those that were lost or arrived during a
- * pause.
+ * Holds this window's copy of one bucket's keys. The keys that the host sends go into `table`, from which `tree` is
+ * built for display. The store also logs changes of keys and measures their rate. It counts the changes that never
+ * reached this window, and those that arrived while the user had paused the log.
  */
 export class KeyStore {
   table = new KeyTable();
@@ -41,8 +41,8 @@ export class KeyStore {
    */
   problem: ErrorData | null = null;
   /**
-   * The node whose replica supplied the keys. `isScan` is true if they were read directly from it because the bucket
-   * has no leader.
+   * The node whose replica supplied the keys. `isScan` is true if the bucket has no leader, so that the keys had to be
+   * read directly from that replica.
    */
   node: string | null = null;
   isScan = false;
@@ -59,7 +59,10 @@ export class KeyStore {
   #delimiter = '.';
   #showsGone = false;
   #timer: ReturnType<typeof setTimeout> | undefined;
-  /** The ids of all keys sorted by name, cached for `flat`. `version` is the number of keys at that time. */
+  /**
+   * The ids of all keys, sorted by key name and cached for `flat`. `version` is the number of keys when the cache was
+   * built.
+   */
   #flat: { version: number; ids: number[] } = { version: -1, ids: [] };
 
   /** The bucket whose keys are stored, and the pattern that they match. */
@@ -122,7 +125,7 @@ export class KeyStore {
     return Math.max(0, this.changes - this.arrived);
   }
 
-  /** Changes a second over the last three seconds. */
+  /** Returns the number of key changes per second, averaged over the last three seconds. */
   rate(now: number): number {
     const recent = this.#recent.filter(({ at }) => now - at < RATE_MS);
     return recent.reduce((sum, { count }) => sum + count, 0) / (RATE_MS / 1_000);

@@ -1,4 +1,7 @@
-/** The data of each key, in parallel typed arrays: a million keys take about 100 MB less than as objects. */
+/**
+ * Stores the metadata of a bucket's keys in parallel typed arrays. For a million keys, this takes about 100 MB less
+ * than one object per key.
+ */
 export class KeyTable {
   readonly keys: string[] = [];
   readonly #ids = new Map<string, number>();
@@ -12,7 +15,7 @@ export class KeyTable {
     return this.keys.length;
   }
 
-  /** -1 for an unknown key. */
+  /** Returns a key's id, which is its index in the arrays; -1 for an unknown key. */
   idOf(key: string): number {
     return this.#ids.get(key) ?? -1;
   }
@@ -33,7 +36,7 @@ export class KeyTable {
     return this.#sizes[id] ?? 0;
   }
 
-  /** `p` put, `d` delete, `g` purge, `x` expired. */
+  /** Returns the key's latest operation as a letter: `p` for put, `d` for delete, `g` for purge, `x` for expired. */
   operationOf(id: number): string {
     return String.fromCharCode(this.#operations[id] ?? PUT);
   }

@@ -23,8 +23,9 @@ export interface Branch {
 export type Child = Branch | number;
 
 /**
- * The keys of a bucket as a tree, split at a delimiter. To take in a million keys quickly, adding a key only updates
- * the counts. A branch is sorted only when it is drawn, and the new keys are then merged in.
+ * The keys of a bucket as a tree, with the key names split at a delimiter. Adding a key does no sorting, so that a
+ * million keys load quickly. A branch's new children are sorted and merged into its existing ones only when the branch
+ * is drawn.
  */
 export class KeyTree {
   readonly root: Branch = branch('', '', 0, null);
@@ -42,7 +43,7 @@ export class KeyTree {
     for (let id = 0; id < table.count; id += 1) this.add(id);
   }
 
-  /** Adds a key that is new in the table. */
+  /** Adds a key to the tree after it was added to the `KeyTable`. */
   add(id: number): void {
     const key = this.#table.keyOf(id);
     const isLive = this.#table.isLive(id);

@@ -1,7 +1,10 @@
 import { useMemo, useState } from 'react';
 import type { KeyRows } from './key-rows.ts';
 
-/** The rows selected for a bulk action. Ids as in `KeyRows`. */
+/**
+ * The rows of the key list that are selected for a bulk action. An id is `k:<key>` for a key, and `b:<path>` for a
+ * branch.
+ */
 export interface KeySelection {
   ids: ReadonlySet<string>;
   size: number;

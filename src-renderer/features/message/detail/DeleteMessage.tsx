@@ -21,8 +21,8 @@ const keptLabels = {
 };
 
 /**
- * Deletes one message, and overwrites its bytes on disk if wanted. Its buttons must be held down, because this cannot
- * be undone.
+ * The control that deletes one message, and optionally overwrites the message's bytes on disk. The user must hold a
+ * button down to confirm, because this cannot be undone.
  */
 export function DeleteMessage({ facts, seq, onRemoved }: DeleteMessageProps) {
   const remove = useCall('message.remove');

@@ -3,7 +3,7 @@ import { cx } from '#renderer/ui/cx.ts';
 import { SafeText } from '#renderer/ui/SafeText.tsx';
 import styles from '../messages.module.css';
 
-/** A debounce delay, so that merely passing over a message sends no request. */
+/** A debounce delay, so that no request is sent for a message that is selected only briefly. */
 const QUIET_MS = 300;
 
 /** Explains which limit or consumer keeps the message in the stream, and what will delete it. */

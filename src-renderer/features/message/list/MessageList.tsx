@@ -16,7 +16,7 @@ interface MessageListProps {
   onSelect: (seq: number) => void;
   /** Called when the user presses Enter on the selected line. */
   onOpen: () => void;
-  /** Receives the keys that the screen handles: G, F and /. */
+  /** Called with keyboard keys that the surrounding screen handles: G, F and /. Returns whether it handled the key. */
   onKey: (key: string) => boolean;
 }
 
@@ -24,9 +24,10 @@ const LINE_PX = 25;
 const THUMB_PX = 26;
 
 /**
- * Lists the messages of a stream, however many there are. Only the lines in view are drawn, and the scrollbar shows the
- * position in the whole stream. It is an ARIA grid with one tab stop (aria-activedescendant); arrows, Page, Home and
- * End select. aria-rowcount and aria-rowindex refer to the whole list.
+ * Lists the messages of a stream of any size. Only the lines in view are rendered, and the scrollbar shows the position
+ * in the whole stream.
+ * The list is an ARIA grid with one tab stop (`aria-activedescendant`). The arrow keys, Page Up, Page Down, Home and
+ * End move the selection. `aria-rowcount` and `aria-rowindex` count all lines, not only the rendered ones.
  */
 export function MessageList({
   label,
@@ -147,14 +148,17 @@ function tracksOf(columns: number, withPreview: boolean): string {
   return `88px 104px minmax(120px, 2fr) ${own} ${withPreview ? 'minmax(100px, 2fr)' : ''} 56px 40px`;
 }
 
-/** The minimum width of the columns of `tracksOf`, with the padding at both sides. A narrower list scrolls sideways. */
+/**
+ * Returns the minimum width of the list in px: the smallest column widths that `tracksOf` allows, plus the padding on
+ * both sides. With less space, the list scrolls sideways.
+ */
 function leastWidth(columns: number, withPreview: boolean): number {
   return 88 + 104 + 120 + columns * 60 + (withPreview ? 100 : 0) + 56 + 40 + 30;
 }
 
 /**
- * The list's own scrollbar, which shows the position in the whole stream. A drag or a click moves it; the list itself
- * handles the keys.
+ * A custom scrollbar that shows the position in the whole stream. It responds to dragging and clicking. Keyboard
+ * scrolling is handled by the list.
  */
 function Scrollbar({ list, height, controls }: { list: List; height: number; controls: string }) {
   const { source, order, anchor } = list;
@@ -162,7 +166,8 @@ function Scrollbar({ list, height, controls }: { list: List; height: number; con
   const fraction = fractionOf(source, order, anchor);
   const goTo = (event: PointerEvent<HTMLDivElement>) => {
     const box = event.currentTarget.getBoundingClientRect();
-    // Use fractions of the box, which do not depend on the page's scale in projector mode.
+    // Take the pointer's position as a fraction of the scrollbar's height. Unlike pixels, a fraction is not affected
+    // when projector mode scales the page.
     const share = (event.clientY - box.top) / box.height;
     const at = (share * height - THUMB_PX / 2) / Math.max(1, track);
     list.jump(seqAtFraction(source, order, Math.max(0, Math.min(1, at))));

@@ -1,6 +1,6 @@
 import type { MessagePage, MessageRow } from '#features/message/model/message.ts';
 
-/** A range in which every message is loaded. Neighbouring ranges are merged. */
+/** A range of stream sequences in which every message is loaded. Adjacent ranges are merged into one. */
 export interface KnownRange {
   from: number;
   to: number;
@@ -91,7 +91,8 @@ function forgetFar(ranges: KnownRange[], near: number): Known {
   const [only] = kept;
   if (kept.size > 1 || only === undefined || only.rows.length <= MAX_ROWS)
     return ranges.filter((range) => kept.has(range));
-  // Only one long range is left, so keep the rows around the view, up to half of the limit.
+  // The only remaining range still has too many rows. Keep at most `MAX_ROWS / 2` of them, centred on the sequence
+  // `near`.
   const middle = rowIndex(only.rows, near);
   const rows = only.rows.slice(Math.max(0, middle - MAX_ROWS / 4), middle + MAX_ROWS / 4);
   const [first, last] = [rows[0]?.seq ?? only.from, rows.at(-1)?.seq ?? only.to];

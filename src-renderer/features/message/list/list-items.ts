@@ -5,8 +5,8 @@ import { rangeAt, rowIndex, type Known, type KnownRange } from './known-messages
 export type ListItem =
   | { kind: 'message'; from: number; to: number; row: MessageRow }
   /**
-   * A range of deleted sequences. Not shown under a filter, where a sequence may be missing only because it does not
-   * match.
+   * A range of deleted sequences. Gaps are not shown while a subject filter is set, because a missing sequence may then
+   * just be a message that does not match.
    */
   | { kind: 'gap'; from: number; to: number }
   /** One sequence that is not loaded yet. */

@@ -3,8 +3,9 @@ import type { Source } from './list-items.ts';
 import { placeItems, type Anchor, type Order } from './view-window.ts';
 
 /**
- * Decides which page of messages to request next for the visible lines. It continues from messages that are loaded; if
- * there are none nearby, it reads around the view. `null` if all visible messages are loaded.
+ * Decides which page of messages to request next, to fill the visible lines. The page continues from messages that are
+ * already loaded. If none are loaded nearby, the page is read around the view. Returns `null` if all visible messages
+ * are loaded.
  */
 export function planRead(
   source: Source,

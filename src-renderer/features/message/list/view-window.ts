@@ -10,7 +10,7 @@ export interface Anchor {
   seq: number;
   /** The key of the top line. If that line no longer exists, the first line of `seq` is used. */
   key: string | null;
-  /** Pixels of that line above the view. */
+  /** How many pixels of the top line are scrolled out above the view. */
   hidden: number;
 }
 

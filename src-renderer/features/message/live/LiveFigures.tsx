@@ -8,7 +8,10 @@ import styles from './LiveScreen.module.css';
 const WIDTH = 96;
 const HEIGHT = 18;
 
-/** Shows the counts of a live tail. Every received message is either kept for the list or skipped. */
+/**
+ * Shows how many messages a live tail has received, how many of them it keeps for the list, and how many it has
+ * skipped.
+ */
 export function LiveFigures({ status }: { status: LiveStatus }) {
   const skipped = skippedOf(status);
   const why = [

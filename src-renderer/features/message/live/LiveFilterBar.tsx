@@ -15,7 +15,7 @@ interface LiveFilterBarProps {
 
 const AFTER_TYPING_MS = 200;
 
-/** Filters the messages that the tail has kept, and switches whether the list scrolls to new ones. */
+/** The bar with the filter for the live tail's messages, and the switch that makes the list scroll to new messages. */
 export function LiveFilterBar({ status, onFilter, isFollowing, onFollow }: LiveFilterBarProps) {
   const [subject, setSubject] = useState(status.filter.subject ?? '');
   const [text, setText] = useState(status.filter.text);

@@ -22,8 +22,8 @@ const ROW = 24;
 const HEAD = 28;
 
 /**
- * The list of kept messages, newest at the end. It stops following new messages at the first scroll or selection. It
- * has one tab stop; arrows, Page, Home and End move the selection.
+ * Lists the messages that the live tail has kept, newest at the end. The list scrolls to new messages until the user
+ * scrolls or selects a row. It has one tab stop; the arrow keys, Page Up, Page Down, Home and End move the selection.
  */
 export function LiveList({ status, isFollowing, onFollow }: LiveListProps) {
   const grid = useRef<HTMLDivElement>(null);

@@ -22,8 +22,8 @@ export function LiveScreen() {
   const isInspectorOpen = useView((view) => view.isInspectorOpen);
   const isDocked = useIsDocked();
   const [isAskedFor, setAskedFor] = useState(false);
-  // In a narrow window the inspector covers the payloads and the Pause button, so show it there only on request or for
-  // a selected message.
+  // In a narrow window, the inspector would cover the payloads and the Pause button. So in such a window, show it only
+  // if the user asks for it or selects a message.
   const showsInspector = isInspectorOpen && (isDocked || isAskedFor || selected !== null);
   const showInspector = () => {
     setAskedFor(true);

@@ -18,7 +18,7 @@ interface SourceBarProps {
 export function SourceBar({ live }: SourceBarProps) {
   const { status, add, remove } = live;
   const [isAdding, setAdding] = useState(false);
-  // Set when the form closes, so that the "Add source" button, which replaces it, gets the focus.
+  // Set when the source form closes. The "Add source" button that takes the form's place then gets the focus.
   const [wasInForm, setWasInForm] = useState(false);
   const leaveForm = () => {
     setAdding(false);
@@ -37,8 +37,8 @@ export function SourceBar({ live }: SourceBarProps) {
       {!hasSources || isAdding ? (
         <SourceForm
           onAdd={async (source) => {
-            // Keep the form open until the call returns. Otherwise it could close early, because the host's status can
-            // list the new source before the call has returned.
+            // Keep the form open until `add` resolves. The host's status can list the first source before then, which
+            // would otherwise close the form too early.
             setAdding(true);
             await add(source);
             leaveForm();

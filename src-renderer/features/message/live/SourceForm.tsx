@@ -17,8 +17,8 @@ interface SourceFormProps {
 }
 
 /**
- * An empty list of formats, so that the editor for the automatic reply offers no choice. The reply is JSON if it looks
- * like JSON, otherwise text.
+ * Passed to the editor for the automatic reply to requests, so that the editor shows no format selector. The reply is
+ * treated as JSON if it looks like JSON, otherwise as text.
  */
 const NO_FORMS = [] as const;
 const KINDS = [

@@ -1,7 +1,7 @@
 import { lazyPart } from '#renderer/ui/lazy-part.tsx';
 
-/** Live tails over any subjects. */
+/** The Live screen, which shows messages on any subject as they arrive. */
 export { liveOffers, tailSource } from './live-actions.tsx';
 
-/** Loaded when it is first shown. */
+/** The Live screen. Its code is loaded when it is first shown. */
 export const LiveScreen = lazyPart(async () => (await import('./LiveScreen.tsx')).LiveScreen);

@@ -65,7 +65,10 @@ export function useLiveRows(
   return window;
 }
 
-/** The first missing index of the range; `null` if there is none, or if the host no longer has the missing ones. */
+/**
+ * Returns the first row index in the range that this window has not loaded yet; `null` if there is none. Skips rows
+ * that the host no longer keeps.
+ */
 function firstMissing(window: LiveWindow, { from, to }: { from: number; to: number }): number | null {
   if (window.end === 0) return from;
   for (let index = Math.max(from, window.first); index < Math.min(to, window.end); index++) {

@@ -7,7 +7,10 @@ import { useLive } from './live-store.ts';
 
 export interface LiveControls {
   status: LiveStatus | undefined;
-  /** Opens a tail, or adds a source to the existing one. Rejects with the refusal. */
+  /**
+   * Starts a live tail with this source, or adds the source to the running tail. Rejects if the host refuses the
+   * source.
+   */
   add: (source: LiveSource) => Promise<void>;
   remove: (key: number) => void;
   pause: (isPaused: boolean) => void;

@@ -9,7 +9,7 @@ interface FindBarProps {
   /** The 0-based index of the current match, among the `total` lines that match. */
   at: number;
   total: number;
-  /** Only a part of the payload is loaded and can be searched. */
+  /** Whether only a part of the payload is loaded, so that the search covers only that part. */
   isPart: boolean;
   onText: (text: string) => void;
   onStep: (step: 1 | -1) => void;

@@ -40,9 +40,12 @@ interface PayloadEditorProps {
   onChange: (value: PayloadDraft) => void;
   /** Height in lines; without it the editor fills its parent. */
   lines?: number;
-  /** The formats to offer; all by default. With an empty list the caller chooses the format. */
+  /**
+   * The formats that the user can choose from; all by default. An empty list hides the choice, and leaves the format to
+   * the parent component.
+   */
   forms?: readonly DraftForm[];
-  /** The text can have fields such as `{{n}}`, which are filled in when it is sent. */
+  /** Whether the text may contain template fields such as `{{n}}`, which are filled in when the message is sent. */
   hasFields?: boolean;
   /** The subject that the payload is for. If the subject has a schema, the payload is checked against it. */
   subject?: string;
@@ -53,7 +56,8 @@ interface PayloadEditorProps {
 /** The editor for every payload in the window: JSON with its errors marked, text, hexadecimal, base64, or a file. */
 export function PayloadEditor(props: PayloadEditorProps) {
   const { label, value, onChange, lines, forms, hasFields = false, subject, children } = props;
-  // A plain input instead of FileButton, because choosing the format "file" must open the file chooser too.
+  // Use a plain file input instead of `FileButton`, because selecting the format "file" must also open the file
+  // chooser.
   const input = useRef<HTMLInputElement>(null);
   const options = forms === undefined ? FORMS : FORMS.filter(({ id }) => forms.includes(id));
   const problem = draftProblem(value, hasFields);
@@ -140,7 +144,7 @@ export function PayloadEditor(props: PayloadEditorProps) {
 }
 
 const QUIET_MS = 200;
-/** The size limit for schema checks, because larger payloads do not fit into one call. */
+/** The largest payload that is checked against its schema. A larger one would not fit into one call to the host. */
 const MAX_CHECKED_BYTES = 600_000;
 
 /** The result of checking the draft against the schema, shortly after the last keystroke. */

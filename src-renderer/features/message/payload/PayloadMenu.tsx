@@ -15,7 +15,10 @@ interface PayloadMenuProps {
 
 const FORMS: readonly PayloadForm[] = ['json', 'msgpack', 'cbor', 'protobuf', 'base64'];
 
-/** The menu of all formats and compressions, and the types of the workspace's .proto files. */
+/**
+ * The menu that selects how to decode a payload: its format, its compression, or a Protobuf type from the workspace's
+ * .proto files.
+ */
 export function PayloadMenu({ choice, decoded, onChoose }: PayloadMenuProps) {
   const schemas = useTopic('payload.schemas', null) ?? [];
   const show = (change: Partial<ViewChoice>) => onChoose({ pane: choice.pane === 'both' ? 'both' : 'form', ...change });

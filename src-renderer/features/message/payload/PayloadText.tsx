@@ -21,7 +21,9 @@ interface PayloadTextProps {
 
 const ROW = 18;
 
-/** Text of any length: only the lines in view are drawn. Invisible characters are made visible. */
+/**
+ * Displays a payload's text of any length, by rendering only the lines in view. Invisible characters are made visible.
+ */
 export function PayloadText({ label, text, variant, search, current }: PayloadTextProps) {
   const body = useRef<HTMLDivElement>(null);
   const lines = useMemo(() => (variant === 'values' ? withFolds(linesOf(text)) : linesOf(text)), [text, variant]);

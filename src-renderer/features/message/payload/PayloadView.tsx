@@ -24,7 +24,7 @@ import { keepChoice, readChoice, type ViewChoice } from './view-choice.ts';
 
 interface PayloadViewProps {
   source: PayloadSource;
-  /** Names the payload: "Payload of message 1,686,512". */
+  /** The accessible name of the view, such as "Payload of message 1,686,512". */
   label: string;
   /** File name for saving, without the extension. */
   fileName: string;
@@ -44,9 +44,9 @@ const MAX_CHARS = 4_000_000;
 const HEX_CHARS = 100_000;
 
 /**
- * Shows a payload in its detected or the chosen format: as a foldable tree, bytes, or text. Also shows its size and
- * whether it is complete, and offers search, copy and save. The host decodes it, so that no payload can freeze the
- * window.
+ * Shows a payload as a foldable tree, as bytes, or as text. The format is detected, unless the user has chosen one.
+ * Also shows the payload's size and whether it is complete, and offers search, copy and save. Decoding happens in the
+ * host, so that no payload can freeze the window.
  */
 export function PayloadView({ source, label, fileName, scope, title = 'Payload', subject }: PayloadViewProps) {
   const [chosen, setChoice] = useState<ViewChoice>(() => readChoice(scope));

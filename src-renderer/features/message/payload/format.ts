@@ -26,7 +26,7 @@ export function exactSize(bytes: number): string {
   return bytes < 100_000 ? `${formatCount(bytes)} B` : formatBytes(bytes);
 }
 
-/** The stored size, and the size after decompression. */
+/** Formats a payload's stored size. For a compressed payload, adds the compression and the uncompressed size. */
 export function formatSize(decoded: DecodedPayload): string {
   const stored = exactSize(decoded.size);
   if (decoded.unpackedSize === null) return stored;

@@ -109,7 +109,7 @@ export function draftSize(draft: PayloadDraft): string {
   return bytes.length < 100_000 ? `${formatCount(bytes.length)} B` : formatBytes(bytes.length);
 }
 
-/** The short note next to the payload's size. */
+/** Returns the short status that the editor shows next to the payload's size, such as "Valid JSON" or "Empty". */
 export function draftState(draft: PayloadDraft, hasFields = false): string {
   if (draft.form === 'file') return draft.name;
   if (draft.text.length > MAX_CHECKED_CHARS) return 'Too long to check';

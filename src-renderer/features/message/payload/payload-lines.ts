@@ -1,4 +1,4 @@
-/** One row of the view. */
+/** One row of the payload viewer: a line of the text, or a piece of a long line. */
 export interface PayloadLine {
   /** 1-based number of the line in the text; 0 for the continuation of a long one. */
   number: number;
@@ -28,8 +28,8 @@ export function linesOf(text: string): PayloadLine[] {
 }
 
 /**
- * Pairs each line that opens an indented value with its closing line, so that the value can be folded. Mutates and
- * returns the lines.
+ * Finds the lines that open an object or array, and sets their `foldEnd` and `foldCount` so that the user can fold
+ * them. Mutates and returns `lines`.
  */
 export function withFolds(lines: PayloadLine[]): PayloadLine[] {
   const open: { line: PayloadLine; count: number }[] = [];

@@ -6,8 +6,8 @@ import { firstChoice, type ViewChoice } from './view-choice.ts';
 type Decoding = { at: 'waiting' } | { at: 'ready'; value: DecodedPayload } | { at: 'refused'; error: ErrorData };
 
 /**
- * Has the host decode a payload. Keeps the last result until the next arrives. With a `form` of `null` nothing is
- * decoded.
+ * Asks the host to decode a payload. The previous result is returned until the new one arrives. If `form` is `null`,
+ * nothing is decoded.
  */
 export function useDecoded(
   source: PayloadSource,
@@ -22,7 +22,10 @@ export function useDecoded(
   return error ? { at: 'refused', error } : { at: 'waiting' };
 }
 
-/** A payload in its detected format, with nested levels indented. */
+/**
+ * Asks the host to decode a payload with the default view settings: the format is detected, and nested values are
+ * indented.
+ */
 export function useDecodedPayload(source: PayloadSource, maxChars: number): Decoding {
   return useDecoded(source, 'auto', firstChoice, maxChars);
 }

@@ -8,7 +8,10 @@ import type { ViewChoice } from './view-choice.ts';
 
 const PART_BYTES = 2_097_152;
 
-/** Saves the whole payload as a file. Reads it in parts, because frames to the host have a size limit. */
+/**
+ * Returns a function that saves the whole payload as a file. It reads the payload in parts, because one response from
+ * the host has a size limit.
+ */
 export function usePayloadFile(
   source: PayloadSource,
 ): (fileName: string, packing: ViewChoice['packing']) => Promise<void> {

@@ -7,7 +7,7 @@ export interface ViewChoice {
   packing: Packing | 'auto';
   /** The pane to show: the decoded format, the bytes, both, or the text as stored. */
   pane: 'form' | 'hex' | 'both' | 'text';
-  /** Whether the payload is shown indented, or exactly as stored. */
+  /** Whether the payload is pretty-printed with indentation. If not, it is shown exactly as stored. */
   isIndented: boolean;
   /** Full name of a Protobuf type. */
   type: string | null;

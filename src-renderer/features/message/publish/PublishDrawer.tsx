@@ -31,7 +31,7 @@ export function PublishDrawer() {
   const run = useTopic('publish.run', null);
   const { draft, change, count: times, rate, set, batch, close } = usePublish();
   const [sent, setSent] = useState<{ draft: PublishDraft; result: PublishResult } | null>(null);
-  // A result belongs to the message that was sent. It is hidden as soon as the draft changes.
+  // Show the result of the last publish only while the draft is still the message that was sent.
   const result = sent?.draft === draft ? sent.result : null;
   const isOfRun = run?.at !== 'ended' || isSameMessage(run.plan.draft, draft);
   const { isBusy, error: refusal, run: work } = useWork('publish');

@@ -17,7 +17,7 @@ export function streamsTaking(subject: string, streams: readonly Pick<StreamSumm
     .map(({ name }) => name);
 }
 
-/** The result of a publish as a note. */
+/** Returns the tone, title and text of the note that reports the result of a publish. */
 export function resultNote(result: PublishResult): {
   kind: 'ok' | 'late' | 'down' | 'plain';
   title: string;

@@ -1,6 +1,6 @@
 import type { TraceStep } from '#features/message/model/trace.ts';
 
-/** What a server did with the message, in words. */
+/** Describes one step of a message trace: what a server did with the message. */
 export function formatStep(step: TraceStep): string {
   switch (step.at) {
     case 'in':

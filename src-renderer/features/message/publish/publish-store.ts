@@ -8,7 +8,10 @@ import { draftOfMessage, type PublishedMessage } from './draft-of-message.ts';
 interface PublishState {
   isOpen: boolean;
   draft: PublishDraft;
-  /** The count and rate as typed. An empty count means one message, and an empty rate means the maximum. */
+  /**
+   * The number of messages and the rate, as typed. An empty count means publishing until the user stops it. An empty
+   * rate means as fast as possible.
+   */
   count: string;
   rate: string;
   /** The messages of the atomic batch. */

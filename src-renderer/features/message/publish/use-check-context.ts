@@ -9,8 +9,8 @@ const LARGE_CHARACTERS = 48_000;
 const UNKNOWN: PublishCheckContext = { maxPayload: null, version: null };
 
 /**
- * Returns the server's limits for checking a message. While the body is large, it requests them again at each edit,
- * because max_payload may have changed.
+ * Returns the server's `max_payload` and version, which are needed to validate a message. While the body is large, they
+ * are requested again after each edit, because `max_payload` may have changed.
  */
 export function useCheckContext({ body }: PublishDraft): PublishCheckContext {
   const version = useTopicPart('lab.snapshot', null, (lab) => lab?.program?.version ?? null);

@@ -22,7 +22,7 @@ interface SearchPanelProps {
   filter: string | null;
   selected: number | null;
   onSelect: (seq: number) => void;
-  /** Shows a message in the list of the stream. */
+  /** Called to leave the search results and show this message in the stream's message list. */
   onShow: (seq: number) => void;
   onClose: () => void;
 }

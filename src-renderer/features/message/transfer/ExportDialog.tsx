@@ -28,7 +28,10 @@ const FORMATS = [
 
 const ENDED_WITHOUT: ReadonlySet<string> = new Set(['cancelled', 'failed']);
 
-/** Exports messages to a file. An export continues when the user closes the dialog, and shows again when they reopen it. */
+/**
+ * The dialog that exports a stream's messages to a file. A running export continues after the dialog is closed, and its
+ * progress is shown again when the dialog is reopened.
+ */
 export function ExportDialog({ stream, onClose }: ExportDialogProps) {
   const host = useHost();
   const [format, setFormat] = useState<'ndjson' | 'csv'>('ndjson');
@@ -36,8 +39,8 @@ export function ExportDialog({ stream, onClose }: ExportDialogProps) {
   const [from, setFrom] = useState('');
   const [to, setTo] = useState('');
   /**
-   * The id of the export job. While it is `undefined`, as it is at first, the dialog shows any export of this stream
-   * that was started when the dialog was open before.
+   * The id of the export job to show; `null` for none. The initial value `undefined` shows an export of this stream
+   * that the user started before reopening the dialog, if there is one.
    */
   const [id, setId] = useState<string | null | undefined>();
   const [refusal, setRefusal] = useState<ErrorData | null>(null);
@@ -53,7 +56,7 @@ export function ExportDialog({ stream, onClose }: ExportDialogProps) {
   const range = { from: readSequence(from), to: readSequence(to) };
   const isSubjectWrong = subject !== '' && checkSubject(subject).length > 0;
   const isValid = range.from !== undefined && range.to !== undefined && !isSubjectWrong;
-  /** Discards an export that the user has not saved. */
+  /** Deletes the file of a finished export from the workspace. */
   const drop = () => {
     if (job?.at === 'done') void host.call('transfer.removeFile', { file: job.file }).catch(() => undefined);
   };
@@ -62,8 +65,8 @@ export function ExportDialog({ stream, onClose }: ExportDialogProps) {
     onClose();
   };
   /**
-   * Wraps the setter of an option, so that changing it discards a finished export and a new one can be started. A
-   * running export continues.
+   * Wraps the setter of an export option. Changing the option then discards a finished export, so that the user can
+   * start a new one. A running export is not affected.
    */
   const wish =
     <T,>(set: (value: T) => void) =>

@@ -46,8 +46,8 @@ export function ImportDialog({ stream, onClose }: ImportDialogProps) {
       setRefusal(toErrorData(error, 'transfer.import'));
     }
   };
-  // Cancels the dry run and removes the uploaded file. If an import is running, the host deletes the file when it has
-  // ended.
+  // Cancels the dry run and removes the uploaded file. If an import is still running, the host waits for its end before
+  // deleting the file.
   const forget = () => {
     if (check?.at === 'running') void host.call('transfer.cancel', { id: check.id }).catch(() => undefined);
     if (file !== null) void host.call('transfer.removeFile', { file }).catch(() => undefined);
@@ -151,7 +151,7 @@ export function ImportDialog({ stream, onClose }: ImportDialogProps) {
   );
 }
 
-/** A job by its id, as the host reports it. */
+/** Returns the current state of the import or export job with this id. */
 function useTransferJob(id: string | null): TransferJob | undefined {
   return useTopic('transfer.jobs', null)?.find((job) => job.id === id);
 }

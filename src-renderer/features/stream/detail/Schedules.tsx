@@ -15,7 +15,7 @@ const LOSS_CLASSES = { critical: 'text-down', warning: 'text-late', info: 'text-
 
 const isLost = ({ loss }: PendingSchedule): boolean => loss?.severity === 'critical';
 
-/** The schedules of a stream with their next time. Each can be cancelled. */
+/** Lists a stream's message schedules, each with the next time that it fires and a button to cancel it. */
 export function Schedules({ stream }: { stream: string }) {
   const [cancelled, setCancelled] = useState(0);
   const round = Math.floor(useNow(REFRESH_MS) / REFRESH_MS);

@@ -7,7 +7,7 @@ import { editStream } from '../stream-actions.tsx';
 import styles from './Overview.module.css';
 import { useStreamInfo } from './use-stream-info.ts';
 
-/** Every field of a stream as the server has it, defaults included. */
+/** The tab that shows every field of a stream's configuration as the server reports it, including default values. */
 export function StreamConfigTab({ stream }: { stream: string }) {
   const { detail, error } = useStreamInfo(stream);
   if (error)

@@ -29,7 +29,7 @@ interface StreamTab {
   id: string;
   label: string;
   count?: (stream: StreamSummary) => number;
-  /** `rest` has the path segments after the tab. */
+  /** The tab's content. Its `rest` prop has the URL path segments after the tab's `id`. */
   component: ComponentType<{ stream: string; rest: readonly string[] }>;
 }
 
@@ -43,7 +43,10 @@ const streamTabs: readonly StreamTab[] = [
 
 interface StreamDetailProps {
   name: string;
-  /** The URL segments after the stream's name: the tab, then what it shows. */
+  /**
+   * The URL segments after the stream's name: the tab's id, then any segments for that tab, such as a message's
+   * sequence.
+   */
   route: readonly string[];
 }
 

@@ -88,7 +88,7 @@ export function StreamMenu({ stream }: { stream: StreamSummary }) {
   );
 }
 
-/** The literal start of the stream's first subject: `orders.` of `orders.>`. */
+/** Returns the part of the stream's first subject before any wildcard, such as `orders.` for `orders.>`. */
 function beginningOf([pattern = '']: readonly string[]): string {
   return completeSubject('', pattern)[0] ?? '';
 }

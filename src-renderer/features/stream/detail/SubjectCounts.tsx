@@ -14,8 +14,8 @@ const QUIET_MS = 300;
 export function SubjectCounts({ stream, messages }: { stream: string; messages: number | undefined }) {
   const [typed, setTyped] = useState('');
   const filter = useDeferredValue(typed.trim()) || '>';
-  // Counting is expensive for the server, so `size` triggers a new count only when the number of messages has changed
-  // by about a tenth.
+  // Counting messages per subject is expensive for the server. So count again only when `size` changes, which happens
+  // when the number of messages changes by about 10%.
   const size = Math.round(Math.log1p(messages ?? 0) * 10);
   const asked = { name: stream, filter, limit: SHOWN };
   const { answer: counts, error } = useAnswer('stream.subjects', asked, { again: size, quietMs: QUIET_MS });

@@ -7,7 +7,7 @@ interface Sample {
   value: number;
 }
 
-/** How fast a counter grows, per second over the last 5 s; `null` until two values were seen. */
+/** Returns a counter's increase per second over the last 5 s; `null` until there are two samples. */
 export function useRate(value: number | undefined): number | null {
   const [samples, setSamples] = useState<readonly Sample[]>([]);
   useEffect(() => {

@@ -15,7 +15,10 @@ interface DeleteStreamDialogProps {
   onClose: () => void;
 }
 
-/** Says what is lost with the stream and whether it can be undone, then asks for the stream's name. */
+/**
+ * The dialog that deletes a stream. It says which data is lost and whether the deletion can be undone. The user
+ * confirms by typing the stream's name.
+ */
 export function DeleteStreamDialog({ stream, host, onClose }: DeleteStreamDialogProps) {
   const found = useTopic('stream.list', null)?.find((item) => item.name === stream);
   const { losses, error } = useLosses(host, stream, { kind: 'remove' });
@@ -42,8 +45,8 @@ export function DeleteStreamDialog({ stream, host, onClose }: DeleteStreamDialog
       confirmLabel={`Delete ${stream}`}
       onConfirm={remove}
       explain={(thrown) => toErrorData(thrown, 'stream.remove')}
-      // Allow confirming even if counting the losses failed, so that the user can delete a stream that does not
-      // respond.
+      // Allow confirming even if counting the stream's messages failed, so that the user can delete a stream that does
+      // not respond.
       isReady={losses !== null || error !== null}
       onClose={onClose}
     >

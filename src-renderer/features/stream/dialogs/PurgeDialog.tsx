@@ -29,7 +29,10 @@ const whats = [
   { id: 'keep', label: 'All except newest' },
 ] as const;
 
-/** Asks which messages to purge, says how many that is and whether it can be undone, then asks for the stream's name. */
+/**
+ * The dialog that purges a stream. The user chooses which messages to purge, sees their number and whether the purge
+ * can be undone, and confirms by typing the stream's name.
+ */
 export function PurgeDialog({ stream, host, onClose }: PurgeDialogProps) {
   const [draft, setDraft] = useState<PurgeDraft>(emptyPurge);
   const read = readPurge(draft);

@@ -12,7 +12,7 @@ interface SealDialogProps {
   onClose: () => void;
 }
 
-/** Explains what sealing does, then asks for the stream's name. */
+/** The dialog that seals a stream. It explains what sealing does, and the user confirms by typing the stream's name. */
 export function SealDialog({ stream, host, onClose }: SealDialogProps) {
   const { losses, error } = useLosses(host, stream, { kind: 'seal' });
   return (

@@ -9,7 +9,10 @@ type What = InputOf<'stream.losses'>['what'];
 
 const QUIET_MS = 250;
 
-/** What an action would delete, updated when the action changes; `null` while it is unknown. */
+/**
+ * Asks the host what deleting, purging or sealing a stream would remove, and asks again when `what` changes. `losses`
+ * is `null` until the host has answered.
+ */
 export function useLosses(
   host: HostClient,
   name: string,

@@ -29,7 +29,10 @@ import { checkContextOf } from '../wizard/check-context.ts';
 import type { StreamStep } from '../wizard/stream-steps.ts';
 import { StreamForm } from '../wizard/StreamForm.tsx';
 
-/** Edits a stream's configuration: the form, then a comparison of old and new, then the update. */
+/**
+ * The screen that edits a stream's configuration. The user fills in the form, and reviews the old and new values before
+ * the update is sent.
+ */
 export function EditStream({ name }: { name: string }) {
   const host = useHost();
   const streams = useTopic('stream.list', null);

@@ -46,7 +46,8 @@ export function StreamList({ selected }: StreamListProps) {
   const rows = (streams ?? []).filter((stream) =>
     [stream.name, ...stream.subjects].some((text) => text.toLowerCase().includes(wanted)),
   );
-  // Treat the list as not loaded yet during a start, because streams then appear one by one and without leaders.
+  // While the lab is starting, treat the list as not loaded yet, because streams then appear one by one and without
+  // leaders.
   const isNotRead = phase === 'starting' || (streams?.length === 0 && !isReadable(phase));
   const current = streams?.find((stream) => stream.name === selected);
   const select = (name: string) => {

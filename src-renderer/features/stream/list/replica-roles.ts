@@ -15,8 +15,8 @@ export interface Replica {
  */
 export function replicasOf(stream: StreamSummary, groups: readonly RaftGroup[] | undefined): Replica[] {
   const group = groups?.find((group) => group.id === `stream/${stream.name}`);
-  // Use the Raft group only if it lists all replicas. During a start it lists only the members that have loaded it so
-  // far.
+  // Use the Raft group only if it lists all replicas. While the cluster starts, the group lists only the nodes that
+  // have already loaded the stream.
   if (group && group.members.length >= Math.max(1, stream.replicas.length)) {
     return group.members.map(({ node, role, behind }) => ({ node, role: plateRoles[role], behind }));
   }

@@ -12,7 +12,7 @@ import { Backups } from './Backups.tsx';
 import { forgetSnapshot, undoSnapshot } from './snapshot-actions.tsx';
 import styles from './SnapshotsScreen.module.css';
 
-/** Deletions and purges that can be undone, and the workspace's backups. */
+/** The screen that lists the deletions and purges that can still be undone, and the workspace's backups. */
 export function SnapshotsScreen() {
   const list = useTopic('snapshot.list', null);
   const now = useNow(1_000);

@@ -6,7 +6,7 @@ interface TransferLabels {
   /** The progress from 0 to 1; 0 while the total is unknown. */
   share: number;
   figure: string;
-  /** A full sentence, for announcements. */
+  /** The progress as a full sentence, for screen reader announcements. */
   text: string;
 }
 

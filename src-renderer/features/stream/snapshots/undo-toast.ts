@@ -14,7 +14,8 @@ interface UndoToast {
 }
 
 /**
- * Shows a toast that reports a deletion or purge and offers to undo it. The Undo screen keeps offering that for a week.
+ * Shows a toast that reports a deletion or purge and has an Undo button. After the toast is gone, the user can still
+ * undo it on the Undo screen for a week.
  */
 export function undoToast({ host, title, snapshot, messages }: UndoToast): void {
   toast({

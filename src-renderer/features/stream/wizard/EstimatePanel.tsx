@@ -23,8 +23,8 @@ const rateUnits = [{ id: 'rate', label: 'msg/s', factor: 1 }];
 const sizeUnits = [{ id: 'B', label: 'B', factor: 1 }];
 
 /**
- * Estimates, from the expected traffic, the stream's bytes per day, when it will be full, and how much storage it then
- * uses.
+ * The panel that estimates a stream's growth from the expected traffic: its bytes per day, when it will be full, and
+ * how much storage it will use by then.
  */
 export function EstimatePanel({ config, traffic, onTraffic, measured }: EstimatePanelProps) {
   const growth = growthOf(config, traffic);

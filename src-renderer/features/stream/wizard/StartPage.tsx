@@ -10,7 +10,7 @@ interface StartPageProps {
   servers: number;
   streams: readonly StreamSummary[];
   onBegin: (config: Config, intent: StreamIntentId | null, view: 'form' | 'json') => void;
-  /** Begins with a copy of a stream that exists. */
+  /** Called when the user chooses an existing stream whose configuration the new stream starts from. */
   onCopy: (stream: string) => void;
   isBusy: boolean;
 }
@@ -20,7 +20,7 @@ interface StartPageProps {
  * form opens with those values.
  */
 export function StartPage({ servers, streams, onBegin, onCopy, isBusy }: StartPageProps) {
-  /** Opens the form with this configuration, reduced to no more replicas than there are servers. */
+  /** Opens the form with this configuration. Its number of replicas is capped at the number of servers. */
   const begin = (config: Config, intent: string | null) => {
     const { num_replicas } = config;
     const fits = typeof num_replicas === 'number' ? { num_replicas: Math.min(servers, num_replicas) } : {};

@@ -35,7 +35,7 @@ interface StreamFormProps extends FormProps<StreamStep> {
   measured: Traffic | null;
 }
 
-/** The initial traffic of the estimate if nothing is measured. */
+/** The traffic that the storage estimate assumes at first, if no traffic has been measured. */
 const emptyTraffic: Traffic = { rate: 100, size: 500 };
 
 /** The form with all fields of a stream, used both to create and to edit one. */

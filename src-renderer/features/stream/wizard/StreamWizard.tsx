@@ -21,7 +21,10 @@ import { StartPage } from './StartPage.tsx';
 import type { StreamStep } from './stream-steps.ts';
 import { StreamForm } from './StreamForm.tsx';
 
-/** The draft of the stream. Kept until the window closes, so that a refusal or a change of screen loses nothing. */
+/**
+ * The draft of the new stream. It is kept until the window closes, so that the user's input survives a refused create
+ * or a visit to another screen.
+ */
 const useNewStream = createDraft<StreamStep>('subjects');
 trackUnsaved('new stream', useNewStream, ({ hasBegun }) => (hasBegun ? [{ name: 'The new stream' }] : []));
 
@@ -114,7 +117,10 @@ interface ReviewStepProps {
   onGo: (step: StreamStep) => void;
 }
 
-/** The wizard's last step. It lists every field that differs from the server's default, and the remaining advice. */
+/**
+ * The wizard's last step. It lists the form's remaining problems and advice, and every field whose value differs from
+ * the server's default.
+ */
 function ReviewStep({ config, problems, error, onGo }: ReviewStepProps) {
   return (
     <>

@@ -7,7 +7,7 @@ import {
 } from '#features/stream/model/config/index.ts';
 import { timeStep } from '#renderer/ui/times.ts';
 
-/** How one replica of a stream fills, in seconds and bytes. */
+/** How one replica of a stream fills up over time. Durations are in seconds, and sizes in bytes. */
 export interface Growth {
   bytesPerSecond: number;
   replicas: number;
@@ -37,8 +37,8 @@ export function growthOf(config: StreamConfig, traffic: Traffic): Growth {
 }
 
 /**
- * Returns the chart's time span in seconds. It extends past the moment when the stream is full, and also past the
- * maximum age unless that is much later.
+ * Returns the time span of the growth chart in seconds. It extends past the time when the stream is full. It also
+ * includes the stream's `max_age`, unless that is much longer.
  */
 export function shownSeconds({ fullAfter, maxAge }: Growth): number {
   const day = 86_400;

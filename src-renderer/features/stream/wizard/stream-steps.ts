@@ -6,7 +6,10 @@ import type { Step } from '#renderer/ui/Steps.tsx';
 import { formatStorage } from '#renderer/ui/storage-word.ts';
 import { formatRetention } from '../list/stream-columns.tsx';
 
-/** `json` shows the whole configuration as text. It is not one of the steps. */
+/**
+ * A page of the stream form. `json` is the page that shows the whole configuration as text; it is outside the wizard's
+ * sequence of steps.
+ */
 export type StreamStep = 'subjects' | 'limits' | 'storage' | 'advanced' | 'review' | 'json';
 const order = ['subjects', 'limits', 'storage', 'advanced', 'review'] as const;
 

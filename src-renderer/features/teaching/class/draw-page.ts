@@ -8,8 +8,9 @@ type Question = NonNullable<ClassPage['question']>;
 const STATES = { up: 'up', paused: 'paused', down: 'down', starting: 'starting' };
 
 /**
- * Splits the page that learners see during a lecture into parts. Each part has a key that encodes its data, and is
- * redrawn only when that key changes, so that a learner's typing is not disturbed.
+ * Returns the sections of the page that learners see during a lecture, each as a key and a function that draws it. The
+ * key encodes the section's data. A section is redrawn only when its key changes, so that a learner's typing is not
+ * disturbed.
  */
 export function partsOf(page: ClassPage, guess: (value: Guess) => void): [key: string, draw: () => Node[]][] {
   const { lecture, scene, shows, text, nodes, caption, figures, question, answer } = page;

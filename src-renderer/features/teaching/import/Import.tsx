@@ -8,7 +8,7 @@ import { FileProblems } from './FileProblems.tsx';
 import styles from './Import.module.css';
 import type { Import } from './use-import.ts';
 
-/** Chooses the file of a lesson or lecture. */
+/** The Import button, which lets the user pick the YAML file of a lesson or lecture. */
 export function ImportButton({ imports: { isBusy, take } }: { imports: Import }) {
   return (
     <FileButton accept=".yaml,.yml" busy={isBusy} onChoose={(file) => void take(file)}>
@@ -17,7 +17,7 @@ export function ImportButton({ imports: { isBusy, take } }: { imports: Import })
   );
 }
 
-/** Why a file was not imported. */
+/** Shows why the last file was not imported. Renders nothing if there was no failure. */
 export function ImportReport({ imports }: { imports: Import }) {
   const { outcome } = imports;
   if (outcome.at === 'none') return null;

@@ -1,8 +1,8 @@
 import { lazyPart } from '#renderer/ui/lazy-part.tsx';
 
 /**
- * The window's parts for lectures: their list on the Learn screen, the speaker's panel, and the audience's card beside
- * the topology view.
+ * The UI for lectures: their list on the Learn screen, the speaker's panel, and the audience's card beside the topology
+ * view.
  */
 export { lectureOffers } from './lecture-actions.ts';
 export { showsFigures, useSceneView } from './use-scene-view.ts';

@@ -20,8 +20,8 @@ export function useSceneView(leads: boolean): LectureRun | null {
   const show = useEffectEvent(() => {
     if (shown === null) return;
     navigate(shown.scene.path);
-    // Close the inspector, because a scene that highlights a node also selects it, and its inspector would cover the
-    // topology view.
+    // Close the inspector. A scene that highlights a node also selects that node, and the node's inspector would cover
+    // the topology view.
     useView.getState().showInspector(false);
     if (shown.scene.group !== null) useClusterView.getState().chooseGroup(shown.scene.group);
   });

@@ -3,7 +3,7 @@ import { navigate } from '#renderer/state/route.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { LESSONS, pathOfLesson } from './lesson-path.ts';
 
-/** The link to the lessons from the empty topology view. */
+/** The button that leads to the list of lessons. It is shown in the empty topology view. */
 export function ToLessons() {
   return (
     <Button variant="quiet" size="sm" onPress={() => navigate(LESSONS)}>
@@ -12,7 +12,7 @@ export function ToLessons() {
   );
 }
 
-/** The link from the failover guide to the lesson that explains it. */
+/** A link, shown in the failover guide, to the lesson about killing versus stopping a node. */
 export function ToFailoverLesson() {
   return <PathLink to={pathOfLesson('kill-versus-stop')}>Learn more in a lesson</PathLink>;
 }

@@ -62,8 +62,8 @@ export function putBackSentences(changes: LessonSummary['changes'] | undefined):
 }
 
 /**
- * Resolves the name of an element that a lesson highlights. A role in the name is replaced by the node that has it,
- * because elements are marked by node: `node.leader.kill` -> `node.n1.kill`.
+ * Resolves the name of a UI element that a lesson highlights. Lessons can refer to a node by its role, but UI elements
+ * are named after nodes. So the role is replaced by the node that has it: `node.leader.kill` -> `node.n1.kill`.
  */
 export function resolvedPoint(point: PointName, places: LessonRun['places']): PointName {
   const role = roleIn(point);
@@ -89,12 +89,15 @@ export function pathOfPoint(point: PointName, places: LessonRun['places']): stri
   return path.join('/');
 }
 
-/** The rail entry to highlight for a screen that has no entry of its own, by the first segment of the screen's path. */
+/**
+ * For screens without their own icon in the navigation rail, the icon to highlight instead. The key is the first
+ * segment of the screen's path.
+ */
 const WITHIN: Record<string, PointName> = { 'dead-letters': 'rail.streams' };
 
 /**
- * Returns the elements that a lesson can highlight to guide the user, in order of preference: the wanted element
- * itself, the card of its node, the entry of its screen in the rail.
+ * Returns the UI elements that a lesson can highlight to lead the user to `point`, in order of preference. First comes
+ * that element itself, then the node card that contains it (if any), then its screen's icon in the navigation rail.
  */
 export function pointsLeadingTo(point: PointName): PointName[] {
   const { at } = pointOf(point);

@@ -46,7 +46,8 @@ export const startLesson = defineAction<OnLesson>({
   },
   run: ({ id, from, stops }, { host, world }) =>
     confirmNodeStops(world, { what: 'lesson', title: 'Start the lesson', stops }, async () => {
-      // Stop the load, because a lesson needs a lab without one. The start button has already told the user so.
+      // Stop the load generator, because a lesson cannot start while it is running. The start button has already warned
+      // the user of this.
       if (isLoadActive(world.load)) await host.call('load.stop', null);
       await host.call('lesson.start', { id, from });
       useLessonView.getState().fold(false);

@@ -46,8 +46,8 @@ function within(width: number): number {
 }
 
 /**
- * Returns the nodes and streams that a step's highlight refers to: leaders as they were at the start of the step,
- * everything else as it is now.
+ * Returns the nodes and streams to use for a step's highlight. `leader` and `follower` are the nodes that had these
+ * roles when the step began. All other entries are current.
  */
 export function heldPlaces(run: LessonRun, held: LessonViewState['held']): LessonRun['places'] {
   if (held === null || held.step !== keyOf(run)) return run.places;

@@ -2,8 +2,8 @@ import { usePresenter } from '#renderer/state/presenter.ts';
 import styles from './Presenter.module.css';
 
 /**
- * Covers the screen while the presentation is blanked. If `says` is set, it also tells the user how to show the screen
- * again.
+ * Covers the screen while the presenter has blanked it, as in a slide show. If `says` is set, the cover names the key
+ * that shows the screen again.
  */
 export function Blank({ says }: { says: boolean }) {
   const isBlank = usePresenter((state) => state.blank);

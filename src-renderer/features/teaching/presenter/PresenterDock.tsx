@@ -28,8 +28,8 @@ export function PresenterDock() {
   useClicker(isProjector || isPresenting || isLecturing, isPresenting);
   useSpotlight();
   useRootMark('data-audience', showsScene);
-  // On a projector, hide the timeline during a lecture's scene, and during a lesson that does not need it. Its text is
-  // too small there, and it takes space from the topology view.
+  // On a projector, hide the timeline during a lecture's scene, and during a lesson step that does not highlight the
+  // timeline. The timeline's text is too small for a projector, and it takes space from the topology view.
   const isLesson = (useTopic('lesson.run', null) ?? null) !== null;
   const needsTimeline = usePointed((state) => state.point === 'timeline');
   const isLive = useMoment((state) => state.moment.at === 'live');

@@ -1,6 +1,6 @@
 /**
- * Returns the next or previous moment to step to. Returns `null` when stepping past the last moment, which means live,
- * and when stepping before the first.
+ * Returns the next or previous time in `times`, seen from the playback position. Returns `null` if there is none in
+ * that direction. After a step forwards, `null` means the live view.
  *
  * @param times the times of events and marks, in any order
  * @param at the playback position; `null` is live

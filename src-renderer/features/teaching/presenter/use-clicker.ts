@@ -27,7 +27,7 @@ export function useSteps(): { isLesson: boolean; step(by: 1 | -1): void } {
   return {
     isLesson,
     step(by) {
-      // Ignore refusals, because the speaker's panel shows why a press does nothing yet.
+      // Ignore errors from these calls. If the lecture or lesson cannot move on yet, its panel already shows why.
       if (lecture?.at === 'over' && by === 1) host.call('lecture.end', null).catch(() => {});
       else if (lecture) host.call(by === 1 ? 'lecture.next' : 'lecture.back', null).catch(() => {});
       else if (isLesson) stepLesson(lesson, by, host).catch(() => {});
@@ -41,8 +41,8 @@ export function useSteps(): { isLesson: boolean; step(by: 1 | -1): void } {
 }
 
 /**
- * Moves forwards or backwards in a lesson. If the current step is not done yet, a press forwards first does it for the
- * learner. The lesson's panel shows refusals.
+ * Moves one step forwards or backwards in a lesson. If the learner's task in the current step is not done yet, moving
+ * forwards first performs that task. If the host refuses, the lesson panel shows why.
  */
 function stepLesson(run: LessonRun, by: 1 | -1, host: ReturnType<typeof useHost>): Promise<null> {
   const before = run.steps[run.index - 1];
@@ -76,7 +76,8 @@ function stepTimeline(by: 1 | -1, marks: readonly number[]): void {
 export function useClicker(isArmed: boolean, isPresenting: boolean): void {
   const move = useMoves();
   useKeys(isArmed, move);
-  // Use the live host: the host of a past moment has no feeds, and the clicker must also work during a replay.
+  // Use the live host, so that the clicker also works during a replay. The client that `useHost` returns during a
+  // replay has no feeds.
   const host = useLiveHost();
   const onPress = useEffectEvent((pressed: ClickerMove) => move(pressed));
   useEffect(() => {
@@ -100,7 +101,8 @@ export function useAudienceClicker(hasPresenter: boolean): void {
 }
 
 /**
- * Returns a function that performs a clicker's command, such as next or blank, and reports whether it had an effect.
+ * Returns a handler for a clicker's commands, such as next or blank. The handler returns whether the command had an
+ * effect.
  */
 function useMoves(): (move: ClickerMove) => boolean {
   const host = useHost();

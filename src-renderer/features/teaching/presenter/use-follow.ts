@@ -13,7 +13,9 @@ import { redirect } from '#renderer/state/route.ts';
  */
 type Following = 'nobody' | 'opening' | 'same';
 
-/** Makes this window show the same as the presenter's window. While no window presents, it stays live. */
+/**
+ * Makes this window mirror the presenter's window. While no window is presenting, this window shows the live cluster.
+ */
 export function useFollow(): Following {
   const view = useTopic('presenter.audience', null) ?? null;
   const opened = useOpened(view?.recording ?? null);
@@ -43,8 +45,8 @@ function useOpened(wanted: string | null): string | null {
     const recording = recordings?.find(({ id }) => id === wanted);
     if (recording) void showRecording(host, recording).catch(() => {});
   });
-  // Depend on `isListed` and not on the list, which changes as the current session grows, so that each recording is
-  // opened only once.
+  // Depend on `isListed` instead of `recordings`, so that each recording is opened only once. `recordings` changes
+  // whenever the recording of the current session grows.
   useEffect(() => {
     if (wanted !== opened) open();
   }, [wanted, isListed, opened]);

@@ -8,7 +8,10 @@ import { useReplay } from '#renderer/state/replay.ts';
 import { usePath } from '#renderer/state/route.ts';
 import { toast } from '#renderer/ui/toasts.ts';
 
-/** The throttle for updates to the audience, because scrubbing changes the moment many times a second. */
+/**
+ * The minimum time between two updates to the audience windows. Dragging the playhead changes the shown time many times
+ * a second.
+ */
 const SEND_MS = 80;
 
 /** While this window presents, sends its view to the audience windows. Returns the number of audience windows. */
@@ -35,8 +38,8 @@ export function useLead(): { audience: number } {
     const timer = setTimeout(
       () => {
         sentAt.current = performance.now();
-        // Become the window that the audience follows if this window has just begun to present, or if the host was
-        // restarted.
+        // `takesOver` makes the audience follow this window. It is set when this window has just begun to present, or
+        // when the host has restarted and knows no presenter.
         void host
           .call('presenter.show', { view, takesOver: leader === null || !hasLed.current })
           .then(({ leads }) => {

@@ -15,7 +15,10 @@ interface MessageTabProps {
   index: number | null;
 }
 
-/** The tab that shows the selected message. The message stays on screen even after the tail has dropped it. */
+/**
+ * The tab that shows the selected message. The message stays on screen even after the live tail has dropped it from its
+ * buffer.
+ */
 export function MessageTab({ session, index }: MessageTabProps) {
   const asked = index === null ? undefined : { id: session, index };
   const { answer, error, isCurrent } = useAnswer('live.message', asked);

@@ -6,7 +6,7 @@ import { Section } from '#renderer/ui/Inspector.tsx';
 import { TableHead } from '#renderer/ui/TableHead.tsx';
 import styles from './tabs.module.css';
 
-/** How many messages a second come on each subject, the busiest first. */
+/** The tab that lists each subject's rate in messages per second, busiest subject first. */
 export function SubjectsTab({ status }: { status: LiveStatus }) {
   const [filter, setFilter] = useState('');
   const wanted = useDeferredValue(filter.toLowerCase());

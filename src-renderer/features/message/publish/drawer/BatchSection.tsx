@@ -16,7 +16,10 @@ interface BatchSectionProps {
   onResult: (result: PublishResult) => void;
 }
 
-/** An atomic batch: the stream stores all its messages or none. The stream needs allow_atomic. */
+/**
+ * The section of the Publish drawer that collects messages and publishes them as an atomic batch. The stream stores
+ * either all of them or none, and must have `allow_atomic` set.
+ */
 export function BatchSection({ draft, canAdd, batch, onBatch, onResult }: BatchSectionProps) {
   const host = useHost();
   const { isBusy, error: refusal, run } = useWork('publish.batch');

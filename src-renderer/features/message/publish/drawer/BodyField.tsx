@@ -10,7 +10,9 @@ interface BodyFieldProps {
   onChange: (part: Partial<PublishDraft>) => void;
 }
 
-/** The formats that the editor offers. A draft stores each of them as text or base64. */
+/**
+ * The payload formats that the editor offers. Whichever is chosen, the draft stores the body as either text or base64.
+ */
 const FORMS = ['json', 'text', 'base64', 'file'] as const;
 
 /**

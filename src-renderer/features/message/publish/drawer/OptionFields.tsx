@@ -24,7 +24,10 @@ const ROLLUPS = [
   { id: 'all', label: 'Replace all messages in the stream' },
 ] as const;
 
-/** Conditions that the server checks before it stores the message, and options for storing it. */
+/**
+ * The fields for a message's JetStream publish options: conditions that the server checks before it stores the message,
+ * and options for how it is stored.
+ */
 export function OptionFields({ options, problems, onChange }: OptionFieldsProps) {
   const used = Object.entries(options).filter(([name, value]) => value !== NO_OPTIONS[name as keyof PublishOptions]);
   const [isOpen, setOpen] = useState(used.length > 0);

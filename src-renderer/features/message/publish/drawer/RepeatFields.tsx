@@ -10,7 +10,7 @@ interface RepeatFieldsProps {
   onChange: (part: { count?: string; rate?: string }) => void;
 }
 
-/** How many messages to publish, and how fast. */
+/** The inputs for how many messages to publish, and at what rate. */
 export function RepeatFields({ times, rate, problem, onChange }: RepeatFieldsProps) {
   return (
     <>

@@ -16,7 +16,7 @@ interface SubjectFieldProps {
   draft: PublishDraft;
   problems: readonly PublishProblem[];
   onChange: (part: Partial<PublishDraft>) => void;
-  /** Hides the publish mode, because the message must go to a stream. */
+  /** Set if the message must be published with JetStream. Hides the choice between JetStream, Core and Request. */
   isAckWanted?: boolean;
 }
 

@@ -14,7 +14,8 @@ import styles from './LectureCard.module.css';
  * The card that the audience sees beside the topology view. It shows the topic of the lecture's current scene, its
  * question, and the answer.
  *
- * @param props.hasFigures `false` while the scene's figures are shown in place of the topology view
+ * @param props.hasFigures whether the card includes the scene's figures. It leaves them out while they are already
+ * shown in place of the topology view.
  */
 export function LectureCard({ hasFigures }: { hasFigures: boolean }) {
   const run = useTopic('lecture.run', null);

@@ -3,7 +3,7 @@ import type { Classroom } from '#features/teaching/model/lecture/classroom.ts';
 import { counted } from '#renderer/ui/figures.ts';
 import styles from './ClassCode.module.css';
 
-/** The QR code, and the address and code to type, with which a learner opens the class page. */
+/** Shows learners how to open the class page: by scanning a QR code, or by typing an address and a class code. */
 export function ClassCode({ room: { url, code, learners } }: { room: Classroom }) {
   return (
     <div className={styles.code}>

@@ -8,7 +8,7 @@ import { Dialog } from '#renderer/ui/Dialog.tsx';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
 import { Select } from '#renderer/ui/Select.tsx';
 
-/** Asks on which network learners can reach the page. */
+/** The dialog that shares the class page with the learners. The speaker chooses the network on which it is served. */
 export function ShareDialog({ onClose }: { onClose: () => void }) {
   const host = useHost();
   const open = useCall('class.open');

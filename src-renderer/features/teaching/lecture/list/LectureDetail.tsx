@@ -22,7 +22,7 @@ import { copyOf, idIn } from './lecture-text.ts';
 import styles from './LecturesScreen.module.css';
 import { SceneTable } from './SceneTable.tsx';
 
-/** How often a trial run of a lecture plays each scene. Two rounds show how much the times vary. */
+/** How many times a trial run of a lecture plays each scene. Playing it twice shows how much its duration varies. */
 const ROUNDS = 2;
 
 interface LectureDetailProps {

@@ -18,8 +18,7 @@ interface SceneTableProps {
 /** Lists a lecture's scenes with their planned time, and how long their actions in the lab take on this machine. */
 export function SceneTable({ lecture, run, trial }: SceneTableProps) {
   const at = run?.id === lecture.id ? run.index : null;
-  // While this lecture is running, use the run's scenes, because their measured times are newer than those in the
-  // lecture list.
+  // While this lecture is running, take the scenes from `run`. Their measured times are newer than those in `lecture`.
   const scenes = run?.id === lecture.id ? run.scenes : lecture.scenes;
   return (
     <div className={styles.scroll}>

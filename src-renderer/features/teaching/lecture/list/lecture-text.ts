@@ -40,7 +40,10 @@ export function idIn(text: string): string | undefined {
   return /^id: *['"]?([\w-]+)/m.exec(text)?.[1];
 }
 
-/** A copy of the text with a free id, and a title that marks it as a copy. */
+/**
+ * Returns a lecture's text, ready to be saved as a copy. If its id is in `taken`, a number is appended to both the id
+ * and the title.
+ */
 export function copyOf(text: string, taken: ReadonlySet<string>): string {
   const id = idIn(text) ?? 'my-lecture';
   if (!taken.has(id)) return text;

@@ -10,7 +10,10 @@ import { Menu } from '#renderer/ui/Menu.tsx';
 import { saveText } from '#renderer/ui/save-text.ts';
 import { LESSONS } from '../lesson-path.ts';
 
-/** Actions on a lesson file: save it, or remove one that the learner has added. */
+/**
+ * The menu for a lesson's file. The user can save a copy of the file, and remove a lesson that they have added
+ * themselves.
+ */
 export function LessonFileMenu({ lesson }: { lesson: LessonSummary }) {
   const host = useHost();
   const save = async () => {

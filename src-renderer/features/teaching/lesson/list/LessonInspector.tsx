@@ -20,12 +20,15 @@ import styles from './LessonInspector.module.css';
 import { LessonSketch } from './LessonSketch.tsx';
 
 interface LessonInspectorProps {
-  /** `null` if the lesson in the address does not exist. */
+  /** The selected lesson; `null` if the URL names a lesson that does not exist. */
   lesson: LessonSummary | null;
   onClose: () => void;
 }
 
-/** A lesson before it starts: its goal, what the learner will see, what it changes, and the start button. */
+/**
+ * The side panel that introduces a lesson: its goal, what the learner will see, what the lesson changes in the lab, and
+ * the start button.
+ */
 export function LessonInspector({ lesson, onClose }: LessonInspectorProps) {
   if (!lesson)
     return (

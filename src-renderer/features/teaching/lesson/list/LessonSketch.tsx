@@ -13,8 +13,8 @@ const POSITIONS = [
 ];
 
 /**
- * Draws the nodes that a lesson uses, and names the faults that it causes. This is only a sketch, because the real
- * leader is not known before the lesson starts.
+ * Draws the nodes that a lesson uses, and names the faults that the lesson injects. The drawing is only an
+ * illustration: which node will be the leader is not known before the lesson starts.
  */
 export function LessonSketch({ lesson }: { lesson: LessonSummary }) {
   const nodes = lesson.nodes === 1 ? POSITIONS.slice(0, 1) : POSITIONS;

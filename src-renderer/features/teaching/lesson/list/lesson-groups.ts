@@ -23,7 +23,7 @@ export function groupLessons(lessons: readonly LessonSummary[], filter: string):
     const group = groups.get(key) ?? {
       key,
       number: isOwn || lesson.chapter.title === '' ? null : lesson.chapter.number,
-      // A file that cannot be read names no chapter, so it gets a group of its own.
+      // A lesson whose file cannot be parsed has no chapter title, so such lessons get a group of their own.
       title: isOwn ? 'Your lessons' : lesson.chapter.title || 'Files with problems',
       lessons: [],
     };
@@ -33,7 +33,10 @@ export function groupLessons(lessons: readonly LessonSummary[], filter: string):
   return [...groups.values()].toSorted((a, b) => Number(a.number === null) - Number(b.number === null));
 }
 
-/** The lesson to suggest: the one started last, else the first that is not done, else the first. */
+/**
+ * Returns the lesson to suggest. That is the most recently started one, or else the first that is not completed, or
+ * else the very first.
+ */
 export function suggested(lessons: readonly LessonSummary[]): LessonSummary | null {
   const usable = lessons.filter(({ problems }) => problems.length === 0);
   const started = usable
@@ -52,7 +55,10 @@ export function lessonAfter(id: string, lessons: readonly LessonSummary[]): Less
   return at === -1 ? undefined : course[at + 1];
 }
 
-/** Counts the lessons that were completed at least once, and all lessons without problems. */
+/**
+ * Counts the lessons that were completed at least once (`done`), and the total (`of`). Lessons whose files have
+ * problems are not counted.
+ */
 export function doneOf(lessons: readonly LessonSummary[]): { done: number; of: number } {
   const usable = lessons.filter(({ problems }) => problems.length === 0);
   return { done: usable.filter(({ progress }) => progress.at === 'done').length, of: usable.length };

@@ -7,7 +7,7 @@ import { putBackSentences } from '../format.ts';
 import { leaveLesson } from '../lesson-actions.ts';
 import styles from './LeaveButton.module.css';
 
-/** The button that leaves the lesson. It first says what Jetlab will restore in the lab. */
+/** The button that leaves the lesson. It first opens a popover that says what Jetlab will restore in the lab. */
 export function LeaveButton({ run }: { run: LessonRun }) {
   const [isOpen, setOpen] = useState(false);
   const tools = useActionTools();

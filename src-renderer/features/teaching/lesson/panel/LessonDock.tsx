@@ -7,7 +7,7 @@ import { toast } from '#renderer/ui/toasts.ts';
 
 const LessonPanel = lazyPart(async () => (await import('./LessonPanel.tsx')).LessonPanel);
 
-/** The column next to every screen while a lesson is open. */
+/** Shows the lesson panel as a column beside the current screen while a lesson is open. */
 export function LessonDock() {
   const run = useTopic('lesson.run', null);
   useEnd(run);
@@ -20,7 +20,10 @@ export function LessonDock() {
   );
 }
 
-/** When the user has left a lesson, says that the lab is restored, and moves the focus from the panel to the screen. */
+/**
+ * When a lesson closes, moves the focus from the vanished panel to the screen's title. If the lesson was not finished,
+ * also tells the user that the lab is restored, and where they can continue.
+ */
 function useEnd(run: LessonRun | null | undefined): void {
   const last = useRef<LessonRun | null>(null);
   useEffect(() => {

@@ -117,12 +117,15 @@ function FoldButton() {
   );
 }
 
-/** Below this width an inspector covers the screen next to the panel. Same value as in Inspector.module.css. */
+/**
+ * The window width in px below which the lesson panel and an inspector together would cover the screen between them.
+ * Same value as in Inspector.module.css.
+ */
 const MIN_WIDTH_FOR_BOTH = 1640;
 
 /**
- * In a narrow window, closes the inspector when the lesson panel opens, and reopens it when the panel closes. Otherwise
- * the two would leave no room for the screen.
+ * In a narrow window, closes the inspector when the lesson panel opens, and reopens it when the panel closes. With both
+ * open, there would be no room for the main screen.
  */
 function useClassroom(isOpen: boolean): void {
   useRootMark('data-narrowed', isOpen);

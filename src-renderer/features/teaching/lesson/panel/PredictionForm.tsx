@@ -17,7 +17,10 @@ interface PredictionFormProps {
   prediction: Prediction;
 }
 
-/** The learner's prediction: a choice, saved at once, or a number. It can change until the measurement. */
+/**
+ * The form in which the learner predicts a result, by choosing an option or typing a number. A chosen option is saved
+ * at once. The learner can change the prediction until the result has been measured.
+ */
 export function PredictionForm({ step, prediction }: PredictionFormProps) {
   const { question, asks, answer, isOpen } = prediction;
   const call = useCall('lesson.answer');

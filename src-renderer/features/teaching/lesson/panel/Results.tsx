@@ -52,7 +52,7 @@ function Verdict({ isRight }: { isRight: boolean | null }) {
   );
 }
 
-/** Live figures of a step. */
+/** Shows the live measurements of a lesson's step. */
 export function StepFigures({ figures }: { figures: LessonStepView['figures'] }) {
   if (figures.length === 0) return null;
   return (

@@ -10,7 +10,10 @@ import { pathOfPoint, resolvedPoint } from '../format.ts';
 /** How long to wait for the element to appear while its screen loads. */
 const TIMEOUT_MS = 5_000;
 
-/** Goes to the screen of the element, opens its drawer if needed, and focuses the element when it appears. */
+/**
+ * Takes the user to the UI element that a lesson highlights. Navigates to the element's screen, opens the Publish
+ * drawer if the element is in it, and focuses the element once it appears.
+ */
 export function goToPoint(point: PointName, places: LessonRun['places']): void {
   const name = resolvedPoint(point, places);
   if (pointOf(point).at.on === 'drawer') publishDrawer.open();
@@ -37,7 +40,10 @@ const FOCUSABLE =
 
 const FIELD = 'input:not([disabled], [type="checkbox"], [type="file"]), textarea:not([disabled])';
 
-/** Focuses the element, the first field in it, or its first focusable child. */
+/**
+ * Focuses the element if it is focusable. Otherwise focuses the first input in it, or else its first focusable
+ * descendant.
+ */
 function focusPoint(element: HTMLElement): void {
   uncover(element);
   element.scrollIntoView({ block: 'nearest', inline: 'nearest' });
