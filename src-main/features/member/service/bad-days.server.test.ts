@@ -357,11 +357,11 @@ steps:
 `;
 
   await lab.call('experiment.start', { text });
-  const { verdict } = await until(
+  const { verdict, steps } = await until(
     'the run has ended',
     () => (status.value.at === 'run' && status.value.run.at === 'ended' ? status.value.run : null),
     { withinMs: 240_000 },
   );
 
-  expect(verdict?.word, verdict?.because).toBe('pass');
+  expect(verdict?.word, [verdict?.because, ...steps.map(({ evidence }) => evidence)].join('\n')).toBe('pass');
 });
