@@ -23,6 +23,7 @@ test.each([
   ['does not name the stream', consumer('stream_id = jetstream_stream.other.id')],
   ['how many of x', consumer('for_each = jetstream_stream.x', 'stream_id = each.value.id')],
   ['how many of x', resource('kafka_topic', 'for_each = [for t in ["a"] : t if var.on]', 'name = each.key')],
+  ['more than 1000 instances', resource('kafka_topic', 'count = 1001', 'name = "t${count.index}"')],
   ['no copy', consumer('count = 0')],
   ['ttl', resource('jetstream_kv_bucket', 'name = "k"', 'ttl = "1h"')],
   ['description', consumer('description = format("%02d", 1)')],

@@ -50,6 +50,8 @@ export const importTerraform: ImportFormat = (source) => {
     if (each instanceof Open || count instanceof Open)
       found.remarks.push(assumed(`Jetlab cannot work out how many of ${label} there are. The design has one.`, line));
     const copies = copiesOf(block);
+    if (copies.length === MAX_COPIES && copiesOf(block, MAX_COPIES + 1).length > MAX_COPIES)
+      found.remarks.push(leftOut(`${label} has more than ${MAX_COPIES} instances. Jetlab left out the rest.`, line));
     if (copies.length === 0) found.leftOut(`${type} ${label}`, line, 'Its count or for_each gives no copy.');
     for (const own of copies) {
       const values = block.attributes(own);
@@ -163,16 +165,16 @@ function exchangeTypes(resources: readonly HclBlock[]): Map<unknown, string | un
 }
 
 /**
- * Returns one entry for each instance that a block's `count` or `for_each` creates. The entry holds the instance's
+ * Returns one entry for each instance that a block's `count` or `for_each` creates, up to `max`. The entry holds the instance's
  * `count` or `each` variable.
  */
-function copiesOf(block: HclBlock): HclObject[] {
+function copiesOf(block: HclBlock, max = MAX_COPIES): HclObject[] {
   const { for_each: each, count } = block.attributes();
   if (typeof count === 'number')
-    return Array.from({ length: Math.min(count, MAX_COPIES) }, (_, index) => ({ count: { index } }));
+    return Array.from({ length: Math.min(count, max) }, (_, index) => ({ count: { index } }));
   if (each === undefined || each === null || typeof each !== 'object' || each instanceof Open) return [{}];
   const entries = Array.isArray(each) ? each.map((value) => [value, value] as const) : Object.entries(each);
-  return entries.slice(0, MAX_COPIES).map(([key, value]) => ({ each: { key, value } }));
+  return entries.slice(0, max).map(([key, value]) => ({ each: { key, value } }));
 }
 
 type OnWildcard = (subject: string, written: string) => void;
