@@ -22,7 +22,8 @@ test('a user asks why a consumer gets nothing, resumes it, asks why a message is
   const dialog = page.getByRole('dialog', { name: /^Diagnosis of \w+\/billing$/ });
   await expect(dialog).toContainText('Somebody paused the consumer until');
   await expect(dialog).toContainText(/Read at \d\d:\d\d:\d\d/);
-  await expect(dialog.getByRole('region', { name: 'nats command' })).toContainText(
+  // The second command is for the stream, which is full.
+  await expect(dialog.getByRole('region', { name: 'nats command' }).first()).toContainText(
     `nats consumer resume JOBS billing --force --no-context --server 'nats://127.0.0.1:${lab.firstPort},`,
   );
   await meetsAA(page, 'diagnosis');
