@@ -187,7 +187,8 @@ export function checkComparisons(value: unknown, path: PropertyKey[]): Wrong[] {
   );
 }
 
-const BREAKS = /^(node\.(kill|stop|pause|restart|wipe)|isolate|delay|rolling-restart|experiment\.run)$/;
+const BREAKS =
+  /^(node\.(kill|stop|pause|restart|wipe|add|evacuate|remove|replace)|isolate|delay|rolling-restart|experiment\.run)$/;
 
 /**
  * Reports a problem if the lesson's actions break nodes or links, but `changes.cluster` is not set. The learner sees
