@@ -53,7 +53,7 @@ test('reports a line that is too long or not UTF-8, and reads the other lines', 
   expect(lines).toEqual([
     { line: 1, text: 'first' },
     { line: 2, problem: expect.stringContaining('not UTF-8') as string },
-    { line: 3, problem: 'The line is too long for a message.' },
+    { line: 3, problem: 'The line is longer than 16 MiB.' },
     { line: 4, text: 'last' },
   ]);
 });

@@ -32,7 +32,7 @@ export async function* readLines(path: string, signal: AbortSignal): AsyncGenera
   };
   const take = (): FileLine[] => {
     line++;
-    const read = size > LONGEST_LINE ? { problem: 'The line is too long for a message.' } : textOf(waiting);
+    const read = size > LONGEST_LINE ? { problem: 'The line is longer than 16 MiB.' } : textOf(waiting);
     waiting = [];
     size = 0;
     return 'text' in read && read.text === '' ? [] : [{ line, ...read }];

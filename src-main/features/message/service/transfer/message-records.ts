@@ -70,7 +70,7 @@ class Objects {
     open.depth += depthOf(text);
     if (open.text.length > LONGEST) {
       this.#open = null;
-      return [{ line: open.line, problem: 'The object is too long for a message.' }];
+      return [{ line: open.line, problem: 'The object is longer than 16 MiB.' }];
     }
     if (open.depth > 0) return [];
     const { whole, rest } = split(open.text);
