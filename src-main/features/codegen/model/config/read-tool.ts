@@ -118,7 +118,10 @@ function consumerOf(read: Values, names: readonly string[], problems: string[]):
   };
 }
 
-/** Converts values with a tool's field names to wire format, and fills in the tool's default values. */
+/**
+ * Converts a configuration from the field names of another tool, such as NACK or Terraform, to those of the JetStream
+ * API. Fills in that tool's default values.
+ */
 export function readTool(values: Values, fields: ToolFields): ToolConfig {
   const config: Values = {};
   const defaults: string[] = [];

@@ -37,7 +37,7 @@ export function offer(canvas: Canvas, label: string, effect: string, draft: () =
   };
 }
 
-/** The outcome with a single offer. */
+/** Creates the outcome of a gesture that has only one possible edit, so that the user need not choose. */
 export function only(canvas: Canvas, label: string, effect: string, draft: () => Draft): Outcome {
   return { offers: [offer(canvas, label, effect, draft)] };
 }

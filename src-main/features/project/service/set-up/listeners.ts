@@ -12,8 +12,8 @@ import { memoryLoss } from './memory-loss.ts';
 import { plainChange } from './set-up-run.ts';
 
 /**
- * Opens and closes the listeners as the project says. A listener that the project has never named keeps the user's
- * choice.
+ * Opens and closes the lab's WebSocket, MQTT and network listeners as the project says. If the project has never named
+ * a listener, it stays open or closed as the user has set it.
  */
 export async function setUpListeners(context: SetUpContext): Promise<void> {
   const { project, record } = context;

@@ -37,7 +37,7 @@ export class OpenLecture {
   readonly #borrowed: BorrowedLab;
   readonly #values = new Map<string, Value>();
   readonly #timer: NodeJS.Timeout;
-  /** Aborted only when the lab stops. When the lecture ends in any other way, Jetlab first restores the lab. */
+  /** Cancels the restoring of the lab, and stops the updates of the view. It is aborted only when the lab stops. */
   readonly #over = new AbortController();
   #left = new AbortController();
   #player: ScenePlayer | null = null;
