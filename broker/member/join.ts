@@ -9,6 +9,8 @@ import { describeHolder, isPortFree } from '../ports/index.ts';
 import { type ChangeRun } from './change-run.ts';
 
 const JOIN_MS = 60_000;
+/** How long the meta leader may take to list a new node, before that node is restarted. It usually takes under 4 s. */
+const STUCK_MS = 15_000;
 
 /**
  * Starts the node that a change adds to the cluster, and resolves when the meta leader can place replicas on that node.
@@ -22,10 +24,16 @@ export async function join(run: ChangeRun, node: NodeName): Promise<string> {
 
   const hasJoined = ({ meta, connected }: Survey): boolean =>
     connected.includes(node) && (meta.leader === node || meta.current.includes(node));
-  const survey = await run.watch(hasJoined, JOIN_MS);
+  const { meta, connected } = await run.watch(hasJoined, STUCK_MS);
+  // On a busy machine, a new node of nats-server 2.10 sometimes has all its routes, but the meta leader never hears
+  // from it. A restart of the node ends this; a new meta leader does not. The node has no replicas yet.
+  const isStuck = connected.includes(node) && meta.leader !== null && !meta.members.includes(node);
+  if (isStuck) await cluster.restartNode(node, run.options.by);
+  const survey = await run.watch(hasJoined, JOIN_MS - STUCK_MS);
   if (hasJoined(survey)) {
     await run.placingLeader();
-    return `The meta group has ${survey.meta.members.join(', ')}.`;
+    const restart = isStuck ? ` Jetlab restarted ${node}, because the meta leader did not hear from it.` : '';
+    return `The meta group has ${survey.meta.members.join(', ')}.${restart}`;
   }
   throw run.failure(
     `${node} has not joined the meta group within ${JOIN_MS / 1_000} s`,
