@@ -2,6 +2,7 @@ import { spawn, type ChildProcess } from 'node:child_process';
 import { mkdtemp, rm, writeFile } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { PortBlock } from '#domain/lab/port-block.ts';
 
 /** The baseline: three nats-servers as a plain script starts them, with direct routes and direct client ports. */
 export interface BareCluster extends AsyncDisposable {
@@ -11,22 +12,23 @@ export interface BareCluster extends AsyncDisposable {
 }
 
 /**
- * Starts three servers in a fresh folder. Their client ports begin at `base`, route ports at `base + 10`, and monitor
- * ports at `base + 20`. They have the lab's limits and ping settings, so only the lab's links make a difference.
+ * Starts a server for each node of the block, in a fresh folder. They use only the block's ports, because a lab may run
+ * on the next block. They have the lab's limits and ping settings, so only the lab's links make a difference.
  */
-export async function startBareCluster(program: string, base: number): Promise<BareCluster> {
+export async function startBareCluster(program: string, block: PortBlock): Promise<BareCluster> {
   const dir = await mkdtemp(join(tmpdir(), 'jetlab-bare-'));
-  const routes = [0, 1, 2].map((i) => `"nats-route://127.0.0.1:${base + 10 + i}"`).join(', ');
+  const nodes = Object.entries(block.nodes);
+  const routes = nodes.map(([, { route }]) => `"nats-route://127.0.0.1:${route}"`).join(', ');
   const configs = await Promise.all(
-    [0, 1, 2].map(async (i) => {
-      const path = join(dir, `n${i + 1}.conf`);
+    nodes.map(async ([name, ports]) => {
+      const path = join(dir, `${name}.conf`);
       await writeFile(
         path,
-        `server_name: n${i + 1}
-listen: "127.0.0.1:${base + i}"
-http: "127.0.0.1:${base + 20 + i}"
-jetstream { store_dir: ${JSON.stringify(join(dir, `n${i + 1}`))}, max_mem: 256MB, max_file: 4GB }
-cluster { name: bare, listen: "127.0.0.1:${base + 10 + i}", pool_size: -1, ping_interval: "1s", ping_max: 2, routes: [${routes}] }
+        `server_name: ${name}
+listen: "127.0.0.1:${ports.client}"
+http: "127.0.0.1:${ports.monitor}"
+jetstream { store_dir: ${JSON.stringify(join(dir, name))}, max_mem: 256MB, max_file: 4GB }
+cluster { name: bare, listen: "127.0.0.1:${ports.route}", pool_size: -1, ping_interval: "1s", ping_max: 2, routes: [${routes}] }
 `,
       );
       return path;
@@ -36,7 +38,7 @@ cluster { name: bare, listen: "127.0.0.1:${base + 10 + i}", pool_size: -1, ping_
   const servers = configs.map((path) => spawn(program, ['-c', path], { stdio: 'ignore' }));
   return {
     spawnedAt,
-    urls: [0, 1, 2].map((i) => `nats://127.0.0.1:${base + i}`),
+    urls: nodes.map(([, { client }]) => `nats://127.0.0.1:${client}`),
     async [Symbol.asyncDispose]() {
       await Promise.all(servers.map(ended));
       await rm(dir, { recursive: true, force: true });

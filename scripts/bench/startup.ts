@@ -30,7 +30,7 @@ export async function startup({ rounds }: { rounds: number }): Promise<object> {
  */
 export async function bareRound(program: string): Promise<number> {
   const block = await findTestBlock(['n1', 'n2', 'n3']);
-  await using cluster = await startBareCluster(program, block.base);
+  await using cluster = await startBareCluster(program, block);
   return await firstReplicatedAck(cluster.urls, cluster.spawnedAt);
 }
 

@@ -64,7 +64,7 @@ function ratioOfMedians(proxied: Round[], direct: Round[]): number {
 
 async function directRound(program: string): Promise<Round> {
   const block = await findTestBlock(['n1', 'n2', 'n3']);
-  await using cluster = await startBareCluster(program, block.base);
+  await using cluster = await startBareCluster(program, block);
   await firstReplicatedAck(cluster.urls, cluster.spawnedAt);
   return await publish(cluster.urls);
 }
