@@ -10,7 +10,8 @@ import { meetsAA } from '../../pages/meets-aa.ts';
 async function underLoad(app: App, lab: Lab): Promise<string> {
   await app.ready();
   const host = await HostSocket.open(lab.url);
-  await host.call('stream.create', { name: 'ORDERS', subjects: ['orders'], num_replicas: 3 });
+  // With direct reads, even a busy machine can check every acked message after a change.
+  await host.call('stream.create', { name: 'ORDERS', subjects: ['orders'], num_replicas: 3, allow_direct: true });
   await host.call('load.start', { stream: 'ORDERS', subjects: ['orders'], rate: 50, size: 128 });
   host.close();
   await expect(app.cluster.load).toContainText('acked msg/s');

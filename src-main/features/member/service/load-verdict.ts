@@ -1,18 +1,18 @@
 import { loadMessageId, type AckRange } from '#broker/load/index.ts';
-import { retry } from '#broker/wait/index.ts';
 import type { LoadVerdict, MemberOperation } from '#domain/member/member-change.ts';
 import type { LoadService } from '#features/load/service/load-service.ts';
 import type { RunStatus } from '#features/load/service/run-record.ts';
 import { readRange } from '#features/message/service/transfer/read-stream.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
-import { RETRY_MS, retryDuringElection } from '#platform/nats/retry-during-election.ts';
+import { retryDuringElection } from '#platform/nats/retry-during-election.ts';
 
 /** The time limit for reading the load's acked messages back after a change. The newest messages are read first. */
 const READ_MS = 15_000;
-/** How long any failed read is retried. Right after a move, the replica that is being deleted can still answer. */
-const SETTLING = { timeoutMs: 5_000, everyMs: RETRY_MS };
-/** The size of the parts in which the stream is read. */
-const PART = { messages: 5_000, bytes: 16 * 1024 ** 2 };
+/**
+ * The size of the parts in which the stream is read. Only whole parts count. They are small, because a busy machine
+ * reads only a few hundred messages a second from a stream without `allow_direct`.
+ */
+const PART = { messages: 1_000, bytes: 16 * 1024 ** 2 };
 
 /** Judges how the load fared during a change that has ended; `null` if no load ran during the change. */
 export type JudgeLoad = (operation: MemberOperation) => Promise<LoadVerdict | null>;
@@ -40,14 +40,8 @@ export function watchLoad(load: LoadService, account: AccountSession): JudgeLoad
         group.account === null && group.kind === 'stream' && group.stream === stream && group.outcome === 'lost',
     );
     const total = acks?.total ?? run.figures.acked;
-    const count = (ranges: AckRange[]) => countMissing(account, run, ranges, { firstBefore, isEmptied });
     const counts =
-      acks &&
-      (await retry(
-        () => count(acks.ranges),
-        () => true,
-        SETTLING,
-      ).catch(() => null));
+      acks && (await countMissing(account, run, acks.ranges, { firstBefore, isEmptied }).catch(() => null));
     const latest = load.status;
     const { gaps } = latest.at !== 'idle' && latest.runId === run.runId ? latest : run;
     // Count a gap with its full length, as the timeline does, even if it began before the change because a node died.
