@@ -14,7 +14,8 @@ describe('a lab whose members change', () => {
   beforeAll(async () => {
     lab = await TestCore.ready({ elections: 'quick' });
     on = onLab(lab);
-    await on.addStream('ORDERS', { num_replicas: 3 });
+    // With direct reads, even a busy machine can check every acked message after a change.
+    await on.addStream('ORDERS', { num_replicas: 3, allow_direct: true });
     await on.addStream('ONE', pinnedTo('n1'));
   });
   afterAll(() => lab[Symbol.asyncDispose]());

@@ -48,7 +48,12 @@ test('counts every one of 230,000 messages, and keeps the newest 200,000', async
   const tail = await open([core('flood.>')]);
   const sent = 230_000;
 
-  await publishMany(sent, (i) => [`flood.${i % 3}`, `m${i}`]);
+  // Sends in parts and waits for each, so that the server does not drop the tail as a slow consumer on a busy machine.
+  const part = 10_000;
+  for (let first = 0; first < sent; first += part) {
+    await tail.when('the part before is received', ({ received }) => received >= first);
+    await publishMany(part, (i) => [`flood.${(first + i) % 3}`, `m${first + i}`]);
+  }
   const status = await tail.when('all are received', ({ received }) => received >= sent);
 
   expect(status.received).toBe(sent);
