@@ -79,7 +79,7 @@ export function consumerColumns(options: {
       width: '92px',
       isNumber: true,
       compare: byText((row) => row.figures.ack_floor.last_active ?? ''),
-      cell: (row) => lastAckAge(row, options.now),
+      cell: (row) => (row.untold ? '–' : lastAckAge(row, options.now)),
     },
   ];
   return columns.filter((column) => column !== false);
