@@ -54,6 +54,20 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
     },
   },
   {
+    // A replica without a leader can still answer for the stream, with the figures of its own copy.
+    code: 'stream.no-leader',
+    judge({ who, stream: { cluster }, members }) {
+      if (cluster.leader !== null || cluster.replicas.length === 0) return null;
+      return {
+        severity: 'critical',
+        cause: `${who} has no leader.`,
+        evidence: [{ label: 'cluster.leader', value: 'none' }],
+        effect: 'Without a leader it takes no messages. The figures are those of one replica.',
+        ways: reviveAll(members),
+      };
+    },
+  },
+  {
     code: 'stream.replica-down',
     judge({ who, members }) {
       const down = members.filter(isAway);

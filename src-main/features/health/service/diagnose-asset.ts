@@ -153,7 +153,11 @@ async function onStream({ target, past, checksAbout, watchMs = WATCH_MS }: Exami
     // The health check about limits reports a finding only after some seconds. Once it does, its finding replaces
     // `stream.full`.
     const isLimitChecked = found.some(({ code }) => code === streamLimits.code);
-    const findings = causes.findings.filter(({ code }) => !isLimitChecked || code !== streamFull.code);
+    // The same holds for the health checks about a lost quorum or leader.
+    const isLeaderChecked = found.some(({ code }) => code === 'JETSTREAM_008' || code === 'JETLAB_LEADER');
+    const findings = causes.findings.filter(
+      ({ code }) => !(isLimitChecked && code === streamFull.code) && !(isLeaderChecked && code === 'stream.no-leader'),
+    );
     return verdict(asset, { ...causes, findings }, others);
   }
   const { error } = looked;

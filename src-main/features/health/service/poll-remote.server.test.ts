@@ -98,3 +98,22 @@ test('a frozen server is named as a silent replica, and no election is promised 
   expect(finding.cause).toBe('ORDERS has no contact with its replica on c.');
   expect(JSON.stringify([findings, next])).not.toMatch(/elect one|have elected/);
 });
+
+test('a stream whose last replica answers without a leader has a cause', async () => {
+  await using cluster = await startConfiguredCluster(['a', 'b', 'c'], { cluster: 'shop' });
+  const login = { user: 'app', pass: 'app' };
+  const first = await jetstreamManager(await cluster.servers[0].connect(login), { checkAPI: false });
+  const made = await until('the stream', () => first.streams.add({ name: 'TWO', subjects: ['two'], num_replicas: 2 }));
+  const [dead, living] = made.cluster?.leader === 'a' ? [0, 1] : [made.cluster?.leader === 'b' ? 1 : 2, 0];
+  const server = cluster.servers[living]!;
+  const manager = await jetstreamManager(await server.connect(login), { checkAPI: false });
+  cluster.servers[dead]?.signal('SIGKILL');
+  await until('an answer without a leader', async () => !(await manager.streams.info('TWO')).cluster?.leader);
+  await using lab = await openWith({ app: { url: `127.0.0.1:${server.clientPort}`, user: 'app', password: 'app' } });
+
+  const { findings } = await lab.core
+    .hostFor('cli', 'context/app')
+    .call('doctor.thing', { kind: 'stream', stream: 'TWO', watchMs: 300 });
+
+  expect(findings[0]).toMatchObject({ severity: 'critical', cause: expect.stringContaining('TWO') });
+});
