@@ -35,7 +35,9 @@ export function copyFacts(account: Servers, copy: StreamDetail): Promise<CopyFac
         return { ...own, ...(await compared(account, copy, from, own)) };
       } catch (error) {
         if (isJetlabError(error, 'stream-not-found')) return { ...unread, origin: { at: 'missing' } };
-        const errorText = toErrorData(error, 'doctor').message.replace(/\.$/, '');
+        const errorText = isJetlabError(error, 'no-leader')
+          ? 'no server answers: it has no leader, does not exist, or its account does not export STREAM.INFO'
+          : toErrorData(error, 'doctor').message.replace(/\.$/, '');
         return { ...unread, origin: { at: 'unknown', because: `the origin does not tell its state (${errorText})` } };
       }
     }),
