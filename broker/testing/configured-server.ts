@@ -12,10 +12,10 @@ export class ConfiguredServer implements AsyncDisposable {
   readonly clientPort: number;
   readonly monitorPort: number;
   /**
-   * Pauses the process (`SIGSTOP`), resumes it (`SIGCONT`), or stops it gracefully (`SIGTERM`). The server announces a
-   * graceful stop to the other servers.
+   * Pauses the process (`SIGSTOP`), resumes it (`SIGCONT`), kills it (`SIGKILL`), or stops it gracefully (`SIGTERM`).
+   * The server announces a graceful stop to the other servers.
    */
-  readonly signal: (signal: 'SIGSTOP' | 'SIGCONT' | 'SIGTERM') => void;
+  readonly signal: (signal: 'SIGSTOP' | 'SIGCONT' | 'SIGKILL' | 'SIGTERM') => void;
   /** The server's log so far. */
   readonly log: () => string;
   readonly #stop: () => Promise<void>;
