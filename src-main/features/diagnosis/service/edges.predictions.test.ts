@@ -16,6 +16,9 @@ test('where an edge and its centre both take a subject, it is stored if one of t
   await atShop.streams.add({ name: 'SALES', ...streams });
   const stored = async () => (await atShop.streams.info('SALES')).state.messages;
   await until('the edge hears the centre', async () => (centre.publish('orders.first'), (await stored()) > 0));
+  // Earlier messages may still be on their way. They arrive in order, so the count is final once this one is stored.
+  centre.publish('orders.last');
+  await until('the last message', () => atShop.streams.getMessage('SALES', { last_by_subj: 'orders.last' }));
 
   for (let times = 0; times < 6; times += 1) {
     const before = await stored();
