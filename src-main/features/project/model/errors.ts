@@ -43,6 +43,10 @@ const catalogue = {
     message: `${d.stream} should have ${d.replicas} replicas, but is still only on ${d.node}. It may refuse messages.`,
     help: `Start the nodes that are down, if any. Otherwise \`jetlab restart ${d.node}\` lets the server finish the change.`,
   }),
+  'set-up-no-leader': (d: { stream: string }) => ({
+    message: `${d.stream} has had no leader since its replicas were changed, so Jetlab could not check them.`,
+    help: `\`jetlab why ${d.stream}\` looks for the cause.`,
+  }),
   'set-up-stopped': (d: { reason: string }) => ({
     message: `The set-up stopped with only a part of its changes made: ${d.reason.replace(/\.$/, '')}.`,
     help: '`jetlab design history` shows which. Repeat `jetlab up` to go on.',

@@ -2,11 +2,11 @@ import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { DEFAULT_SIZE, formatShape, isChanged } from '#domain/lab/lab-shape.ts';
 import { DEFAULT_VERSIONS } from '#domain/lab/server-version.ts';
-import { idOf } from '#features/config/model/asset-change.ts';
 import { describeResized } from '#features/lab-state/model/resized.ts';
 import { readText } from '../read-file.ts';
 import type { SetUpContext } from './context.ts';
 import { memoryLoss } from './memory-loss.ts';
+import { projectStreams } from './project-streams.ts';
 import { plainChange } from './set-up-run.ts';
 
 /** Resizes the lab to the nodes and sites that the project asks for. The earlier lab is kept as a saved state. */
@@ -30,15 +30,8 @@ export async function setUpShape(context: SetUpContext): Promise<void> {
  * the set-up would then lower it again. That triggers a bug in nats-server 2.15.1: a stream that was restored and then
  * scaled down stalls at its next scale-up.
  */
-function streamsWithReplicas({ project, record }: SetUpContext): string[] {
-  const prefix = idOf({ kind: 'stream', name: '' });
-  return [
-    ...Object.entries(record.design).flatMap(([id, fields]) =>
-      id.startsWith(prefix) && fields.includes('num_replicas') ? id.slice(prefix.length) : [],
-    ),
-    ...project.buckets.flatMap(({ bucket, replicas }) => (replicas === undefined ? [] : `KV_${bucket}`)),
-    ...project.objectStores.flatMap(({ bucket, replicas }) => (replicas === undefined ? [] : `OBJ_${bucket}`)),
-  ];
+function streamsWithReplicas(context: SetUpContext): string[] {
+  return projectStreams(context).flatMap(({ stream, setsReplicas }) => (setsReplicas ? stream : []));
 }
 
 /**

@@ -1,8 +1,7 @@
 import { pollUntil } from '#broker/wait/index.ts';
-import { idOf } from '#features/config/model/asset-change.ts';
 import { projectError } from '../../model/errors.ts';
-import { nameIn } from '../request/request-files.ts';
 import { LEADERS_WAIT, type SetUpContext } from './context.ts';
+import { projectStreams } from './project-streams.ts';
 
 /**
  * Records a failure for each stream of the project that runs with one replica although it is configured with more.
@@ -11,23 +10,17 @@ import { LEADERS_WAIT, type SetUpContext } from './context.ts';
  * restarts.
  */
 export async function checkReplicas(context: SetUpContext): Promise<void> {
-  const { project, run, record } = context;
+  const { run } = context;
   if (run.mode === 'preview') return;
-  const prefix = idOf({ kind: 'stream', name: '' });
-  const design = { file: nameIn(project.folder, project.design ?? project.file), line: null };
-  const sources = new Map<string, Parameters<typeof run.fail>[0]>([
-    ...project.buckets.map(({ bucket }, at) => [`KV_${bucket}`, project.sourceOf('buckets', at)] as const),
-    ...project.objectStores.map(({ bucket }, at) => [`OBJ_${bucket}`, project.sourceOf('objectStores', at)] as const),
-  ]);
-  for (const id of Object.keys(record.design)) if (id.startsWith(prefix)) sources.set(id.slice(prefix.length), design);
   await Promise.all(
-    Array.from(sources, async ([stream, source]) => {
+    projectStreams(context).map(async ({ stream, source }) => {
       // Right after its replica count has changed, a stream can briefly have no leader, so that its state is `unknown`.
       // Keep polling such a stream, because it may still turn out to lack its replicas.
       const isDecided = (found: Replication): boolean =>
         found.at === 'replicated' || (found.at === 'unknown' && !isScaled(context, stream));
       const found = await pollUntil(() => readReplication(context, stream), isDecided, LEADERS_WAIT);
       if (found.at === 'alone') run.fail(source, projectError('set-up-not-replicated', { stream, ...found }));
+      else if (!isDecided(found)) run.fail(source, projectError('set-up-no-leader', { stream }));
     }),
   );
 }

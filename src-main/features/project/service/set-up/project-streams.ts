@@ -1,0 +1,36 @@
+import { idOf } from '#features/config/model/asset-change.ts';
+import { nameIn } from '../request/request-files.ts';
+import type { SetUpContext } from './context.ts';
+
+/** A stream that the project's files describe, either directly or as a bucket or an object store. */
+interface ProjectStream {
+  stream: string;
+  source: { file: string; line: number | null };
+  /** Whether the files set its replica count. */
+  setsReplicas: boolean;
+}
+
+/** Lists the streams of the project's design, buckets and object stores. */
+export function projectStreams({ project, record }: SetUpContext): ProjectStream[] {
+  const prefix = idOf({ kind: 'stream', name: '' });
+  const design = { file: nameIn(project.folder, project.design ?? project.file), line: null };
+  return [
+    ...Object.entries(record.design)
+      .filter(([id]) => id.startsWith(prefix))
+      .map(([id, fields]) => ({
+        stream: id.slice(prefix.length),
+        source: design,
+        setsReplicas: fields.includes('num_replicas'),
+      })),
+    ...project.buckets.map(({ bucket, replicas }, at) => ({
+      stream: `KV_${bucket}`,
+      source: project.sourceOf('buckets', at),
+      setsReplicas: replicas !== undefined,
+    })),
+    ...project.objectStores.map(({ bucket, replicas }, at) => ({
+      stream: `OBJ_${bucket}`,
+      source: project.sourceOf('objectStores', at),
+      setsReplicas: replicas !== undefined,
+    })),
+  ];
+}
