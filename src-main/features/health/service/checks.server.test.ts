@@ -265,6 +265,17 @@ test('the limit of consumers counts for each stream, not for the account', () =>
   expect(under(fullest)).toContain('ACCOUNTS_001 the cluster');
 });
 
+test.each([
+  ["JetStream consumer '$G > DATA > second' is not current: consumer not found", 'jetlab why DATA/second'],
+  ["JetStream stream '$G > DATA' is not current: group node unhealthy", 'jetlab why DATA'],
+  ["JetStream stream 'SHOP > CARTS' is not current: group node unhealthy", 'CARTS with a login of the account SHOP'],
+])('a server that reports "%s" leads to the diagnosis of what it names', (reason, expected) => {
+  const { findings } = judged(made, node({ health: { ok: false, reason } }));
+
+  const ways = findings.find(({ code }) => code === 'SERVER_001')?.ways ?? [];
+  expect(ways.map(({ command, text }) => String(command ?? text))).toContainEqual(expect.stringContaining(expected));
+});
+
 test('the command line accepts the command of every remedy', async () => {
   const changes = [...CHANGED.map(([, , change]) => change), node({ openOn: '0.0.0.0' })];
   const reports = [judged(made), judged(broken), ...changes.map((change) => judged(made, change))];

@@ -1,5 +1,9 @@
-import { ofNodes, passes, unreported, type Check } from '../check.ts';
+import { ofNodes, passes, unreported, type Check, type Trouble } from '../check.ts';
 import { LASTING_MS } from '../share.ts';
+import { streamIn, type View } from '../view.ts';
+
+/** The stream or consumer that a server names as the reason for its bad health. */
+const NAMED_ASSET = /JetStream (?:stream|consumer) '(?<account>\S+) > (?<stream>\S+)(?: > (?<consumer>\S+))?'/;
 
 export const serverHealth: Check = {
   code: 'SERVER_001',
@@ -16,7 +20,21 @@ export const serverHealth: Check = {
       cause: `${name} reports that it is not healthy${health.reason ? `: ${health.reason}` : ''}.`,
       evidence: { '/healthz': health.reason ?? 'not ok' },
       effect: 'Its streams and consumers can be behind, and it should not get new clients.',
-      ways: ['If it has just started, wait until it has caught up', ['Look at its log', 'logs', name]],
+      ways: [
+        'If it has just started, wait until it has caught up',
+        ...askAboutNamed(health.reason ?? '', view),
+        ['Look at its log', 'logs', name],
+      ],
     };
   }),
 };
+
+/** Waiting does not help a server whose reason is a consumer that the cluster has refused, so point to its diagnosis. */
+function askAboutNamed(reason: string, view: View): Trouble['ways'] {
+  const { account, stream, consumer } = NAMED_ASSET.exec(reason)?.groups ?? {};
+  if (stream === undefined) return [];
+  const asset = consumer === undefined ? stream : `${stream}/${consumer}`;
+  return streamIn(view, undefined, stream) === undefined
+    ? [`Otherwise ask about ${asset} with a login of the account ${account}`]
+    : [[`Otherwise ask about ${asset}`, 'why', asset]];
+}
