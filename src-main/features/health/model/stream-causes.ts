@@ -264,7 +264,7 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
         cause: hasNone
           ? hasForgotten
             ? `No ${what} has arrived in ${lower(who)} since its server started${leaderStartedAt === null ? '' : ` ${formatUptime(now - leaderStartedAt)} ago`}. It is in memory, so earlier ones would be gone.`
-            : `${who} has no ${what}s, and has used no sequence yet.`
+            : `${who} has no ${what}s. Either none has arrived, or its storage was lost: both leave it at its first sequence.`
           : `The last write to ${lower(who)} was ${config.mirror ? 'stored by its origin ' : ''}${formatUptime(age)} ago.`,
         evidence: toFigures({ 'Last sequence': state.last_seq, ...(isCopy ? {} : { Subjects: subjects }) }),
         effect: 'Readers that have caught up get nothing new.',
