@@ -1,6 +1,8 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { z } from 'zod';
 import type { NodeState } from '#domain/lab/node.ts';
+import { streamGroupId } from '#domain/lab/raft-view.ts';
+import { findStreams } from '#features/target/service/find-streams.ts';
 import type { Target } from '#features/target/service/target.ts';
 import type { Replica } from '../model/replicas.ts';
 
@@ -39,6 +41,12 @@ const Cluster = z.object({
   }),
 });
 
+/** The schema of a stream's info without a leader. Its replica list is then complete. */
+const Leaderless = z.object({
+  config: z.object({ name: z.string() }),
+  cluster: z.object({ leader: z.literal('').optional() }),
+});
+
 /**
  * Returns the replicas that a leader lists in its info.
  *
@@ -67,6 +75,18 @@ export function membersOf(target: Target, group: string): Replica[] {
     const isAway = role === 'offline' || revive !== null;
     return { node, current: !isAway, isDown: isAway, revive, lag: behind ?? 0, silentMs: null };
   });
+}
+
+/**
+ * Returns the members of a stream that does not respond. If the target has not seen them, they come from the list of
+ * streams, which names a stream's servers once all of them are known to be offline. Empty if neither knows them.
+ */
+export async function membersOfSilentStream(target: Target, stream: string): Promise<Replica[]> {
+  const known = membersOf(target, streamGroupId(stream));
+  if (known.length > 0) return known;
+  const listed = await optional(findStreams(target.run.account), null);
+  const entry = listed?.infos.find((info) => Leaderless.safeParse(info).data?.config.name === stream);
+  return replicasOf(target, entry);
 }
 
 /**

@@ -1,5 +1,5 @@
 import { isJetlabError, JetlabError } from '#domain/errors.ts';
-import { consumerGroupId, streamGroupId } from '#domain/lab/raft-view.ts';
+import { consumerGroupId } from '#domain/lab/raft-view.ts';
 import { CONSUMER_OFFLINE, STREAM_OFFLINE } from '#domain/server-codes.ts';
 import { isSlip } from '#domain/subject/near-miss.ts';
 import { listConsumers } from '#features/stream/service/consumer-requests.ts';
@@ -8,7 +8,7 @@ import { isStranded } from '#features/target/service/stranded.ts';
 import { isTransient } from '#platform/nats/retry-during-election.ts';
 import type { SilentCase } from '../model/silence.ts';
 import { recentChanges } from './recent-changes.ts';
-import { membersOf, optional } from './servers.ts';
+import { membersOf, membersOfSilentStream, optional } from './servers.ts';
 import type { Sources } from './sources.ts';
 
 const MAX_NEAR = 3;
@@ -47,7 +47,7 @@ export async function silentCase(
     now: Date.now(),
     ...(isStranded(target, stream) && { isStranded: true }),
     changes: await optional(recentChanges(past, { stream, consumer }), null),
-    replicas: what === 'silent' ? (members.length > 0 ? members : membersOf(target, streamGroupId(stream))) : [],
+    replicas: what === 'silent' ? (members.length > 0 ? members : await membersOfSilentStream(target, stream)) : [],
     nearest: names.filter((name) => typeof name === 'string' && isSlip(name, own)).slice(0, MAX_NEAR) as string[],
   };
 }

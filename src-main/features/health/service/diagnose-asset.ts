@@ -1,7 +1,6 @@
 import { isJetlabError, JetlabError } from '#domain/errors.ts';
 import { labError } from '#domain/lab/errors.ts';
 import type { LogLine, NodeName } from '#domain/lab/node.ts';
-import { streamGroupId } from '#domain/lab/raft-view.ts';
 import { nameOfAsset, type Asset } from '#features/diagnosis/model/asset.ts';
 import type { Finding, Verdict, Remedy } from '#features/diagnosis/model/finding.ts';
 import { command } from '#features/diagnosis/model/format.ts';
@@ -11,7 +10,7 @@ import { streamFull } from '#features/diagnosis/model/stream-full.ts';
 import { WATCH_MS } from '#features/diagnosis/model/watch-time.ts';
 import type { Past } from '#features/diagnosis/service/recent-changes.ts';
 import { keptLines } from '#features/diagnosis/service/refusals.ts';
-import { membersOf } from '#features/diagnosis/service/servers.ts';
+import { membersOfSilentStream } from '#features/diagnosis/service/servers.ts';
 import { hasNoJetStream } from '#features/target/service/find-streams.ts';
 import type { Target } from '#features/target/service/target.ts';
 import type { ItemSource } from '#platform/rpc/serve.ts';
@@ -30,6 +29,11 @@ const SAME_AS: Readonly<Record<string, string>> = {
   JETLAB_STREAM_ORPHANS: 'stream.orphaned',
   JETLAB_CONSUMER_GIVEN_UP: 'consumer.gave-up',
   OPT_SYS_003: 'consumer.full',
+};
+/** Maps the code of a diagnosis rule to the codes of the health checks whose findings replace it. */
+const REPLACED_BY: Readonly<Record<string, readonly string[]>> = {
+  [streamFull.code]: [streamLimits.code],
+  'stream.no-leader': ['JETSTREAM_008', 'JETLAB_LEADER'],
 };
 /** Findings that are true of many healthy streams. They come after the others, and do not count as a cause. */
 const NOTES = new Set(['stream.quiet', 'bucket.history']);
@@ -150,13 +154,9 @@ async function onStream({ target, past, checksAbout, watchMs = WATCH_MS }: Exami
     const others = found
       .filter((item) => !isDuplicate(item))
       .map((item) => ({ ...item, ways: item.ways.filter(isKept) }));
-    // The health check about limits reports a finding only after some seconds. Once it does, its finding replaces
-    // `stream.full`.
-    const isLimitChecked = found.some(({ code }) => code === streamLimits.code);
-    // The same holds for the health checks about a lost quorum or leader.
-    const isLeaderChecked = found.some(({ code }) => code === 'JETSTREAM_008' || code === 'JETLAB_LEADER');
+    // These health checks report a finding only after some seconds. Until then, the diagnosis rule's finding stays.
     const findings = causes.findings.filter(
-      ({ code }) => !(isLimitChecked && code === streamFull.code) && !(isLeaderChecked && code === 'stream.no-leader'),
+      ({ code }) => !found.some((item) => REPLACED_BY[code]?.includes(item.code)),
     );
     return verdict(asset, { ...causes, findings }, others);
   }
@@ -164,7 +164,8 @@ async function onStream({ target, past, checksAbout, watchMs = WATCH_MS }: Exami
   if (!(error instanceof JetlabError) || isJetlabError(error, 'stream-not-found')) throw error;
   // Rethrow an error about permissions or a missing JetStream, because it does not mean that the stream has no leader.
   if (isJetlabError(error, 'not-permitted') || hasNoJetStream(error)) throw error;
-  return verdict(asset, diagnoseSilentStream(who, membersOf(target, streamGroupId(name)), error.message, found), found);
+  const members = await membersOfSilentStream(target, name);
+  return verdict(asset, diagnoseSilentStream(who, members, error.message, found), found);
 }
 
 async function onConnection(

@@ -117,3 +117,30 @@ test('a stream whose last replica answers without a leader has a cause', async (
 
   expect(findings[0]).toMatchObject({ severity: 'critical', cause: expect.stringContaining('TWO') });
 });
+
+test('a stream of one replica and its consumer name their dead server, and promise no election', async () => {
+  await using cluster = await startConfiguredCluster(['a', 'b', 'c'], { cluster: 'shop' });
+  const login = { user: 'app', pass: 'app' };
+  const first = await jetstreamManager(await cluster.servers[0].connect(login), { checkAPI: false });
+  const made = await until('the stream', () => first.streams.add({ name: 'SOLO', subjects: ['solo'] }));
+  await first.consumers.add('SOLO', { durable_name: 'lone', ack_policy: 'explicit' });
+  const dead = ['a', 'b', 'c'].indexOf(made.cluster?.leader ?? '');
+  const server = cluster.servers[(dead + 1) % 3]!;
+  const manager = await jetstreamManager(await server.connect(login), { checkAPI: false });
+  // After SIGINT, the others know at once that the server is offline. After SIGKILL, that takes minutes.
+  cluster.servers[dead]?.signal('SIGINT');
+  await until(
+    'the server is offline',
+    async () => (await manager.streams.list().next())[0]?.cluster?.replicas?.[0]?.offline,
+  );
+  await using lab = await openWith({ app: { url: `127.0.0.1:${server.clientPort}`, user: 'app', password: 'app' } });
+  const host = lab.core.hostFor('cli', 'context/app');
+
+  const consumer = await host.call('doctor.consumer', { stream: 'SOLO', consumer: 'lone' });
+  const stream = await host.call('doctor.thing', { kind: 'stream', stream: 'SOLO', watchMs: 300 });
+
+  for (const { findings } of [consumer, stream]) {
+    expect(findings[0]?.cause).toMatch(new RegExp(`\\b${made.cluster?.leader}\\b.*(only replica|0 of 1)`));
+    expect(JSON.stringify(findings)).not.toContain('election');
+  }
+});
