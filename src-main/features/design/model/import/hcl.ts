@@ -35,12 +35,13 @@ type OnDefault = (variable: HclBlock, value: HclValue) => void;
 
 /**
  * Parses HCL, the language of Terraform, into its blocks. Resolves references to variables with a default, to locals
- * and to attributes of other blocks.
+ * and to attributes of other blocks. `errorAt` is the offset of the first syntax error, or `null`. The parser goes on
+ * after an error, but what it finds there can be wrong or incomplete.
  *
  * @param text the text of one file or of several, because the files of a folder form one module
  * @param onDefault called whenever the default of a variable is used
  */
-export function readHcl(text: string, onDefault: OnDefault): HclBlock[] {
+export function readHcl(text: string, onDefault: OnDefault): { blocks: HclBlock[]; errorAt: number | null } {
   const heredocs = new Map<number, string>();
   // Replace each heredoc with an empty string, padded to keep all offsets and lines, because the parser needs many
   // seconds for a long heredoc.
@@ -48,10 +49,19 @@ export function readHcl(text: string, onDefault: OnDefault): HclBlock[] {
     heredocs.set(at, inner);
     return `""${whole.slice(2).replaceAll(/[^\n]/g, ' ')}`;
   });
-  const body = hclLanguage.parser.parse(plain).topNode.getChild('Body');
-  return body === null ? [] : new Module(plain, body, heredocs, onDefault).blocks;
+  // The parser ends `1e3` after the 1, so it gets as many digits instead. The values are still read from `plain`.
+  const { topNode } = hclLanguage.parser.parse(plain.replaceAll(EXPONENT, (found) => '0'.repeat(found.length)));
+  const body = topNode.getChild('Body');
+  const blocks = body === null ? [] : new Module(plain, body, heredocs, onDefault).blocks;
+  return { blocks, errorAt: firstErrorIn(topNode) };
 }
 
+function firstErrorIn(node: Node): number | null {
+  for (const cursor = node.cursor(); cursor.next();) if (cursor.type.isError) return cursor.from;
+  return null;
+}
+
+const EXPONENT = /(?<=\d)e[+-]?\d+\b/gi;
 const HEREDOC = /<<-?(\w+)\n([^]*?)\n?[ \t]*\1\b/g;
 
 const MAX_STEPS = 200_000;

@@ -34,3 +34,16 @@ test.each([
 ])('the account names %j for %j', (named, text) => {
   expect(gapsOf(STREAMS + text)).toContain(named);
 });
+
+test('a number with an exponent has its value, and what follows it is read', () => {
+  const stream = resource('jetstream_stream', 'name = "A"', 'max_msgs = 1e3', 'description = "1e3"', 'replicas = 3');
+  const text = stream + resource('kafka_topic', 'name = "t"', 'config = { "retention.ms" = 864E+5 }');
+
+  expect(read(text).design.streams).toMatchObject([{ max_msgs: 1000, description: '1e3', num_replicas: 3 }]);
+  expect(read(text).design.subjects).toContainEqual(read(text.replace('864E+5', '86400000')).design.subjects[0]);
+  expect(gapsOf(text)).toBe('');
+});
+
+test.each(['max_age = 3600 4', 'max_age = 60 * (1 + 1 }', 'max_msgs = 1_000'])('names the line of %s', (line) => {
+  expect(gapsOf(resource('jetstream_stream', 'name = "A"', line))).toMatch(/^Assumed, line [34]: .*cannot read/);
+});

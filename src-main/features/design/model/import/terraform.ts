@@ -15,6 +15,8 @@ const RESOURCE = /^\s*(?:resource|module|variable|locals|provider|data)\b[^\n={]
 /** The types of resources that this importer reads. */
 const OF_DESIGNS = /^(?:jetstream_(?:stream|consumer|kv_bucket)|rabbitmq_binding)$|_topic$/;
 const MAX_NAMED = 25;
+const UNREADABLE =
+  'Jetlab cannot read this line or the one before. Values and resources from there on can be wrong or missing.';
 /** The attributes of topics that this importer reads. */
 const OF_TOPICS = new Set(['topic_name', 'name', 'topic_id', 'config', 'for_each', 'count']);
 /**
@@ -31,9 +33,10 @@ const MAX_COPIES = 1_000;
 export const importTerraform: ImportFormat = (source) => {
   if (!RESOURCE.test(source.text) || /^\s*[{[]/.test(source.text)) return null;
   const defaults = new Map<HclBlock, HclValue>();
-  const blocks = readHcl(source.text, (variable, value) => defaults.set(variable, value));
+  const { blocks, errorAt } = readHcl(source.text, (variable, value) => defaults.set(variable, value));
   const resources = blocks.filter((block) => block.type === 'resource' && block.labels.length === 2);
   const found = new Found();
+  if (errorAt !== null) found.remarks.push(assumed(UNREADABLE, source.lineAt(errorAt)));
   const others = new Set<string>();
   const ofTool = new ToolDefaults('the Terraform provider');
   const streams: PlannedStream[] = [];
