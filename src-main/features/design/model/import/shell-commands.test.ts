@@ -54,6 +54,11 @@ const BETWEEN = [
   'true || A=2',
   'if false; then A=2; fi',
   'case x in y) A=2 ;; esac',
+  'case x in y) nats never ;; esac',
+  'false && nats never',
+  'true || nats never',
+  'grep -q dev other.sh && nats never',
+  'echo prod | grep -q dev && cd . && nats never',
   'for A in 2 3; do :; done',
   'for B in 2 3; do A=$B; done',
   'for B in 2 3; do nats $A; A=$B; done',
@@ -111,4 +116,13 @@ test.each([
   'exec >log 2>&1',
 ])('keeps the variable and the command certain after %j', (line) => {
   expect(commandsIn(`A=1\n${line}\nnats "$A"\n`).at(-1)).toMatchObject({ words: ['nats', '1'], isConditional: false });
+});
+
+test.each([
+  'cd /tmp && sleep 1 && nats last',
+  'nats first && nats last',
+  'nats stream info A || nats last',
+  'yes | nats last || true',
+])('takes the last nats command of %j as certain', (line) => {
+  expect(commandsIn(line).find(({ words }) => words.includes('last'))).toMatchObject({ isConditional: false });
 });

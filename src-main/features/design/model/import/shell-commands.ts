@@ -1,6 +1,7 @@
-import { endOfUncertainBlock, endsEarly, forgetChanged, withoutAssignments } from './shell-effects.ts';
+import { endOfUncertainBlock, endsEarly, forgetChanged, mayBeCondition, withoutAssignments } from './shell-effects.ts';
 import { scopeOf, withArguments, withFunctions, type ShellFunction } from './shell-functions.ts';
 import {
+  chainedIn,
   commandsOf,
   quotedCommandsOf,
   scriptLines,
@@ -147,21 +148,29 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
       continue;
     }
     let isAfterTest = false;
-    for (const written of quotedCommandsOf(whole)) {
+    const chained = chainedIn(whole);
+    for (const [at, written] of quotedCommandsOf(whole).entries()) {
       const words = written.flatMap(wordsOf);
       // Compute this before `if` is counted below, because the condition of an `if` always runs.
-      const isConditional = isUncertain() || isAfterTest || mayHaveEnded;
+      let isConditional = isUncertain() || isAfterTest || mayHaveEnded;
       isAfterTest ||= /^(?:\[\[?|test)$/.test(words[0] ?? '');
       for (; KEYWORD.test(words[0] ?? ''); words.shift()) {
         if (words[0] === 'while' || words[0] === 'until') loops.push({ ...UNKNOWN_LOOP, from: commands.length });
         if (words[0] === 'if') conditions += 1;
         mayHaveEnded ||= words[0] === 'exec' && /^[\w./$-]+$/.test(words[1] ?? '');
       }
-      if (words[0] === 'case') conditions += 1;
+      if (words[0] === 'case') {
+        conditions += 1;
+        isConditional = true;
+        // The first branch can begin on the same line, after `case WORD in`.
+        const branch = words.indexOf('in', 2) + 1;
+        if (branch < words.length) words.splice(0, branch);
+      }
       if (words[0] === 'fi' || words[0] === 'esac') conditions = Math.max(0, conditions - 1);
       // Drop the pattern of a `case` branch, such as `prod)`, which precedes the branch's first command.
       if (conditions > 0 && /^[^$(=]*\)$/.test(words[0] ?? '')) words.shift();
       const [first = '', second = '', third = ''] = words;
+      isAfterTest ||= chained[at] === true && mayBeCondition(words);
       forgetChanged(words, variables);
       mayHaveEnded ||= endsEarly(words);
       const assignments = assignmentsIn(words);

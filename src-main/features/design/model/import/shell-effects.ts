@@ -32,6 +32,20 @@ export function endsEarly([name = '', code = '0']: readonly string[]): boolean {
   return (name === 'exit' || name === 'return') && code === '0';
 }
 
+/** Matches a command that only prepares the next one. */
+const PREPARES = /^(?:cd|echo|export|printf|set|sleep)$/;
+/** Matches a tool whose commands are imported, also with a path. */
+const TOOL = /(?:^|\/)(?:nats|rpk|kafka-topics(?:\.sh)?)$/;
+
+/**
+ * Whether a command before `&&` or `||` may be a condition, as `grep -q dev .env` is. The imported tools are none: the
+ * import assumes that they succeed, and `nats stream info A || nats stream add A` has the stream either way.
+ */
+export function mayBeCondition(words: readonly string[]): boolean {
+  const [name] = withoutAssignments(words);
+  return name !== undefined && !PREPARES.test(name) && !words.some((word) => TOOL.test(word));
+}
+
 /**
  * If a line opens a block whose commands might not run, returns the text that closes the block. There are two such
  * blocks: a `{ … }` group after `&&` or `||`, and a here-document that is passed to `cat`, `tee` or `:` instead of

@@ -87,6 +87,11 @@ export function quotedCommandsOf(text: string): string[][] {
   );
 }
 
+/** For each command that `commandsOf` finds in a line, whether `&&` or `||` follows it. */
+export function chainedIn(text: string): boolean[] {
+  return [...text.matchAll(TOKEN)].flatMap(([, end]) => (end === undefined ? [] : end === '&&' || end === '||'));
+}
+
 /** Where the shell splits the value of an unquoted variable into words. */
 export type Splitting = 'at-blanks' | 'never' | 'unknown';
 
