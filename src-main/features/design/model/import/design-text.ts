@@ -1,7 +1,9 @@
 import { DESIGN_LISTS, type DesignList } from '../document.ts';
 import { parseDesign } from '../text/parse.ts';
 import { fields, items, type Fields, type ImportFormat } from './imported-design.ts';
-import { leftOut } from './remark.ts';
+import { assumedNanoseconds, leftOut, type Remark } from './remark.ts';
+import type { ImportSource } from './source.ts';
+import { bareDurations, fieldNamed } from './written-config.ts';
 
 /** Matches the beginning of a design as Jetlab writes it, perhaps after comments. */
 const WRITTEN = /^(?:[ \t]*(?:#.*)?\r?\n)*(?:\{\s*)?"?version"?: *\d+,?\s+"?name"?:/;
@@ -31,8 +33,39 @@ export const importDesignText: ImportFormat = (source) => {
     .filter(({ kind }) => kind !== 'rounded')
     .map(({ line, text }) => leftOut(`Line ${line}: ${text}.`));
   if (design === null) return { offset: problems[0]?.offset ?? 0, text: problems[0]?.text ?? '' };
-  return { kind: 'Jetlab design', design, remarks };
+  return {
+    kind: 'Jetlab design',
+    design,
+    remarks: [...remarks, ...configRemarks('stream', source), ...configRemarks('consumer', source)],
+  };
 };
+
+/**
+ * Reports what a design may have, but what rarely does what its author meant: a duration without a unit, and a field
+ * under the name that another tool has for it.
+ */
+function configRemarks(kind: 'stream' | 'consumer', source: ImportSource): Remark[] {
+  return items(fields(source.documents[0])[`${kind}s`])
+    .map(fields)
+    .flatMap((config) => {
+      const name = [config['stream'], config['durable_name'] ?? config['name']].filter(Boolean).join('/');
+      // The server has `filter_subject` beside `filter_subjects`.
+      const misnamed = Object.keys(config).filter(
+        (key) => key !== 'filter_subject' && (fieldNamed(kind, key) ?? key) !== key,
+      );
+      return [
+        ...bareDurations(kind, config)
+          .filter((key) => !misnamed.includes(key))
+          .map((key) => assumedNanoseconds(key, name, source.lineOf(config, key))),
+        ...misnamed.map((key) =>
+          leftOut(
+            `${key} of ${name} has no effect. A design calls it ${fieldNamed(kind, key)}.`,
+            source.lineOf(config, key),
+          ),
+        ),
+      ];
+    });
+}
 
 /**
  * For each list of a design, a field that its items have and that items in other file formats lack. Used to recognize a

@@ -117,3 +117,21 @@ test('names a value that loses its zeros, because YAML reads it as a number', ()
   ]);
   expect(remarksOf(api("'007', 7")).join()).not.toContain('YAML');
 });
+
+test('a design names a duration without a unit, and a field that the server calls otherwise', () => {
+  const design = (stream: string, consumer: string) =>
+    `version: 1\nname: d\nstreams:\n  - { name: A, subjects: [a], ${stream} }\nconsumers:\n  - stream: A\n    durable_name: w\n    ${consumer}\n`;
+
+  expect(remarksOf(design('max_age: 604800000, replicas: 3', 'ack_wait: 30'))).toEqual([
+    expect.stringMatching(/^Assumed, line 4: max_age of A has no unit/),
+    expect.stringMatching(/^Assumed, line 8: ack_wait of A\/w has no unit/),
+    expect.stringMatching(/^Left out, line 4: replicas of A .*num_replicas/),
+  ]);
+  expect(remarksOf(design('max_age: 7d, num_replicas: 3', 'filter_subject: a'))).toEqual([]);
+});
+
+test('a name of digits does not make the streams of a project a design', () => {
+  const { design } = read('streams:\n  - { name: 2024, subjects: [a], max_age: 604800000, replicas: 3 }');
+
+  expect(design.streams).toEqual([{ name: '2024', subjects: ['a'], num_replicas: 3 }]);
+});

@@ -2,7 +2,7 @@ import { consumerName, type PlannedConsumer, type PlannedStream } from '../docum
 import { isPlainlyDesign } from './design-text.ts';
 import { Found } from './found.ts';
 import { fields, text, type Fields, type ImportFormat } from './imported-design.ts';
-import { assumed, leftOut } from './remark.ts';
+import { assumedNanoseconds, leftOut } from './remark.ts';
 import type { ImportSource } from './source.ts';
 import { bareDurations, fieldNamed, readWritten } from './written-config.ts';
 
@@ -80,7 +80,8 @@ function assetsIn(kind: 'stream' | 'consumer', value: unknown): Named[] {
     const ownKey = Object.keys(config).find(
       (name) => fieldNamed(kind, name) === (kind === 'stream' ? 'name' : 'durable_name'),
     );
-    const named = text(config['name'] ?? config[ownKey ?? 'name']);
+    const written = config['name'] ?? config[ownKey ?? 'name'];
+    const named = typeof written === 'number' ? String(written) : text(written);
     return { name: named ?? (isByName ? key : ''), config, isByName };
   });
   // The value can also be a single stream: `stream: { name: ORDERS, subjects: … }`.
@@ -148,8 +149,7 @@ function put(into: Assets, is: 'stream' | 'consumer', became: string, config: Fi
     // remark. A Jetlab design can have unitless durations too, but it has a `version` and was skipped earlier.
     into.isForeign = true;
     if (left.some((problem) => problem.startsWith(`${key} is`))) continue;
-    const remark = `${key} of ${became} has no unit. Jetlab reads it as nanoseconds, as the server does.`;
-    found.remarks.push(assumed(remark, source.lineOf(config, key)));
+    found.remarks.push(assumedNanoseconds(key, became, source.lineOf(config, key)));
   }
   const why = left.length === 0 ? '' : `Left out: ${left.join(', ')}.`;
   found.lines.push({ part: '', line, found: became, is, became, why });

@@ -17,6 +17,9 @@ export const assumed = remarkOf('assumed');
 /** Creates a remark that a subject has a wildcard where the input has a value that is not known. */
 export const assumedWildcard = (subject: string, written: string, line: number): Remark =>
   assumed(`The design has ${subject} in place of ${written}. The wildcard can match more or other subjects.`, line);
+/** Creates a remark that a duration of a stream or consumer is written without a unit. */
+export const assumedNanoseconds = (field: string, of: string, line: number | null): Remark =>
+  assumed(`${field} of ${of} has no unit. Jetlab reads it as nanoseconds, as the server does.`, line);
 /** Creates a remark that the input has something that the design lacks. */
 export const leftOut = remarkOf('left out');
 /** Creates a remark that the design has a part of the input in another form or under another name. */
