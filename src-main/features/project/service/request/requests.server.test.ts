@@ -16,7 +16,7 @@ import { checksAfter, positionsOf } from './check-after.ts';
 
 const PROTO = `syntax = "proto3";
 message Scan { string parcel_id = 1; uint64 seq = 2; Kind kind = 3; repeated sint32 steps = 4; map<string, Part> parts = 5; }
-message Part { double kg = 1; bytes code = 2; bool is_wet = 3; oneof size { int32 cm = 4; int32 inch = 5; } }
+message Part { double kg = 1; bytes code = 2; bool is_wet = 3; oneof size { int32 cm = 4; int32 inch = 5; } float share = 6; }
 enum Kind { IN = 0; OUT = 1; }`;
 
 const lab = forAllTests(async () => {
@@ -200,6 +200,12 @@ test('a body of fields is sent as the Protobuf type of its subject', async () =>
   ]);
   expect(await reasons('jetlab: request\nsubject: scans\nbody: { parts: { a: { cm: 5, inch: 2 } } }')).toEqual([
     'The body does not fit its Protobuf type: parts.a.inch is a second field of the oneof size',
+  ]);
+  expect(await reasons('jetlab: request\nsubject: scans\nbody: { parts: { a: { share: 1e60 } } }')).toEqual([
+    'The body does not fit its Protobuf type: parts.a.share must be of the type float',
+  ]);
+  expect(await reasons('jetlab: request\nsubject: scans\nbody: { parcel_id: a, parcelId: b }')).toEqual([
+    'The body does not fit its Protobuf type: parcelId is a second value of parcel_id',
   ]);
 });
 

@@ -20,6 +20,7 @@ export function encodeProtobuf(value: unknown, type: string, shapes: ProtobufSha
     if (!isRecord(fields)) return void problems.push(`${path || 'it'} must be an object`);
     const known = Object.entries(shape.fields);
     const setOneofs = new Set<string>();
+    const setFields = new Set<FieldShape>();
     for (const [name, item] of Object.entries(fields)) {
       const at = path === '' ? name : `${path}.${name}`;
       const [number, field] = known.find(([, own]) => camelCase(own.name) === camelCase(name)) ?? [];
@@ -27,8 +28,11 @@ export function encodeProtobuf(value: unknown, type: string, shapes: ProtobufSha
         if (setOneofs.has(field.oneof)) problems.push(`${at} is a second field of the oneof ${field.oneof}`);
         setOneofs.add(field.oneof);
       }
-      if (field !== undefined) writeField(Number(number), field, item, at);
-      else {
+      if (field !== undefined) {
+        if (setFields.has(field)) problems.push(`${at} is a second value of ${field.name}`);
+        setFields.add(field);
+        writeField(Number(number), field, item, at);
+      } else {
         const nearest = nearestName(
           name,
           known.map(([, own]) => own.name),
@@ -75,7 +79,7 @@ export function encodeProtobuf(value: unknown, type: string, shapes: ProtobufSha
     if (scalar === 'string') writer.string(text);
     else if (scalar === 'bytes' && /^[\w+/-]*={0,2}$/.test(text)) writer.bytes(Buffer.from(text, 'base64'));
     else if (scalar === 'bool' && ['true', 'false'].includes(text)) writer.bool(text === 'true');
-    else if ((scalar === 'float' || scalar === 'double') && isDecimal(text)) writer[scalar](Number(text));
+    else if ((scalar === 'float' || scalar === 'double') && fitsDecimal(scalar, text)) writer[scalar](Number(text));
     else if (INTEGER.test(scalar) && fitsInteger(scalar, text))
       writer[scalar as IntegerType]((scalar.endsWith('64') ? text : Number(text)) as number);
     else return false;
@@ -92,7 +96,10 @@ function fitsInteger(type: string, text: string): boolean {
   return wrap(Number(type.slice(-2)), BigInt(text)) === BigInt(text);
 }
 
-const isDecimal = (text: string): boolean => text.trim() !== '' && Number.isFinite(Number(text));
+function fitsDecimal(type: 'float' | 'double', text: string): boolean {
+  return text.trim() !== '' && Number.isFinite(type === 'float' ? Math.fround(Number(text)) : Number(text));
+}
+
 /** Converts `order_id` to `orderId`. Protobuf's JSON form accepts both names for the same field. */
 const camelCase = (name: string): string => name.replaceAll(/_(\w)/g, (_, letter: string) => letter.toUpperCase());
 
