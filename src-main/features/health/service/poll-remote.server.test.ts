@@ -127,8 +127,8 @@ test('a stream of one replica and its consumer name their dead server, and promi
   const dead = ['a', 'b', 'c'].indexOf(made.cluster?.leader ?? '');
   const server = cluster.servers[(dead + 1) % 3]!;
   const manager = await jetstreamManager(await server.connect(login), { checkAPI: false });
-  // After SIGINT, the others know at once that the server is offline. After SIGKILL, that takes minutes.
-  cluster.servers[dead]?.signal('SIGINT');
+  // After SIGTERM, the others know at once that the server is offline. After SIGKILL, that takes minutes.
+  cluster.servers[dead]?.signal('SIGTERM');
   await until(
     'the server is offline',
     async () => (await manager.streams.list().next())[0]?.cluster?.replicas?.[0]?.offline,

@@ -43,7 +43,7 @@ const catalogue = {
     message: `${d.stream} should have ${d.replicas} replicas, but is still only on ${d.node}. It may refuse messages.`,
     help: `Start the nodes that are down, if any. Otherwise \`jetlab restart ${d.node}\` lets the server finish the change.`,
   }),
-  'set-up-no-leader': (d: { stream: string }) => ({
+  'set-up-replicas-unchecked': (d: { stream: string }) => ({
     message: `${d.stream} has had no leader since its replicas were changed, so Jetlab could not check them.`,
     help: `\`jetlab why ${d.stream}\` looks for the cause.`,
   }),

@@ -20,7 +20,7 @@ export async function checkReplicas(context: SetUpContext): Promise<void> {
         found.at === 'replicated' || (found.at === 'unknown' && !isScaled(context, stream));
       const found = await pollUntil(() => readReplication(context, stream), isDecided, LEADERS_WAIT);
       if (found.at === 'alone') run.fail(source, projectError('set-up-not-replicated', { stream, ...found }));
-      else if (!isDecided(found)) run.fail(source, projectError('set-up-no-leader', { stream }));
+      else if (!isDecided(found)) run.fail(source, projectError('set-up-replicas-unchecked', { stream }));
     }),
   );
 }
