@@ -157,6 +157,12 @@ export function importAsyncApi(document: unknown, lineOf: (id: string) => number
     const queue = queueOf(operation, root) ?? queueOf(on.channel, root);
     for (const planned of on.planned) addService(planned, operation['action'] === 'send', service, queue);
   }
+  for (const [id, { channel, planned }] of byChannel) {
+    const queue = queueOf(channel, root);
+    const isUsed = planned.every(({ subscribers = [] }) => subscribers.some((own) => subscriberQueue(own) === queue));
+    if (queue !== undefined && !isUsed)
+      remarks.push(leftOut(`No operation receives from ${id} in its queue group ${queue}.`, lineOf(id)));
+  }
   design.subjects = [...subjects.values()];
   design.placeholders = [...placeholders.values()];
   const schemas = fields(fields(root['components'])['schemas']);

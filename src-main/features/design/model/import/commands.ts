@@ -67,6 +67,8 @@ export const importCommands: ImportFormat = (source) => {
       const known = withKnownValues(is, config, problems, (subject, written) =>
         found.remarks.push(assumedWildcard(subject, written, line)),
       );
+      const remote = words.map((word) => OTHER_DOMAIN.exec(word)?.[0]).find(Boolean);
+      if (remote !== undefined) problems.push(`${remote}, because a design has one JetStream domain`);
       ofTool.add(known, defaults, line);
       if (isConditional) found.remarks.push(assumed(`${shown} ${UNDER_CONDITION}`, line));
       if (is === 'consumer') consumers.push({ ...known, stream: stream ?? '' });
@@ -105,6 +107,8 @@ export const importCommands: ImportFormat = (source) => {
 const MAX_NAMED = 20;
 /** Matches `{a,b}` and `{1..3}`, which bash expands and sh does not. */
 const BRACES = /(?<![${])\{[\w.*>-]*(?:,|\.\.)[\w.*>,-]*\}/;
+/** Matches the options that send a command to the JetStream of another domain or account. */
+const OTHER_DOMAIN = /^--(?:js-domain|domain|js-api-prefix)(?==|$)/;
 const UNDER_CONDITION = 'may not run, because of a condition, a loop or an exit. Jetlab takes it as run.';
 /**
  * Matches the first word of a command whose name is known only at run time: `eval`, an unresolved `$variable`, or a

@@ -14,13 +14,15 @@ interface Conf {
   open: Set<string>;
   /** The names of the variables that the text both defines and uses. */
   used: Set<string>;
+  /** The keys that replace an earlier key of the same map. */
+  repeated: { key: string; offset: number }[];
 }
 
 /** Reads a nats-server.conf as plain values. Replaces variables that the text defines. */
 export function readConf(text: string): Conf | TextProblem {
   const file = parseConf(text);
   if ('offset' in file) return file;
-  const conf: Conf = { value: {}, includes: [], open: new Set(), used: new Set() };
+  const conf: Conf = { value: {}, includes: [], open: new Set(), used: new Set(), repeated: [] };
   // Caches the value of each syntax node, so that a variable is evaluated only once, however often it is used.
   const values = new Map<ConfNode, ConfValue>();
 
@@ -41,7 +43,8 @@ export function readConf(text: string): Conf | TextProblem {
 
   function mapOf({ entries }: ConfBlock): ConfMap {
     const own = new Map<string, ConfValue>();
-    for (const { key, value } of entries) {
+    for (const { key, start, value } of entries) {
+      if (own.has(key)) conf.repeated.push({ key, offset: start });
       if (key === 'include') conf.includes.push(String(valueOf(value)));
       else own.set(key, valueOf(value));
     }

@@ -1,4 +1,4 @@
-import { consumerName, type Design } from '../document.ts';
+import { consumerName, streamSubjects, type Design } from '../document.ts';
 import { lintDesign } from '../lint/lint-session.ts';
 import { roundedNumbers, unpaddedNumbers } from '../text/rounded-numbers.ts';
 import { importAsyncApiText } from './asyncapi.ts';
@@ -19,7 +19,8 @@ import { importPrintedInfo } from './printed-info.ts';
 import { importProjectStreams } from './project-streams.ts';
 import { importProse } from './prose.ts';
 import { importRabbitMq } from './rabbitmq.ts';
-import { assumed, changed, leftOut } from './remark.ts';
+import { assumed, changed, leftOut, type Remark } from './remark.ts';
+import { repeatedJsonKeys } from './repeated-keys.ts';
 import { importServerConf } from './server-conf.ts';
 import { importSourceCode } from './source-code.ts';
 import { ImportSource } from './source.ts';
@@ -101,10 +102,11 @@ export function importDesign(
     const unpadded = unpaddedNumbers(source.text, design).filter(() => typeof source.documents[0] === 'object');
     const reported = [
       ...remarks,
+      ...repeatedJsonKeys(source),
       ...twins.map((text) => leftOut(text)),
       ...roundedNumbers(source.text, design).map(({ offset, text }) => leftOut(`${text}.`, source.lineAt(offset))),
       ...unpadded.map(({ offset, text }) => assumed(`${text}.`, source.lineAt(offset))),
-      ...(format === importDesignText ? [] : openVariables(design, source)),
+      ...(format === importDesignText ? [] : [...openVariables(design, source), ...namesAsSubjects(design, source)]),
       ...refusedIn(design).map((text) => changed(text)),
     ];
     return {
@@ -159,6 +161,18 @@ function withoutTwins(design: Design): { design: Design; twins: string[] } {
   );
   const reported = [...twins].map((name) => `The file has ${name} more than once, and the design has the first one.`);
   return { design: { ...design, streams, consumers }, twins: reported };
+}
+
+/** Reports the streams that have no subjects and copy nothing, because the server gives them their name as a subject. */
+function namesAsSubjects({ streams }: Design, source: ImportSource): Remark[] {
+  return streams
+    .filter((stream) => !stream.subjects?.length && streamSubjects(stream).includes(stream.name))
+    .map(({ name }) =>
+      changed(
+        `${name} has no subjects, so the design has its name as its subject, as the server would.`,
+        source.lineWith(name),
+      ),
+    );
 }
 
 /** Reports the subjects that the server would refuse, or whose placeholders would not work as wildcards. */

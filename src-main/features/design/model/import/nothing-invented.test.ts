@@ -135,3 +135,34 @@ test('a name of digits does not make the streams of a project a design', () => {
 
   expect(design.streams).toEqual([{ name: '2024', subjects: ['a'], num_replicas: 3 }]);
 });
+
+test.each([
+  [
+    '[{"name":"A","subjects":["a"],\n"max_msgs":5,"max_msgs":500}]',
+    /^Left out, line 2: "max_msgs" is set more than once/,
+  ],
+  [
+    'authorization { users = [\n{ user: a, permissions: { publish: "x.y", publish: "z.y" } } ] }',
+    /^Left out, line 2: publish is set more than once/,
+  ],
+  ['nats --js-domain hub stream add A --subjects a', /^Left out, line 1: .*--js-domain/],
+  ['nats stream add A --config ./a.json', /^Changed, line 1: A has no subjects/],
+  [
+    'asyncapi: 3.0.0\nchannels:\n  a: { address: a.b, bindings: { nats: { queue: pool } } }',
+    /^Left out, line 3: .*queue group pool/,
+  ],
+])('names what becomes of %j', (text, remark) => {
+  expect(remarksOf(text)).toContainEqual(expect.stringMatching(remark));
+});
+
+test('equal keys of different JSON objects, and text that looks like a key, are not repeated keys', () => {
+  const streams = ['A', 'B'].map((name) => ({ name, subjects: [name], description: '{"name": 1, "name": 2}' }));
+
+  expect(remarksOf(JSON.stringify(streams))).toEqual([]);
+});
+
+test('a constant in a comment is no subject', () => {
+  const { design } = read('package x\nconst (\n  SubjectPaid = "pay.done"\n  // SubjectOld = "pay.old"\n)');
+
+  expect(design.subjects).toEqual([{ subject: 'pay.done' }]);
+});

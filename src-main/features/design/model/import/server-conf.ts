@@ -3,6 +3,7 @@ import type { PlannedAccount } from '../document.ts';
 import { readConf, type ConfMap, type ConfValue } from './conf-reader.ts';
 import { designOf, fields, items, text, type Fields, type ImportFormat, type ReadLine } from './imported-design.ts';
 import { changed, leftOut, type Remark } from './remark.ts';
+import { repeatedKey } from './repeated-keys.ts';
 import type { ImportSource } from './source.ts';
 import { unusedFields } from './unused-fields.ts';
 
@@ -32,6 +33,7 @@ export const importServerConf: ImportFormat = (source) => {
   const remarks = read.includes.map((file) =>
     leftOut(`Jetlab did not read the included file ${file}. Import the whole folder.`),
   );
+  remarks.push(...read.repeated.map(({ key, offset }) => repeatedKey(key, source.lineAt(offset))));
   if (open.size > 0)
     remarks.push(
       leftOut(
@@ -169,7 +171,9 @@ function optionsIn(source: ImportSource): ReturnType<typeof readConf> | null {
   // Prefer the server's syntax: some configurations are valid YAML too, but YAML has no variables.
   if (conf !== null && !('offset' in conf) && PLANNED_KEYS.some((key) => key in conf.value)) return conf;
   const inYaml = source.documents.map((document) => accountsIn(document, 0)).find((fields) => fields !== null);
-  return inYaml === undefined ? conf : { value: inYaml as ConfMap, includes: [], open: new Set(), used: new Set() };
+  return inYaml === undefined
+    ? conf
+    : { value: inYaml as ConfMap, includes: [], open: new Set(), used: new Set(), repeated: [] };
 }
 
 const TEMPLATE = /\{\{-?\s*[^{}]*\}\}|<%|\{%/;

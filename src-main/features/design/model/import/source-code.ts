@@ -16,6 +16,8 @@ const LABEL = /[\w\s>\])][=:]\s*[[{]?\s*$|@\w+\($/;
 const DECLARED = /\b(?:enum|class|object|struct|interface|const|let|var|val)\s+(\w+)/;
 /** Matches import statements, whose strings are names of files and packages. */
 const LOADS = /^\s*(?:import|from|package|using|use|require|#include|namespace)\b/;
+/** Matches a line that is only a comment, such as a constant that is no longer used. */
+const COMMENT = /^\s*(?:\/[/*]|\*\s|#\s|--\s)/;
 const TEXT = /(["'`])((?:\$?\{[^{}"'`]*\}|(?!\1)[^\\\s])*)\1/g;
 
 /**
@@ -28,7 +30,7 @@ export const importSourceCode: ImportFormat = (source) => {
   const found = new Found();
   const around: { depth: number; isAbout: boolean }[] = [];
   for (const [at, line] of source.text.split('\n').entries()) {
-    if (line.trim() === '' || LOADS.test(line)) continue;
+    if (line.trim() === '' || LOADS.test(line) || COMMENT.test(line)) continue;
     const depth = /^\s*/.exec(line)?.[0].length ?? 0;
     while ((around.at(-1)?.depth ?? -1) >= depth) around.pop();
     const words = line.replaceAll(TEXT, '');
