@@ -30,6 +30,14 @@ interface ToolField {
 }
 export type ToolFields = Readonly<Record<string, ToolField>>;
 
+/** How a problem names the field types whose own name does not read as a noun after "a". */
+const TYPE_NAMES: Readonly<Record<string, string>> = {
+  integer: 'an integer',
+  seconds: 'a whole number of seconds',
+  bytes: 'a size',
+  strings: 'a list of strings',
+};
+
 /** Converts the attributes and blocks of a Terraform resource to wire format. Each block is given as a list. */
 export function readTerraform(kind: Kind, { stream_id: _stream, ...values }: Values): ToolConfig {
   const fields = terraform[kind] as ToolFields;
@@ -134,9 +142,7 @@ export function readTool(values: Values, fields: ToolFields): ToolConfig {
     if (value === undefined) continue;
     const read = wireOf(name, value, field, problems);
     if (read === undefined) {
-      const wanted = field.enum
-        ? `one of ${field.enum.join(', ')}`
-        : `${/^[io]/.test(field.type) ? 'an' : 'a'} ${field.type}`;
+      const wanted = field.enum ? `one of ${field.enum.join(', ')}` : (TYPE_NAMES[field.type] ?? `a ${field.type}`);
       problems.push(`${name} is ${JSON.stringify(value)}, not ${wanted}`);
       continue;
     }
