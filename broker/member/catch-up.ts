@@ -44,12 +44,29 @@ export async function catchUp(run: ChangeRun): Promise<string> {
     const status = ` (${stalled.status?.description ?? `it is on ${members}`})`;
     throw run.failure(
       `${stalled.label} has made no progress for ${STALL_MS / 1_000} s${status}`,
-      'See `jetlab groups` and the faults that are set. The servers go on by themselves when they can.',
+      describeRestart(promised, now) ??
+        'See `jetlab groups` and the faults that are set. The servers go on by themselves when they can.',
     );
   }, Infinity);
   const { length: all } = run.operation.moves;
   if (all === 0) return 'No replica is moving.';
   return `${all - open().length} of ${formatCountOf(all, 'group')} ${all === 1 ? 'has' : 'have'} settled.`;
+}
+
+/**
+ * Returns the way out for groups that have no leader and still count a removed node; `null` if there are none. A server
+ * that has restored a stream from a snapshot, as in a resize, may not evict a removed peer until it restarts.
+ */
+function describeRestart(moves: readonly ReplicaMove[], { groups, meta, connected }: Survey): string | null {
+  if (meta.leader === null) return null;
+  const nodes = moves.flatMap(({ id }) => {
+    const { leader, members = [] } = groups.get(id) ?? {};
+    const countsRemoved = leader === null && members.some((node) => !meta.members.includes(node));
+    return countsRemoved ? members.filter((node) => connected.includes(node)) : [];
+  });
+  if (nodes.length === 0) return null;
+  const commands = [...new Set(nodes)].map((node) => `\`jetlab restart ${node}\``).join(', then ');
+  return `The remaining replicas still wait for the removed node. Use ${commands}; an election follows within a minute. A restart empties streams that are only in the memory of that node.`;
 }
 
 /** Throws if a node that a replica is copied from or to has no process. */
@@ -59,7 +76,8 @@ function requireNodes(run: ChangeRun, moves: readonly ReplicaMove[]): void {
   for (const { label, to, id } of moves) {
     const isOnlyCopy = run.plan.groups.find((group) => group.id === id)?.members.length === 1;
     const down = [to, isOnlyCopy ? source : null].find((node) => node !== null && states[node]?.at === 'stopped');
-    if (!down) continue;
+    // `ChangeRun.watch` reports the new node with another way out: it cannot be replaced while the old one is a member.
+    if (!down || down === run.plan.newNode) continue;
     throw run.failure(
       `the move of ${label} needs ${down}, which is down`,
       `The servers go on after \`jetlab start ${down}\`. If it is gone for good, use \`jetlab node replace ${down}\`.`,

@@ -77,6 +77,7 @@ test('when the spare dies in the middle, the old node stays, and the same comman
   await lab.call('node.kill', { node: 'n4' });
 
   expect(await first).toMatchObject({ code: 'member-change-failed', message: expect.stringContaining('n4') as string });
+  expect(await first).toMatchObject({ help: expect.stringContaining('jetlab node replace n3') as string });
   expect(on.operation.value).toMatchObject({ state: 'failed' });
   expect(on.names()).toEqual(['n1', 'n2', 'n3', 'n4']);
   expect(membersAfter(await on.change(change))).toMatchObject({ meta: 'n1 n2 n4' });
@@ -172,6 +173,31 @@ test('a replica of a stream without a majority is not promised to move, and the 
   await on.change({ kind: 'replace', node: dead });
   await on.change({ kind: 'replace', node: living });
   expect(await on.messagesOf('TWO')).toBe(20);
+});
+
+test('resized streams of two replicas get a leader again after a replacement, or by the way out that it names', async () => {
+  await using lab = await quickLab();
+  const on = onLab(lab);
+  await on.change({ kind: 'add' });
+  const streams = ['A', 'B', 'C', 'D', 'E', 'F', 'G', 'H', 'I'];
+  for (const name of streams) await on.addStream(name, { num_replicas: 2 }, 2);
+  await lab.call('lab.resize', { size: 3 });
+  const node = await on.leaderOf('meta');
+  await lab.call('node.kill', { node });
+
+  const failure = await on.change({ kind: 'replace', node }).then(
+    () => null,
+    (error: unknown) => error as { help: string },
+  );
+  const restarts = [...(failure?.help.matchAll(/jetlab restart (n\d)/g) ?? [])].map(([, name = '']) => name);
+  expect(restarts.length > 0).toBe(failure !== null);
+  for (const name of restarts) await lab.call('node.restart', { node: name });
+
+  for (const name of streams) {
+    const isWhole = () => on.membersOf(`stream/${name}`)?.filter((member) => member !== node).length === 2;
+    await until(`${name} has two replicas`, isWhole, { withinMs: 90_000 });
+    expect(await on.messagesOf(name)).toBe(2);
+  }
 });
 
 test('the meta leader is removed while it runs, and the next one is replaced right after its death', async () => {
