@@ -47,7 +47,7 @@ const catalogue = {
   }),
   'lesson-needs-node': (d: { copies: string[] }) => ({
     message: `One node will be lost for good, but each has an only copy of yours: ${d.copies.join(', ')}.`,
-    help: 'Give these more replicas, or free one node with `jetlab node move`. Then start again.',
+    help: 'Give those of one node more replicas, and start again. `jetlab node move` can also move a stream of one replica.',
   }),
   'lecture-unknown': (d: { id: string }) => ({
     message: `There is no lecture ${d.id}.`,

@@ -50,6 +50,7 @@ test('the lesson that loses a node takes one without an only copy of the user, o
   await until('the refusal', () => JSON.stringify(run.value).includes('lesson-needs-node'), {
     lastSeen: () => run.value,
   });
+  expect(JSON.stringify(run.value)).toContain('Give those of one node more replicas');
   await lab.call('lesson.leave', null);
   await lab.call('stream.remove', { name: 'n3', confirm: 'n3' });
   await lab.call('lesson.start', { id: 'gone-for-good', from: 'beginning' });
