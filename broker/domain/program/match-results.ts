@@ -15,6 +15,8 @@ const MAX_COMPARISONS = 500_000;
 const MAX_INPUTS_FOR_SHORT_WORDS = 32;
 /** How long after an input was acked a publish can still be matched to it, if it has no result yet. */
 const RESULT_AFTER_ACK_MS = 30_000;
+/** How many results must certainly have come before their input's ack, until that counts as the worker's order. */
+const MIN_ORDER_SAMPLES = 5;
 
 /** Says that a publish is a result of an input. */
 export interface ResultMatch {
@@ -151,7 +153,8 @@ function closestOf(byConsumer: ResultMatch[][]): ResultMatch[] {
 
 /**
  * Matches each publish to an input that the program had in progress: one that is not yet answered, or acked but still
- * without a result.
+ * without a result. A worker that is known to ack after its result has skipped such an acked input. Giving that input
+ * the next result would hide the loss.
  */
 function tieByOrder(inputs: readonly Deliveries[], publishes: readonly Publish[], evidence: Evidence): ResultMatch[] {
   const coming = inputs
@@ -163,6 +166,7 @@ function tieByOrder(inputs: readonly Deliveries[], publishes: readonly Publish[]
   const matches: ResultMatch[] = [];
   const latest = new Map<Message, ResultMatch>();
   const served = new Set<Deliveries>();
+  const certain = { beforeAck: 0, afterAck: 0 };
   let comparisons = 0;
   let inProgress: typeof coming = [];
   let last: (typeof coming)[number] | undefined;
@@ -177,6 +181,9 @@ function tieByOrder(inputs: readonly Deliveries[], publishes: readonly Publish[]
       const sinceReply = at - (delivery.repliedAt ?? Infinity);
       return sinceReply < 0 || (delivery.reply === 'ack' && !served.has(input) && sinceReply < RESULT_AFTER_ACK_MS);
     });
+    const unanswered = inProgress.filter(({ delivery }) => (delivery.repliedAt ?? Infinity) > at);
+    const acksLast = certain.beforeAck >= MIN_ORDER_SAMPLES && certain.afterAck === 0;
+    if (acksLast && unanswered.length > 0) inProgress = unanswered;
     if ((comparisons += inProgress.length) > MAX_COMPARISONS) return [];
     const previous = matches.at(-1);
     if (previous && isRewrite(previous, attempt, publishes[i + 1]?.attempt, inProgress)) {
@@ -204,6 +211,7 @@ function tieByOrder(inputs: readonly Deliveries[], publishes: readonly Publish[]
     else if (next === undefined) continue;
     else {
       match = { ...publish, input: next.input, delivery: next.delivery, by: isCertain ? 'order' : 'guess' };
+      if (isCertain) certain[unanswered.includes(next) ? 'beforeAck' : 'afterAck']++;
       // A failed KV write does not count as a result, because its input is still waiting for the retry, which is
       // recorded as a separate message.
       if (before?.delivery !== next.delivery && !isFailedWrite(attempt)) next.results++;
