@@ -1,6 +1,7 @@
 import type { WatchedProgram } from '#domain/program/program.ts';
 import { subjectMatches } from '#domain/subject/subject.ts';
 import { EMPTY_DRAFT } from '#features/message/model/empty-draft.ts';
+import { reportsFailure } from '../../model/reply-error.ts';
 import { sourceOf, type FeedSource } from './feed-source.ts';
 import type { LabView } from './lab-view.ts';
 import type { ProgramUnderTest } from './program-under-test.ts';
@@ -21,6 +22,8 @@ const SLOW_MS = 1_000;
 const INPUT_TIMEOUT_MS = 2_000;
 /** Like `INPUT_TIMEOUT_MS`, until the program has finished its first message. */
 const FIRST_INPUT_TIMEOUT_MS = 5_000;
+/** How many characters of a reply a note quotes. */
+const MAX_QUOTED = 200;
 
 export interface FeedPlan {
   /** The subjects to publish on. In successive messages, a wildcard is replaced by the tokens `a`, `b` and `c`. */
@@ -98,8 +101,7 @@ export class Feed implements Disposable {
       const draft = { ...EMPTY_DRAFT, subject, headers, body, encoding: 'base64', how: this.#plan.how } as const;
       const result = await this.#view.host.call('publish.send', { ...draft, isKept: false });
       if (result.at === 'acked') this.payloads.set(`${result.ack.stream} ${result.ack.seq}`, body);
-      const error =
-        result.at === 'replied' && result.error !== null ? `It answered with the error ${result.error}.` : null;
+      const error = result.at === 'replied' ? errorOf(result) : null;
       if (result.at === 'acked' || (result.at === 'replied' && error === null)) this.#taken++;
       else if (this.#plan.how === 'request' && this.#taken > 0) this.failed.push({ from, to: Date.now() });
       this.refusal = this.#taken > 0 ? null : result.at === 'refused' ? result.error.message : (error ?? this.refusal);
@@ -151,6 +153,13 @@ export class Feed implements Disposable {
     const first = this.subjects.filter((pattern) => !own.some((subject) => subjectMatches(subject, pattern)));
     if (first.length > 0) this.subjects = first;
   }
+}
+
+/** Describes the failure that a service's reply reports in its header or payload. Returns `null` if it reports none. */
+function errorOf({ error, payload }: { error: string | null; payload: string }): string | null {
+  if (error !== null) return `It answered with the error ${error}.`;
+  const text = Buffer.from(payload, 'base64').toString();
+  return reportsFailure(text) ? `It answered with ${text.slice(0, MAX_QUOTED)}.` : null;
 }
 
 /** Returns, for each of these consumers, one subject that it reads. */
