@@ -12,6 +12,7 @@ import { isSettled, LEDGER_LENGTH, type Sent } from './ledger.ts';
 import { messagesOf, type Message } from './messages.ts';
 import { joinRecreatedConsumers } from './recreated-consumers.ts';
 import { Tally } from './tally.ts';
+import { keysChangedAgain } from './unacked-updates.ts';
 import type { DoneInput, ProgramVerdict } from './verdict.ts';
 
 /** A publish that gets no response within this time counts as troubled (see `isTroubled`). */
@@ -68,6 +69,7 @@ export function judge(read: Evidence): ProgramVerdict {
     unanswered: unansweredOf(all, evidence),
     work: books.all.map((book) => workOf(book, evidence)).filter(({ inputs }) => inputs > 0),
     leases,
+    changedAgain: keysChangedAgain(all, books, evidence),
     alternating: alternatingOf(messages),
   };
 }

@@ -164,6 +164,8 @@ export const ProgramVerdict = z.object({
   unanswered: z.array(z.string()),
   work: z.array(Work),
   leases: z.array(Lease),
+  /** The KV keys that may have been changed twice for one call, because an update was stored and had no ack. */
+  changedAgain: z.array(z.string()),
   /**
    * The subject patterns that the programs keep alternating between, such as an email and a text message for each
    * order.

@@ -134,6 +134,16 @@ test('does not pass a worker that stores a report of the failure in place of its
   });
 });
 
+test('does not pass a service that changes a counter after a lost ack, until a check sees the value', async () => {
+  const ackLost = (...options: string[]) => lab.run('try', '--only', 'ack-lost', ...options, ...shaped('numbering'));
+
+  expect(await ackLost()).toMatchObject({
+    code: 12,
+    out: expect.stringContaining('an update of $KV.numbers.invoices was stored without an ack'),
+  });
+  expect(await ackLost('--check', 'exit 0')).toMatchObject({ code: 0 });
+});
+
 test('says that the crash of a publisher without callers is not proved', async () => {
   const report = await tryProgram(lab, '--only', 'publish-lost,crash', '--', ...commandOf('careful-publisher.ts'));
 
@@ -162,6 +172,9 @@ test.each([
   { words: ['summary', 'careful'], only: 'publish-lost,redelivery', accused: [] },
   { words: ['summary', 'careless'], only: 'redelivery', accused: ['redelivery: work-repeated'] },
   { words: ['service'], only: 'node-killed', accused: [] },
+  { words: ['reserver', 'honest'], only: 'publish-lost', accused: [] },
+  { words: ['reserver', 'silent'], only: 'publish-lost', accused: ['publish-lost: not-sent-again'] },
+  { words: ['watermark'], only: 'delivery-lost', accused: ['delivery-lost: acked-without-result'] },
   { words: ['watcher'], only: 'delivery-lost', accused: [] },
   { words: ['counter'], only: 'redelivery', accused: ['redelivery: update-repeated'] },
   { words: ['tally', 'careful'], only: 'ack-lost,publish-lost', accused: [] },

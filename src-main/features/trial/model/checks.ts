@@ -52,11 +52,16 @@ export function checksOf(played: Played): Checks {
 }
 
 /**
- * Returns why Jetlab cannot detect this harm from a worker's streams. Returns `null` if it can, or if the user's
+ * Returns why Jetlab cannot detect this harm from a program's streams. Returns `null` if it can, or if the user's
  * `--check` has ruled the harm out.
  */
-function whyUnseen(harm: Counted, { id, check }: Played, { work }: ProgramVerdict): string | null {
+function whyUnseen(harm: Counted, { id, check }: Played, { work, changedAgain }: ProgramVerdict): string | null {
   if (check?.result === 'ruled-out') return null;
+  if (harm === 'stored-twice' && changedAgain.length > 0) {
+    const next =
+      check === null ? 'Give --check a command that compares the value with your calls' : 'Your check has not passed';
+    return `an update of ${changedAgain[0]} was stored without an ack, and the next one may repeat its change. ${next}`;
+  }
   const unseen = work.find((item) => {
     if (harm === 'lost') return id === 'crash' && isUnseen(item);
     const isOnlyUnseen = isUnseen(item) || (id === 'redelivery' && item.againUnseen === item.again);

@@ -250,6 +250,35 @@ const SHAPES: Record<string, () => Promise<unknown>> = {
   async service() {
     for await (const request of nc.subscribe('prices.get', { queue: 'prices' })) request.respond('12');
   },
+  /** Stores each request. A failure is in the payload of its reply, unless the argument is `silent`. */
+  async reserver() {
+    for await (const request of nc.subscribe('stock.reserve')) {
+      const ack = await js.publish('lab.invoices.new', request.data, { timeout: 500 }).catch(() => null);
+      request.respond(JSON.stringify({ ok: ack !== null || argument === 'silent' }));
+    }
+  },
+  /** Counts requests in a key, and counts again if the update has no ack. */
+  async numbering() {
+    const bucket = await new Kvm(js).create('numbers');
+    const count = async () => {
+      const entry = await bucket.get('invoices');
+      return bucket.put('invoices', String(Number(entry?.string() ?? 0) + 1), { previousSeq: entry?.revision ?? 0 });
+    };
+    for await (const request of nc.subscribe('numbers.next')) {
+      while (!(await count().catch(() => false))) await pause(200);
+      request.respond('ok');
+    }
+  },
+  /** Counts messages in a key, and skips each one that is older than the newest that it has seen. */
+  async watermark() {
+    const bucket = await new Kvm(js).create('watermarks');
+    let [newest, total] = [0, 0];
+    await work(async (message) => {
+      if (message.seq > newest) await bucket.put('orders', `total-${++total}`);
+      newest = Math.max(newest, message.seq);
+      message.ack();
+    });
+  },
   async watcher() {
     const bucket = await new Kvm(js).create('settings', { replicas: 3 });
     for await (const entry of await bucket.watch()) console.log(entry.key);

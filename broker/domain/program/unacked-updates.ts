@@ -1,0 +1,27 @@
+import type { Books } from './books.ts';
+import { isInPeriod, type Evidence } from './evidence.ts';
+import { contentOf } from './judge-work.ts';
+import { isKeyWrite, isSettled, type Sent } from './ledger.ts';
+import type { Message } from './messages.ts';
+
+const MAX_KEYS = 20;
+
+/**
+ * Returns the KV keys that may have been changed twice for one piece of work. An update of the key was stored, the
+ * program got no ack for it, and its next update has another value. That can be new work, or a retry that read the
+ * changed value. Results of a consumer's inputs are left out, because `judgeWork` can tell the two apart.
+ */
+export function keysChangedAgain(messages: readonly Message[], { results }: Books, evidence: Evidence): string[] {
+  const updates = messages
+    .flatMap(({ copies }) => [...copies.keys()])
+    .filter((sent) => isKeyWrite(sent) && sent.isConditional && !results.has(sent))
+    .toSorted((a, b) => a.at - b.at);
+  const isChangedAgain = (update: Sent, next: Sent | undefined) =>
+    isInPeriod(update.at, evidence) &&
+    !isSettled(update) &&
+    next !== undefined &&
+    contentOf(next) !== contentOf(update);
+  return [...Map.groupBy(updates, ({ subject }) => subject)]
+    .flatMap(([key, own]) => (own.some((update, i) => isChangedAgain(update, own[i + 1])) ? key : []))
+    .slice(0, MAX_KEYS);
+}
