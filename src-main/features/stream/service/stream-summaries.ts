@@ -19,6 +19,10 @@ export function streamSummaries(
 ): StreamSummary[] {
   const held = holdings(answers);
   const known = new Map(before.map((summary) => [summary.name, summary]));
+  const consumers = Map.groupBy(
+    groups.filter(({ kind }) => kind === 'consumer'),
+    ({ stream }) => stream,
+  );
   const outside = answers.filter(({ isOfLeaders }) => isOfLeaders === true);
   const listed = outside.flatMap(({ jsz }) => (jsz?.account_details ?? []).flatMap((account) => account.stream_detail));
   const configured = new Map(listed.filter(isUntold).map((detail) => [detail.name, detail]));
@@ -27,7 +31,11 @@ export function streamSummaries(
     const replicas = group.members.map((member) => member.node).sort((a, b) => rank(group, a) - rank(group, b));
     const reported = bestOf(held.get(group.stream) ?? [], group.leader);
     const replication = { leader: group.leader, replicas, stale: reported?.isLive !== true };
-    if (reported !== null) return summaryOf(reported.detail, replication);
+    if (reported !== null) {
+      const summary = summaryOf(reported.detail, replication);
+      // A monitor port counts only the consumers on its own node, which lacks those with fewer replicas than the stream.
+      return { ...summary, consumers: Math.max(summary.consumers, consumers.get(group.stream)?.length ?? 0) };
+    }
     const last = known.get(group.stream);
     // A group without members means that no server reports the stream now, so keep its last summary and mark it as
     // stale.
