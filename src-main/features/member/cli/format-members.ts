@@ -21,8 +21,15 @@ export function formatPlan(plan: MemberPlan, style: Style): string[] {
     ...plan.notes,
     ...(plan.steps.length > 0 ? ['', 'Steps:'] : []),
     ...plan.steps.flatMap((step, i) => formatStep(`${i + 1}.`, step, style)),
-    ...(plan.confirm === null ? [] : ['', style.bad(`This loses data, so it needs --confirm ${plan.confirm}.`)]),
+    ...(plan.confirm === null
+      ? []
+      : ['', style.bad(`This ${formatRisk(plan)}, so it needs --confirm ${plan.confirm}.`)]),
   ];
+}
+
+/** Says whether a change that needs a confirmation loses data for certain. */
+export function formatRisk({ groups }: MemberPlan): string {
+  return groups.some(({ outcome }) => outcome === 'lost') ? 'loses data' : 'may lose data';
 }
 
 /** Formats what a membership change will do to each Raft group. */

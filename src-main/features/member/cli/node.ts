@@ -8,7 +8,7 @@ import { JetlabError, type ErrorData } from '#domain/errors.ts';
 import { losesData, lossesOf } from '#domain/member/format.ts';
 import type { MemberChange, MemberOperation, MemberPlan } from '#domain/member/member-change.ts';
 import { NODE_HELP, nodeOf } from '#features/cluster/cli/node-of.ts';
-import { formatGroups, formatOperation, formatPlan, formatStep } from './format-members.ts';
+import { formatGroups, formatOperation, formatPlan, formatRisk, formatStep } from './format-members.ts';
 
 interface Options {
   dryRun?: boolean;
@@ -85,11 +85,13 @@ async function changeMembers(lab: Lab, cli: Cli, change: MemberChange, options: 
  *
  * @throws JetlabError `not-allowed` if the loss is not confirmed
  */
-async function askForLoss(cli: Cli, { confirm, groups }: MemberPlan): Promise<string | null> {
-  if (confirm === null || (await askYes(cli, 'This loses data. You cannot undo it. Continue?'))) return confirm;
+async function askForLoss(cli: Cli, plan: MemberPlan): Promise<string | null> {
+  const { confirm, groups } = plan;
+  const risk = formatRisk(plan);
+  if (confirm === null || (await askYes(cli, `This ${risk}. You cannot undo it. Continue?`))) return confirm;
   const [first, ...others] = groups.filter(losesData).map(({ label }) => label);
   throw commandError('not-allowed', {
-    reason: `it loses data of ${first}${others.length > 0 ? ` and ${others.length} more` : ''}`,
+    reason: `it ${risk} of ${first}${others.length > 0 ? ` and ${others.length} more` : ''}`,
     wayOut: `Nothing was changed. To accept the loss, add --confirm ${confirm}.`,
   });
 }
