@@ -21,7 +21,7 @@ export type Replica = z.infer<typeof Replica>;
 export const SILENT_MS = 5_000;
 
 export const START_SERVERS = advice(
-  'Start the servers that are down. With several replicas, an election then takes up to 9 s',
+  'Start the servers that are down, if any. With several replicas, an election then takes up to 9 s. If no leader follows, restart a server that has a replica',
 );
 
 /** Remedies that bring back the lab's nodes that are down. */
