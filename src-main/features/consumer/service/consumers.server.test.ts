@@ -250,6 +250,19 @@ describe('a consumer', () => {
   });
 });
 
+test('the list of streams counts the consumers that are not on the leader of the stream', async () => {
+  await lab.call('stream.create', { name: 'SPREAD', subjects: ['spread'], num_replicas: 3 });
+  for (let n = 0; n < 9; n += 1) {
+    const config = { durable_name: `c${n}`, ack_policy: 'explicit', num_replicas: 1 } as const;
+    await lab.call('consumer.create', { stream: 'SPREAD', config });
+  }
+
+  const list = lab.topic('stream.list', null);
+  await until('all are counted', () => list.value.some(({ name, consumers }) => name === 'SPREAD' && consumers === 9));
+
+  expect(await lab.call('stream.remove', { name: 'SPREAD', confirm: 'SPREAD' })).toMatchObject({ messages: 0 });
+});
+
 describe('with a node down', () => {
   let dead = '';
 
@@ -305,12 +318,12 @@ describe('with a node down', () => {
     expect(consumers.value.some((item) => item.stream === 'JOBS')).toBe(true);
   });
 
-  test('deletes a stream whose only replica is down, and says before that there is no undo', async () => {
+  test('deletes a stream whose only replica is down, and says before that its count is unknown and there is no undo', async () => {
     const losses = await lab.call('stream.losses', { name: 'SOLO', what: { kind: 'remove' } });
     const lost = await lab.call('stream.remove', { name: 'SOLO', confirm: 'SOLO' });
 
-    expect(losses).toMatchObject({ messages: 1, undo: { can: 'no-undo' } });
-    expect(lost).toMatchObject({ messages: 1, snapshot: null });
+    expect(losses).toMatchObject({ messages: null, undo: { can: 'no-undo' } });
+    expect(lost).toMatchObject({ messages: null, snapshot: null });
   });
 
   test('scales a stream to three replicas and shows the progress until it is complete', async () => {

@@ -117,15 +117,11 @@ export class KvService {
       'kv.removeBucket': async ({ bucket, confirm }, { actor }) => {
         requireConfirmed(confirm, bucket);
         const stream = kvStreamName(bucket);
-        const known = this.#buckets.find(bucket);
-        const counts = known === null ? null : { messages: known.messages, bytes: known.bytes };
         const lost = await withTimeline(this.#listener, { kind: 'stream.remove', by: actor, stream }, () =>
           this.#snapshots.deleteWithSnapshot(stream, 'bucket deleted', async () =>
-            removeStream(this.#target.run.account, stream, counts, await settledMeta(this.#target)).catch(
-              (error: unknown) => {
-                throw isJetlabError(error, 'stream-not-found') ? kvError('bucket-not-found', { bucket }) : error;
-              },
-            ),
+            removeStream(this.#target.run.account, stream, await settledMeta(this.#target)).catch((error: unknown) => {
+              throw isJetlabError(error, 'stream-not-found') ? kvError('bucket-not-found', { bucket }) : error;
+            }),
           ),
         );
         await this.#buckets.until(bucket, (found) => found === null);

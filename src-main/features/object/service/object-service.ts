@@ -97,7 +97,7 @@ export class ObjectService {
       'object.removeBucket': async ({ bucket, confirm }) => {
         requireConfirmed(confirm, bucket);
         const lost = await this.#snapshots.deleteWithSnapshot(streamOf(bucket), 'bucket deleted', async () =>
-          removeStream(this.#account, streamOf(bucket), this.#buckets.find(bucket), await settledMeta(this.#target)),
+          removeStream(this.#account, streamOf(bucket), await settledMeta(this.#target)),
         );
         await this.#buckets.until(bucket, (found) => found === null);
         return lost;

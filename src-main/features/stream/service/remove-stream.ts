@@ -18,11 +18,10 @@ const DELETE_TIMEOUT_MS = 5_000;
 const OFFLINE_TIMEOUT_MS = 1_000;
 
 /**
- * Deletes the stream, and returns how many messages and bytes it had. These counts come from the stream's leader, or
- * from `known` if the leader does not answer. An R1 stream on a dead node is deleted without a response, so this
- * confirms such a deletion by checking the list of stream names.
+ * Deletes the stream, and returns how many messages and bytes it had. The counts are `null` if its leader does not
+ * answer, because earlier counts lack the last messages. An R1 stream on a dead node is deleted without a response, so
+ * this confirms such a deletion by checking the list of stream names.
  *
- * @param known the stream's last counts in Jetlab's list of streams
  * @param meta the known state of the meta group, to refuse at once without a quorum
  * @param isOffline whether all servers with a replica are down
  * @throws JetlabError `no-quorum`, `stream-not-found`, `jetstream-unavailable`, `no-server`, `server-timeout`
@@ -30,12 +29,11 @@ const OFFLINE_TIMEOUT_MS = 1_000;
 export async function removeStream(
   account: AccountSession,
   name: string,
-  known: Counts | null,
   meta: RaftGroup | null,
   isOffline = false,
 ): Promise<Counts> {
   requireMetaQuorum(meta);
-  const counts = (isOffline ? null : await countsOf(account, name)) ?? known ?? { messages: null, bytes: null };
+  const counts = (isOffline ? null : await countsOf(account, name)) ?? { messages: null, bytes: null };
   const context = {
     request: `the deletion of ${name}`,
     stream: name,

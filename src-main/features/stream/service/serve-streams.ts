@@ -72,9 +72,8 @@ export function streamHandlers(parts: StreamParts): Omit<Served<typeof streamPar
     // Only a deletion loses consumers. A purge and a seal keep them.
     const consumers = what.kind === 'remove' ? (detail?.state.consumers ?? known?.consumers ?? null) : 0;
     const unprocessed = what.kind === 'seal' ? null : maxUnprocessed(parts.consumersOf(name));
-    if (detail === null) {
-      return { messages: known?.messages ?? null, bytes: known?.bytes ?? null, consumers, unprocessed, undo };
-    }
+    // The last reported counts are not used, because messages may have arrived between that report and the failure.
+    if (detail === null) return { messages: null, bytes: null, consumers, unprocessed, undo };
     const subject = what.kind === 'purge' ? (what.purge.subject ?? '') : '';
     const counted = subject === '' ? null : await subjectCounts(account, name, subject);
     const matching =
@@ -156,11 +155,9 @@ export function streamHandlers(parts: StreamParts): Omit<Served<typeof streamPar
       requireConfirmed(confirm, name);
       const { account } = target.run;
       requireAssetName('stream', name);
-      const known = lastReported(name);
-      const counts = known === null ? null : { messages: known.messages, bytes: known.bytes };
       const lost = await parts.runAction({ kind: 'stream.remove', by: actor, stream: name }, async () => {
         const isUp = (await readIfUp(parts, name)) !== null;
-        const remove = async () => removeStream(account, name, counts, await settledMeta(target), !isUp);
+        const remove = async () => removeStream(account, name, await settledMeta(target), !isUp);
         return isUp ? snapshots.deleteWithSnapshot(name, 'deleted', remove) : { ...(await remove()), snapshot: null };
       });
       target.runOrNull?.pollNow();

@@ -71,12 +71,12 @@ test('returns the number of messages that were lost with a deleted stream', asyn
   const connection = await lab.connect();
   for (let i = 0; i < 3; i += 1) await jetstream(connection).publish('gone', 'four', { timeout: 20_000, retries: 5 });
 
-  const lost = await removeStream(account, 'GONE', null, null);
+  const lost = await removeStream(account, 'GONE', null);
 
   expect(lost.messages).toBe(3);
   expect(lost.bytes).toBeGreaterThan(12);
   expect(await streamNames(account)).not.toContain('GONE');
-  await expect(removeStream(account, 'GONE', null, null)).rejects.toMatchObject({ code: 'stream-not-found' });
+  await expect(removeStream(account, 'GONE', null)).rejects.toMatchObject({ code: 'stream-not-found' });
 });
 
 test('deletes a stream whose only node is down, although no server confirms it', async () => {
@@ -85,9 +85,9 @@ test('deletes a stream whose only node is down, although no server confirms it',
   account.prefer(lab.nodes.filter((node) => node !== leader));
   await until('a meta leader answers', () => streamNames(account));
 
-  const lost = await removeStream(account, 'SOLO', { messages: 7, bytes: 70 }, null);
+  const lost = await removeStream(account, 'SOLO', null);
 
-  expect(lost).toEqual({ messages: 7, bytes: 70 });
+  expect(lost).toEqual({ messages: null, bytes: null });
   expect(await streamNames(account)).not.toContain('SOLO');
   await lab.cluster.startNode(leader ?? '', null);
   await lab.waitForState(leader ?? '', 'ready');
@@ -114,7 +114,7 @@ test('with the loss of quorum known, creation and removal are refused at once', 
     ).groups[0] ?? null;
 
   await expect(createStream(account, draft('LATE', ['late']), meta)).rejects.toMatchObject({ code: 'no-quorum' });
-  await expect(removeStream(account, 'ORDERS', null, meta)).rejects.toMatchObject({ code: 'no-quorum' });
+  await expect(removeStream(account, 'ORDERS', meta)).rejects.toMatchObject({ code: 'no-quorum' });
 });
 
 const META = sampleGroup({ id: 'meta', kind: 'meta', label: 'Meta', stream: null });

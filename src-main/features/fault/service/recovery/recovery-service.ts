@@ -107,7 +107,7 @@ export class RecoveryService {
         const { run, status } = this.#lab;
         // Read the configuration before the deletion, because the new copy needs it.
         const { config } = await retryDuringElection(null, () => readStream(run.account, copy));
-        await removeStream(run.account, found.stream, null, status.group('meta'));
+        await removeStream(run.account, found.stream, status.group('meta'));
         await this.#protect(config, found.from, found.stream, actor);
       },
     });
