@@ -37,7 +37,7 @@ export function provedBy(
         isRuledOut('handled-twice') && again > 0,
         `It got ${formatCountOf(again, 'message')} again, and handled none twice.`,
       ],
-      [hasPassed('holder-stalled'), 'A stalled instance did not overwrite the key of the other unchecked.'],
+      [hasPassed('holder-stalled'), 'A stalled instance did not overwrite what the other had written.'],
       [isRuledOut('check-failed'), 'Your check passed after each situation.'],
     ]),
     notProved: [

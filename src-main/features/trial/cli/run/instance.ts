@@ -6,6 +6,10 @@ const KEPT_OUTPUT = 4_000;
 /** The delay before a shell command gets a watchdog. Most commands end sooner, and each watchdog costs a process. */
 const WATCH_LINE_AFTER_MS = 1_000;
 const GRACE_MS = 2_000;
+/** Matches a line that begins with the name of an error, but not a call such as `triggerUncaughtException(`. */
+const ERROR_LINE = /^[\w.]*(?:error|exception|panic|fatal)\b(?!\()/i;
+/** Matches how a runtime prints an error of any other name, such as `JetStreamNotEnabled: jetstream is not enabled`. */
+const NAMED_MESSAGE = /^[A-Z][a-z]+[A-Z]\w*: /;
 const isWindows = process.platform === 'win32';
 
 export interface ProgramCommand {
@@ -79,7 +83,10 @@ export class Instance {
       .split('\n')
       .map((line) => line.trim())
       .filter((line) => line !== '');
-    const telling = lines.findLast((line) => /^[\w.]*(error|exception|panic|fatal)\b/i.test(line)) ?? lines.at(-1);
+    const telling =
+      lines.findLast((line) => ERROR_LINE.test(line)) ??
+      lines.findLast((line) => NAMED_MESSAGE.test(line)) ??
+      lines.at(-1);
     // Masks credentials in URLs, because a client prints its URL in errors, with the password.
     const printed = telling?.replaceAll(/\/\/[^\s/]+@/g, '//…@').slice(0, 300);
     return `It ended with ${this.ended}.${printed === undefined ? '' : ` It printed: ${printed}`}`;
