@@ -1,3 +1,4 @@
+import { formatDuration, nanosFromWire } from '#domain/text/duration.ts';
 import { filtersOf } from '#features/consumer/model/config/defaults.ts';
 import { describeLosses, reasonOfLoss, type InterestChange } from '#features/consumer/model/retained.ts';
 import { interestLosses } from '#features/consumer/service/interest-losses.ts';
@@ -34,7 +35,7 @@ export function interestChangeOf({
 export async function withConsumerLosses(steps: readonly ApplyStep[], account: AccountSession): Promise<ApplyStep[]> {
   return Promise.all(
     steps.map(async (planned) => {
-      const step = (await hasPosition(planned, account)) ? { ...planned, question: POSITION } : planned;
+      const step = await withPositionLoss(planned, account);
       const of = interestChangeOf(step);
       // Ignore a stream that does not respond: its own step reports that.
       const losses = of && (await interestLosses(account, of.stream, of.change).catch(() => null));
@@ -47,10 +48,25 @@ export async function withConsumerLosses(steps: readonly ApplyStep[], account: A
   );
 }
 
-/** Whether the step deletes a consumer that has delivered messages, or whose state cannot be read. */
-async function hasPosition({ request }: ApplyStep, account: AccountSession): Promise<boolean> {
-  if (request.do !== 'delete-consumer') return false;
-  const { stream, consumer } = request;
+/** Adds a question to a step that deletes a consumer with a position, or lets the server delete it sooner. */
+async function withPositionLoss(step: ApplyStep, account: AccountSession): Promise<ApplyStep> {
+  const [of, expiry] = [interestChangeOf(step), soonerExpiry(step)];
+  if (of === null || (step.does !== 'delete' && expiry === null)) return step;
+  if (!(await hasPosition(of.stream, of.change.name, account))) return step;
+  const loses = expiry === null ? [] : [`the position of ${of.change.name}, when no client uses it for ${expiry}`];
+  return { ...step, loses: [...step.loses, ...loses], question: POSITION };
+}
+
+/** The `inactive_threshold` that a step gives a consumer, as text, if it is new or shorter; otherwise `null`. */
+function soonerExpiry({ request, undo }: ApplyStep): string | null {
+  if (request.do !== 'put-consumer' || undo.do !== 'put-consumer') return null;
+  const thresholdOf = (config: Record<string, unknown>): number => Number(config['inactive_threshold']) || Infinity;
+  const next = thresholdOf(request.config);
+  return next < thresholdOf(undo.config) ? formatDuration(nanosFromWire(next)) : null;
+}
+
+/** Whether a consumer has delivered messages, or its state cannot be read. */
+async function hasPosition(stream: string, consumer: string, account: AccountSession): Promise<boolean> {
   const info = await account.api.consumerInfo(stream, consumer, { request: consumer, stream }).catch(() => null);
   return (info?.['delivered'] as { consumer_seq?: number } | undefined)?.consumer_seq !== 0;
 }

@@ -121,3 +121,28 @@ test('a misspelt section of jetlab.yaml deletes nothing without a question, not 
   expect(await jetlab('up', '--apply', '--confirm', 'files')).toMatchObject({ code: 0 });
   expect(await streams()).toEqual(['A', 'KV_cache']);
 });
+
+test('`up --apply` asks before it lets the server delete a consumer that has a position', async () => {
+  await using computer = await cloneShop();
+  const folder = join(computer.home, 'own');
+  mkdirSync(folder);
+  const jetlab = computer.jetlabIn(folder);
+  const write = (fields: string): void => writeFileSync(join(folder, 'design.yaml'), design('', consumers(fields)));
+  writeFileSync(join(folder, 'jetlab.yaml'), 'jetlab: project\nlab: { nodes: 1 }\ndesign: design.yaml\n');
+  write('');
+  await jetlab('up', '--detach');
+  write('inactive_threshold: 3h');
+  expect(await jetlab('up', '--apply')).toMatchObject({ code: 0 });
+  await jetlab('pub', 'a.x', 'read');
+  await jetlab('consumer', 'next', 'A', 'c', '--ack');
+
+  write('inactive_threshold: 1h');
+  expect(await jetlab('up', '--apply')).toMatchObject({
+    code: 1,
+    out: expect.stringContaining('loses: the position of c, when no client uses it for 1 h'),
+    err: expect.stringContaining('--confirm A/c'),
+  });
+  expect(await jetlab('up', '--apply', '--confirm', 'A/c')).toMatchObject({ code: 0 });
+  write('inactive_threshold: 2h');
+  expect(await jetlab('up', '--apply')).toMatchObject({ code: 0 });
+});
