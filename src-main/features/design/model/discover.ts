@@ -1,4 +1,5 @@
 import { isBucketStream } from '#domain/stream/bucket-stream.ts';
+import { isMqttStream } from '#domain/stream/mqtt-streams.ts';
 import { isSubset } from '#domain/subject/subject.ts';
 import { withoutServerFields, type LiveAssets } from './cluster/live.ts';
 import { emptyDesign, type Design, type Placeholder, type PlannedSubject } from './document.ts';
@@ -65,7 +66,7 @@ export function discover(
       ...(size > 0 ? { size } : {}),
     };
   });
-  const isWanted = (stream: string): boolean => withBuckets || !isBucketStream(stream);
+  const isWanted = (stream: string): boolean => !isMqttStream(stream) && (withBuckets || !isBucketStream(stream));
   const streams = live.streams.filter((stream) => isWanted(stream.name) && !isRelay(stream.name));
   const placeholders = inferences.map(({ name: of, type, values, distinct }): Placeholder => {
     const given: Partial<Placeholder> = type === 'enum' ? { values } : { examples: values.slice(0, 3), distinct };

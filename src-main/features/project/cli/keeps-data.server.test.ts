@@ -1,7 +1,8 @@
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';
+import { connectAsync } from 'mqtt';
 import { expect, test } from 'vitest';
 import { cloneShop } from './testing/shop.ts';
 
@@ -145,4 +146,28 @@ test('`up --apply` asks before it lets the server delete a consumer that has a p
   expect(await jetlab('up', '--apply', '--confirm', 'A/c')).toMatchObject({ code: 0 });
   write('inactive_threshold: 2h');
   expect(await jetlab('up', '--apply')).toMatchObject({ code: 0 });
+});
+
+test('the streams of the MQTT listener are not discovered, and stay when a design drops them', async () => {
+  await using computer = await cloneShop();
+  const folder = join(computer.home, 'own');
+  mkdirSync(folder);
+  const jetlab = computer.jetlabIn(folder);
+  const file = join(folder, 'design.yaml');
+  writeFileSync(join(folder, 'jetlab.yaml'), 'jetlab: project\nlab: { nodes: 1, mqtt: true }\ndesign: design.yaml\n');
+  writeFileSync(file, design('', ''));
+  await jetlab('up', '--detach');
+  const url = /mqtt:\/\/[\d.:]+/.exec((await jetlab('listeners')).out)?.[0] ?? '';
+  const visit = async () => (await connectAsync(url, { protocolVersion: 4, reconnectPeriod: 0 }, false)).endAsync();
+  await visit();
+
+  writeFileSync(file, design('', '  - { name: $MQTT_sess, subjects: [$MQTT.sess.>] }'));
+  expect(await jetlab('up')).toMatchObject({ code: 0 });
+  writeFileSync(file, design('', ''));
+  expect(await jetlab('up', '--apply')).toMatchObject({ code: 0, out: expect.not.stringContaining('$MQTT') });
+  await visit();
+
+  const found = join(folder, 'found.yaml');
+  await jetlab('design', 'discover', '--for', '1s', '--out', found);
+  expect(readFileSync(found, 'utf8')).not.toContain('$MQTT');
 });

@@ -1,4 +1,5 @@
 import { isBucketStream } from '#domain/stream/bucket-stream.ts';
+import { isMqttStream } from '#domain/stream/mqtt-streams.ts';
 import { isSameValue, type FieldChange } from '#features/config/model/config-diff.ts';
 import { diffConsumerConfig } from '#features/consumer/model/config/index.ts';
 import { diffStreamConfig, lossOf } from '#features/stream/model/config/index.ts';
@@ -46,6 +47,14 @@ export function compareWithLive(design: Design, live: LiveAssets): Difference[] 
   ];
 }
 
+/**
+ * Whether a stream belongs to a bucket or to the servers' MQTT listener. It is no difference if a design lacks such a
+ * stream, so an apply never deletes it. Without its streams, the MQTT listener refuses every client until a restart.
+ */
+function hasOtherOwner(stream: string): boolean {
+  return isBucketStream(stream) || isMqttStream(stream);
+}
+
 function compareStreams(design: Design, live: LiveAssets): Difference[] {
   const there = new Map(live.streams.map((stream) => [stream.name, stream]));
   const planned = new Set(design.streams.map((stream) => stream.name));
@@ -59,7 +68,7 @@ function compareStreams(design: Design, live: LiveAssets): Difference[] {
     return { kind: 'stream', name: stream.name, state: fields.length === 0 ? 'same' : 'differs', fields };
   });
   const others = [...there.keys(), ...live.silent]
-    .filter((name) => !planned.has(name) && !isBucketStream(name))
+    .filter((name) => !planned.has(name) && !hasOtherOwner(name))
     .map((name): Difference => ({ kind: 'stream', name, state: 'live-only', fields: [] }));
   return [...found, ...others];
 }
@@ -81,7 +90,7 @@ function compareConsumers(design: Design, live: LiveAssets): Difference[] {
     // Ignores ephemeral consumers, which exist only while their client does.
     .filter(
       ([name, consumer]) =>
-        !planned.has(name) && consumer.durable_name !== undefined && !isBucketStream(consumer.stream),
+        !planned.has(name) && consumer.durable_name !== undefined && !hasOtherOwner(consumer.stream),
     )
     .map(([name]): Difference => ({ kind: 'consumer', name, state: 'live-only', fields: [] }));
   return [...found, ...others];
