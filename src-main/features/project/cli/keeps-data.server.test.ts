@@ -171,3 +171,19 @@ test('the streams of the MQTT listener are not discovered, and stay when a desig
   await jetlab('design', 'discover', '--for', '1s', '--out', found);
   expect(readFileSync(found, 'utf8')).not.toContain('$MQTT');
 });
+
+test('a stream that gives up subjects and loses messages names its snapshot once', async () => {
+  await using computer = await cloneShop();
+  const folder = join(computer.home, 'own');
+  mkdirSync(folder);
+  const jetlab = computer.jetlabIn(folder);
+  writeFileSync(join(folder, 'jetlab.yaml'), 'jetlab: project\nlab: { nodes: 1 }\ndesign: design.yaml\n');
+  writeFileSync(join(folder, 'design.yaml'), design('', ''));
+  await jetlab('up', '--detach');
+  await jetlab('pub', 'a.x', 'old', '--count', '3');
+
+  const streams = '[{ name: A, subjects: [a.x], max_msgs: 1 }, { name: B, subjects: [a.y] }]';
+  writeFileSync(join(folder, 'design.yaml'), `version: 1\nname: a\nstreams: ${streams}\n`);
+  const { out } = await jetlab('up', '--apply', '--confirm', 'A');
+  expect(out.match(/A snapshot has the deleted messages/g)).toHaveLength(1);
+});
