@@ -44,3 +44,16 @@ test('server settings name the variables that they read, and never keep a correc
   });
   await jetlab({}, 'down');
 });
+
+test('one `up --apply` closes the network listener and turns on TLS', async () => {
+  await using computer = await cloneShop();
+  const folder = join(computer.home, 'own');
+  mkdirSync(folder);
+  const jetlab = computer.jetlabIn(folder);
+  writeFileSync(join(folder, 'jetlab.yaml'), 'jetlab: project\nlab: { nodes: 1, network: true }\n');
+  expect(await jetlab('up', '--detach')).toMatchObject({ code: 0 });
+
+  writeFileSync(join(folder, 'jetlab.yaml'), 'jetlab: project\nlab: { nodes: 1 }\nlogins: { encryption: tls }\n');
+  expect(await jetlab('up', '--apply')).toMatchObject({ code: 0, out: expect.stringContaining('-> closed') });
+  expect((await jetlab('access')).out).toMatch(/Encryption +tls/i);
+});

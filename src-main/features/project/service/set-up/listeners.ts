@@ -3,8 +3,8 @@ import {
   describeExposure,
   describeListener,
   isOpen,
-  ListenerName,
   needsRestart,
+  type ListenerName,
 } from '#features/listener/model/state.ts';
 import { listenersOf } from '../../model/lab-listeners.ts';
 import type { SetUpContext } from './context.ts';
@@ -15,9 +15,9 @@ import { plainChange } from './set-up-run.ts';
  * Opens and closes the lab's WebSocket, MQTT and network listeners as the project says. If the project has never named
  * a listener, it stays open or closed as the user has set it.
  */
-export async function setUpListeners(context: SetUpContext): Promise<void> {
+export async function setUpListeners(context: SetUpContext, names: readonly ListenerName[]): Promise<void> {
   const { project, record } = context;
-  for (const name of ListenerName.options) {
+  for (const name of names) {
     const isNamed = project.lab[name] !== undefined;
     if (isNamed) record.setItem(name, true);
     if (record.items.includes(name) && (await setUpListener(context, name))) record.setItem(name, isNamed);

@@ -1,3 +1,4 @@
+import { ListenerName } from '#features/listener/model/state.ts';
 import { setUpAssets } from './assets.ts';
 import { removeBuckets, wantedBuckets } from './buckets.ts';
 import { setUpCallout } from './callout.ts';
@@ -23,11 +24,15 @@ export async function setUp(context: SetUpContext): Promise<void> {
   if (project.unknownSections.length > 0)
     run.askBeforeDeleting(`jetlab.yaml may still have it, under ${project.unknownSections.join(' or ')}.`);
   let finishLimits = async (): Promise<void> => {};
+  // TLS and the network listener exclude each other. So that listener closes before the logins change, and opens after.
+  const isEarly = (name: ListenerName): boolean => name === 'network' && !project.lab.network;
+  const early = ListenerName.options.filter(isEarly);
+  const late = ListenerName.options.filter((name) => !isEarly(name));
   const settings = [
     async () => void (finishLimits = await setUpLimits(context)),
-    ...[setUpShape, setUpServer, setUpConfig, setUpLoginMode, setUpCallout, setUpListeners].map(
-      (step) => () => step(context),
-    ),
+    () => setUpListeners(context, early),
+    ...[setUpShape, setUpServer, setUpConfig, setUpLoginMode, setUpCallout].map((step) => () => step(context)),
+    () => setUpListeners(context, late),
   ];
   const unconfirmed = [];
   for (const step of settings) {
