@@ -192,7 +192,7 @@ export class PlaygroundSession {
       status === 404
         ? 'No messages'
         : status === 408
-          ? 'The request timed out'
+          ? 'The pull request expired'
           : status === 503
             ? 'The consumer has no leader, or it no longer exists'
             : description || `Status ${status}`;

@@ -78,7 +78,7 @@ test('shows when the ack wait of a delivery has passed, and when a pull request 
   const second = await hand.when('it came again', (state) => bySeq(state, 1, 2) !== undefined);
   expect((bySeq(second, 1, 2)?.deadline ?? 0) - (bySeq(second, 1, 2)?.deliveredAt ?? 0)).toBe(60_000);
   const ended = await hand.when('the request ended', ({ asked, lastEnd }) => asked === 0 && lastEnd !== null);
-  expect(ended.lastEnd).toBe('The request timed out');
+  expect(ended.lastEnd).toBe('The pull request expired');
   await lab.call('playground.close', { id: hand.id });
 });
 
