@@ -20,6 +20,8 @@ const RecentChange = z.object({
    * `restart`: a node that has the consumer's state in memory was started.
    */
   kind: z.enum(['wipe', 'removal', 'reset', 'deletion', 'unacked', 'restart', 'other']),
+  /** For a reset among the changes of a stream: the consumer that was reset. */
+  consumer: z.string().optional(),
 });
 export type RecentChange = z.infer<typeof RecentChange>;
 

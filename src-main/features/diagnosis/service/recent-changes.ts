@@ -57,6 +57,8 @@ export async function recentChanges(
   if (report === null) return null;
   const nodes = detail ? [detail.cluster.leader, ...detail.cluster.replicas.map(({ node }) => node)] : [];
   const groups = [streamGroupId(stream), ...(consumer === undefined ? [] : [consumerGroupId(stream, consumer)])];
+  // A reset sets back the counters that the answer about a stream shows for that consumer.
+  const isResetInStream = (kind: string): boolean => consumer === undefined && kind === 'consumer.reset';
   const kindOf = ({ kind, node, group, facts, at, severity }: TimelineEvent): RecentChange['kind'] | undefined => {
     const isSinceCreation = at > Date.parse(detail?.created ?? '');
     if (kind === 'node.wipe')
@@ -71,6 +73,7 @@ export async function recentChanges(
     // needed.
     const isOfReader = facts['advisory'] === 'consumer-deleted' && detail?.config.retention === 'interest';
     if (isOfReader && facts['stream'] === stream) return 'other';
+    if (isResetInStream(kind) && facts['stream'] === stream && severity === 'info') return 'reset';
     const isOwn = facts['stream'] === stream && (facts['consumer'] ?? consumer) === consumer;
     if (isOwn && isTerminatedByDeletion(facts)) return 'unacked';
     return isOwn && severity === 'info' ? KINDS[String(facts['advisory'] ?? kind)] : undefined;
@@ -79,9 +82,14 @@ export async function recentChanges(
     ...events.flatMap((event) => {
       const kind = kindOf(event);
       const times = Number(event.facts['count'] ?? 1);
-      return kind === undefined
-        ? []
-        : { at: event.at, kind, text: `${event.text}${times > 1 ? ` (${times} times)` : ''}` };
+      if (kind === undefined) return [];
+      const text = `${event.text}${times > 1 ? ` (${times} times)` : ''}`;
+      return {
+        at: event.at,
+        kind,
+        text,
+        ...(isResetInStream(event.kind) && { consumer: String(event.facts['consumer']) }),
+      };
     }),
     ...report.changes
       .filter(({ what, thing }) => (what === 'config' || what === 'rate') && things.includes(thing))

@@ -29,6 +29,7 @@ function said(config: StreamConfig, background: Partial<Background> = {}): strin
       copies: [],
       origins: new Map([['KV_origin', { name: 'KV_origin', subjects: ['$KV.origin.>'] }]]),
       leaderStartedAt: null,
+      cameAfterCopies: null,
       now: NOW,
     }),
   );

@@ -12,6 +12,7 @@ import { streamFull } from '#features/diagnosis/model/stream-full.ts';
 import { BUCKET_RULES } from './bucket-causes.ts';
 import { READER_RULES, readerBalance } from './reader-causes.ts';
 import { SCHEDULE_RULES } from './schedule-causes.ts';
+import { sourceGaps } from './source-gaps.ts';
 import { STORAGE_RULES } from './storage-causes.ts';
 import { lower, type StreamCase } from './stream-case.ts';
 import { STREAM_RULES } from './stream-causes.ts';
@@ -45,6 +46,7 @@ const RULES = [
   wiped,
   serverError,
   ...STREAM_RULES,
+  sourceGaps,
   ...STORAGE_RULES,
   ...READER_RULES,
   ...BUCKET_RULES,

@@ -89,7 +89,7 @@ function ofReaders(
 function unread(code: string, severity: Finding['severity']): Rule<StreamCase> {
   const describe = ({ name, tally, created }: StreamReader, context: StreamCase): string | null => {
     if (tally.unread === 0 || context.bucket !== null) return null;
-    if (severityOfUnread(tally, { ...context, created }) !== severity) return null;
+    if (severityOfUnread(tally, { ...context, consumer: name, created }) !== severity) return null;
     const doubt = unreadCaveat(tally, context.stream.config.mirror != null);
     return `At least ${formatCountOf(tally.unread, 'message')} went without a delivery to ${name}${doubt}.`;
   };

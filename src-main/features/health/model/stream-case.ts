@@ -55,6 +55,11 @@ export interface StreamCase {
     server: { node: string; used: number; most: number } | null;
   };
   copies: readonly CopyFacts[];
+  /**
+   * How many messages a stream with sources has ever stored. It is read after `copies`, so it includes each message up
+   * to their positions. `null` if not read.
+   */
+  cameAfterCopies: number | null;
   /** The configurations of the streams that this stream mirrors or sources, as far as they could be read. */
   origins: ReadonlyMap<string, StreamDetail['config']>;
   /** When the leader's server started, in milliseconds since the epoch; `null` if unknown. */

@@ -205,7 +205,7 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
     judge({ who, stream, flow, consumers, now }) {
       const { config, state } = stream;
       const { came, gone } = countSequences(state, startOf(config));
-      if (gone === 0) return ruledOut('No message is gone.', { 'came in': came, stored: state.messages });
+      if (gone === 0) return ruledOut('It has removed no message.', { 'came in': came, stored: state.messages });
       const limits = limitsAtWork(flow, now);
       // `isConsumed`: acks, and not limits, explain the removed messages. That is so if the stream has work-queue or
       // interest retention, and each consumer got each message exactly once.

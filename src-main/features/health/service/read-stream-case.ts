@@ -5,7 +5,7 @@ import { storedSubjects } from '#domain/subject/stored-subjects.ts';
 import { subjectMatches } from '#domain/subject/subject.ts';
 import { filtersOf } from '#features/consumer/model/config/defaults.ts';
 import type { ConsumerDetail } from '#features/consumer/model/consumer.ts';
-import { skipsSequences, startOf } from '#features/diagnosis/model/balance/stream-balance.ts';
+import { countSequences, skipsSequences, startOf } from '#features/diagnosis/model/balance/stream-balance.ts';
 import { tallyOf } from '#features/diagnosis/model/balance/tally.ts';
 import { timeOf } from '#features/diagnosis/model/format.ts';
 import { isAway, type Replica } from '#features/diagnosis/model/replicas.ts';
@@ -70,6 +70,7 @@ export async function readStreamCase(
     copyFacts(run.account, second.detail),
     optional(orphansOf(run, second.detail, details), null),
   ]);
+  const afterCopies = config.sources?.length ? await optional(readStream(run.account, name), null) : null;
   const counted = {
     ...second.detail.state,
     start: startOf(config),
@@ -94,6 +95,7 @@ export async function readStreamCase(
     storage: { account: quotas?.[kind] ?? null, server },
     leaderStartedAt,
     copies,
+    cameAfterCopies: afterCopies && countSequences(afterCopies.state, startOf(config)).came,
     origins,
     // Do not count schedules as orphans: a work queue stores a schedule until it fires, and it needs no consumer.
     orphans: orphans?.filter(([subject]) => !schedules.schedules.some((own) => own.subject === subject)) ?? null,

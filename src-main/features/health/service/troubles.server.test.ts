@@ -472,6 +472,52 @@ test('messages that a mirror has filtered out are no loss of its consumer', asyn
   expect(row(verdicts[0], 'Gone unread')).toMatch(/^unknown/);
 });
 
+test('a consumer that is newer than the last message gets no warning for what max_msgs removed', async () => {
+  await make('ROLLED', { max_msgs: 2 }, {}, 5);
+  expect(warnings(await whyConsumer('ROLLED'))).toContain('consumer.missed');
+  await lab.manager.consumers.delete('ROLLED', 'w');
+  await lab.manager.consumers.add('ROLLED', { durable_name: 'late', ack_policy: 'explicit' });
+  await ackAll(await lab.js.consumers.get('ROLLED', 'late'), 2);
+
+  const verdicts = await Promise.all([whyConsumer('ROLLED', 'late'), whyStream('ROLLED')]);
+
+  expect(verdicts.flatMap(warnings)).toEqual([]);
+});
+
+test.each([
+  { name: 'REDONE', by: 'Jetlab', limits: { max_bytes: 1_000_000 } },
+  { name: 'REDONE_UNSEEN', by: 'another client', limits: {} },
+])('work that was acked before a reset by $by is no warning', async ({ name, by, limits }) => {
+  const consumer = await make(name, { retention: 'workqueue', ...limits }, {}, 3);
+  for await (const message of await consumer.fetch({ max_messages: 3 })) if (message.seq > 1) await message.ackAck();
+  if (by === 'Jetlab') await lab.core.call('consumer.reset', { stream: name, name: 'w', to: { at: 'first' } });
+  else await lab.connection.request(`$JS.API.CONSUMER.RESET.${name}.w`, JSON.stringify({ seq: 1 }));
+  await ackAll(consumer, 1);
+  await until('the queue is empty', async () => (await lab.manager.streams.info(name)).state.messages === 0);
+
+  const [stream, own] = await Promise.all([whyStream(name), whyConsumer(name)]);
+
+  expect([stream, own].flatMap(warnings)).toEqual([]);
+  expect(stream.facts.some(({ value }) => value.includes('was reset'))).toBe(by === 'Jetlab');
+});
+
+test('messages that a source has left out are counted, or named as not checked', async () => {
+  await make('HOLED', {}, {}, 5);
+  await Promise.all([2, 3].map((seq) => lab.manager.streams.deleteMessage('HOLED', seq)));
+  await make('GATHERED', { subjects: [], sources: [{ name: 'HOLED' }] }, {}, 0);
+  await make('SIFTED', { subjects: [], sources: [{ name: 'HOLED', filter_subject: 'HOLED.a' }] }, {}, 0);
+  for (const name of ['GATHERED', 'SIFTED']) await ackAll(await lab.js.consumers.get(name, 'w'), 3);
+
+  const verdicts = await Promise.all([whyStream('GATHERED'), whyStream('SIFTED'), whyConsumer('GATHERED')]);
+
+  expect(verdicts.map(({ checks }) => checks.find(({ code }) => code === 'stream.source-gaps'))).toMatchObject([
+    { result: 'found', text: 'GATHERED is past at least 2 sequences of HOLED for which it has stored no message.' },
+    { result: 'not-checked' },
+    { result: 'not-checked' },
+  ]);
+  expect(JSON.stringify(verdicts[0].findings)).not.toContain('No cause found');
+});
+
 test('no limit is raised that the stream or its seal keeps in force', async () => {
   const consumer = await make('CAPPED', { consumer_limits: { max_ack_pending: 1 } }, {}, 3);
   await consumer.next();

@@ -43,6 +43,7 @@ const RULES: readonly Rule<ConsumerCase>[] = [
   pulling.noPuller,
   acks.waitsForAcks,
   servers.mirrorOrSourceBehind,
+  servers.sourceGaps,
   servers.leaderBehind,
   position.notSignalled,
   position.futureStart,

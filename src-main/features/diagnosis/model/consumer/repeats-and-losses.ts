@@ -7,7 +7,7 @@ import { limitsAtWork, skipsSequences, type StreamFlow } from '../balance/stream
 import { unreadCaveat, type Tally } from '../balance/tally.ts';
 import { nameOfClient } from '../clients.ts';
 import type { Finding } from '../finding.ts';
-import { action, advice, duration, messages } from '../format.ts';
+import { action, advice, duration, messages, timeOf } from '../format.ts';
 import type { Rule } from '../rule.ts';
 import { isCopyBehind, isPush, lastStartOver, standsStill, tally, type ConsumerCase } from './case.ts';
 import { pullers, repeatsMeanwhile } from './facts.ts';
@@ -39,21 +39,33 @@ export function severityOfRepeats({ provenRepeats: repeats }: Tally, deliveries:
  */
 export function severityOfUnread(
   { lost }: Tally,
-  { flow, background, created, now }: { flow?: StreamFlow | undefined; background?: Background | undefined } & Times,
+  { flow, background, consumer, created, now }: UnreadContext,
 ): Finding['severity'] {
   if (flow === undefined) return lost > 0 ? 'warning' : 'info';
   // Report only `info` for a bucket, or a stream that keeps one message per subject: they are meant to replace old
   // values.
-  const { name, max_msgs_per_subject: each, discard, mirror } = flow.config;
+  const { name, max_msgs_per_subject: each, discard, mirror, retention } = flow.config;
   if (isBucketStream(name) || (each === 1 && discard !== 'new')) return 'info';
   const changes = (background?.changes ?? []).filter(({ at }) => at > (created ?? Infinity));
-  if (changes.some(({ kind }) => kind === 'reset')) return 'info';
+  if (changes.some((change) => change.kind === 'reset' && (change.consumer ?? consumer) === consumer)) return 'info';
+  if (changes.some(({ kind }) => kind === 'removal')) return 'warning';
+  const isLimited = limitsAtWork(flow, now).length > 0;
+  // Acks remove the messages of such a stream. After a reset that Jetlab did not see, those count as unread.
+  if ((retention ?? 'limits') !== 'limits' && !isLimited) return 'info';
   const isAsOld = mirror == null && (created ?? Infinity) - (flow.created ?? 0) < CREATED_TOGETHER_MS;
-  const isLikely = (isAsOld && limitsAtWork(flow, now).length > 0) || changes.some(({ kind }) => kind === 'removal');
-  return lost > 0 || isLikely ? 'warning' : 'info';
+  return lost > 0 || (isAsOld && isLimited && mayHaveRemovedSince(flow, created ?? 0)) ? 'warning' : 'info';
 }
 
-interface Times {
+/** Whether a limit can have removed a message since a time. A limit on count or size acts only when a message arrives. */
+function mayHaveRemovedSince({ config, second }: StreamFlow, time: number): boolean {
+  const expires = (config.max_age ?? 0) > 0 || config.allow_msg_ttl === true;
+  return expires || (timeOf(second.last_ts) ?? Infinity) >= time;
+}
+
+interface UnreadContext {
+  flow?: StreamFlow | undefined;
+  background?: Background | undefined;
+  consumer: string;
   /** When the consumer was created. */
   created: number | null;
   now: number;

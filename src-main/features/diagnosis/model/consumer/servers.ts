@@ -1,4 +1,4 @@
-import { ruledOut } from '#domain/check-result.ts';
+import { notChecked, ruledOut } from '#domain/check-result.ts';
 import { causeOf } from '#features/health/model/check.ts';
 import { compareCopy } from '#features/health/model/compare-copy.ts';
 import type { CopyFacts } from '#features/stream/model/copy-facts.ts';
@@ -100,6 +100,18 @@ export const mirrorOrSourceBehind: Rule<ConsumerCase> = {
       since: isSilent && silentMs < Infinity ? now - silentMs : null,
     };
   },
+};
+
+/** Says that a consumer's counters cannot show messages that its stream has left out when it copied from a source. */
+export const sourceGaps: Rule<ConsumerCase> = {
+  code: 'stream.source-gaps',
+  isAside: true,
+  isFor: ({ of }) => of.sources.length > 0,
+  judge: ({ stream }) =>
+    notChecked(
+      `Whether ${stream} has left out earlier messages of its origins`,
+      'the diagnosis of the stream compares them',
+    ),
 };
 
 /**

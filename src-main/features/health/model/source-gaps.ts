@@ -1,0 +1,40 @@
+import { notChecked, toFigures } from '#domain/check-result.ts';
+import { formatCountOf, formatFew } from '#domain/text/count.ts';
+import type { Rule } from '#features/diagnosis/model/rule.ts';
+import { lower, type StreamCase } from './stream-case.ts';
+
+/**
+ * Finds sequences of its origins that a stream with sources has passed without storing a message. Unlike a mirror, it
+ * numbers its messages itself, so its own sequences show no gap.
+ */
+export const sourceGaps: Rule<StreamCase> = {
+  code: 'stream.source-gaps',
+  isFor: ({ stream }) => (stream.config.sources ?? []).length > 0,
+  judge({ who, stream: { config }, copies, cameAfterCopies: came }) {
+    const sources = config.sources ?? [];
+    // Sources with the same name share one position, so they would count its sequences twice.
+    const counted = copies.flatMap(({ name, filters, position, startSeq }) => {
+      const [source, ...more] = sources.filter((item) => item.name === name);
+      if (position === null || filters.length > 0 || source?.opt_start_time || more.length > 0) return [];
+      return { name, passed: Math.max(0, position - Math.max(startSeq, 1) + 1) };
+    });
+    const passed = counted.reduce((sum, item) => sum + item.passed, 0);
+    if (came === null || passed <= came) {
+      const isOnlyWayIn = came !== null && counted.length === sources.length && !config.subjects?.length;
+      if (isOnlyWayIn && passed === came) return null;
+      return notChecked(
+        'Whether it has left out earlier messages of its origins',
+        'no counter tells how many it should have from each',
+      );
+    }
+    const origins = formatFew(counted.map(({ name }) => name));
+    return {
+      // Only `info`, because the origin may have removed the messages before the source was added.
+      severity: 'info',
+      cause: `${who} is past at least ${formatCountOf(passed - came, 'sequence')} of ${origins} for which it has stored no message.`,
+      evidence: toFigures({ 'Sequences passed': passed, 'Came in': came }),
+      effect: `The origin did not have them when their turn came, or ${lower(who)} dropped them, as it does for a reused Nats-Msg-Id. It does not go back for them.`,
+      ways: [],
+    };
+  },
+};
