@@ -151,7 +151,7 @@ function evidenceOf({ name, origin, position, lag, activeMs, error }: CopyFacts)
     ...(origin.at === 'told' ? { [`last_seq of ${name}`]: origin.last_seq } : {}),
     'Copied up to': position ?? 'unknown',
     lag,
-    'Last contact': activeMs === null ? 'never' : `${formatUptime(activeMs)} ago`,
+    'Last contact': activeMs === null ? 'none under its present leader' : `${formatUptime(activeMs)} ago`,
     ...(error === null ? {} : { error }),
   };
 }

@@ -163,7 +163,9 @@ function forecast(context: ConsumerCase): NextDelivery {
     return { gets: 'unknown', because: 'the server refuses its requests while max_waiting is reached' };
   const hasRivals = next.gets === 'messages' && (context.second.num_waiting > 0 || !standsStill(context));
   const isTransient = !standsStill(context) && isWaiting(context, 'held', 'window');
-  return hasRivals || isTransient ? { gets: 'unknown', because: 'other clients are taking its messages' } : next;
+  return hasRivals || isTransient
+    ? { gets: 'unknown', because: 'other clients are asking for its messages too' }
+    : next;
 }
 
 function standstill(context: ConsumerCase): Finding {

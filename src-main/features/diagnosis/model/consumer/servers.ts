@@ -69,9 +69,13 @@ export const replicaBehind: Rule<ConsumerCase> = {
     // List each node once, although it can have replicas of both the stream and the consumer.
     const late = all.filter(({ node }, at) => all.findIndex((item) => item.node === node) === at);
     if (late.length === 0) return null;
+    const nodes = late.map(({ node }) => node).join(' and ');
     return {
       severity: 'warning',
-      cause: `The replica on ${late.map(({ node }) => node).join(' and ')} is not up to date.`,
+      cause:
+        late.length === 1
+          ? `The replica on ${nodes} is not up to date.`
+          : `The replicas on ${nodes} are not up to date.`,
       since: sinceSilent(late, now),
       evidence: states(late),
       effect: 'The stream and the consumer each need a majority of their replicas.',
