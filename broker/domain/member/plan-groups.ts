@@ -3,6 +3,8 @@ import { quorumOf } from '#domain/lab/topology.ts';
 import type { GroupOutcome, PlannedGroup } from './member-change.ts';
 import { groupName, type Survey, type SurveyedGroup } from './survey.ts';
 
+const MAX_NAMED_EPHEMERALS = 10;
+
 /**
  * A node that can take replicas. `names` are the node names in its server tags: it has the tag `node:<name>` for each.
  */
@@ -35,10 +37,25 @@ export function planDeparture(survey: Survey, departure: Departure): PlannedGrou
       const candidates = candidatesFor(group, survey, departure);
       const outcome = outcomeOf(group, survey, departure, candidates.length > 0);
       // Do not report an ephemeral consumer as lost: the servers delete it with its node, and its client creates it
-      // again.
+      // again. `describeEphemerals` names it.
       if ((outcome === 'lost' || outcome === 'at-risk') && !group.isDurable) return [];
       return [planned(group, outcome, node, candidates)];
     });
+}
+
+/**
+ * Names the ephemeral consumers that the servers delete when `node` is removed. A client may rely on one that has a
+ * name and a long `inactive_threshold`. Ordered consumers and watchers are ephemeral too, so this needs no
+ * confirmation.
+ */
+export function describeEphemerals(survey: Survey, node: NodeName): string[] {
+  const labels = inOrder(survey)
+    .filter(({ isDurable, members }) => !isDurable && members.length === 1 && members[0] === node)
+    .map(({ label }) => label);
+  if (labels.length === 0) return [];
+  const more = labels.length - MAX_NAMED_EPHEMERALS;
+  const named = labels.slice(0, MAX_NAMED_EPHEMERALS).join(', ') + (more > 0 ? ` and ${more} more` : '');
+  return [`The servers delete the ephemeral consumers of ${node}, with their positions: ${named}.`];
 }
 
 /** Plans which streams and consumers get a replica on a joining node: those that have fewer members than configured. */

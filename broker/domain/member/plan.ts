@@ -11,6 +11,7 @@ import { formatChange, losesData } from './format.ts';
 import type { MemberChange, MemberPlan, PlannedGroup, PlannedStep } from './member-change.ts';
 import {
   describeAbsentTargets,
+  describeEphemerals,
   planBalance,
   planDeparture,
   planFilling,
@@ -152,6 +153,7 @@ class Planner {
       notes: [
         ...(losing.length > 0 ? [`To keep the data, ${saving}.`] : []),
         ...this.#describeReturn(node, groups),
+        ...describeEphemerals(this.#input.survey, node),
         ...describeStranded(groups),
         ...moving.map(({ label }) => `${label} is being moved. A removal now can leave it without a leader.`),
         ...describeEvenSize(nodesAfter.length),
@@ -186,7 +188,7 @@ class Planner {
       ...common,
       groups,
       steps: [...this.#fence(node), steps.start(newNode), ...this.#takeOut(node), ...catchUp(groups)],
-      notes: [...resumed, ...this.#describeReturn(node, groups)],
+      notes: [...resumed, ...this.#describeReturn(node, groups), ...describeEphemerals(this.#input.survey, node)],
     };
   }
 
