@@ -273,6 +273,21 @@ test('a durable consumer in the memory of a dead node is named and asked for, an
   expect(result?.groups.filter(({ isLost }) => isLost)).toMatchObject([{ label: 'ORDERS / kept' }]);
 });
 
+test('the removal of a running node names the ephemeral consumer that goes with it, and does not ask', async () => {
+  await using lab = await quickLab();
+  const on = onLab(lab);
+  await on.addStream('ORDERS', { num_replicas: 3 });
+  await using app = await on.client();
+  const config = { name: 'reader', ack_policy: 'explicit', inactive_threshold: 3_600e9 } as const;
+  const node = (await app.manager.consumers.add('ORDERS', config)).cluster?.leader ?? '';
+
+  const { plan } = await on.change({ kind: 'remove', node });
+
+  expect(plan.notes).toContain(
+    `The servers delete the ephemeral consumers of ${node}, with their positions: ORDERS / reader.`,
+  );
+});
+
 test('a node that is cut off, and one that is paused, count as gone; their faults end with them', async () => {
   await using lab = await shapedLab(5);
   const on = onLab(lab);
@@ -308,6 +323,12 @@ test('a removal that had begun when Jetlab ended is finished by the next start',
   expect(on.snapshot.value.notices.map(({ text }) => text)).toEqual([expect.stringContaining('removal of n1')]);
   expect(membersAfter(await on.change({ kind: 'add' }))).toMatchObject({ meta: 'n2 n3 n4', ORDERS: 'n2 n3 n4' });
   expect(await on.messagesOf('ORDERS')).toBe(20);
+
+  await lab.call('lab.reset', { confirm: 'reset' });
+
+  await lab.waitForLab('no notice of the earlier start', ({ notices }) =>
+    notices.every(({ text }) => !text.includes('removal of n1')),
+  );
 });
 
 test('the persistent data keeps its nodes while the members of an ephemeral lab change', async () => {

@@ -15,6 +15,8 @@ import { member } from '../contract.ts';
 import { watchLoad } from './load-verdict.ts';
 import { dropLeaving, memberLab } from './member-lab.ts';
 
+const REMOVAL_NOTICE = 'removal-finished';
+
 export interface MemberServiceOptions {
   lab: LabService;
   load: LoadService;
@@ -110,6 +112,8 @@ export class MemberService {
     this.#stopping = stopping;
     this.#changes = new MemberChanges(memberLab(lab, seenStreams));
     this.#operation.set(null);
+    // The notice is about one start. After a resize, another node can have the name that it mentions.
+    lab.status.notices.dismiss(REMOVAL_NOTICE);
     // Finish an interrupted node removal while the lab is still starting. Until the removal is finished, a Raft group
     // that still counts the removed node may have no majority.
     this.#finishing = this.#changes.finishRemoval({ by: 'supervisor', signal: stopping.signal }).then(
@@ -139,7 +143,7 @@ export class MemberService {
   #notify(text: string | null): void {
     if (text === null) return;
     const { status } = this.#options.lab;
-    status.notices.post('removal-finished', text);
+    status.notices.post(REMOVAL_NOTICE, text);
     status.publish();
   }
 
