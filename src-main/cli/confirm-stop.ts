@@ -2,7 +2,7 @@ import { describeMemoryLoss, type Stops } from '#features/stream/model/memory-lo
 import { describeLostPositions, isDrained, losesSourcePositions } from '#features/stream/model/source-position.ts';
 import type { Cli } from './cli.ts';
 import { confirmLoss } from './confirm-loss.ts';
-import { refreshLists, valueOf, type Lab } from './lab.ts';
+import { pollLab, valueOf, type Lab } from './lab.ts';
 
 /** Describes how a command stops servers, for the warning that `confirmStop` shows. */
 interface Stop {
@@ -30,7 +30,7 @@ export const CONFIRM_STOP = [
 export async function confirmStop(lab: Lab, cli: Cli, stop: Stop, confirm: string | undefined): Promise<void> {
   if (cli.context !== null) return;
   const { cause, stops, name = 'stop', note } = stop;
-  await refreshLists(lab, cli);
+  await pollLab(lab, cli);
   const snapshot = await valueOf(lab, 'lab.snapshot', null);
   const streams = await valueOf(lab, 'stream.list', null);
   for (const drained of stops === 'move' ? streams.filter(isDrained) : []) {

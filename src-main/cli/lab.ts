@@ -1,5 +1,6 @@
 import { commandError } from '#domain/command-errors.ts';
 import { labError } from '#domain/lab/errors.ts';
+import type { LabSnapshot } from '#domain/lab/lab.ts';
 import type { Host, ParamsOf, TopicName, ValueOf } from '#features/contracts.ts';
 import { connectControl } from '#platform/control/connect-control.ts';
 import { linkProject } from '#platform/workspace/project-folder.ts';
@@ -82,9 +83,26 @@ async function withConnection<T>(cli: Cli, name: string, run: (lab: Lab) => Prom
  * Makes the lab poll its streams, consumers, buckets and Raft groups now, so that the command prints current data. Does
  * nothing with `--context`: each command then opens a new connection to the servers, so its data is current.
  */
-export async function refreshLists(lab: Lab, cli: Cli): Promise<void> {
+export async function pollLab(lab: Lab, cli: Cli): Promise<void> {
   // Errors are ignored, because a lab that an older version of Jetlab started does not know this call.
   if (cli.context === null) await lab.host.call('lab.lookAgain', null).catch(() => undefined);
+}
+
+/**
+ * Like `pollLab`, for a command that prints a list. The host outlives its servers, and its lists are then empty
+ * although the data is still there.
+ *
+ * @throws JetlabError `lab-not-running` if the lab was stopped, or has failed and has no server left
+ */
+export async function refreshLists(lab: Lab, cli: Cli): Promise<void> {
+  if (cli.context !== null) return;
+  const [snapshot] = await Promise.all([valueOf(lab, 'lab.snapshot', null), pollLab(lab, cli)]);
+  if (isWithoutServers(snapshot)) throw labError('lab-not-running', { workspace: cli.workspaceDir });
+}
+
+/** Whether the lab's host runs, but the lab is stopped, or has failed and has no server left. */
+export function isWithoutServers({ phase, nodes }: LabSnapshot): boolean {
+  return phase === 'off' || (phase === 'failed' && nodes.every(({ state }) => state.at !== 'ready'));
 }
 
 /** Subscribes to one of the host's topics, and returns its current value. */

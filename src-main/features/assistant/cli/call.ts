@@ -1,5 +1,5 @@
 import type { CallToolResult, McpServer, ServerContext } from '@modelcontextprotocol/server';
-import { refreshLists, withOwnedWork, type Lab } from '#cli/lab.ts';
+import { pollLab, withOwnedWork, type Lab } from '#cli/lab.ts';
 import { isJetlabError } from '#domain/errors.ts';
 import type { InputOf } from '#features/contracts.ts';
 import { shortened } from '../model/answer.ts';
@@ -47,7 +47,7 @@ export class Call implements AsyncDisposable {
   /** Like `lab`, but first refreshes the host's lists, such as the list of streams. */
   async freshLab(): Promise<Lab> {
     const lab = await this.lab();
-    await refreshLists(lab, this.session.cli);
+    await pollLab(lab, this.session.cli);
     return lab;
   }
 

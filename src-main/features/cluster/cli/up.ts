@@ -48,7 +48,8 @@ export function upCommand(up: Command, cli: () => Cli): void {
       if (options.temporary) await (await import('./up/temporary.ts')).upTemporary(cli(), options);
       // With an IPC channel, this process is the child of `up --detach`. It only starts the lab, because the parent
       // sets up the project.
-      else if (cli().project === null || process.send !== undefined) await upAnew(cli(), options);
+      else if (process.send !== undefined) await upAnew(cli(), options);
+      else if (cli().project === null) await upWithoutProject(cli(), options);
       else await upProject(cli(), options).catch((error: unknown) => upAgain(cli(), options, error));
     });
 }
@@ -60,6 +61,17 @@ export function upCommand(up: Command, cli: () => Cli): void {
 function remarkOnUnusedProject({ project, out }: Cli): void {
   const file = project === null && !out.isJson ? findProject(process.cwd()) : null;
   if (file !== null) out.remark(`${file} is not used, because --workspace or JETLAB_WORKSPACE names the lab.`);
+}
+
+/** Starts a lab. Refuses if one runs, but starts the servers of a host that has none, such as after their crash. */
+async function upWithoutProject(cli: Cli, options: UpOptions): Promise<void> {
+  try {
+    await upAnew(cli, options);
+  } catch (error) {
+    if (!isJetlabError(error, 'lab-already-running')) throw error;
+    const { hasIdleHost, upRunning } = await import('./up/running.ts');
+    if (!(await hasIdleHost(cli)) || !(await upRunning(cli, options))) throw error;
+  }
 }
 
 /** Starts the lab of a project, or uses the project's host if one already runs, so that `jetlab up` can be repeated. */

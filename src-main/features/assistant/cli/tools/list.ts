@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { problemHandler, followUntil } from '#cli/follow-until.ts';
-import { valueOf, type Lab } from '#cli/lab.ts';
+import { refreshLists, valueOf, type Lab } from '#cli/lab.ts';
 import { isBucketStream } from '#domain/stream/bucket-stream.ts';
 import { formatCount } from '#domain/text/count.ts';
 import { DATA_NOTICE, pageOf } from '../../model/answer.ts';
@@ -153,7 +153,9 @@ export const list = tool({
   }),
   does: 'reads',
   async run({ what, of, match = '', ...page }, call) {
-    const listed: Listed = await LISTS[what](await call.freshLab(), of);
+    const lab = await call.lab();
+    await refreshLists(lab, call.session.cli);
+    const listed: Listed = await LISTS[what](lab, of);
     const { rows, partOnly } = Array.isArray(listed) ? { rows: listed, partOnly: undefined } : listed;
     const matching = rows.filter((row) => wordsOf(row).includes(match.toLowerCase()));
     return { notice: matching.length > 0 ? DATA_NOTICE : undefined, ...pageOf(matching, page), partOnly };

@@ -1,5 +1,5 @@
 import type { Cli } from '#cli/cli.ts';
-import { valueOf, withLab, type Lab } from '#cli/lab.ts';
+import { isWithoutServers, valueOf, withLab, type Lab } from '#cli/lab.ts';
 import { commandError } from '#domain/command-errors.ts';
 import { isJetlabError } from '#domain/errors.ts';
 import type { LabSnapshot } from '#domain/lab/lab.ts';
@@ -8,8 +8,8 @@ import { watchBoot } from './boot-progress.ts';
 import { applyOptions, type UpOptions } from './up-options.ts';
 
 /**
- * Runs `jetlab up` for a project whose host was already started by a window or by an earlier `up`. Starts the lab if it
- * is stopped, and sets up the project in it.
+ * Runs `jetlab up` with a host that was already started by a window or by an earlier `up`. Starts the lab if it is
+ * stopped, and sets up the project in it, if there is one.
  *
  * @returns `false` if no host runs
  */
@@ -26,6 +26,11 @@ export async function upRunning(cli: Cli, options: UpOptions): Promise<boolean> 
     if (!isConnected && isJetlabError(error, 'lab-not-running')) return false;
     throw error;
   }
+}
+
+/** Whether a host answers whose lab has no servers. */
+export function hasIdleHost(cli: Cli): Promise<boolean> {
+  return withLab(cli, (lab) => valueOf(lab, 'lab.snapshot', null)).then(isWithoutServers, () => false);
 }
 
 async function start(cli: Cli, lab: Lab, options: UpOptions): Promise<void> {
