@@ -1,6 +1,5 @@
 import { commandError } from '#domain/command-errors.ts';
 import { labError } from '#domain/lab/errors.ts';
-import type { LabSnapshot } from '#domain/lab/lab.ts';
 import type { Host, ParamsOf, TopicName, ValueOf } from '#features/contracts.ts';
 import { connectControl } from '#platform/control/connect-control.ts';
 import { linkProject } from '#platform/workspace/project-folder.ts';
@@ -96,13 +95,9 @@ export async function pollLab(lab: Lab, cli: Cli): Promise<void> {
  */
 export async function refreshLists(lab: Lab, cli: Cli): Promise<void> {
   if (cli.context !== null) return;
-  const [snapshot] = await Promise.all([valueOf(lab, 'lab.snapshot', null), pollLab(lab, cli)]);
-  if (isWithoutServers(snapshot)) throw labError('lab-not-running', { workspace: cli.workspaceDir });
-}
-
-/** Whether the lab's host runs, but the lab is stopped, or has failed and has no server left. */
-export function isWithoutServers({ phase, nodes }: LabSnapshot): boolean {
-  return phase === 'off' || (phase === 'failed' && nodes.every(({ state }) => state.at !== 'ready'));
+  const [{ phase, nodes }] = await Promise.all([valueOf(lab, 'lab.snapshot', null), pollLab(lab, cli)]);
+  const hasNoServer = phase === 'off' || (phase === 'failed' && nodes.every(({ state }) => state.at !== 'ready'));
+  if (hasNoServer) throw labError('lab-not-running', { workspace: cli.workspaceDir });
 }
 
 /** Subscribes to one of the host's topics, and returns its current value. */

@@ -63,14 +63,14 @@ function remarkOnUnusedProject({ project, out }: Cli): void {
   if (file !== null) out.remark(`${file} is not used, because --workspace or JETLAB_WORKSPACE names the lab.`);
 }
 
-/** Starts a lab. Refuses if one runs, but starts the servers of a host that has none, such as after their crash. */
+/** Starts a lab. Refuses if a host runs already, unless its lab has failed, as after a crash of all servers. */
 async function upWithoutProject(cli: Cli, options: UpOptions): Promise<void> {
   try {
     await upAnew(cli, options);
   } catch (error) {
     if (!isJetlabError(error, 'lab-already-running')) throw error;
-    const { hasIdleHost, upRunning } = await import('./up/running.ts');
-    if (!(await hasIdleHost(cli)) || !(await upRunning(cli, options))) throw error;
+    const { hasFailedLab, upRunning } = await import('./up/running.ts');
+    if (!(await hasFailedLab(cli)) || !(await upRunning(cli, options))) throw error;
   }
 }
 

@@ -1,5 +1,5 @@
 import type { Cli } from '#cli/cli.ts';
-import { isWithoutServers, valueOf, withLab, type Lab } from '#cli/lab.ts';
+import { valueOf, withLab, type Lab } from '#cli/lab.ts';
 import { commandError } from '#domain/command-errors.ts';
 import { isJetlabError } from '#domain/errors.ts';
 import type { LabSnapshot } from '#domain/lab/lab.ts';
@@ -28,9 +28,10 @@ export async function upRunning(cli: Cli, options: UpOptions): Promise<boolean> 
   }
 }
 
-/** Whether a host answers whose lab has no servers. */
-export function hasIdleHost(cli: Cli): Promise<boolean> {
-  return withLab(cli, (lab) => valueOf(lab, 'lab.snapshot', null)).then(isWithoutServers, () => false);
+/** Whether a host answers whose lab has failed. A lab that is off does not count: another `up` may be starting it. */
+export async function hasFailedLab(cli: Cli): Promise<boolean> {
+  const snapshot = await withLab(cli, (lab) => valueOf(lab, 'lab.snapshot', null)).catch(() => null);
+  return snapshot?.phase === 'failed';
 }
 
 async function start(cli: Cli, lab: Lab, options: UpOptions): Promise<void> {

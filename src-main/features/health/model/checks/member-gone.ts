@@ -70,6 +70,6 @@ function consequences(node: string, view: View, figures: Trouble['evidence']): P
   const streams = groupsOn(view, node).filter(({ kind }) => kind === 'stream').length;
   return {
     evidence: { ...figures, 'Reported streams with a replica there': streams },
-    effect: `The servers do not replace it by themselves.${streams === 0 ? '' : ` ${formatCountOf(streams, 'stream stays', 'streams stay')} one replica short until it returns or is removed.`}`,
+    effect: `The servers do not replace it by themselves.${streams === 0 ? '' : ` ${formatCountOf(streams, 'stream lacks', 'streams lack')} a replica until it returns or is removed.`}`,
   };
 }
