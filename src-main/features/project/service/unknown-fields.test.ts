@@ -4,7 +4,7 @@ import { parseRequest } from './request/parse-request.ts';
 
 const request = (field: string) => parseRequest(`jetlab: request\nsubject: a\nhow: request\n${field}: b\n`);
 
-test.each(['expected_answer', 'expect_error', 'expectedResponse', 'expect.answer', 'assert-body'])(
+test.each(['expected_answer', 'expect_error', 'expectedResponse', 'expect.answer', 'assert-body', 'result', 'want'])(
   'a request with %s in place of expect is refused',
   (field) => {
     expect(request(field).problems).toMatchObject([{ line: 4, text: expect.stringContaining('name is expect') }]);

@@ -1,5 +1,6 @@
 import { expect, test } from 'vitest';
-import { chooseAnswer, variablesOf } from './choose-answer.ts';
+import { ANY, Filler } from '../request/fill-in.ts';
+import { chooseAnswer, variablesOf, withFilledCondition } from './choose-answer.ts';
 import { MockFile } from './mock-file.ts';
 
 const { answers } = MockFile.parse({
@@ -35,4 +36,14 @@ test('the fields of a request are there for the answer', () => {
     'headers.Trace': 'x',
     'request.order.id': 3,
   });
+});
+
+test('a condition can have variables, and a header with any value', () => {
+  const filler = new Filler({ vip: 7, any: ANY }, { index: 0, now: 0, random: Math.random });
+  const when = { headers: { Trace: ANY }, body: { id: '{{vip}}', total: ANY } };
+  const file = MockFile.parse({ jetlab: 'mock', subject: 'pay', answers: [{ when }] });
+  const filled = file.answers.map((answer) => withFilledCondition(answer, filler));
+  expect(chooseAnswer(filled, asked('pay', { id: 7, total: 1 }, { Trace: 'a' }), [])).toBe(0);
+  expect(chooseAnswer(filled, asked('pay', { id: 8, total: 1 }, { Trace: 'a' }), [])).toBe(-1);
+  expect(chooseAnswer(filled, asked('pay', { id: 7, total: 1 }), [])).toBe(-1);
 });

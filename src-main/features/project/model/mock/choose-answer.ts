@@ -1,5 +1,6 @@
 import { subjectMatches } from '#domain/subject/subject.ts';
 import { differences } from '../request/differences.ts';
+import { ANY, type Filler } from '../request/fill-in.ts';
 import { hasParts, type Json } from '../request/json-value.ts';
 import type { Variables } from '../request/request-file.ts';
 import type { MockAnswer } from './mock-file.ts';
@@ -23,10 +24,24 @@ export function chooseAnswer(answers: readonly MockAnswer[], asked: AskedMock, u
   );
 }
 
+/** Returns the answer with the variables of the mock filled into its condition. */
+export function withFilledCondition(answer: MockAnswer, filler: Filler): MockAnswer {
+  if (answer.when === undefined) return answer;
+  const { subject, headers, body } = answer.when;
+  const when = {
+    headers: Object.fromEntries(Object.entries(headers).map(([name, value]) => [name, filler.text(value)])),
+    ...(subject !== undefined && { subject: filler.text(subject) }),
+    ...(body !== undefined && { body: filler.value(body) }),
+  };
+  return { ...answer, when };
+}
+
 function fits({ subject, headers, body }: NonNullable<MockAnswer['when']>, asked: AskedMock): boolean {
   return (
     (subject === undefined || subjectMatches(asked.subject, subject)) &&
-    Object.entries(headers).every(([name, value]) => headerOf(asked, name) === value) &&
+    Object.entries(headers).every(([name, value]) =>
+      value === ANY ? headerOf(asked, name) !== undefined : headerOf(asked, name) === value,
+    ) &&
     (body === undefined || differences(body, asked.body).length === 0)
   );
 }

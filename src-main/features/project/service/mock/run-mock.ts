@@ -3,11 +3,11 @@ import { Svcm } from '@nats-io/services';
 import type { Msg, NatsConnection } from '@nats-io/transport-node';
 import { headersOf } from '#features/message/service/publish/outgoing.ts';
 import { TurnQueue } from '#platform/rpc/turns.ts';
-import { chooseAnswer, variablesOf, type AskedMock } from '../../model/mock/choose-answer.ts';
+import { chooseAnswer, variablesOf, withFilledCondition, type AskedMock } from '../../model/mock/choose-answer.ts';
 import type { MockAnswer, MockFile } from '../../model/mock/mock-file.ts';
 import type { MockCall } from '../../model/mock/mock.ts';
 import { MOCK_HEADER } from '../../model/mock/who-answered.ts';
-import { Filler } from '../../model/request/fill-in.ts';
+import { ANY, Filler } from '../../model/request/fill-in.ts';
 import { jsonOr } from '../../model/request/json-value.ts';
 
 const SHOWN_CHARACTERS = 500;
@@ -21,13 +21,15 @@ export async function runMock(
   onCall: (call: MockCall) => void,
 ): Promise<() => Promise<void>> {
   const used = file.answers.map(() => 0);
+  const conditions = new Filler({ ...file.variables, any: ANY }, { index: 0, now: Date.now(), random: Math.random });
+  const filled = { ...file, answers: file.answers.map((one) => withFilledCondition(one, conditions)) };
   const { subject, queue, service } = file;
   const done = { requests: 0, nanos: 0, errors: 0, lastError: '' };
   const handle = (message: Msg): void => {
     const startedAt = performance.now();
     const body = new TextDecoder().decode(message.data);
     const call = { at: Date.now(), subject: message.subject, body: body.slice(0, SHOWN_CHARACTERS) };
-    void answer(file, used, message, body)
+    void answer(filled, used, message, body)
       .catch((error: unknown): Answered => ({
         did: `could not answer: ${error instanceof Error ? error.message : String(error)}`,
       }))

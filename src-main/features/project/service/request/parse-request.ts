@@ -79,6 +79,10 @@ const EXPECT = {
     'then',
     'verify',
     'response',
+    'result',
+    'returns',
+    'output',
+    'want',
   ],
 };
 
