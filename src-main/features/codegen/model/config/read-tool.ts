@@ -41,14 +41,15 @@ const TYPE_NAMES: Readonly<Record<string, string>> = {
 /** Converts the attributes and blocks of a Terraform resource to wire format. Each block is given as a list. */
 export function readTerraform(kind: Kind, { stream_id: _stream, ...values }: Values): ToolConfig {
   const fields = terraform[kind] as ToolFields;
-  const beginnings = Object.keys(values).filter((name) => fields[name]?.begins === true);
+  const named = Object.keys(values).filter((name) => fields[name]?.begins === true);
+  const beginnings = named.filter((name) => values[name] !== false);
   const { config: read, problems, defaults } = readTool(values, fields);
   const { no_ack, ...config } = read;
   if (kind === 'stream') return { config: { ...config, no_ack: no_ack === false }, problems, defaults };
   if (beginnings.length !== 1) problems.push(`begins at ${beginnings.join(' and ') || 'nothing'}`);
   const [first = 'deliver_all'] = beginnings;
   const begins = { stream_sequence: 'by_start_sequence', start_time: 'by_start_time' }[first];
-  for (const name of beginnings) if (name.startsWith('deliver_')) delete config[name];
+  for (const name of named) if (name.startsWith('deliver_')) delete config[name];
   return { config: { ...config, deliver_policy: begins ?? first.replace('deliver_', '') }, problems, defaults };
 }
 

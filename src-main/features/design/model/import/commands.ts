@@ -94,6 +94,7 @@ export const importCommands: ImportFormat = (source) => {
       ofTopics.add(setting);
   }
   if (found.lines.length === 0) return null;
+  found.remarks.push(...substitutedCommands(source));
   found.remarks.push(...usedDefaults(source), ...ofTool.remarks());
   for (const line of computed) found.remarks.push(leftOut(NOT_WORKED_OUT, line));
   if (ofTopics.size > 0)
@@ -114,9 +115,21 @@ const UNDER_CONDITION = 'may not run, because of a condition, a loop or an exit.
  * Matches the first word of a command whose name is known only at run time: `eval`, an unresolved `$variable`, or a
  * variable that expanded to a whole `nats …` command.
  */
-const COMPUTED_COMMAND = /^(?:eval$|\$\{?\w+(?:\[[@*]\])?\}?$|(?:\S*\/)?nats\s)/;
+const COMPUTED_COMMAND = /^(?:eval$|\$\{?[@*]\}?$|\$\{?\w+(?:\[[@*]\])?\}?$|(?:\S*\/)?nats\s)/;
 const NOT_WORKED_OUT =
   'Jetlab cannot work out a command that the script puts together as it runs. Streams and consumers that it adds are missing.';
+
+/** Matches a command that adds something inside a command substitution. Also matches comments, to skip them. */
+const SUBSTITUTED =
+  /(?<!\S)#.*|(?:\$\(|="?`)(?:[^()`\n]|(?<=\\)\n|(?<=\(\s{0,80})\n){0,400}?(?:\b(?:stream|str|consumer|con|kv|object|obj|topic) (?:add|create)\b|--create\b)/g;
+
+/** Reports the commands in `$(…)` that add something, because the import does not follow a command substitution. */
+function substitutedCommands(source: ImportSource): Remark[] {
+  const text = 'Jetlab does not follow a command inside $(…) or backticks. The design lacks what it adds.';
+  return [...source.text.matchAll(SUBSTITUTED)]
+    .filter(([match]) => !match.startsWith('#'))
+    .map(({ index }) => leftOut(text, source.lineAt(index)));
+}
 
 /**
  * Adds the subject for a Kafka topic. If part of the topic's name is an unresolved `${NAME}`, that part becomes a

@@ -6,6 +6,7 @@ import { mergeDesign } from '../edit/merge.ts';
 import { coveringWildcards } from '../match/covering-wildcards.ts';
 import { archivedConsumers } from './backup-archive.ts';
 import type { ChosenColumns, ReadColumn } from './column-uses.ts';
+import { conflictsOf } from './conflicts.ts';
 import { catalogPage, importCatalog, type CatalogPage } from './event-catalog.ts';
 import { MAX_BYTES, MAX_FILES, type GivenFile } from './given-file.ts';
 import type { ImportedDesign, ReadLine } from './imported-design.ts';
@@ -118,7 +119,8 @@ async function importFolder(
     parts.push(path);
     kinds.add(read.imported.kind);
     understood.push(...(read.imported.columns ?? []));
-    remarks.push(...read.imported.remarks.map((remark) => ({ ...remark, part: remark.part || path })));
+    const said = [...read.imported.remarks, ...conflictsOf(design, read.imported.design)];
+    remarks.push(...said.map((remark) => ({ ...remark, part: remark.part || path })));
     lines.push(...read.imported.lines.map((line) => ({ ...line, part: line.part || path })));
     design = applyChange(design, mergeDesign(design, read.imported.design)).design;
   }

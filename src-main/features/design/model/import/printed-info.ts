@@ -1,7 +1,7 @@
 import type { PlannedConsumer, PlannedStream } from '../document.ts';
 import { Found } from './found.ts';
 import type { Fields, ImportFormat } from './imported-design.ts';
-import { leftOut } from './remark.ts';
+import { assumed, leftOut } from './remark.ts';
 import { withoutDefaults } from './without-defaults.ts';
 import { fieldNamed, readWritten } from './written-config.ts';
 
@@ -12,6 +12,10 @@ const PRESENT = /^(?:State|Cluster Information|Mirror Information|Source Informa
 const ROW = /^\s*([A-Z][\w /-]*?):\s+(\S.*?)\s*$/;
 /** Labels to skip, because the output has the same information elsewhere. */
 const REDUNDANT = /^(?:Pull Mode|Name|Durable Name)$/;
+/** Fields that are lists or objects, and that the output describes in words. */
+const DESCRIBED = new Set(['sources', 'mirror', 'subject_transform', 'republish', 'backoff']);
+/** Matches a size that the output has rounded to two or three digits. */
+const ROUNDED = /^[\d.,]+ [KMGTP]iB$/;
 
 /** Imports the human-readable output of `nats stream info` and `nats consumer info`, also of several calls in a row. */
 export const importPrintedInfo: ImportFormat = (source) => {
@@ -26,18 +30,28 @@ export const importPrintedInfo: ImportFormat = (source) => {
     const kind = is === 'Stream' ? 'stream' : 'consumer';
     const given: Fields = {};
     const left: string[] = [];
-    let isPresent = false;
-    for (const text of lines.slice(start + 1, heads[i + 1])) {
-      const section = SECTION.exec(text)?.[1];
-      if (section !== undefined) isPresent = PRESENT.test(section);
+    let section = '';
+    for (const [at, text] of lines.slice(start + 1, heads[i + 1]).entries()) {
+      section = SECTION.exec(text)?.[1] ?? section;
+      if (section === 'Metadata') {
+        // The server's own entries begin with `_nats`.
+        const key = /^\s*(?!_nats)(\S+):\s+\S/.exec(text)?.[1];
+        if (key !== undefined) left.push(`the metadata ${key}`);
+        continue;
+      }
       const [, label = '', value = ''] = ROW.exec(text) ?? [];
-      if (label === '' || isPresent) continue;
+      if (label === '' || PRESENT.test(section)) continue;
+      if (ROUNDED.test(value))
+        found.remarks.push(
+          assumed(`${label} is exactly ${value}. The nats command prints it rounded.`, start + at + 2),
+        );
       // Old versions of `nats` print storage and retention in one line: `Retention: File - Limits`.
       const [, storage, retention] = /^(File|Memory) - (\w+)$/.exec(value) ?? [];
       if (label === 'Retention' && retention !== undefined) Object.assign(given, { storage, retention });
       else if (/^Acknowledge?ments$/.test(label)) given['no_ack'] = value === 'false';
+      else if (value === 'New Per Subject') Object.assign(given, { discard: 'new', discard_new_per_subject: true });
       else if (REDUNDANT.test(label)) continue;
-      else if (fieldNamed(kind, label) !== null) given[label] = value;
+      else if (fieldNamed(kind, label) !== null && !DESCRIBED.has(fieldNamed(kind, label) ?? '')) given[label] = value;
       else left.push(`${label} ${value}`);
     }
     const { config, problems } = readWritten(kind, given);

@@ -36,9 +36,10 @@ export const importSubjectTree: ImportFormat = (source) => {
     else found.subject(name, line, remark === '' ? {} : { purpose: remark });
   }
   if (found.subjects.length === 0) return null;
+  const own = drawn >= 2 ? drawnLines(lines) : null;
   found.addUnnamedLines(
     source.text,
-    lines.flatMap((text, at) => (lineOf(text, at + 1) === null ? [] : [at + 1])),
+    lines.flatMap((text, at) => (lineOf(text, at + 1) === null || own?.has(at) === false ? [] : [at + 1])),
   );
   return found.imported('Tree of subjects', source.name);
 };
@@ -70,10 +71,21 @@ function nested(lines: readonly TreeLine[]): TreeLine[] {
   });
 }
 
-function drawnTree(lines: readonly string[]): TreeLine[] {
+/** The indexes of the lines that belong to drawn trees: the branches, and the root above each tree. */
+function drawnLines(lines: readonly string[]): Set<number> {
   const first = lines.findIndex((line) => DRAWN.test(line));
+  const indentOf = (text = ''): number => text.search(/\S/);
+  const isRoot = (text: string, at: number): boolean =>
+    /^\s*[\w$/{<[]/.test(text) &&
+    indentOf(text) <= indentOf(lines[first - 1]?.trim() ? lines[first - 1] : lines[first]) &&
+    DRAWN.test((/^[\s│┃|]*$/.test(lines[at + 1] ?? '') ? lines[at + 2] : lines[at + 1]) ?? '');
+  return new Set(lines.flatMap((text, at) => (DRAWN.test(text) || at === first - 1 || isRoot(text, at) ? [at] : [])));
+}
+
+function drawnTree(lines: readonly string[]): TreeLine[] {
+  const own = drawnLines(lines);
   const read = lines.flatMap((text, at): TreeLine[] => {
-    if (!DRAWN.test(text) && at !== first - 1) return [];
+    if (!own.has(at)) return [];
     const line = lineOf(text, at + 1);
     return line === null ? [] : [{ ...line, column: DRAWN.test(text) ? line.column : 0 }];
   });

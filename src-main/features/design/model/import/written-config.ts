@@ -214,11 +214,18 @@ export function bareDurations(kind: Kind, values: Record<string, unknown>): stri
   return Object.keys(values).filter((key) => isDuration(key) && typeof values[key] === 'number' && values[key] > 0);
 }
 
+/** The durations inside a field that is a list or an object. */
+function innerDurations({ name }: KnownField, value: unknown): unknown[] {
+  if (name === 'backoff' && Array.isArray(value)) return value;
+  return name === 'consumer_limits' ? [(value as Record<string, unknown>)['inactive_threshold']] : [];
+}
+
 /** Converts a written value to wire format. Returns `undefined` if the value is not valid. */
 function wireOf(field: KnownField, value: unknown): unknown {
   const text = typeof value === 'string' ? value.trim() : null;
   const { unit, unlimited } = field;
   if (text !== null && unlimited !== undefined && NO_LIMIT.test(text)) return unlimited;
+  if (innerDurations(field, value).some((one) => typeof one === 'number' && !isNanos(field, one))) return undefined;
   if (unit === 'nanos' && text === null) return isNanos(field, Number(value)) ? value : undefined;
   if (unit === 'nanos') return parsed(parseDuration, text ?? '');
   if (unit === 'bytes') {
@@ -243,9 +250,12 @@ function wireOf(field: KnownField, value: unknown): unknown {
     // own: `limits-based (default)`.
     const words = (text ?? '').split(/[^a-z0-9]+/i);
     const starts = words.map((_, at) => plainName(words.slice(0, at + 1).join('')).replace(/(?:policy|storage)$/, ''));
-    return field.choices?.find((choice) =>
-      [choice.value, formatChoice(field.name, choice.value)].some((word) => starts.includes(plainName(word))),
-    )?.value;
+    const choiceOf = (start: string): string | undefined =>
+      field.choices?.find((choice) =>
+        [choice.value, formatChoice(field.name, choice.value)].some((word) => plainName(word) === start),
+      )?.value;
+    // The longest match counts, so that `Last Per Subject` is not read as `last`.
+    return starts.map(choiceOf).findLast((choice) => choice !== undefined);
   }
   if (unit === 'subjects' || unit === 'texts')
     return text === null

@@ -1,0 +1,37 @@
+import { consumerName, type Design } from '../document.ts';
+import { leftOut, type Remark } from './remark.ts';
+
+/**
+ * Reports the fields that `other` loses when it is merged into `design`. A merge keeps the first item of each name, so
+ * the values of a later one are lost.
+ */
+export function conflictsOf(design: Design, other: Design): Remark[] {
+  const first = itemsOf(design);
+  return [...itemsOf(other)].flatMap(([name, item]) => {
+    const kept = first.get(name);
+    if (kept === undefined) return [];
+    // A subject that is only named says nothing. In any other item, a missing field means its default.
+    const keys = Object.keys(name.startsWith('subject ') ? item : { ...item, ...kept });
+    const lost = keys.filter((key) => JSON.stringify(item[key]) !== JSON.stringify(kept[key]));
+    if (lost.length === 0) return [];
+    return [
+      leftOut(`An earlier file has the ${name} too, and the design has that one. They differ in ${lost.join(', ')}.`),
+    ];
+  });
+}
+
+/** The items of a design by their kind and name, such as `stream ORDERS`. */
+function itemsOf(design: Design): Map<string, Record<string, unknown>> {
+  const named = <T extends object>(kind: string, items: readonly T[], nameOf: (item: T) => string) =>
+    items.map((item) => [`${kind} ${nameOf(item)}`, item as Record<string, unknown>] as const);
+  return new Map([
+    ...named('subject', design.subjects, ({ subject }) => subject),
+    ...named('placeholder', design.placeholders, ({ name }) => name),
+    ...named('schema', design.schemas, ({ name }) => name),
+    ...named('stream', design.streams, ({ name }) => name),
+    ...named('consumer', design.consumers, (consumer) => `${consumer.stream}/${consumerName(consumer)}`),
+    ...named('mapping', design.mappings, ({ subject, account }) => (account ? `${subject} of ${account}` : subject)),
+    ...named('role', design.roles, ({ name }) => name),
+    ...named('account', design.accounts ?? [], ({ name }) => name),
+  ]);
+}

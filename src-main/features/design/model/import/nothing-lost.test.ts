@@ -1,0 +1,63 @@
+import { expect, test } from 'vitest';
+import { importFiles } from './files.ts';
+import { gapsOf, read } from './testing/read-import.ts';
+
+test('a folder names what a later file says otherwise of the same stream', async () => {
+  const file = (path: string, age: string) => ({
+    path,
+    bytes: new TextEncoder().encode(`{ "name": "A", "subjects": ["a.>"], "max_age": "${age}" }`),
+  });
+  const files = [file('base.json', '1h'), file('dev.json', '1h'), file('prod.json', '30d')];
+  const { imported } = await importFiles(files, 'shop', null, TextDecoder);
+  expect(imported?.remarks).toMatchObject([
+    { kind: 'left out', part: 'prod.json', text: expect.stringMatching(/stream A .* max_age/) },
+  ]);
+});
+
+test.each([
+  ['OUT=$(nats stream add B --subjects b.a 2>&1)', /line 2: .*inside \$\(…\)/],
+  ['later() {\n  nats stream add B --subjects b.a\n}\n"$@"', /line 5: .*puts together/],
+])('a command that is not followed is named: %s', (script, said) => {
+  expect(gapsOf(`nats stream add A --subjects a.a\n${script}\n`)).toMatch(said);
+});
+
+test('each drawn tree has its own root, and other lines are named', () => {
+  const text = 'orders\n├── created\n└── paid\n\npayments\n└── charged\n\naudit.login\n';
+  const subjects = read(text).design.subjects.map(({ subject }) => subject);
+  expect(subjects).toEqual(['orders.created', 'orders.paid', 'payments.charged']);
+  expect(gapsOf(text)).toMatch(/lines?:? 8/);
+});
+
+test('printed information keeps policies of several words, and names metadata and rounded sizes', () => {
+  const text = `Information for Stream A
+  Subjects: a.>
+  Discard Policy: New Per Subject
+  Maximum Bytes: 9.3 GiB
+Metadata:
+  owner: shop
+Information for Consumer A > w
+  Deliver Policy: Last Per Subject
+`;
+  expect(read(text).design).toMatchObject({
+    streams: [{ discard: 'new', discard_new_per_subject: true }],
+    consumers: [{ deliver_policy: 'last_per_subject' }],
+  });
+  expect(gapsOf(text)).toMatch(/line 4: .*rounded[^]*metadata owner/);
+});
+
+test.each([
+  ['backoff', '{ "stream_name": "A", "config": { "name": "w", "ack_policy": "all", "backoff": [1000, 5000] } }'],
+  ['consumer_limits', '{ "name": "A", "subjects": ["a.>"], "consumer_limits": { "inactive_threshold": 3600 } }'],
+])('no unit is guessed inside %s', (field, text) => {
+  expect(gapsOf(text)).toContain(field);
+});
+
+test('a deliver policy that Terraform sets to false is not chosen', () => {
+  const text = `resource "jetstream_consumer" "w" {
+  stream_id = "JETSTREAM_STREAM_A"
+  durable_name = "w"
+  deliver_new = false
+  deliver_last = true
+}`;
+  expect(read(text).design.consumers).toMatchObject([{ deliver_policy: 'last' }]);
+});
