@@ -35,6 +35,11 @@ export const importCommands: ImportFormat = (source) => {
   const ofTool = new ToolDefaults('the nats command');
   for (const { words, line, isConditional } of commands) {
     const command = natsCommandIn(words);
+    // `xargs` takes the arguments of its command from its input.
+    if (command !== null && words.includes('xargs')) {
+      found.leftOut(`nats ${command.is} add`, line, 'Jetlab cannot work out the arguments that xargs gives it.');
+      continue;
+    }
     const change = command === null ? natsChangeIn(words) : null;
     if (change !== null) {
       found.remarks.push(leftOut(`Jetlab does not follow ${change}. The design lacks what it changes.`, line));

@@ -87,8 +87,8 @@ function walk(value: unknown, source: ImportSource, found: Found, base: string):
 function take(value: unknown, holder: Fields, key: string, source: ImportSource, found: Found, base: string): void {
   const line = source.lineOf(holder, Array.isArray(holder) ? Number(key) : key);
   if (typeof value === 'string') {
-    // A list such as `orders:3:1,payments:1:1`, where each topic is followed by its partitions and replicas.
-    if (/^[\w.-]+(?::\d+)+(?:,|$)/.test(value)) {
+    // A list such as `orders,payments`, or `orders:3:1,payments:1:1` with the partitions and replicas of each topic.
+    if (/^[\w.-]+(?:(?::\d+)+(?:,|$)|(?:, ?[\w.-]+)+$)/.test(value)) {
       for (const item of value.split(',')) found.subject(item.replace(/:.*/, '').trim(), line);
       return;
     }

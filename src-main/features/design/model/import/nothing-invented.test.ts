@@ -166,3 +166,16 @@ test('a constant in a comment is no subject', () => {
 
   expect(design.subjects).toEqual([{ subject: 'pay.done' }]);
 });
+
+test('a command that xargs completes is left out by its line', () => {
+  const script = 'nats stream add A --subjects a\ncat names | xargs -I{} nats stream add {} --subjects b';
+
+  expect(read(script).design.streams.map(({ name }) => name)).toEqual(['A']);
+  expect(remarksOf(script)).toContainEqual(expect.stringMatching(/^Left out, line 2: .*xargs gives/));
+});
+
+test('topics that are separated by commas are several subjects', () => {
+  const { design } = read('kafka:\n  topics: orders.new,orders.paid');
+
+  expect(design.subjects).toEqual([{ subject: 'orders.new' }, { subject: 'orders.paid' }]);
+});
