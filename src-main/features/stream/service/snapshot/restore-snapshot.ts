@@ -105,6 +105,11 @@ async function upload(
   const connection = account.pick(request);
   const own = as === null ? file.config.subjects : await freeSubjects(account, file.config);
   const subjects = own && renames ? renames.newNames(own) : own;
+  // In a restore, each node looks for an overlap only among its own streams. A cluster could end with two streams that
+  // store the same subject.
+  const other = await streamWithAnyOf(account, subjects ?? []);
+  if (other !== null)
+    throw natsError('subject-overlap', { stream: name, other, serverCode: 10065, description: 'subjects overlap' });
   const body = { ...file, config: wireConfig(fit({ ...file.config, name, subjects })) };
   const askedAt = Date.now();
   const begun = await account.api.restoreStream(name, body, { ...context, timeoutMs: 15_000 });
@@ -178,10 +183,16 @@ async function upload(
 /** Returns the configuration's subjects if no other stream has any of them; otherwise an empty list. */
 async function freeSubjects(account: AccountSession, config: StreamConfig): Promise<string[]> {
   const subjects = config.subjects ?? [];
+  return (await streamWithAnyOf(account, subjects)) === null ? subjects : [];
+}
+
+/** The name of a stream that stores one of the subjects; `null` if there is none. */
+async function streamWithAnyOf(account: AccountSession, subjects: readonly string[]): Promise<string | null> {
   for (const subject of subjects) {
-    if ((await streamNames(account, { subject })).length > 0) return [];
+    const [name] = await streamNames(account, { subject });
+    if (name !== undefined) return name;
   }
-  return subjects;
+  return null;
 }
 
 async function renameFilters(
