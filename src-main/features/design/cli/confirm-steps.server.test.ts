@@ -49,3 +49,26 @@ test('apply and undo ask before a step that cannot be undone, and only then', as
   expect(await lab.run('design', 'undo', '--confirm', 'JOBS/worker')).toMatchObject({ code: 0 });
   expect(await consumers.list('JOBS').next()).toEqual([]);
 });
+
+test('the snapshot of a stream that also gives subjects away has its subjects from before the apply', async () => {
+  await using lab = await CliLab.up();
+  const client = await connect({ servers: `127.0.0.1:${lab.firstPort}` });
+  onTestFinished(() => client.close());
+  const { streams } = await jetstreamManager(client);
+  await streams.add({ name: 'ORDERS', subjects: ['orders.>'] });
+  for (let n = 0; n < 3; n += 1) await jetstream(client).publish('orders.eu', '{}');
+  const file = join(lab.workspace, 'plan.yaml');
+  const planned = '[{ name: ORDERS, subjects: [orders.eu], max_msgs: 1 }, { name: US, subjects: [orders.us] }]';
+  writeFileSync(file, `version: 1\nname: plan\nstreams: ${planned}\n`);
+  expect(await lab.run('design', 'apply', file, '--despite-errors')).toMatchObject({ code: 0 });
+  const [snapshot] = await lab.json<{ id: string }[]>('undo');
+  const undo = () => lab.run('undo', snapshot?.id ?? '', '--replace', '--confirm', 'ORDERS');
+
+  expect(await undo()).toMatchObject({ code: 1, err: expect.stringMatching(/overlap[^]*ORDERS is back/) });
+  expect(await streams.info('ORDERS')).toMatchObject({ config: { subjects: ['orders.eu'] }, state: { messages: 1 } });
+
+  await streams.delete('US');
+  expect(await undo()).toMatchObject({ code: 0 });
+  expect(await streams.info('ORDERS')).toMatchObject({ config: { subjects: ['orders.>'] }, state: { messages: 3 } });
+  expect(await jetstream(client).publish('orders.us', '{}')).toMatchObject({ stream: 'ORDERS', seq: 4 });
+});

@@ -42,7 +42,7 @@ export async function applySteps(
     const line = report[at] as ApplyReport['steps'][number];
     const startedAt = performance.now();
     try {
-      kept[at] = await keepBefore(step, parts.account, parts.keeper);
+      kept[at] = await keepBefore(step, steps.slice(0, at), parts.account, parts.keeper);
       parts.onProgress(
         { outcome: 'half', steps: report.with(at, { ...line, state: 'failed', error: INTERRUPTED }) },
         kept,

@@ -11,8 +11,12 @@ import { streamSubjects, type PlannedStream } from '../model/document.ts';
 /** Takes snapshots of streams before a step changes them. */
 export interface StreamSnapshots {
   undoFor(stream: string): Promise<Undo>;
-  /** Takes a snapshot and returns its id; `null` if there is nothing to save, or if Jetlab cannot save it. */
-  takeBefore(stream: string, before: string): Promise<string | null>;
+  /**
+   * Takes a snapshot and returns its id; `null` if there is nothing to save, or if Jetlab cannot save it.
+   *
+   * @param subjects the subjects that an undo gives the stream, if not its present ones
+   */
+  takeBefore(stream: string, before: string, subjects?: string[]): Promise<string | null>;
   /**
    * Restores a deleted stream. It never replaces an existing stream, which may have acked messages that the snapshot
    * lacks.
@@ -95,9 +99,15 @@ async function markIrreversible(planned: ApplyStep, live: LiveAssets, snapshots:
 /**
  * Saves the data that the step deletes.
  *
+ * @param done the earlier steps of the apply
  * @throws if the data cannot be saved, in which case the step is not performed
  */
-export async function keepBefore(step: ApplyStep, account: AccountSession, snapshots: StreamSnapshots): Promise<Kept> {
+export async function keepBefore(
+  step: ApplyStep,
+  done: readonly ApplyStep[],
+  account: AccountSession,
+  snapshots: StreamSnapshots,
+): Promise<Kept> {
   const { request } = step;
   if (request.do === 'delete-consumer') {
     const about = { request: request.consumer, stream: request.stream };
@@ -112,9 +122,20 @@ export async function keepBefore(step: ApplyStep, account: AccountSession, snaps
   // Take a snapshot before an update even if the update is marked irreversible. The reason may be only a setting that
   // cannot be changed back, and then a snapshot can still save the stream's messages.
   const canSave = step.irreversible === null || step.does === 'update';
-  const id = canSave ? await snapshots.takeBefore(stream, 'changed by applying a design') : null;
+  const id = canSave
+    ? await snapshots.takeBefore(stream, 'changed by applying a design', subjectsBefore(done, stream))
+    : null;
   const isHarmless = step.does === 'update' && step.question === undefined;
   return { of: 'stream', stream, id, messages: isHarmless ? 0 : messages, removed: last - messages };
+}
+
+/**
+ * The subjects that a stream had before the steps `done`; `undefined` if none of them has updated it. A stream that
+ * gives subjects to another one is updated in two steps, and its snapshot must not have the subjects between the two.
+ */
+function subjectsBefore(done: readonly ApplyStep[], stream: string): string[] | undefined {
+  const undo = done.find(({ kind, name }) => kind === 'stream' && name === stream)?.undo;
+  return undo?.do === 'put-stream' ? [...streamSubjects(undo.config as PlannedStream)] : undefined;
 }
 
 /**

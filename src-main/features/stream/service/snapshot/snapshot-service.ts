@@ -85,10 +85,11 @@ export class SnapshotService {
    * (too large, no leader, or in memory on an old server). Throws if a snapshot fails, so that no data is lost without one.
    *
    * @param before the action that follows the snapshot, as the list of snapshots shows it: "purged"
+   * @param subjects the subjects that an undo gives the stream, if the action has already changed them
    */
-  async takeBefore(stream: string, before: string): Promise<string | null> {
+  async takeBefore(stream: string, before: string, subjects?: string[]): Promise<string | null> {
     const detail = await this.#read(stream);
-    return detail?.state.messages === 0 ? null : this.#take(detail, stream, before);
+    return detail?.state.messages === 0 ? null : this.#take(detail, stream, before, subjects);
   }
 
   /**
@@ -132,9 +133,15 @@ export class SnapshotService {
     await this.#undo(id, stream, false);
   }
 
-  async #take(detail: StreamDetail | null, stream: string, before: string): Promise<string | null> {
+  async #take(
+    detail: StreamDetail | null,
+    stream: string,
+    before: string,
+    subjects?: string[],
+  ): Promise<string | null> {
     const undo = await this.undoOf(detail);
-    return undo.can === 'undo' ? (await this.#store.take(this.#target.run.account, stream, before)).id : null;
+    if (undo.can !== 'undo') return null;
+    return (await this.#store.take(this.#target.run.account, stream, before, Date.now(), subjects)).id;
   }
 
   /** Reads the stream. Returns `null` at once if its servers are down, and also after a timeout. */

@@ -26,6 +26,8 @@ export interface SnapshotProgress {
 export interface TakeOptions {
   into: NewBackup;
   consumers: boolean;
+  /** The subjects that a restore gives the stream, if not its present ones. */
+  subjects?: string[] | undefined;
   signal?: AbortSignal;
   onProgress?: (progress: SnapshotProgress) => void;
 }
@@ -67,7 +69,7 @@ function lacksConsumerLeader(error: unknown): boolean {
 async function download(
   account: AccountSession,
   stream: string,
-  { into, consumers, signal, onProgress }: TakeOptions,
+  { into, consumers, subjects, signal, onProgress }: TakeOptions,
 ): Promise<{ file: BackupFile; bytes: number }> {
   const inbox = createInbox();
   let chunks: Chunks | undefined;
@@ -77,6 +79,7 @@ async function download(
     const body = { deliver_subject: inbox, no_consumers: !consumers, chunk_size: CHUNK_BYTES };
     const answer = await account.api.snapshotStream(stream, body, context);
     const file = { config: answer['config'], state: answer['state'] } as BackupFile;
+    if (subjects !== undefined) file.config.subjects = subjects;
     const total = file.state.bytes;
     const bytes = await chunks.writeTo(into.parts.data, {
       total,

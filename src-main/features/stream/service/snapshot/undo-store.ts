@@ -109,14 +109,21 @@ export class UndoStore {
    * Takes a snapshot of a stream as it is now.
    *
    * @param before what is about to happen to the stream, such as "deleted" or "purged"
+   * @param subjects the subjects that an undo gives the stream, if not its present ones
    * @throws JetlabError like `takeSnapshot`; then the caller should not delete anything
    */
-  async take(account: AccountSession, stream: string, before: string, now = Date.now()): Promise<Snapshot> {
+  async take(
+    account: AccountSession,
+    stream: string,
+    before: string,
+    now = Date.now(),
+    subjects?: string[],
+  ): Promise<Snapshot> {
     const id = randomUUID();
     const folder = join(this.#dir, id);
     await mkdir(this.#dir, { recursive: true, mode: 0o700 });
     const into = await newBackupFolder(folder);
-    const { file, bytes } = await takeSnapshot(account, stream, { into, consumers: true });
+    const { file, bytes } = await takeSnapshot(account, stream, { into, consumers: true, subjects });
     const entry: Snapshot = {
       id,
       stream,
