@@ -45,6 +45,7 @@ export async function catchUp(run: ChangeRun): Promise<string> {
     throw run.failure(
       `${stalled.label} has made no progress for ${STALL_MS / 1_000} s${status}`,
       describeRestart(promised, now) ??
+        describeRestored(planned.get(stalled.id)?.members ?? []) ??
         'See `jetlab groups` and the faults that are set. The servers go on by themselves when they can.',
     );
   }, Infinity);
@@ -67,6 +68,15 @@ function describeRestart(moves: readonly ReplicaMove[], { groups, meta, connecte
   if (nodes.length === 0) return null;
   const commands = [...new Set(nodes)].map((node) => `\`jetlab restart ${node}\``).join(', then ');
   return `The remaining replicas still wait for the removed node. Use ${commands}; an election follows within a minute. A restart empties streams that are only in the memory of that node.`;
+}
+
+/**
+ * Returns the way out for a group whose only replica does not move; `null` for a group with several. When a restored
+ * stream gets a second member, its server waits for the upload of a snapshot again, until it restarts.
+ */
+function describeRestored([node, ...others]: readonly string[]): string | null {
+  if (node === undefined || others.length > 0) return null;
+  return `If the stream was restored, as in a resize or an undo, use \`jetlab restart ${node}\` and repeat the change. A restart empties streams that are only in the memory of that node. Otherwise see \`jetlab groups\` and the faults that are set.`;
 }
 
 /** Throws if a node that a replica is copied from or to has no process. */
