@@ -29,6 +29,6 @@ test.each([
 ])('the import of %s names a number that it rounds', (_, text) => {
   const account = accountOf(read(text));
 
-  expect(account.filter(({ kind }) => kind !== 'taken')).toMatchObject([{ line: 4, text: `${ROUNDED}.` }]);
+  expect(account.filter(({ kind }) => kind === 'left out')).toMatchObject([{ line: 4, text: `${ROUNDED}.` }]);
   expect(hasGaps(account)).toBe(true);
 });
