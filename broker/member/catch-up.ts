@@ -67,7 +67,7 @@ function describeRestart(moves: readonly ReplicaMove[], { groups, meta, connecte
   });
   if (nodes.length === 0) return null;
   const commands = [...new Set(nodes)].map((node) => `\`jetlab restart ${node}\``).join(', then ');
-  return `The remaining replicas still wait for the removed node. Use ${commands}; an election follows within a minute. A restart empties streams that are only in the memory of that node.`;
+  return `The remaining replicas still wait for the removed node. Try ${commands}, and check the members with \`jetlab groups\`. A restart empties streams that are only in the memory of that node.`;
 }
 
 /**

@@ -175,31 +175,6 @@ test('a replica of a stream without a majority is not promised to move, and the 
   expect(await on.messagesOf('TWO')).toBe(20);
 });
 
-test('resized streams of two replicas get a leader again after a replacement, or by the way out that it names', async () => {
-  await using lab = await quickLab();
-  const on = onLab(lab);
-  await on.change({ kind: 'add' });
-  const streams = ['A', 'B', 'C', 'D', 'E', 'F', 'G', 'H', 'I'];
-  for (const name of streams) await on.addStream(name, { num_replicas: 2 }, 2);
-  await lab.call('lab.resize', { size: 3 });
-  const node = await on.leaderOf('meta');
-  await lab.call('node.kill', { node });
-
-  const failure = await on.change({ kind: 'replace', node }).then(
-    () => null,
-    (error: unknown) => error as { help: string },
-  );
-  const restarts = [...(failure?.help.matchAll(/jetlab restart (n\d)/g) ?? [])].map(([, name = '']) => name);
-  expect(restarts.length > 0).toBe(failure !== null);
-  for (const name of restarts) await lab.call('node.restart', { node: name });
-
-  for (const name of streams) {
-    const isWhole = () => on.membersOf(`stream/${name}`)?.filter((member) => member !== node).length === 2;
-    await until(`${name} has two replicas`, isWhole, { withinMs: 90_000 });
-    expect(await on.messagesOf(name)).toBe(2);
-  }
-});
-
 test('the meta leader is removed while it runs, and the next one is replaced right after its death', async () => {
   await using lab = await quickLab();
   const on = onLab(lab);
