@@ -133,6 +133,9 @@ const LISTS = {
   },
 } satisfies Record<string, (lab: Lab, of: string | undefined) => Promise<Listed>>;
 
+/** The lists that are true even if the lab has no servers. */
+const WITHOUT_SERVERS = new Set(['programs', 'experiments']);
+
 export const list = tool({
   name: 'list',
   title: 'List things',
@@ -154,7 +157,7 @@ export const list = tool({
   does: 'reads',
   async run({ what, of, match = '', ...page }, call) {
     const lab = await call.lab();
-    await refreshLists(lab, call.session.cli);
+    if (!WITHOUT_SERVERS.has(what)) await refreshLists(lab, call.session.cli);
     const listed: Listed = await LISTS[what](lab, of);
     const { rows, partOnly } = Array.isArray(listed) ? { rows: listed, partOnly: undefined } : listed;
     const matching = rows.filter((row) => wordsOf(row).includes(match.toLowerCase()));
