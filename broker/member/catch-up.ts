@@ -44,39 +44,12 @@ export async function catchUp(run: ChangeRun): Promise<string> {
     const status = ` (${stalled.status?.description ?? `it is on ${members}`})`;
     throw run.failure(
       `${stalled.label} has made no progress for ${STALL_MS / 1_000} s${status}`,
-      describeRestart(promised, now) ??
-        describeRestored(planned.get(stalled.id)?.members ?? []) ??
-        'See `jetlab groups` and the faults that are set. The servers go on by themselves when they can.',
+      'See `jetlab groups` and the faults that are set. The servers go on by themselves when they can.',
     );
   }, Infinity);
   const { length: all } = run.operation.moves;
   if (all === 0) return 'No replica is moving.';
   return `${all - open().length} of ${formatCountOf(all, 'group')} ${all === 1 ? 'has' : 'have'} settled.`;
-}
-
-/**
- * Returns the way out for groups that have no leader and still count a removed node; `null` if there are none. A server
- * that has restored a stream from a snapshot, as in a resize, may not evict a removed peer until it restarts.
- */
-function describeRestart(moves: readonly ReplicaMove[], { groups, meta, connected }: Survey): string | null {
-  if (meta.leader === null) return null;
-  const nodes = moves.flatMap(({ id }) => {
-    const { leader, members = [] } = groups.get(id) ?? {};
-    const countsRemoved = leader === null && members.some((node) => !meta.members.includes(node));
-    return countsRemoved ? members.filter((node) => connected.includes(node)) : [];
-  });
-  if (nodes.length === 0) return null;
-  const commands = [...new Set(nodes)].map((node) => `\`jetlab restart ${node}\``).join(', then ');
-  return `The remaining replicas still wait for the removed node. Try ${commands}, and check the members with \`jetlab groups\`. A restart empties streams that are only in the memory of that node.`;
-}
-
-/**
- * Returns the way out for a group whose only replica does not move; `null` for a group with several. When a restored
- * stream gets a second member, its server waits for the upload of a snapshot again, until it restarts.
- */
-function describeRestored([node, ...others]: readonly string[]): string | null {
-  if (node === undefined || others.length > 0) return null;
-  return `If the stream was restored, as in a resize or an undo, use \`jetlab restart ${node}\` and repeat the change. A restart empties streams that are only in the memory of that node. Otherwise see \`jetlab groups\` and the faults that are set.`;
 }
 
 /** Throws if a node that a replica is copied from or to has no process. */

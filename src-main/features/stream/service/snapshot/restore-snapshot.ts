@@ -20,6 +20,7 @@ import { lastingConsumers } from './archived-consumers.ts';
 import { DATA_FILE, readBackup, readPieces, requireArchive } from './backup-folder.ts';
 import { discardRestore, isListed } from './discard-restore.ts';
 import { missingConsumers } from './missing-consumers.ts';
+import { renewAssignment } from './renew-assignment.ts';
 
 /** The size of each uploaded piece, unless max_payload is smaller. */
 const PIECE_BYTES = 128 * 1024;
@@ -161,6 +162,7 @@ async function upload(
     const end = await finish();
     if (signal?.aborted) throw cancelled();
     const missing = await missingConsumers(account, name, consumers);
+    if (connection.info?.cluster && missing.length === 0) await renewAssignment(account, name);
     if (renames && own?.join() !== subjects?.join()) {
       await renameFilters(account, name, { renames, consumers: consumers.length - missing.length });
     }

@@ -1,0 +1,36 @@
+import { expect, test } from 'vitest';
+import { TestCore } from '#core/testing/test-core.ts';
+import { membersAfter, onLab } from './testing/member-lab.ts';
+
+test('resized streams of two replicas get a new replica when a dead node is replaced', async () => {
+  await using lab = await TestCore.ready({ elections: 'quick' });
+  const on = onLab(lab);
+  await on.change({ kind: 'add' });
+  const streams = ['A', 'B', 'C', 'D', 'E', 'F', 'G', 'H', 'I'];
+  for (const name of streams) await on.addStream(name, { num_replicas: 2 }, 2);
+  await lab.call('lab.resize', { size: 3 });
+  const node = await on.leaderOf('meta');
+  await lab.call('node.kill', { node });
+
+  const { result } = await on.change({ kind: 'replace', node });
+
+  expect(result?.groups).not.toEqual([]);
+  for (const { members } of result?.groups ?? []) expect(members.filter((name) => name !== node)).toHaveLength(2);
+  for (const name of streams) expect(await on.messagesOf(name)).toBe(2);
+});
+
+test('a stream of one replica that an undo has restored moves with an evacuation', async () => {
+  await using lab = await TestCore.ready({ elections: 'quick' });
+  const on = onLab(lab);
+  await on.addStream('ONE', { num_replicas: 1 });
+  const { snapshot } = await lab.call('stream.remove', { name: 'ONE', confirm: 'ONE' });
+  await lab.call('snapshot.undo', { id: snapshot ?? '', as: null, replace: false });
+  await using app = await on.client();
+  const node = (await app.manager.streams.info('ONE')).cluster?.leader ?? '';
+
+  const done = await on.change({ kind: 'evacuate', node });
+
+  expect(membersAfter(done)['ONE']).toMatch(/^n\d$/);
+  expect(membersAfter(done)['ONE']).not.toBe(node);
+  expect(await on.messagesOf('ONE')).toBe(20);
+});
