@@ -35,6 +35,8 @@ export class ClusterConfig {
   listeners: LabListeners;
   /** The JetStream disk limits of the nodes that do not have the default. */
   readonly maxFileStore = new Map<NodeName, number>();
+  /** The nodes on which the servers must place no new replica. */
+  readonly excluded = new Set<NodeName>();
   readonly #options: ClusterOptions;
   readonly #layout: () => ClusterLayout;
 
@@ -71,6 +73,7 @@ export class ClusterConfig {
       storeDir: this.#options.storeDir(node),
       limits: { maxMemoryStore: MAX_MEMORY_STORE, maxFileStore: this.maxFileStore.get(node) ?? maxFileStore(dir) },
       ...configOfSite(node, sites, block),
+      isExcluded: this.excluded.has(node),
       secrets,
       account,
       access: { ...withPlayAccount(access, this.play), dir: this.#accessDir },

@@ -24,6 +24,7 @@ import { writeNodeFiles } from './node-files.ts';
 import { NodeStore, settleStore } from './node-store.ts';
 import { NodeSupervisor, type NodeControl } from './node-supervisor.ts';
 import { QuickElections } from './quick-elections.ts';
+import { reloadServer } from './reload-server.ts';
 import { storedAssets, type StoredAsset } from './stored-assets.ts';
 import { DEFAULT_TIMINGS, type ClusterTimings } from './timings.ts';
 
@@ -131,7 +132,10 @@ export class Cluster {
     for (const [, supervisor] of leaving) await supervisor.retire(by);
     await this.#links.change(next);
     this.#layout = next;
-    for (const [node] of leaving) this.#supervisors.delete(node);
+    for (const [node] of leaving) {
+      this.#supervisors.delete(node);
+      this.#config.excluded.delete(node);
+    }
     for (const node of nodes) if (!this.#supervisors.has(node)) this.#supervisors.set(node, this.#supervise(node));
     this.#layoutListeners.emit(next);
     // Setting `play` again writes the marker file of `play-marker.ts` into every store, including those of new nodes.
@@ -210,6 +214,17 @@ export class Cluster {
     else this.#config.maxFileStore.set(node, maxFileStore);
   }
 
+  /**
+   * Excludes a node from the placement of new replicas, or includes it again. It keeps the replicas that it has.
+   * Rejects if the node does not reload its configuration; the change then applies from its next start.
+   */
+  async excludeFromPlacement(node: NodeName, isExcluded: boolean): Promise<void> {
+    if (isExcluded) this.#config.excluded.add(node);
+    else this.#config.excluded.delete(node);
+    await this.#writeFiles(node);
+    await reloadServer(this.#portsOf(node).directClient, this.logins.system);
+  }
+
   get account(): AccountExtras {
     return this.#config.account;
   }
@@ -278,11 +293,7 @@ export class Cluster {
     await this.#config.change(change);
     await this.#links.updateListeners();
     await this.#config.writeAccess();
-    await Promise.all(
-      this.#layout.nodes.map((node) =>
-        writeNodeFiles(this.#dirOf(node), this.#options.storeDir(node), this.configText(node), 'keep-ports-file'),
-      ),
-    );
+    await Promise.all(this.#layout.nodes.map((node) => this.#writeFiles(node)));
   }
 
   /** The same as `rewrite({ account })`, under the name that the first release published. */
@@ -342,6 +353,10 @@ export class Cluster {
         this.#stateListeners.emit(node, state, previous, by);
       },
     });
+  }
+
+  async #writeFiles(node: NodeName): Promise<void> {
+    await writeNodeFiles(this.#dirOf(node), this.#options.storeDir(node), this.configText(node), 'keep-ports-file');
   }
 
   #hostGone(reason: string): void {

@@ -22,8 +22,7 @@ export function renderServerConfig(c: ServerConfig): string {
   const limits = serverLimits(c);
   const map: ConfMap = {
     server_name: c.node,
-    // This tag lets a stream's `placement` pick this node.
-    server_tags: [c.node, ...(c.member?.replaces ?? [])].map((node) => `node:${node}`),
+    server_tags: tagsOf(c),
     listen: `${HOST}:${c.ports.directClient}`,
     // Clients learn only the addresses of the proxies.
     client_advertise: `${HOST}:${c.member?.announced ?? c.ports.client}`,
@@ -116,4 +115,10 @@ function joinedMap(c: ServerConfig, { gateway, leafPort, leafDials }: JoinedConf
     map['leafnodes'] = { reconnect: 1, remotes: [leafRemote(leafDials, c.access)] };
   }
   return map;
+}
+
+/** A `node:` tag lets a stream's `placement` pick this node. The servers place nothing on a node with `!jetstream`. */
+function tagsOf({ node, member, isExcluded }: ServerConfig): string[] {
+  const tags = [node, ...(member?.replaces ?? [])].map((name) => `node:${name}`);
+  return isExcluded ? [...tags, '!jetstream'] : tags;
 }

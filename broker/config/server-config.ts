@@ -24,6 +24,8 @@ export interface ServerConfig {
   joined?: JoinedConfig;
   /** Set only if nodes were added to the lab or removed from it. */
   member?: MemberConfig;
+  /** Whether the servers must place no new replica on this one, because it is about to be removed. */
+  isExcluded?: boolean;
   secrets: LabSecrets;
   /** The subject mappings and the additional users of the account LAB. */
   account?: AccountExtras;

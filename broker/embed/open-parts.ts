@@ -53,7 +53,6 @@ export interface Parts {
   /** Speeds up leader elections. `null` unless the option `elections` is `quick`. */
   elections: QuickElections | null;
   project: OpenedProject | null;
-  systemPassword: string;
 }
 
 /** Chooses the ports and the folder of a cluster, and starts its broker host. Does not start the servers. */
@@ -105,7 +104,7 @@ export async function openParts(options: RunOptions): Promise<Parts> {
       void elections?.watchForLeaderless();
     });
     cluster.onLayout(() => injector.membersChanged());
-    const own = { dir, runFile, temporary, releasePorts, project, systemPassword };
+    const own = { dir, runFile, temporary, releasePorts, project };
     return { ...own, host, cluster, context, injector, elections };
   } catch (error) {
     releasePorts();

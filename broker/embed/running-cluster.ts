@@ -4,6 +4,7 @@ import { listenerPorts } from '#domain/lab/listeners.ts';
 import type { NodeName, NodePorts } from '#domain/lab/node.ts';
 import type { MemberChange } from '#domain/member/member-change.ts';
 import { portsIn } from '../cluster/cluster-layout.ts';
+import { reloadServer } from '../cluster/reload-server.ts';
 import { SerialQueue } from '../cluster/serial-queue.ts';
 import { endLeftovers } from '../host/leftovers.ts';
 import { jetStreamOn } from '../jetstream/ask-once.ts';
@@ -14,7 +15,6 @@ import { ClusterWaits } from './cluster-waits.ts';
 import { deleteStreams } from './delete-streams.ts';
 import { firstReady, openParts, removeAll, requireValidConfig, type Parts, type RunOptions } from './open-parts.ts';
 import { waitForPeers } from './peers-online.ts';
-import { reloadServer } from './reload.ts';
 import { RunningMembers } from './running-members.ts';
 import { clientOf, watchOf } from './running-programs.ts';
 import { waitOrThrow } from './wait-or-throw.ts';
@@ -242,10 +242,10 @@ export class RunningCluster implements api.Cluster {
   }
 
   async #setUpProject(): Promise<void> {
-    const { project, cluster, systemPassword } = this.#parts;
+    const { project, cluster } = this.#parts;
     await project?.setUp(`127.0.0.1:${this.#portsOf(firstReady(cluster)).directClient}`, async (account) => {
       await cluster.rewrite({ account });
-      for (const node of this.#names) await reloadServer(this.#portsOf(node).directClient, systemPassword);
+      for (const node of this.#names) await reloadServer(this.#portsOf(node).directClient, cluster.logins.system);
     });
   }
 

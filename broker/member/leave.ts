@@ -27,6 +27,27 @@ export async function fence({ lab: { cluster }, options: { by } }: ChangeRun, no
   return `${node} has no process.`;
 }
 
+/** Keeps the servers from placing new streams on `node`, and waits until the meta leader knows of it. */
+export async function exclude(run: ChangeRun, node: NodeName): Promise<string> {
+  await run.lab.cluster.excludeFromPlacement(node, true).catch((error: unknown) => {
+    const reason = error instanceof Error ? error.message : String(error);
+    throw run.failure(
+      `${node} did not reload its configuration (${reason})`,
+      `${node} was not removed. Use \`jetlab restart ${node}\`, and do it again.`,
+    );
+  });
+  await run.placingLeader();
+  return `${node} has reloaded its configuration.`;
+}
+
+/** Lets the servers place streams on `node` again, if a change has excluded it and then failed to remove it. */
+export async function includeAgain({ lab: { cluster }, operation }: ChangeRun, node: NodeName): Promise<void> {
+  const wasExcluded = operation.steps.some(({ kind, startedAt }) => kind === 'exclude' && startedAt !== null);
+  if (!wasExcluded || !cluster.layout.nodes.includes(node)) return;
+  // A node that is down cannot reload. It starts without the tag.
+  await cluster.excludeFromPlacement(node, false).catch(() => undefined);
+}
+
 /** Moves the meta leadership from `node` to another node. Returns `null` if `node` is not the meta leader. */
 export async function handOver(run: ChangeRun, node: NodeName): Promise<string | null> {
   let { leader } = (await run.led()).meta;

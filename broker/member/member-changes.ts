@@ -11,14 +11,14 @@ import { toErrorData } from '#domain/to-error-data.ts';
 import { catchUp } from './catch-up.ts';
 import { ChangeRun, type RunOptions } from './change-run.ts';
 import { join } from './join.ts';
-import { fence, handOver, retire, takeOut } from './leave.ts';
+import { exclude, fence, handOver, includeAgain, retire, takeOut } from './leave.ts';
 import type { MemberLab } from './member-lab.ts';
 import { readPlanInput, readSurvey } from './read-survey.ts';
 
 const STEP_DOWN_MS = 5_000;
 /**
- * The most times that an evacuation is repeated. Each repetition moves the streams that clients created on the node
- * during the previous evacuation.
+ * The most times that an evacuation is repeated. Each repetition moves the streams that the previous one
+ * did not know of.
  */
 const MAX_ROUNDS = 3;
 
@@ -31,10 +31,10 @@ export interface ChangeOptions extends RunOptions {
  * Changes the members of a running cluster, one change at a time.
  *
  *     add        start
- *     evacuate           evacuate ─ catch up
- *     replace    start ─ evacuate ─ catch up ─ step down ─ remove ─ stop               a connected node
- *     replace    start ─────────────────────────────────── remove ─ stop ─ catch up    a node that is gone
- *     remove                                   step down ─ remove ─ stop ─ catch up
+ *     evacuate                     evacuate ─ catch up
+ *     replace    start ─ exclude ─ evacuate ─ catch up ─ step down ─ remove ─ stop               a connected node
+ *     replace    start ───────────────────────────────────────────── remove ─ stop ─ catch up    a node that is gone
+ *     remove             exclude ─────────────────────── step down ─ remove ─ stop ─ catch up
  *
  * A successful response is not enough: each change waits until the monitor ports show the effect of its requests.
  */
@@ -70,6 +70,7 @@ export class MemberChanges {
         () => null,
         (error: unknown) => ({ error }),
       );
+      await includeAgain(run, nodeOfChange(change) ?? '');
       const isRemoved = run.operation.steps.some(({ kind, state }) => kind === 'remove' && state === 'done');
       run.update({
         state: failure ? 'failed' : 'done',
@@ -128,6 +129,8 @@ export class MemberChanges {
     switch (step.kind) {
       case 'start':
         return join(run, newNode ?? '');
+      case 'exclude':
+        return exclude(run, node);
       case 'evacuate':
       case 'move':
         if (step.request) await run.askMetaLeader(step.request);
@@ -146,10 +149,7 @@ export class MemberChanges {
     }
   }
 
-  /**
-   * Moves the streams that were created on the node during its evacuation. The servers can still place new streams on a
-   * node that is being evacuated.
-   */
+  /** Moves the streams that clients created on the node between the plan and the node's exclusion from placement. */
   async #moveLatecomers(run: ChangeRun): Promise<string | null> {
     let evidence: string | null = null;
     for (let round = 0; round < MAX_ROUNDS; round += 1) {

@@ -75,7 +75,7 @@ export type MemberRequest = z.infer<typeof MemberRequest>;
 export const PlannedStep = z.object({
   /** Unique within one change. */
   id: z.string(),
-  kind: z.enum(['start', 'evacuate', 'move', 'catch-up', 'step-down', 'remove', 'stop']),
+  kind: z.enum(['start', 'exclude', 'evacuate', 'move', 'catch-up', 'step-down', 'remove', 'stop']),
   title: z.string(),
   request: MemberRequest.nullable(),
   /** The shell command that performs this step on a cluster that Jetlab does not run. */

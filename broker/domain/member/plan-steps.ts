@@ -17,6 +17,12 @@ export const steps = {
     id: 'fence',
   }),
 
+  /** Without this step, a stream that a client creates on the node just before its removal would lose its messages. */
+  exclude: (node: NodeName): PlannedStep => ({
+    ...plain('exclude', `Add !jetstream to the server_tags of ${node}, so that it gets no new streams`),
+    command: 'nats-server --signal reload',
+  }),
+
   evacuate: (node: NodeName): PlannedStep => ({
     ...plain('evacuate', `Ask the meta leader to move the replicas off ${node}`),
     ...evacuateServer(node),

@@ -146,10 +146,11 @@ class Planner {
     // gets the old node's tags.
     const canEvacuate = losing.every(({ kind, candidates }) => kind !== 'stream' || candidates.length > 0);
     const saving = canEvacuate ? `evacuate ${node} first, or replace it` : `replace ${node} instead`;
+    const first = this.#connected.includes(node) ? [steps.exclude(node)] : this.#fence(node);
     return {
       nodesAfter,
       groups,
-      steps: [...this.#fence(node), ...this.#takeOut(node), ...catchUp(groups)],
+      steps: [...first, ...this.#takeOut(node), ...catchUp(groups)],
       notes: [
         ...(losing.length > 0 ? [`To keep the data, ${saving}.`] : []),
         ...this.#describeReturn(node, groups),
@@ -180,7 +181,7 @@ class Planner {
       const stuck = groups.find(({ outcome }) => outcome !== 'moves');
       if (stuck) throw this.#impossible(`no node can take ${stuck.label}`, 'Change its placement first.');
       this.#requireMajorities(groups, started);
-      const all = [steps.start(newNode), ...moves, ...this.#takeOut(node)];
+      const all = [steps.start(newNode), steps.exclude(node), ...moves, ...this.#takeOut(node)];
       return { ...common, groups, steps: all, notes: [...resumed, ...notes] };
     }
     const groups = planDeparture(this.#input.survey, { node, how: 'remove', recipients });
@@ -259,8 +260,7 @@ class Planner {
   }
 
   #fence(node: NodeName): PlannedStep[] {
-    const isStopped = this.#input.states[node]?.at === 'stopped';
-    return this.#connected.includes(node) || isStopped ? [] : [steps.fence(node)];
+    return this.#input.states[node]?.at === 'stopped' ? [] : [steps.fence(node)];
   }
 
   #takeOut(node: NodeName): PlannedStep[] {

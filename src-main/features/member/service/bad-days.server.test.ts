@@ -80,6 +80,8 @@ test('when the spare dies in the middle, the old node stays, and the same comman
   expect(await first).toMatchObject({ help: expect.stringContaining('jetlab node replace n3') as string });
   expect(on.operation.value).toMatchObject({ state: 'failed' });
   expect(on.names()).toEqual(['n1', 'n2', 'n3', 'n4']);
+  const varz = await fetch(`http://127.0.0.1:${on.snapshot.value.nodes[2]?.ports.monitor}/varz`);
+  expect(await varz.json()).toMatchObject({ tags: ['node:n3'] });
   expect(membersAfter(await on.change(change))).toMatchObject({ meta: 'n1 n2 n4' });
   expect([await on.messagesOf('ORDERS'), await on.messagesOf('ONE')]).toEqual([20, 20]);
 });
@@ -386,4 +388,28 @@ steps:
   );
 
   expect(verdict?.word, [verdict?.because, ...steps.map(({ evidence }) => evidence)].join('\n')).toBe('pass');
+});
+
+test('streams of one replica that a client creates throughout a replacement keep their messages', async () => {
+  await using lab = await quickLab();
+  const on = onLab(lab);
+  await using app = await on.client();
+  const change = on.change({ kind: 'replace', node: 'n2' });
+  const stepOf = (wanted: string) => on.operation.value?.steps.find(({ kind }) => kind === wanted)?.state;
+  await until('n2 is excluded', () => stepOf('exclude') === 'done');
+
+  const leaders = new Map<string, string | undefined>();
+  while (on.operation.value?.state === 'running' || leaders.size < 12) {
+    const name = `S${leaders.size}`;
+    // A request gets no answer if it meets the step-down of the meta leader.
+    const { cluster } = await until(`${name} exists`, () =>
+      app.manager.streams.add({ name, subjects: [name] }).catch(() => null),
+    );
+    await app.js.publish(name, 'kept');
+    leaders.set(name, cluster?.leader);
+  }
+  await change;
+
+  expect([...leaders.values()]).not.toContain('n2');
+  for (const name of leaders.keys()) expect(await on.messagesOf(name)).toBe(1);
 });
