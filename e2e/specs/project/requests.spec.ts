@@ -204,6 +204,22 @@ test('a user switches to a project, works with its schemas, services and branche
     await expect(switcher).not.toContainText('difference');
   });
 
+  await test.step('a confirmation ends when the file asks for another change', async () => {
+    const design = join(shop, 'design.yaml');
+    const before = await readFile(design, 'utf8');
+    const anyway = dialog.getByRole('checkbox', { name: /Change ORDERS anyway/ });
+    await writeFile(design, before.replace('name: ORDERS,', '$& deny_delete: true,'));
+    await switcher.click();
+    await page.getByRole('button', { name: 'Compare the lab with the project' }).click();
+    await dialog.getByText(/Change ORDERS anyway/).click();
+    await expect(anyway).toBeChecked();
+    await writeFile(design, before.replace('name: ORDERS,', '$& deny_delete: true, deny_purge: true,'));
+    await expect(dialog).toContainText('deny_purge');
+    await expect(anyway).not.toBeChecked();
+    await writeFile(design, before);
+    await dialog.getByRole('button', { name: 'Close' }).click();
+  });
+
   await test.step('the editor completes subjects, and the fields of their schema', async () => {
     await page.getByRole('button', { name: 'New request' }).click();
     const text = page.getByRole('textbox', { name: 'Text of request.yaml' });

@@ -26,16 +26,16 @@ export function SetUpDialog({ onClose }: { onClose: () => void }) {
   const host = useHost();
   const { project, plan, error: planError, isCurrent } = useProjectPlan();
   const { isBusy, error, run } = useWork('project.setUp');
-  const [confirm, setConfirm] = useState<readonly string[]>([]);
+  const [confirmed, setConfirmed] = useState<readonly string[]>([]);
   const [failures, setFailures] = useState<SetUp['failures'] | null>(null);
   const changes = plan?.changes ?? [];
-  const possible = changes.filter(
-    ({ refused, question, name }) => refused.length === 0 && (!question || confirm.includes(name)),
-  );
+  const isConfirmed = (change: ProjectChange): boolean => confirmed.includes(confirmationOf(change));
+  const possible = changes.filter((change) => change.refused.length === 0 && (!change.question || isConfirmed(change)));
   const missing = possible.filter(({ does }) => does === 'create');
   const setUp = (apply: boolean) =>
     void run(async () => {
-      const result = await host.call('project.setUp', { apply, confirm: [...confirm] });
+      const confirm = changes.filter(isConfirmed).map(({ name }) => name);
+      const result = await host.call('project.setUp', { apply, confirm });
       report(result);
       if (result.failures.length === 0) onClose();
       else setFailures(result.failures.map(withWindowHelp));
@@ -83,10 +83,11 @@ export function SetUpDialog({ onClose }: { onClose: () => void }) {
             <Change
               key={idOf(change)}
               change={change}
-              isConfirmed={confirm.includes(change.name)}
-              onConfirm={(isOn) =>
-                setConfirm(isOn ? [...confirm, change.name] : confirm.filter((name) => name !== change.name))
-              }
+              isConfirmed={isConfirmed(change)}
+              onConfirm={(isOn) => {
+                const key = confirmationOf(change);
+                setConfirmed(isOn ? [...confirmed, key] : confirmed.filter((other) => other !== key));
+              }}
             />
           ))}
         </ul>
@@ -98,6 +99,11 @@ export function SetUpDialog({ onClose }: { onClose: () => void }) {
       </div>
     </Dialog>
   );
+}
+
+/** Identifies what the user agrees to, so that a confirmation ends when a file asks for another change. */
+function confirmationOf({ name, does, fields }: ProjectChange): string {
+  return JSON.stringify([name, does, fields]);
 }
 
 interface ChangeProps {
