@@ -122,9 +122,8 @@ export async function keepBefore(
   // Take a snapshot before an update even if the update is marked irreversible. The reason may be only a setting that
   // cannot be changed back, and then a snapshot can still save the stream's messages.
   const canSave = step.irreversible === null || step.does === 'update';
-  const id = canSave
-    ? await snapshots.takeBefore(stream, 'changed by applying a design', subjectsBefore(done, stream))
-    : null;
+  const reason = `${step.does === 'delete' ? 'deleted' : 'changed'} by applying a design`;
+  const id = canSave ? await snapshots.takeBefore(stream, reason, subjectsBefore(done, stream)) : null;
   const isHarmless = step.does === 'update' && step.question === undefined;
   return { of: 'stream', stream, id, messages: isHarmless ? 0 : messages, removed: last - messages };
 }

@@ -228,7 +228,7 @@ const MORE_ANSWERS_MS = 150;
 const MAX_ANSWERS = 1_000;
 const MAX_REPORTED_ANSWERS = 50;
 const NO_ACK =
-  'No ack came in time. The message may be stored: look at the stream, or send it again with a message id.';
+  'No ack came in time. If a stream has this subject, the message may be stored: look at the stream, or send it again with a message id. A plain subscriber sends no ack: publish to it with Core NATS.';
 const NO_REPLY = 'The subject has subscribers, but none of them answered in time.';
 
 function objectOf(answer: Msg): Record<string, unknown> {

@@ -131,8 +131,12 @@ const RULES: Record<string, (from: CompleteStreamConfig, to: CompleteStreamConfi
     const over = holds === undefined ? null : holds.bytes - to.max_bytes;
     if (over !== null && over <= 0) return {};
     if (to.discard === 'new') return STAYS_OVER;
+    const limit = formatLimitBytes(to.max_bytes);
     return {
-      moves: `The stream deletes its oldest messages until it has ${formatLimitBytes(to.max_bytes)}${over === null ? '' : `, about ${formatLimitBytes(over)} less`}.`,
+      moves:
+        over === null
+          ? `The stream deletes its oldest messages whenever it has more than ${limit}.`
+          : `The stream deletes its oldest messages until it has ${limit}, about ${formatLimitBytes(over)} less.`,
     };
   },
   max_msgs: (from, to, holds) => {
