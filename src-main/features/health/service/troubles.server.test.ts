@@ -472,12 +472,14 @@ test('messages that a mirror has filtered out are no loss of its consumer', asyn
   expect(row(verdicts[0], 'Gone unread')).toMatch(/^unknown/);
 });
 
-test('a consumer that is newer than the last message gets no warning for what max_msgs removed', async () => {
+test('a consumer gets no warning for what max_msgs removed before it was created', async () => {
   await make('ROLLED', { max_msgs: 2 }, {}, 5);
   expect(warnings(await whyConsumer('ROLLED'))).toContain('consumer.missed');
   await lab.manager.consumers.delete('ROLLED', 'w');
   await lab.manager.consumers.add('ROLLED', { durable_name: 'late', ack_policy: 'explicit' });
   await ackAll(await lab.js.consumers.get('ROLLED', 'late'), 2);
+  await lab.js.publish('ROLLED.a');
+  await ackAll(await lab.js.consumers.get('ROLLED', 'late'), 1);
 
   const verdicts = await Promise.all([whyConsumer('ROLLED', 'late'), whyStream('ROLLED')]);
 

@@ -44,7 +44,7 @@ export function severityOfUnread(
   if (flow === undefined) return lost > 0 ? 'warning' : 'info';
   // Report only `info` for a bucket, or a stream that keeps one message per subject: they are meant to replace old
   // values.
-  const { name, max_msgs_per_subject: each, discard, mirror, retention } = flow.config;
+  const { name, max_msgs_per_subject: each, discard, retention } = flow.config;
   if (isBucketStream(name) || (each === 1 && discard !== 'new')) return 'info';
   const changes = (background?.changes ?? []).filter(({ at }) => at > (created ?? Infinity));
   if (changes.some((change) => change.kind === 'reset' && (change.consumer ?? consumer) === consumer)) return 'info';
@@ -52,14 +52,17 @@ export function severityOfUnread(
   const isLimited = limitsAtWork(flow, now).length > 0;
   // Acks remove the messages of such a stream. After a reset that Jetlab did not see, those count as unread.
   if ((retention ?? 'limits') !== 'limits' && !isLimited) return 'info';
-  const isAsOld = mirror == null && (created ?? Infinity) - (flow.created ?? 0) < CREATED_TOGETHER_MS;
-  return lost > 0 || (isAsOld && isLimited && mayHaveRemovedSince(flow, created ?? 0)) ? 'warning' : 'info';
+  return lost > 0 || (isLimited && wasThereFirst(flow, created ?? Infinity, now)) ? 'warning' : 'info';
 }
 
-/** Whether a limit can have removed a message since a time. A limit on count or size acts only when a message arrives. */
-function mayHaveRemovedSince({ config, second }: StreamFlow, time: number): boolean {
-  const expires = (config.max_age ?? 0) > 0 || config.allow_msg_ttl === true;
-  return expires || (timeOf(second.last_ts) ?? Infinity) >= time;
+/** Whether a consumer was probably created before the stream's limits removed their first message. */
+function wasThereFirst({ config, created: streamCreated, second }: StreamFlow, created: number, now: number): boolean {
+  const expiryBegan = (streamCreated ?? 0) + (config.max_age ? config.max_age / 1e6 : Infinity);
+  if (config.mirror != null || created >= Math.min((streamCreated ?? 0) + CREATED_TOGETHER_MS, expiryBegan))
+    return false;
+  // A stored message that is older than the consumer shows that publishers were at work before it.
+  const hasOlder = second.messages > 0 && (timeOf(second.first_ts) ?? Infinity) < created;
+  return !hasOlder || now >= expiryBegan;
 }
 
 interface UnreadContext {
