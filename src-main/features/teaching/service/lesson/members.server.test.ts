@@ -14,7 +14,7 @@ chapter: { number: 4, title: Failover }
 order: 99
 goal: You change the members.
 sees: [{ icon: check, text: the members }]
-changes: { streams: [LAB_ORDERS] }
+changes: { streams: [LAB_ORDERS], cluster: nodes are added and removed }
 setUp: [{ do: stream.create, stream: LAB_ORDERS, subjects: [lab.orders] }]
 steps:
   - id: change
