@@ -222,7 +222,7 @@ export class Cluster {
     if (isExcluded) this.#config.excluded.add(node);
     else this.#config.excluded.delete(node);
     await this.#writeFiles(node);
-    await reloadServer(this.#portsOf(node).directClient, this.logins.system);
+    await reloadServer(node, this.#portsOf(node).directClient, this.logins.system);
   }
 
   get account(): AccountExtras {

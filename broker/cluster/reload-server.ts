@@ -1,17 +1,26 @@
+import { translateClientError } from '#domain/client-errors.ts';
+import type { NodeName } from '#domain/lab/node.ts';
+import { natsError } from '#domain/nats-errors.ts';
 import { onServer } from '../jetstream/ask-once.ts';
 import type { Login } from '../login/index.ts';
 
 const ANSWER_MS = 5_000;
 
 /**
- * Makes a server reload its configuration. `port` is the server's own client port, not that of its link. Rejects with
- * the server's reason if the reload fails.
+ * Makes a server reload its configuration, with a request of the system account. The request goes to the server's own
+ * client port, because an edge has its own system account and any node can be cut off from the others.
+ *
+ * @throws JetlabError `server-refused` with the server's reason, `server-timeout`, …
  */
-export function reloadServer(port: number, system: Login): Promise<void> {
-  return onServer(port, system, async (connection) => {
-    const subject = `$SYS.REQ.SERVER.${connection.info?.server_id}.RELOAD`;
-    const answer = await connection.request(subject, '{}', { timeout: ANSWER_MS });
-    const { error } = answer.json<{ error?: { description?: string } }>();
-    if (error !== undefined) throw new Error(error.description ?? 'no reason was given');
+export async function reloadServer(node: NodeName, port: number, system: Login): Promise<void> {
+  const request = `the reload of ${node}`;
+  const answer = await onServer(port, system, (connection) =>
+    connection.request(`$SYS.REQ.SERVER.${connection.info?.server_id}.RELOAD`, '{}', { timeout: ANSWER_MS }),
+  ).catch((error: unknown) => {
+    throw translateClientError(error, { request, timeoutMs: ANSWER_MS });
   });
+  const { error } = answer.json<{ error?: { description?: string; code?: number } }>();
+  if (error === undefined) return;
+  const { description = 'no reason was given', code: httpCode = 500 } = error;
+  throw natsError('server-refused', { request, description, serverCode: 0, httpCode });
 }

@@ -245,7 +245,7 @@ export class RunningCluster implements api.Cluster {
     const { project, cluster } = this.#parts;
     await project?.setUp(`127.0.0.1:${this.#portsOf(firstReady(cluster)).directClient}`, async (account) => {
       await cluster.rewrite({ account });
-      for (const node of this.#names) await reloadServer(this.#portsOf(node).directClient, cluster.logins.system);
+      for (const node of this.#names) await reloadServer(node, this.#portsOf(node).directClient, cluster.logins.system);
     });
   }
 

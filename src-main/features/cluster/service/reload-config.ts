@@ -1,13 +1,8 @@
+import { reloadServer } from '#broker/cluster/reload-server.ts';
 import type { ConfigChange } from '#broker/index.ts';
 import type { Login } from '#broker/login/index.ts';
-import { NodeMonitor } from '#broker/monitor/index.ts';
-import { translateClientError } from '#domain/client-errors.ts';
 import type { NodeName } from '#domain/lab/node.ts';
-import { natsError } from '#domain/nats-errors.ts';
-import { dial, type Server } from '#platform/nats/dial.ts';
 import type { LabService } from './lab-service.ts';
-
-const RELOAD_TIMEOUT_MS = 5_000;
 
 /**
  * Changes the configuration of every node. Running nodes get a RELOAD request of the system
@@ -54,39 +49,8 @@ async function reloadAll(lab: LabService, login: Login): Promise<NodeName[]> {
   for (const [node, state] of Object.entries(cluster.states())) {
     const ports = lab.status.block.nodes[node];
     if (!('pid' in state) || state.at === 'paused' || ports === undefined) continue;
-    const { server_id: serverId } = await new NodeMonitor({ node, monitorPort: ports.monitor }).varz();
-    const request = `the reload of ${node}`;
-    const context = { request, timeoutMs: RELOAD_TIMEOUT_MS };
-    const server = { node, address: `127.0.0.1:${ports.directClient}` };
-    const answer = await ask(server, login, serverId).catch((error: unknown) => {
-      throw translateClientError(error, context);
-    });
-    const refused = answer['error'] as { description?: string; code?: number } | undefined;
-    if (refused !== undefined) {
-      throw natsError('server-refused', {
-        request,
-        description: refused.description ?? 'no reason was given',
-        serverCode: 0,
-        httpCode: refused.code ?? 500,
-      });
-    }
+    await reloadServer(node, ports.directClient, login);
     reloaded.push(node);
   }
   return reloaded;
-}
-
-/**
- * Sends the reload request directly to the server's own port, because an edge has its own system account and any node
- * can be cut off from the others.
- */
-async function ask(server: Server, login: Login, serverId: string): Promise<Record<string, unknown>> {
-  const connection = await dial([server], login, { name: 'jetlab-reload', reconnect: false });
-  try {
-    const answer = await connection.request(`$SYS.REQ.SERVER.${serverId}.RELOAD`, '{}', {
-      timeout: RELOAD_TIMEOUT_MS,
-    });
-    return answer.json();
-  } finally {
-    await connection.close();
-  }
 }
