@@ -48,6 +48,7 @@ test('shows the cluster shortly after an event, but before the next action', () 
   const start = (at: number) => sampleEvent({ id: 3, at, lane: 'actions', kind: 'node.start', actor: 'app' });
 
   expect(momentAfter(kill, [kill, down])).toBe(1_500);
+  expect(momentAfter({ ...kill, facts: { provedAfterMs: 700 } }, [kill, down])).toBe(2_200);
   expect(momentAfter(kill, [kill, down, start(1_200)])).toBe(1_199);
   expect(momentAfter(kill, [kill, down, start(1_700)])).toBe(1_500);
 });

@@ -49,13 +49,15 @@ const JUST_AFTER_MS = 500;
  * could undo it.
  */
 export function momentAfter(
-  event: Pick<TimelineEvent, 'id' | 'at'>,
+  event: Pick<TimelineEvent, 'at' | 'facts'>,
   events: readonly TimelineEvent[] = useTimeline.getState().log.events,
 ): number {
+  // A fault takes effect by the time of its proof, which can be late on a busy machine.
+  const provedAt = event.at + Number(event.facts['provedAfterMs'] ?? 0);
   const next = events.find(
     (candidate) => candidate.at > event.at && candidate.lane === 'actions' && candidate.actor !== null,
   );
-  return Math.min(event.at + JUST_AFTER_MS, (next?.at ?? Number.POSITIVE_INFINITY) - 1);
+  return Math.min(provedAt + JUST_AFTER_MS, (next?.at ?? Number.POSITIVE_INFINITY) - 1);
 }
 
 /** Selects an event, and scrolls the plot so that it is visible. */
