@@ -95,10 +95,10 @@ export class CanvasPage {
   }
 
   /** Returns the figures in this reader's row of the balance table. A cell that shows a dash becomes `NaN`. */
-  async figuresOf(reader: string): Promise<Record<'sent' | 'handled' | 'waiting' | 'lost', number>> {
+  async figuresOf(reader: string, subject = ''): Promise<Record<'sent' | 'handled' | 'waiting' | 'lost', number>> {
     const row = this.balance
       .getByRole('row')
-      .filter({ has: this.#page.getByRole('cell', { name: reader, exact: true }) });
+      .filter({ has: this.#page.getByRole('cell', { name: reader, exact: true }), hasText: subject });
     const cells = await row.first().getByRole('cell').allTextContents();
     const [sent = NaN, , handled = NaN, waiting = NaN, lost = NaN] = cells
       .slice(2)

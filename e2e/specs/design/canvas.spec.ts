@@ -30,12 +30,12 @@ async function leaderOn(canvas: CanvasPage): Promise<string> {
 }
 
 /**
- * Asserts that the service billing, which reads through a consumer, has lost no message. The service shipping must have
+ * Asserts that the service billing, which reads orders through a consumer, has lost none. The service shipping must have
  * lost some, because it reads over core NATS and was stopped.
  */
 async function expectFinalBalance(canvas: CanvasPage): Promise<void> {
   await expect(canvas.balance).toContainText('Final balance');
-  const [billing, shipping] = [await canvas.figuresOf('billing'), await canvas.figuresOf('shipping')];
+  const [billing, shipping] = [await canvas.figuresOf('billing', 'orders.created'), await canvas.figuresOf('shipping')];
   expect(billing.handled).toBeGreaterThan(0);
   expect(billing).toMatchObject({ sent: billing.handled + billing.waiting, lost: 0 });
   expect(shipping.lost).toBeGreaterThan(0);
