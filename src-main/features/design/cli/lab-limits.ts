@@ -2,17 +2,35 @@ import { existsSync, readFileSync } from 'node:fs';
 import { z } from 'zod';
 import type { Cli } from '#cli/cli.ts';
 import { readTextFile } from '#cli/text-file.ts';
+import type { LimitedStream } from '#domain/limits/breaches.ts';
 import { requireLimits } from '#domain/limits/limit-text.ts';
 import { LabLimits } from '#domain/limits/limits.ts';
 import { LimitsInFile } from '#domain/limits/written-limits.ts';
+import { MQTT_STREAMS } from '#domain/stream/mqtt-streams.ts';
+import { parseBytes } from '#domain/text/bytes.ts';
 import { fileError } from '#domain/text/file-errors.ts';
 import { SMALL_FILE } from '#domain/text/file-limit.ts';
 import { withValues } from '#features/limits/model/change.ts';
 import { readYamlFile } from '#platform/workspace/files/yaml/read-yaml-file.ts';
 import { workspaceFiles } from '#platform/workspace/paths.ts';
 import { parseJson } from '#platform/workspace/state-rows.ts';
+import type { LintLimits } from '../model/lint/lab-limit-rules.ts';
 
-const Project = z.looseObject({ lab: z.looseObject({ limits: LimitsInFile.optional() }).default({}) });
+const Bucket = z.looseObject({
+  bucket: z.string(),
+  storage: z.string().optional(),
+  replicas: z.number().optional(),
+  maxBytes: z.union([z.string(), z.number()]).optional(),
+});
+/** The fields of jetlab.yaml that bear on the limits. */
+const Project = z.looseObject({
+  lab: z
+    .looseObject({ limits: LimitsInFile.optional(), nodes: z.number().optional(), mqtt: z.boolean().optional() })
+    .default({}),
+  buckets: z.array(Bucket).default([]),
+  objectStores: z.array(Bucket).default([]),
+});
+type Project = z.infer<typeof Project>;
 const Setup = z.object({ access: z.object({ limits: LabLimits }) });
 
 /**
@@ -21,19 +39,36 @@ const Setup = z.object({ access: z.object({ limits: LabLimits }) });
  *
  * @throws JetlabError `project-file-invalid`
  */
-export function readLabLimits({ project, workspaceDir }: Cli): LabLimits | null {
+export function readLabLimits({ project, workspaceDir }: Cli): LintLimits | null {
   const declared = project === null ? null : limitsOfProject(project);
   if (declared !== null) return declared;
   const { setup } = workspaceFiles(workspaceDir);
   return existsSync(setup) ? (parseJson(Setup, readFileSync(setup, 'utf8'))?.access.limits ?? null) : null;
 }
 
-function limitsOfProject(file: string): LabLimits | null {
+function limitsOfProject(file: string): LintLimits | null {
   const text = readTextFile(file, SMALL_FILE);
   // Do not parse a jetlab.yaml that has no `limits` key, so that unrelated mistakes in it cannot fail the lint.
   if (!/\blimits\b["']?\s*:/.test(text)) return null;
-  const read = readYamlFile<z.infer<typeof Project>>(text, Project, () => []);
+  const read = readYamlFile<Project>(text, Project, () => []);
   if (read.file === null) throw fileError('project-file-invalid', { file, problems: read.problems });
   const { limits } = read.file.lab;
-  return limits ? withValues({ values: {}, origins: {} }, requireLimits(limits), { from: 'project' }) : null;
+  if (!limits) return null;
+  const declared = withValues({ values: {}, origins: {} }, requireLimits(limits), { from: 'project' });
+  return { ...declared, otherStreams: streamsOf(read.file) };
+}
+
+/** The streams that a project has besides those of its design. */
+function streamsOf({ lab: { nodes = 3, mqtt }, buckets, objectStores }: Project): LimitedStream[] {
+  const toStream = (prefix: string, { bucket, storage, replicas, maxBytes = 0 }: z.infer<typeof Bucket>) => ({
+    name: prefix + bucket,
+    storage,
+    num_replicas: replicas ?? Math.min(nodes, 3),
+    max_bytes: parseBytes(String(maxBytes)),
+  });
+  return [
+    ...buckets.map((bucket) => toStream('KV_', bucket)),
+    ...objectStores.map((store) => toStream('OBJ_', store)),
+    ...(mqtt ? MQTT_STREAMS.map((name) => ({ name })) : []),
+  ];
 }

@@ -3,6 +3,24 @@ import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { cloneShop } from './testing/shop.ts';
 
+test('lint counts the buckets, object stores and MQTT streams of a project against its limits', async () => {
+  await using computer = await cloneShop();
+  const folder = join(computer.home, 'team');
+  mkdirSync(folder);
+  const stream = '{ name: A, subjects: [a.>], max_bytes: 1048576 }';
+  writeFileSync(join(folder, 'design.yaml'), `version: 1\nname: a\nsubjects: []\nstreams: [${stream}]\n`);
+  const lint = (lab: string) => {
+    const stores = 'buckets: [{ bucket: b, maxBytes: 1MiB }]\nobjectStores: [{ bucket: o, replicas: 1 }]';
+    writeFileSync(join(folder, 'jetlab.yaml'), `jetlab: project\nlab: { ${lab} }\n${stores}\n`);
+    return computer.jetlabIn(folder)('design', 'lint', 'design.yaml');
+  };
+
+  expect((await lint('limits: { max_streams: 2 }')).out).toContain('this is number 3. This counts KV_b');
+  expect((await lint('limits: { max_streams: 7 }, mqtt: true')).out).toContain('this is number 8');
+  expect((await lint('limits: { max_storage: 3.5 MiB }')).code).toBe(10);
+  expect((await lint('limits: { max_streams: 3, max_storage: 4 MiB }')).code).toBe(0);
+});
+
 test('`jetlab up` follows the limits and the callout of a project, in the order that its streams need', async () => {
   await using computer = await cloneShop();
   const folder = join(computer.home, 'team');

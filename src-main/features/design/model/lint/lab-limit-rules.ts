@@ -2,13 +2,20 @@ import { checkConsumerLimits, checkStreamLimits, type Breach, type LimitedStream
 import { formatOrigin } from '#domain/limits/limit-text.ts';
 import type { LabLimits } from '#domain/limits/limits.ts';
 import { formatBytes, formatLimitBytes } from '#domain/text/bytes.ts';
+import { formatFew } from '#domain/text/count.ts';
 import { consumerName, type Design } from '../document.ts';
 import { readPlannedConsumer, readPlannedStream } from './config-rules.ts';
 import { limitsOf } from './limits.ts';
 import type { RuleResult } from './violation.ts';
 
+/** The limits that apply to all streams together. */
+const SHARED_LIMITS = new Set(['max_streams', 'max_storage', 'max_memory']);
+
+/** The limits of the lab. `otherStreams` share them with the design, such as the streams of a project's buckets. */
+export type LintLimits = LabLimits & { otherStreams?: readonly LimitedStream[] };
+
 /** Reports the streams, consumers and message sizes of a design that would exceed the limits set for the lab. */
-export function checkLabLimits(design: Design, limits: LabLimits | null): RuleResult[] {
+export function checkLabLimits(design: Design, limits: LintLimits | null): RuleResult[] {
   if (limits === null || Object.keys(limits.values).length === 0) return [];
   const report =
     (what: string, target: RuleResult['target']) =>
@@ -17,18 +24,22 @@ export function checkLabLimits(design: Design, limits: LabLimits | null): RuleRe
       target,
       text: `${what}: ${breach.text} The limit was ${formatOrigin(limits.origins[breach.limit])}.`,
     });
-  const earlier: LimitedStream[] = [];
+  const others = (limits.otherStreams ?? []).filter(({ name }) => !design.streams.some((own) => own.name === name));
+  const counted = others.length === 0 ? '' : ` This counts ${formatFew(others.map(({ name }) => name))}.`;
+  const earlier = [...others];
   const ofStreams = design.streams.flatMap((stream) => {
     const read = readPlannedStream(stream);
     if (!read.ok) return [];
     const breaches = checkStreamLimits(read.config, earlier, limits.values);
     earlier.push(read.config);
-    return breaches.map(report(stream.name, { is: 'stream', stream: stream.name }));
+    return breaches
+      .map((breach) => (SHARED_LIMITS.has(breach.limit) ? { ...breach, text: breach.text + counted } : breach))
+      .map(report(stream.name, { is: 'stream', stream: stream.name }));
   });
   const ofConsumers = [...Map.groupBy(design.consumers, ({ stream }) => stream)].flatMap(([stream, consumers]) =>
-    consumers.flatMap((planned, others) => {
+    consumers.flatMap((planned, before) => {
       const [read, consumer] = [readPlannedConsumer(planned), consumerName(planned)];
-      const breaches = read.ok ? checkConsumerLimits(read.config, others, limits.values) : [];
+      const breaches = read.ok ? checkConsumerLimits(read.config, before, limits.values) : [];
       return breaches.map(report(`Consumer ${consumer}`, { is: 'consumer', stream, consumer }));
     }),
   );

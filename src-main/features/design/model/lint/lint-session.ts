@@ -1,4 +1,3 @@
-import type { LabLimits } from '#domain/limits/limits.ts';
 import { streamSubjects, type Design, type PlannedSubject } from '../document.ts';
 import type { HouseRules } from '../house/house-rules.ts';
 import { Coverage } from '../match/coverage.ts';
@@ -11,7 +10,7 @@ import { checkEnvironments } from './environment-rules.ts';
 import { checkMappings, checkRoles, PermissionLint } from './flow-rules.ts';
 import { HouseLint } from './house-lint.ts';
 import { checkKeep } from './keep-rules.ts';
-import { checkLabLimits } from './lab-limit-rules.ts';
+import { checkLabLimits, type LintLimits } from './lab-limit-rules.ts';
 import { limitsOf } from './limits.ts';
 import { checkPlaceholders } from './placeholder-rules.ts';
 import { checkUses, CoreReaderLint } from './reader-rules.ts';
@@ -52,7 +51,7 @@ export class LintSession {
   #violations = new WeakMap<RuleResult, Violation | typeof OFF>();
   #houseLint = new HouseLint();
   #house: HouseRules | null = null;
-  #labLimits: LabLimits | null = null;
+  #labLimits: LintLimits | null = null;
   /** The results by group of rules, in display order. */
   #reported = {
     streams: NONE,
@@ -80,7 +79,7 @@ export class LintSession {
    * @param house rules of the team, if it has any
    * @param labLimits the limits of the lab, if it has any
    */
-  lint(design: Design, house: HouseRules | null = null, labLimits: LabLimits | null = null): Violation[] {
+  lint(design: Design, house: HouseRules | null = null, labLimits: LintLimits | null = null): Violation[] {
     const before = this.#design;
     const changed = (...fields: (keyof Design)[]): boolean =>
       before === null ||
@@ -210,12 +209,12 @@ export class LintSession {
 export function lintDesign(
   design: Design,
   house: HouseRules | null = null,
-  labLimits: LabLimits | null = null,
+  labLimits: LintLimits | null = null,
 ): Violation[] {
   return new LintSession().lint(design, house, labLimits);
 }
 
-function contextOf(design: Design, coverage: Coverage, labLimits: LabLimits | null): SubjectContext {
+function contextOf(design: Design, coverage: Coverage, labLimits: LintLimits | null): SubjectContext {
   return {
     coverage,
     placeholders: placeholdersByName(design.placeholders),
