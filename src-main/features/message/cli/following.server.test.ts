@@ -26,6 +26,19 @@ test('`--follow` prints each message once when the leader is killed during the b
   await lab.json('start', leader);
 });
 
+test('`--follow` waits for the sequence of `--from`', async () => {
+  await lab.json('stream', 'add', 'AHEAD', '--subjects', 'ahead');
+  const following = lab.start('messages', 'AHEAD', '--from', '2', '--follow', '--json');
+  await following.waitForOutput('Following AHEAD');
+
+  for (const text of ['first', 'second']) await lab.json('pub', 'ahead', text);
+
+  await following.waitForOutput('second');
+  following.interrupt();
+  await following.ended();
+  expect(following.items<{ seq: number }>().map(({ seq }) => seq)).toEqual([2]);
+});
+
 test('following commands go on after the lab has restarted with empty storage and restored its streams', async () => {
   await lab.json('stream', 'add', 'KEPT', '--subjects', 'kept');
   await lab.json('kv', 'add', 'settings');

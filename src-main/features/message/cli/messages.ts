@@ -201,7 +201,7 @@ async function follow(lab: Lab, cli: Cli, range: Range, lastTime: string): Promi
   const outage = new Outage(cli);
   const firstFrom = async (seq: number, filter: string | null) =>
     (await lab.host.call('message.read', { stream, filter, seq, limit: 1 })).messages[0];
-  let [from, seenAt] = [Math.min(range.from, range.to + 1), Date.parse(lastTime)];
+  let [from, seenAt] = [range.from, Date.parse(lastTime)];
   let [isLive, mayBeNew] = [false, false];
   const onPrinted = ({ seq, time }: WholeMessage): void => {
     [from, seenAt] = [seq + 1, Math.max(seenAt, Date.parse(time))];
