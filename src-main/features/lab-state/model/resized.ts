@@ -26,15 +26,24 @@ export const Resized = z.object({
    * how far they had copied.
    */
   recopied: z.array(z.string()).optional(),
+  /**
+   * The consumers that may deliver acked messages again, as `STREAM/NAME`. They had acks after an unacked message, and
+   * the snapshot of a cluster has only the ack floor.
+   */
+  rewound: z.array(z.string()).optional(),
 });
 export type Resized = z.infer<typeof Resized>;
 
 /** Returns sentences that name the saved state of the earlier lab, and each stream that did not move completely. */
-export function describeResized({ kept, emptied, left, lost = [], recopied = [] }: Resized): string[] {
+export function describeResized({ kept, emptied, left, lost = [], recopied = [], rewound = [] }: Resized): string[] {
   return [
     ...kept.map((state) => describeKept('The earlier lab', state)),
     ...emptied.map((stream) => `${stream} is stored in memory, so it moved without its messages.`),
     ...recopied.map(describeLostPositions),
+    ...rewound.map(
+      (consumer) =>
+        `${consumer} has unacked messages. It may deliver the ones after them again, even if they were acked.`,
+    ),
     ...left.map((stream) => `${stream} belongs to an edge that the lab no longer has. It is in the saved lab.`),
     ...lost.map(
       (stream) =>

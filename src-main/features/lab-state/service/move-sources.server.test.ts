@@ -1,3 +1,4 @@
+import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { expect, test } from 'vitest';
 import { until } from '#broker/testing/index.ts';
 import { TestCore } from '#core/testing/test-core.ts';
@@ -35,7 +36,12 @@ test('sources and mirrors continue where they were when the lab is resized', asy
   await until('PURGED has the messages', async () => (await textsOf(host, 'PURGED')).length === 2);
   await (await lab.connect()).request('$JS.API.STREAM.PURGE.PURGED', '', { timeout: 20_000 });
 
-  expect(await host.call('lab.resize', { size: 1 })).toMatchObject({ recopied: ['PURGED'] });
+  const client = await lab.connect();
+  await (await jetstreamManager(client)).consumers.add('A', { durable_name: 'w', ack_policy: 'explicit' });
+  const consumer = await jetstream(client).consumers.get('A', 'w');
+  for await (const message of await consumer.fetch({ max_messages: 2 })) if (message.seq === 2) await message.ackAck();
+
+  expect(await host.call('lab.resize', { size: 1 })).toMatchObject({ recopied: ['PURGED'], rewound: ['A/w'] });
   await expectEachOnce('a3', 'z2');
   await host.call('lab.resize', { size: 3 });
   await expectEachOnce('a4', 'z3');

@@ -5,6 +5,8 @@ import type { NodeName } from '#domain/lab/node.ts';
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
 import type { LabRun } from '#features/cluster/service/lab-run.ts';
 import { losesSourcePositions } from '#features/stream/model/source-position.ts';
+import { consumerDetail } from '#features/stream/service/consumer-info.ts';
+import { listConsumers } from '#features/stream/service/consumer-requests.ts';
 import { createStream } from '#features/stream/service/create-stream.ts';
 import { readStream } from '#features/stream/service/read-stream.ts';
 import { newBackupFolder } from '#features/stream/service/snapshot/new-backup-folder.ts';
@@ -12,6 +14,7 @@ import { restoreSnapshot } from '#features/stream/service/snapshot/restore-snaps
 import { takeSnapshot } from '#features/stream/service/snapshot/take-snapshot.ts';
 import { takesSnapshot } from '#features/stream/service/snapshot/takes-snapshot.ts';
 import { streamNames } from '#features/stream/service/stream-names.ts';
+import type { AccountSession } from '#platform/nats/account-session.ts';
 import { retryDuringElection } from '#platform/nats/retry-during-election.ts';
 import { keepSourcePositions } from './keep-source-positions.ts';
 import type { WorkTracker } from './work-tracker.ts';
@@ -61,6 +64,9 @@ export class StreamMove {
   /** The empty streams that will copy the messages of their sources again. */
   readonly recopied: string[] = [];
 
+  /** The consumers that may deliver acked messages again, as `STREAM/NAME`. */
+  readonly rewound: string[] = [];
+
   async pack({ account, edges }: Accounts, signal: AbortSignal): Promise<void> {
     const found = await Promise.all(
       [[null, account] as const, ...edges].map(async ([edge, at]) =>
@@ -91,6 +97,7 @@ export class StreamMove {
         reported = bytes;
       };
       await takeSnapshot(at, config.name, { into, consumers: true, signal, onProgress });
+      this.rewound.push(...(await withLaterAcks(at, config.name, signal)));
       if (config.sources?.length) {
         const origins = streams.filter((stream) => stream.edge === edge);
         const createdAt = new Map(origins.map((origin) => [origin.config.name, Date.parse(origin.created)]));
@@ -133,4 +140,16 @@ export class StreamMove {
   async [Symbol.asyncDispose](): Promise<void> {
     await rm(this.#dir, { recursive: true, force: true, maxRetries: 5, retryDelay: 100 });
   }
+}
+
+/** The consumers of a stream that may have acked a message after an unacked one, as `STREAM/NAME`. */
+async function withLaterAcks(account: AccountSession, stream: string, signal: AbortSignal): Promise<string[]> {
+  const consumers = await retryDuringElection(signal, () => listConsumers(account, stream, 'LIST'));
+  return consumers
+    .map(consumerDetail)
+    .filter(
+      ({ figures: { delivered, ack_floor: floor, num_ack_pending: open } }) =>
+        open > 0 && delivered.stream_seq - floor.stream_seq > open,
+    )
+    .map(({ name }) => `${stream}/${name}`);
 }

@@ -80,8 +80,16 @@ export async function moveStreams(
         },
       });
     });
-    const of = (which: 'emptied' | 'left' | 'lost' | 'recopied') => moves.flatMap(({ move }) => move[which]);
-    return { ...kept, emptied: of('emptied'), left: of('left'), lost: of('lost'), recopied: of('recopied') };
+    const of = (which: 'emptied' | 'left' | 'lost' | 'recopied' | 'rewound') =>
+      moves.flatMap(({ move }) => move[which]);
+    return {
+      ...kept,
+      emptied: of('emptied'),
+      left: of('left'),
+      lost: of('lost'),
+      recopied: of('recopied'),
+      rewound: of('rewound'),
+    };
   });
 }
 
