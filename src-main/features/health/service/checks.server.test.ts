@@ -188,6 +188,7 @@ const CHANGED: readonly (readonly [string, string, (context: ClusterSnapshot) =>
     (context) => context.nodes.forEach(({ name, jsz }) => jsz?.meta_cluster && (jsz.meta_cluster.leader = name)),
   ],
   ['META_008', 'the cluster', jetStream((context) => context.meta_cluster && (context.meta_cluster.pending = 900))],
+  ['JETLAB_STREAM_REPLICAS', 'DATA', (context) => context.groups.forEach((group) => (group.replicas += 1))],
   ['JETLAB_LEADER', 'DATA', (context) => context.groups.forEach((group) => (group.leader = null))],
   [
     'ACCOUNTS_001',

@@ -17,7 +17,7 @@ import { metaOffline } from './meta-offline.ts';
 import { metaPending } from './meta-pending.ts';
 import { clusterName, domainName, leafNames } from './names.ts';
 import { consumerKeys, consumerThresholds, streamKeys, streamThresholds } from './own-thresholds.ts';
-import { consumerQuorum, leaders, metaQuorum, streamQuorum } from './quorum.ts';
+import { consumerQuorum, leaders, metaQuorum, missingReplicas, streamQuorum } from './quorum.ts';
 import { serverCertificate } from './server-certificate.ts';
 import { serverConnections } from './server-connections.ts';
 import { serverCpu } from './server-cpu.ts';
@@ -63,6 +63,7 @@ export const CHECKS: readonly Check[] = [
   leaders,
   accountLimits,
   streamQuorum,
+  missingReplicas,
   streamReplicas,
   streamSubjects,
   streamLimits,

@@ -128,3 +128,24 @@ export const leaders: Check = {
     };
   }),
 };
+
+export const missingReplicas: Check = {
+  code: 'JETLAB_STREAM_REPLICAS',
+  title: 'Streams with too few replicas',
+  why: 'Such a stream survives fewer failures than its configuration says.',
+  how: 'For 10 s, the leader of a stream names fewer members than num_replicas.',
+  severity: 'warning',
+  afterMs: LASTING_MS,
+  judge: ofGroups(['stream'], (group) => {
+    const { leader, members, replicas } = group;
+    if (leader === null) return unchecked('no leader reported the members');
+    const evidence = { Members: members.map(({ node }) => node).join(', '), num_replicas: replicas };
+    if (members.length >= replicas) return passes(evidence);
+    return {
+      cause: `${nameOf(group)} has ${members.length} of ${replicas} replicas.`,
+      evidence,
+      effect: 'It survives fewer failures than its configuration says.',
+      ways: ['Add a server that fits its placement, or lower num_replicas'],
+    };
+  }),
+};
