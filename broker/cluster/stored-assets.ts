@@ -1,4 +1,4 @@
-import { readdir, readFile } from 'node:fs/promises';
+import { readdir, readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
 
 /** A stream or a durable consumer that a node has on its disk. */
@@ -10,6 +10,8 @@ export interface StoredAsset {
   replicas: number;
   /** The tags that a stream's placement demands. */
   tags?: string[];
+  /** Whether a stream has stored any message. */
+  hasMessages?: boolean;
 }
 
 interface StoredConfig {
@@ -29,7 +31,8 @@ export async function storedAssets(storeDir: string): Promise<StoredAsset[]> {
     for (const stream of await namesIn(join(root, account, 'streams'))) {
       const dir = join(root, account, 'streams', stream);
       const { num_replicas = 1, placement } = await configIn(dir);
-      assets.push({ account, stream, consumer: null, replicas: num_replicas, tags: placement?.tags ?? [] });
+      const details = { replicas: num_replicas, tags: placement?.tags ?? [], hasMessages: await hasMessages(dir) };
+      assets.push({ account, stream, consumer: null, ...details });
       for (const consumer of await namesIn(join(dir, 'obs'))) {
         const { durable_name, num_replicas: replicas = 0 } = await configIn(join(dir, 'obs', consumer));
         if (durable_name) assets.push({ account, stream, consumer, replicas });
@@ -44,6 +47,14 @@ export async function storedAssets(storeDir: string): Promise<StoredAsset[]> {
  */
 async function namesIn(dir: string): Promise<string[]> {
   return (await readdir(dir).catch(() => [])).filter((name) => !name.startsWith('.'));
+}
+
+async function hasMessages(streamDir: string): Promise<boolean> {
+  const dir = join(streamDir, 'msgs');
+  for (const name of await namesIn(dir)) {
+    if (name.endsWith('.blk') && (await stat(join(dir, name)).catch(() => null))?.size) return true;
+  }
+  return false;
 }
 
 async function configIn(dir: string): Promise<StoredConfig> {

@@ -15,6 +15,9 @@ import type { MemberLab } from './member-lab.ts';
 /** The timeout for a node's monitoring response. It is long, so that a slow node is not mistaken for a dead one. */
 const ANSWER_MS = 10_000;
 
+/** A stream or consumer of one node. `account` is `null` for the lab's account for applications. */
+type Asset = Omit<StoredAsset, 'account'> & { account: string | null };
+
 /**
  * Asks every running node which Raft groups it has, in all accounts, and combines the answers.
  *
@@ -47,14 +50,28 @@ export async function readPlanInput(lab: MemberLab, change: MemberChange): Promi
   ]);
   const node = nodeOfChange(change);
   const isSilent = node !== null && lab.cluster.layout.nodes.includes(node) && !survey.answering.includes(node);
-  const hidden = isSilent ? await groupsOnlyOn(node, lab, survey) : [];
+  const groups = isSilent ? await withSilentNode(node, lab, survey) : survey.groups;
   return {
     shape: lab.shape(),
     states: lab.cluster.states(),
-    survey: { ...survey, groups: new Map([...survey.groups, ...hidden.map((group) => [group.id, group] as const)]) },
+    survey: { ...survey, groups },
     version: versions.toSorted(compareVersions)[0] ?? '99.0.0',
     account: lab.cluster.accountId,
   };
+}
+
+/** Returns the groups of a survey, completed by what Jetlab knows of a node that does not answer. */
+async function withSilentNode(node: NodeName, lab: MemberLab, survey: Survey): Promise<Survey['groups']> {
+  const { cluster } = lab;
+  const onDisk = (await cluster.storedAssets(node)).map((asset) => ({
+    ...asset,
+    account: asset.account === cluster.accountId ? null : asset.account,
+  }));
+  const filled = new Set(
+    onDisk.filter(({ hasMessages }) => hasMessages).map(({ account, stream }) => groupName(account, stream, null).id),
+  );
+  const groups = [...survey.groups.values(), ...(await groupsOnlyOn(node, onDisk, lab, survey))];
+  return new Map(groups.map((group) => [group.id, { ...group, hasMessagesOnDisk: filled.has(group.id) }]));
 }
 
 /**
@@ -62,19 +79,20 @@ export async function readPlanInput(lab: MemberLab, change: MemberChange): Promi
  * last seen on it, and that no other node reports. They have no message count, because messages may have been acked
  * since Jetlab last counted.
  */
-async function groupsOnlyOn(node: NodeName, lab: MemberLab, survey: Survey): Promise<SurveyedGroup[]> {
-  const { cluster } = lab;
+async function groupsOnlyOn(
+  node: NodeName,
+  onDisk: readonly Asset[],
+  lab: MemberLab,
+  survey: Survey,
+): Promise<SurveyedGroup[]> {
   const seen = lab.lastSeen?.().filter(({ replicas }) => replicas.includes(node)) ?? [];
   const consumers = (lab.lastGroups?.() ?? []).filter(
     ({ isDurable, members }) => isDurable && members.length === 1 && members[0]?.node === node,
   );
-  const stored: (Omit<StoredAsset, 'account'> & { account: string | null })[] = [
+  const stored: Asset[] = [
     ...seen.map(({ name, replicas }) => ({ account: null, stream: name, consumer: null, replicas: replicas.length })),
     ...consumers.map(({ stream, consumer }) => ({ account: null, stream: stream ?? '', consumer, replicas: 1 })),
-    ...(await cluster.storedAssets(node)).map((asset) => ({
-      ...asset,
-      account: asset.account === cluster.accountId ? null : asset.account,
-    })),
+    ...onDisk,
   ];
   const existing = await streamNames(lab, survey);
   return stored.flatMap(({ account, stream, consumer, replicas, tags = [] }): SurveyedGroup[] => {

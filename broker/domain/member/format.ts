@@ -46,7 +46,7 @@ export function formatOutcome(group: PlannedGroup): string {
     case 'stays':
       return `stays on ${from}: no node can take it`;
     case 'at-risk':
-      return `may lose acked messages: too few of its other members are running`;
+      return `may lose acked messages: too few of its other members are running and have caught up`;
     case 'lost':
       return group.kind === 'stream'
         ? `exists only on ${from}, and loses ${formatContents(group)}${to === '' ? '; no other node fits its placement' : ''}`

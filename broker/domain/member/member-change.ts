@@ -37,7 +37,7 @@ export type GroupName = z.infer<typeof GroupName>;
  * - `leads`: the only candidate becomes the leader in place of `from`.
  * - `too-few`: no node can take the replica, so the group is left with fewer members than it is configured for.
  * - `stays`: no node can take the replica, and it stays on `from`.
- * - `at-risk`: so many other members are down that acked messages may exist only on `from`.
+ * - `at-risk`: so many other members are down or empty that acked messages may exist only on `from`.
  * - `lost`: `from` has the only copy. A stream is recreated empty, and a consumer loses its progress.
  */
 export const GroupOutcome = z.enum(['moves', 'fills', 'leads', 'too-few', 'stays', 'at-risk', 'lost']);

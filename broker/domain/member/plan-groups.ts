@@ -133,15 +133,23 @@ function outcomeOf(
     if (hasRecipient || others.length >= group.replicas) return 'moves';
     return how === 'move' || others.length === 0 ? 'stays' : 'too-few';
   }
-  // Count only the connected members that report a replica. A member that is still waiting for its replica in a move
-  // has no copy.
-  const copies = others.filter((member) => group.copies.has(member) && survey.connected.includes(member));
   if (others.length === 0 || (group.replicas === 1 && group.leader === null)) return 'lost';
-  // Every acked message is stored on a majority of the members. So no acked message is lost if every possible majority
-  // includes a node in `copies`.
-  const isSafe = copies.length > group.members.length - quorumOf(group.members.length);
-  if (!isSafe || (group.replicas === 1 && group.leader === node)) return 'at-risk';
+  const running = others.filter((member) => survey.connected.includes(member));
+  if (!haveAllAcked(running, group) || (group.replicas === 1 && group.leader === node)) return 'at-risk';
   return hasRecipient || others.length >= group.replicas ? 'moves' : 'too-few';
+}
+
+/** Whether every acked message of a group is certain to be on one of these members. */
+function haveAllAcked(nodes: readonly NodeName[], group: SurveyedGroup): boolean {
+  const { members, leader, desired, copies, hasMessagesOnDisk } = group;
+  // A member that is new or was wiped has no copy, or an empty one, until it has caught up.
+  const hasMessages = hasMessagesOnDisk || [...copies.values()].some((state) => state?.last_seq);
+  const holders = nodes.filter((node) => copies.has(node) && !(hasMessages && copies.get(node)?.last_seq === 0));
+  if (leader !== null && holders.includes(leader)) return true;
+  // In the middle of a change of members, only a leader can tell which of them have caught up.
+  if (leader === null && desired !== null) return false;
+  // Every acked message is stored on a majority of the members, so each possible majority must include a holder.
+  return holders.length > members.length - quorumOf(members.length);
 }
 
 function candidatesFor(group: SurveyedGroup, survey: Survey, departure: Departure): NodeName[] {

@@ -35,6 +35,8 @@ export interface SurveyedGroup extends GroupName {
   desired: { members: NodeName[]; status: ServerStatus | null } | null;
   /** The nodes that report the group, each with the state of its replica of the stream; `null` for a consumer. */
   copies: ReadonlyMap<NodeName, StreamDetail['state'] | null>;
+  /** Whether a node that does not answer has messages of the stream on its disk. Known only for a departing node. */
+  hasMessagesOnDisk?: boolean;
 }
 
 /** Which nodes hold the streams and consumers of all accounts at one moment. */

@@ -1,3 +1,4 @@
+import { jetstream } from '@nats-io/jetstream';
 import { expect, test } from 'vitest';
 import { oldServerProgram, until } from '#broker/testing/index.ts';
 import { shapedLab } from '#core/testing/shaped-lab.ts';
@@ -17,6 +18,9 @@ test('without a spare, the preview and the result say two replicas, and a later 
 
   const plan = await on.preview({ kind: 'evacuate', node: 'n3' });
   const evacuated = await on.change({ kind: 'evacuate', node: 'n3' });
+  await until('the audit names the missing replica', async () =>
+    (await lab.call('health.audit', null)).findings.some(({ cause }) => cause === 'ORDERS has 2 of 3 replicas.'),
+  );
   const removed = await on.change({ kind: 'remove', node: 'n3' });
   const last = await on.preview({ kind: 'remove', node: 'n2' });
   const added = await on.change({ kind: 'add' });
@@ -412,4 +416,47 @@ test('streams of one replica that a client creates throughout a replacement keep
 
   expect([...leaders.values()]).not.toContain('n2');
   for (const name of leaders.keys()) expect(await on.messagesOf(name)).toBe(1);
+});
+
+test('replacing a dead node asks first if the other replica was wiped, but not for an empty stream', async () => {
+  await using lab = await quickLab();
+  const on = onLab(lab);
+  await lab.call('lab.resize', { size: 5 });
+  await on.addStream('TWO', { num_replicas: 2 });
+  await on.addStream('EMPTY', { num_replicas: 5 }, 0);
+  const [dead = '', wiped = ''] = on.membersOf('stream/TWO') ?? [];
+  for (const node of [dead, wiped]) await lab.call('node.stop', { node });
+  await lab.call('node.wipe', { node: wiped, confirm: wiped });
+  await lab.call('node.start', { node: wiped });
+  const outcomes = async () => {
+    const { groups } = await on.preview({ kind: 'replace', node: dead });
+    return Object.fromEntries(groups.map(({ label, outcome, messages }) => [label, `${outcome} ${messages}`]));
+  };
+
+  await until('the empty replica is reported', async () => (await outcomes())['TWO']?.endsWith(' 0'));
+
+  expect(await outcomes()).toMatchObject({ TWO: 'at-risk 0', EMPTY: 'moves 0' });
+});
+
+test('replacing the second of two dead nodes asks first if the third replica is behind', async () => {
+  await using lab = await quickLab();
+  const on = onLab(lab);
+  await lab.call('lab.resize', { size: 5 });
+  await on.addStream('ORDERS', { num_replicas: 3 });
+  const [first = '', second = '', behind = ''] = on.membersOf('stream/ORDERS') ?? [];
+  await lab.call('node.stop', { node: behind });
+  await using app = await lab.connect();
+  await until('one more ack', () =>
+    jetstream(app)
+      .publish('ORDERS', 'late')
+      .catch(() => null),
+  );
+  for (const node of [first, second]) await lab.call('node.kill', { node });
+  await lab.call('node.start', { node: behind });
+  await until('the plan is possible', async () => (await on.preview({ kind: 'replace', node: first })).confirm);
+  await on.change({ kind: 'replace', node: first }, first);
+
+  const { groups, confirm } = await on.preview({ kind: 'replace', node: second });
+
+  expect([groups[0]?.outcome, confirm]).toEqual(['at-risk', second]);
 });
