@@ -217,7 +217,7 @@ test('a user switches to a project, works with its schemas, services and branche
     await expect(dialog).toContainText('deny_purge');
     await expect(anyway).not.toBeChecked();
     await writeFile(design, before);
-    await dialog.getByRole('button', { name: 'Close' }).click();
+    await dialog.getByRole('button', { name: 'Cancel' }).click();
   });
 
   await test.step('the editor completes subjects, and the fields of their schema', async () => {
