@@ -57,13 +57,10 @@ export function messagesCommand(command: Command, cli: () => Cli): void {
     .option('--until <time>', 'stored before this time', timeOf)
     .option('--subject <subject>', 'only this subject; wildcards are allowed')
     .addOption(
-      new Option('--search <text>', 'only payloads that contain this text, in any case').conflicts([
-        'last',
-        'from',
-        'to',
-        'follow',
-        'export',
-      ]),
+      new Option(
+        '--search <text>',
+        'only payloads that contain this text, in any case; not with --last, --from, --to, --follow or --export',
+      ).conflicts(['last', 'from', 'to', 'follow', 'export']),
     )
     .addOption(
       new Option('-f, --follow', 'then show new messages until you press Ctrl C').conflicts(['to', 'until', 'export']),
