@@ -43,7 +43,8 @@ async function setUpListener(context: SetUpContext, name: ListenerName): Promise
   const fields = [{ field: name, from: describeListener(before, name), to: describeListener(next, name) }];
   return run.offer(plainChange({ kind: 'setting', name, does, ...source }, { fields, ...loss }), async () => {
     await host.call('listener.write', { [name]: wanted[name] });
-    if (name === 'network' && next.network) run.remark(describeExposure(next.network.address));
+    if (name === 'network')
+      run.remark(next.network ? describeExposure(next.network.address) : 'The lab is now closed to the network.');
     if (name === 'mqtt') for (const problem of (await host.call('listener.problems', null)).mqtt) run.remark(problem);
     return `the ${name} listener, ${describeListener(next, name)}`;
   });
