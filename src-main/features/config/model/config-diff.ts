@@ -21,6 +21,14 @@ export function isSameValue(a: unknown, b: unknown): boolean {
   return JSON.stringify(normal(a)) === JSON.stringify(normal(b));
 }
 
+/** Like `isSameValue`, but inside an object `false` and 0 equal a missing field too, because the server omits them. */
+export function isSameSetting(a: unknown, b: unknown): boolean {
+  const [one, other] = [a, b].map((value): unknown =>
+    JSON.parse(JSON.stringify(value ?? null, (key, inner: unknown) => (key === '' || inner ? inner : undefined))),
+  );
+  return isSameValue(one, other);
+}
+
 function normal(value: unknown): unknown {
   if (value === null || value === undefined) return null;
   if (Array.isArray(value)) return value.length === 0 ? null : value.map(normal);

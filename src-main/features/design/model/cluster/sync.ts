@@ -1,4 +1,5 @@
 import { idOf, type AssetChange, type Declared } from '#features/config/model/asset-change.ts';
+import { isSameValue } from '#features/config/model/config-diff.ts';
 import { shownValue } from '#features/config/model/shown-value.ts';
 import { consumerFields } from '#features/consumer/model/config/index.ts';
 import { streamFields } from '#features/stream/model/config/index.ts';
@@ -53,28 +54,52 @@ export function withDefaults(design: Design, earlier: Declared, live: LiveAssets
     );
   const existing = new Map(live.streams.map((stream) => [stream.name, stream]));
   const consumers = new Map(live.consumers.map((consumer) => [consumerId(consumer), consumer]));
+  const streams = design.streams.map((stream) => {
+    const there = existing.get(stream.name);
+    if (there === undefined) return stream;
+    const next = { ...stream, ...removed(streamId(stream), stream, there, STREAM_DEFAULTS) };
+    const isWindowFree = !('duplicate_window' in stream) && ('duplicate_window' in next || hasDefaultWindow(there));
+    // Do not compute the duplicate window of a stream with a mirror or sources: it has a different default, which the
+    // server keeps.
+    const isCopy = Boolean(there['mirror'] ?? there['sources']);
+    return isWindowFree && !isCopy ? { ...next, duplicate_window: defaultWindow({ ...there, ...next }) } : next;
+  });
   return {
     ...design,
-    streams: design.streams.map((stream) => {
-      const there = existing.get(stream.name);
-      if (there === undefined) return stream;
-      const next = { ...stream, ...removed(streamId(stream), stream, there, STREAM_DEFAULTS) };
-      const isWindowFree = !('duplicate_window' in stream) && ('duplicate_window' in next || hasDefaultWindow(there));
-      // Do not compute the duplicate window of a stream with a mirror or sources: it has a different default, which the
-      // server keeps.
-      const isCopy = Boolean(there['mirror'] ?? there['sources']);
-      return isWindowFree && !isCopy ? { ...next, duplicate_window: defaultWindow({ ...there, ...next }) } : next;
-    }),
+    streams,
     consumers: design.consumers.map((consumer) => {
       const there = consumers.get(consumerId(consumer));
       if (there === undefined) return consumer;
-      const next = { ...consumer, ...removed(consumerId(consumer), consumer, there, CONSUMER_DEFAULTS) };
+      const own = { ...consumer, ...removed(consumerId(consumer), consumer, there, CONSUMER_DEFAULTS) };
+      const [before, after] = [existing.get(consumer.stream), streams.find(({ name }) => name === consumer.stream)];
+      const next = { ...derivedFields(own, there, before, after), ...own };
       const pending = Number(next['max_ack_pending'] ?? there['max_ack_pending']);
       const isAbove = !('max_ack_pending' in consumer) && pending > maxAckPending;
       const fitting = Math.min(maxAckPending, Number(CONSUMER_DEFAULTS.get('max_ack_pending')));
       return isAbove ? { ...next, max_ack_pending: fitting } : next;
     }),
   };
+}
+
+/**
+ * New values for the fields that the server derives only when it creates a consumer: `ack_wait` from `backoff`, and two
+ * fields from the `consumer_limits` of the stream. A value that a program has set stays.
+ */
+function derivedFields(
+  planned: PlannedConsumer,
+  live: PlannedConsumer,
+  streamBefore: PlannedStream | undefined,
+  streamAfter: PlannedStream | undefined,
+): Record<string, unknown> {
+  const inheritedFrom = (stream: Record<string, unknown>, field: string): unknown =>
+    (stream['consumer_limits'] as Record<string, unknown> | null | undefined)?.[field] || CONSUMER_DEFAULTS.get(field);
+  const inherited = ['inactive_threshold', 'max_ack_pending'].flatMap((field) => {
+    const before = inheritedFrom({ ...streamBefore }, field);
+    const after = inheritedFrom({ ...streamBefore, ...streamAfter }, field);
+    return before !== after && (live[field] ?? CONSUMER_DEFAULTS.get(field)) === before ? [[field, after]] : [];
+  });
+  const losesBackoff = 'backoff' in planned && isSameValue(planned['backoff'], null) && 'backoff' in live;
+  return { ...Object.fromEntries(inherited), ...(losesBackoff && { ack_wait: CONSUMER_DEFAULTS.get('ack_wait') }) };
 }
 
 /** Returns the design reduced to the assets with these ids. Applying it leaves all other assets unchanged. */

@@ -8,7 +8,7 @@ import { objectKind } from '#features/bucket/model/object-kind.ts';
 import { idOf } from '#features/config/model/asset-change.ts';
 import { kvDraftOf } from '#features/kv/model/kv-config.ts';
 import { objectDraftOf } from '#features/object/model/object-bucket.ts';
-import type { StreamConfig } from '#features/stream/model/config/index.ts';
+import { streamFields, type StreamConfig } from '#features/stream/model/config/index.ts';
 import { kvDraftFor, objectDraftFor } from '../../model/bucket-file.ts';
 import type { ProjectChange } from '../../model/set-up.ts';
 import { LEADERS_WAIT, type SetUpContext } from './context.ts';
@@ -85,8 +85,19 @@ async function compare<Draft extends BucketDraft>(
   if (!config || !present) return null;
   const changes = bucketChanges(kind, present, draft);
   const fields = changes.map(({ field, from, to }) => ({ field: NAMES_IN_FILE[field] ?? field, from, to }));
-  const update = changes.length === 0 ? null : updatedStream(kind, config, present, draft);
+  const update = changes.length === 0 ? null : withRemovals(updatedStream(kind, config, present, draft));
   return { stream, change: plainChange({ ...named, does: 'update' }, { fields }), update, create };
+}
+
+/** Gives each removed field its default, because the designer changes only the fields that a configuration has. */
+function withRemovals(config: StreamConfig): StreamConfig {
+  const defaults = streamFields.filter(({ name }) => name in config && config[name] === undefined);
+  const hasMetadata = Object.keys(config.metadata ?? {}).some((key) => !key.startsWith('_nats.'));
+  return {
+    ...config,
+    ...Object.fromEntries(defaults.map((field) => [field.name, field.default])),
+    ...(!hasMetadata && { metadata: null }),
+  };
 }
 
 /** Waits for the stream's leader. Without one, records a failure and returns `null`. */

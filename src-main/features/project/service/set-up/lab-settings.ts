@@ -26,7 +26,7 @@ export async function setUpShape(context: SetUpContext): Promise<void> {
 }
 
 /**
- * Returns the streams whose replica count is set in the project's files. A resize must not raise their count, because
+ * Returns the streams whose replica count the project's files decide. A resize must not raise their count, because
  * the set-up would then lower it again. That triggers a bug in nats-server 2.15.1: a stream that was restored and then
  * scaled down stalls at its next scale-up.
  */

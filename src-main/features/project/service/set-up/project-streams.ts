@@ -6,7 +6,7 @@ import type { SetUpContext } from './context.ts';
 interface ProjectStream {
   stream: string;
   source: { file: string; line: number | null };
-  /** Whether the files set its replica count. */
+  /** Whether the files decide its replica count. A stream of the design has one replica unless it names more. */
   setsReplicas: boolean;
 }
 
@@ -15,12 +15,12 @@ export function projectStreams({ project, record }: SetUpContext): ProjectStream
   const prefix = idOf({ kind: 'stream', name: '' });
   const design = { file: nameIn(project.folder, project.design ?? project.file), line: null };
   return [
-    ...Object.entries(record.design)
-      .filter(([id]) => id.startsWith(prefix))
-      .map(([id, fields]) => ({
+    ...Object.keys(record.design)
+      .filter((id) => id.startsWith(prefix))
+      .map((id) => ({
         stream: id.slice(prefix.length),
         source: design,
-        setsReplicas: fields.includes('num_replicas'),
+        setsReplicas: true,
       })),
     ...project.buckets.map(({ bucket, replicas }, at) => ({
       stream: `KV_${bucket}`,

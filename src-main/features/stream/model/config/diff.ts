@@ -2,7 +2,7 @@ import type { StreamConfig, StreamFieldName } from '#domain/stream/config/schema
 import { isSubset } from '#domain/subject/subject.ts';
 import { formatLimitBytes } from '#domain/text/bytes.ts';
 import { formatDuration, nanosFromWire } from '#domain/text/duration.ts';
-import { isSameValue, type FieldChange } from '#features/config/model/config-diff.ts';
+import { isSameSetting, isSameValue, type FieldChange } from '#features/config/model/config-diff.ts';
 import { withStreamDefaults, type CompleteStreamConfig } from './defaults.ts';
 import { discardOldWarning } from './discard-old.ts';
 import { streamFields } from './fields/all.ts';
@@ -31,7 +31,7 @@ export function diffStreamConfig(before: StreamConfig, after: StreamConfig, hold
   const both = { from, to };
   const isBothMoved = !isSameValue(from.num_replicas, to.num_replicas) && !isSameValue(from.placement, to.placement);
   return names.flatMap((field) => {
-    if (isSameValue(from[field], to[field])) return [];
+    if (isSameSetting(from[field], to[field])) return [];
     const change: StreamChange = { field, from: from[field], to: to[field], ...judge(field, both, holds) };
     if (isBothMoved && field === 'placement') {
       change.refused = 'You cannot change replicas and placement together. Change the replicas first.';
