@@ -117,6 +117,20 @@ export function describeAbsentTargets(survey: Survey, groups: readonly PlannedGr
   return [...new Set(notes)];
 }
 
+/**
+ * Chooses one candidate for each stream, in turn, and narrows the candidates of its consumers to match. A move must
+ * name its target while a node is down, because older servers can choose that node for minutes after it has died.
+ */
+export function withNamedTargets(groups: readonly PlannedGroup[]): PlannedGroup[] {
+  const streams = groups.filter(({ kind }) => kind === 'stream');
+  return groups.map((group) => {
+    const at = streams.findIndex(({ id }) => id === streamIdOf(group));
+    const free = streams[at]?.candidates ?? [];
+    const target = free[at % free.length];
+    return { ...group, candidates: group.candidates.filter((node) => node === target || !free.includes(node)) };
+  });
+}
+
 /** Returns the group id of a stream. For a consumer, returns that of its stream. */
 export function streamIdOf({ account, stream }: Pick<SurveyedGroup, 'account' | 'stream'>): string {
   return groupName(account, stream, null).id;

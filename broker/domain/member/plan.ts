@@ -16,6 +16,7 @@ import {
   planDeparture,
   planFilling,
   streamIdOf,
+  withNamedTargets,
   type Recipient,
 } from './plan-groups.ts';
 import { steps } from './plan-steps.ts';
@@ -204,9 +205,11 @@ class Planner {
     if (own.leader === null) throw this.#impossible(`${stream} has no leader`, `${members} Start those that are down.`);
     if (to) this.#requireConnected(to);
     const recipients = this.#recipients(lab).filter(({ node }) => node === (to ?? node) || own.members.includes(node));
-    const groups = planDeparture(survey, { node: from, how: 'move', recipients }).filter(
+    const planned = planDeparture(survey, { node: from, how: 'move', recipients }).filter(
       (group) => group.account === null && group.stream === stream,
     );
+    const hasAbsent = this.#absent.length > 0;
+    const groups = hasAbsent ? withNamedTargets(planned) : planned;
     const [first] = groups;
     if (first?.outcome !== 'moves') {
       const reason = `${to === undefined ? 'no node can' : `${to} cannot`} take the replica`;
@@ -216,7 +219,7 @@ class Planner {
     this.#requireMajorities(groups);
     return {
       groups,
-      steps: [steps.move(first, account, from, to), steps.catchUp()],
+      steps: [steps.move(first, account, from, hasAbsent ? first.candidates[0] : to), steps.catchUp()],
       notes: describeAbsentTargets(survey, groups),
     };
   }
@@ -250,12 +253,20 @@ class Planner {
         notes: describeAbsentTargets(survey, groups, starting),
       };
     }
-    const groups = planDeparture(survey, { node, how: 'move', recipients });
+    const planned = planDeparture(survey, { node, how: 'move', recipients });
+    const hasAbsent = this.#absent.some((absent) => absent !== starting);
+    const groups = hasAbsent ? withNamedTargets(planned) : planned;
     const streams = groups.filter(({ kind, outcome }) => kind === 'stream' && outcome === 'moves');
     return {
       groups,
-      steps: [...streams.map((group) => steps.move(group, account, node)), steps.catchUp()],
-      notes: [`nats-server ${version} cannot evacuate a server, as 2.15 can. Jetlab moves each stream by itself.`],
+      steps: [
+        ...streams.map((group) => steps.move(group, account, node, hasAbsent ? group.candidates[0] : undefined)),
+        steps.catchUp(),
+      ],
+      notes: [
+        `nats-server ${version} cannot evacuate a server, as 2.15 can. Jetlab moves each stream by itself.`,
+        ...describeAbsentTargets(survey, groups, starting),
+      ],
     };
   }
 

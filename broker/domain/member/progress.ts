@@ -81,6 +81,7 @@ export function resultOf(
       if (group === undefined && kind === 'consumer' && outcome !== 'lost') return [];
       const lastSequence = { before: lastSequenceOf(before.groups.get(id)), after: lastSequenceOf(group) };
       const wentBack = (lastSequence.after ?? Infinity) < (lastSequence.before ?? 0);
+      const isEmptied = isRemoved && lastSequence.after === 0 && before.groups.get(id)?.hasMessagesOnDisk === true;
       return {
         ...groupName(account, stream, consumer),
         replicas: group?.replicas ?? replicas,
@@ -88,7 +89,7 @@ export function resultOf(
         absent: absentOf(group?.members),
         leader: group?.leader ?? null,
         lastSequence: kind === 'stream' ? lastSequence : null,
-        isLost: wentBack || (isRemoved && outcome === 'lost'),
+        isLost: wentBack || isEmptied || (isRemoved && outcome === 'lost'),
       };
     }),
   };

@@ -370,6 +370,25 @@ test('nats-server 2.10 replaces a running and a dead node, and says why it canno
   expect((await on.preview({ kind: 'balance' })).refusal?.message).toContain('2.11');
 });
 
+test('nats-server 2.10 moves no replica to a node that has just died', async ({ skip }) => {
+  const old = await oldServerProgram();
+  if ('absent' in old) return skip(old.absent);
+  await using lab = await quickLab({ env: { ...process.env, JETLAB_NATS_SERVER: old.path } });
+  const on = onLab(lab);
+  const streams = ['A', 'B', 'C', 'D'];
+  for (const name of streams) await on.addStream(name, { num_replicas: 2 });
+  const node = on.membersOf('stream/A')?.[0] ?? '';
+  // The servers prefer the node with the fewest streams.
+  await on.change({ kind: 'add' });
+  await lab.call('node.kill', { node: 'n4' });
+
+  const done = await on.change({ kind: 'evacuate', node });
+
+  expect(done.moves.map(({ to }) => to)).toEqual(done.plan.groups.map(({ candidates }) => candidates[0]));
+  expect(done.result?.groups.flatMap(({ members }) => members)).not.toContain('n4');
+  for (const name of streams) expect(await on.messagesOf(name)).toBe(20);
+});
+
 test('an experiment on nats-server 2.10 reads every replica, also that of a new node', async ({ skip }) => {
   const old = await oldServerProgram();
   if ('absent' in old) return skip(old.absent);
@@ -436,6 +455,8 @@ test('replacing a dead node asks first if the other replica was wiped, but not f
   await until('the empty replica is reported', async () => (await outcomes())['TWO']?.endsWith(' 0'));
 
   expect(await outcomes()).toMatchObject({ TWO: 'at-risk 0', EMPTY: 'moves 0' });
+  const { result } = await on.change({ kind: 'replace', node: dead }, dead);
+  expect(result?.groups.filter(({ isLost }) => isLost).map(({ label }) => label)).toEqual(['TWO']);
 });
 
 test('replacing the second of two dead nodes asks first if the third replica is behind', async () => {
