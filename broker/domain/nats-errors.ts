@@ -27,7 +27,7 @@ const catalogue = {
   }),
   'no-server': (d: { request: string }) => ({
     message: `Jetlab has no connection to a server for ${d.request}.`,
-    help: 'Start a node, or resume a paused node. Nothing was sent.',
+    help: 'Start a node, or resume a paused node. This request was not sent.',
   }),
   'server-disconnected': (d: { request: string }) => ({
     message: `Jetlab lost the connection to the server while it waited for ${d.request}. The request may still have taken effect.`,

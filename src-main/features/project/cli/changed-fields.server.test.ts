@@ -51,6 +51,20 @@ test.for([
   expect(await pull(first)).toEqual(fresh);
 });
 
+test('a first file that does not fit is named, with the number of objects before it', async () => {
+  await using computer = await cloneShop();
+  const folder = join(computer.home, 'team');
+  mkdirSync(join(folder, 'files'), { recursive: true });
+  const store = '{ bucket: o, maxBytes: 100kB, files: files }';
+  writeFileSync(join(folder, 'jetlab.yaml'), `jetlab: project\nlab: { nodes: 1 }\nobjectStores: [${store}]`);
+  writeFileSync(join(folder, 'files/a.txt'), 'small');
+  writeFileSync(join(folder, 'files/b.bin'), new Uint8Array(300_000));
+
+  const { code, out } = await computer.jetlabIn(folder)('up', '--detach');
+
+  expect([code, out]).toEqual([1, expect.stringContaining('stopped at b.bin, after 1 new object.')]);
+});
+
 test('when the lab grows, a stream of the design keeps its one replica, and buckets get three', async () => {
   await using computer = await cloneShop();
   const pull = projectIn(computer);

@@ -36,8 +36,8 @@ export class BootProgress {
 /**
  * Prints that the lab is ready, with its addresses and the notices of its start.
  *
- * @param isRepeated whether the lab was already running. The notices about moved ports and interrupted operations are
- * then left out
+ * @param isRepeated whether the lab was already running. The notices about moved ports, interrupted operations and
+ * ended processes are then left out
  */
 export function printReady(cli: Cli, lab: LabSnapshot, host: { pid: number }, isRepeated = false): void {
   const urls = clientUrls(lab);
@@ -47,7 +47,7 @@ export function printReady(cli: Cli, lab: LabSnapshot, host: { pid: number }, is
     monitorUrl: `http://127.0.0.1:${ports.monitor}`,
   }));
   const notices = lab.notices
-    .filter(({ id }) => id !== 'ports-moved' && !(isRepeated && id.startsWith('interrupted-')))
+    .filter(({ id }) => id !== 'ports-moved' && !(isRepeated && /^(?:interrupted-|leftovers-ended)/.test(id)))
     .map(({ text }) => text);
   cli.out.item({ ready: { urls, nodes, workspace: cli.workspaceDir, pid: host.pid, notices } }, (style) => {
     const moved = isRepeated ? '' : formatMoved(lab.ports);

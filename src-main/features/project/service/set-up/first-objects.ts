@@ -35,9 +35,14 @@ export async function setUpObjects(context: SetUpContext, bucket: string, folder
     const store = async (): Promise<string> => {
       let [added, other] = [0, 0];
       for (const file of files) {
-        const digest = await storedDigest(host, bucket, file.name);
-        if (digest === null) await put(host, bucket, file).then(() => (added += 1));
-        else if (digest !== (await digestOf(file.path))) other += 1;
+        try {
+          const digest = await storedDigest(host, bucket, file.name);
+          if (digest === null) await put(host, bucket, file).then(() => (added += 1));
+          else if (digest !== (await digestOf(file.path))) other += 1;
+        } catch (error) {
+          run.remark(`The files of ${folder} stopped at ${file.name}, after ${formatCountOf(added, 'new object')}.`);
+          throw error;
+        }
       }
       if (other > 0)
         run.remark(
