@@ -213,6 +213,7 @@ test('a user switches to a project, works with its schemas, services and branche
     await page.getByRole('button', { name: 'Compare the lab with the project' }).click();
     await dialog.getByText(/Change ORDERS anyway/).click();
     await expect(anyway).toBeChecked();
+    await meetsAA(page, 'set-up dialog');
     await writeFile(design, before.replace('name: ORDERS,', '$& deny_delete: true, deny_purge: true,'));
     await expect(dialog).toContainText('deny_purge');
     await expect(anyway).not.toBeChecked();
