@@ -217,7 +217,8 @@ function planned(
   candidates: NodeName[],
 ): PlannedGroup {
   const { replicas, members, copies, leader } = group;
-  const state = copies.get(leader ?? '') ?? [...copies.values()][0];
+  // If the only replica was being moved, another node has a partial copy, which says nothing about the loss.
+  const state = outcome === 'lost' ? copies.get(from ?? '') : (copies.get(leader ?? '') ?? [...copies.values()][0]);
   const chosen = from === null ? null : chosenWithout(from, group);
   return {
     ...groupName(group.account, group.stream, group.consumer),
