@@ -41,10 +41,11 @@ test('a removal asks exactly when an acked message can be on no other running no
 
 test('the partial copy of an interrupted move is not given as the size of a loss', () => {
   const survey = surveyOf([['n1', 'n2']], ['n2', 'n3']);
-  const copies = new Map([['n2', { messages: 70, bytes: 700, first_seq: 1, last_seq: 70 }]]);
+  const counts = { num_subjects: 1, num_deleted: 0, consumer_count: 0 };
+  const copies = new Map([['n2', { messages: 70, bytes: 700, first_seq: 1, last_seq: 70, ...counts }]]);
   const groups = new Map([...survey.groups].map(([id, group]) => [id, { ...group, replicas: 1, copies }]));
 
-  const planned = planDeparture({ ...survey, groups } as Survey, { node: 'n1', how: 'remove', recipients: [] });
+  const planned = planDeparture({ ...survey, groups }, { node: 'n1', how: 'remove', recipients: [] });
 
   expect(planned).toMatchObject([{ outcome: 'lost', messages: null, bytes: null }]);
 });
