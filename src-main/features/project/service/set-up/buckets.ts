@@ -9,6 +9,7 @@ import { idOf } from '#features/config/model/asset-change.ts';
 import { kvDraftOf } from '#features/kv/model/kv-config.ts';
 import { objectDraftOf } from '#features/object/model/object-bucket.ts';
 import { streamFields, type StreamConfig } from '#features/stream/model/config/index.ts';
+import { describeWithoutServer } from '#features/stream/service/own-config.ts';
 import { kvDraftFor, objectDraftFor } from '../../model/bucket-file.ts';
 import type { ProjectChange } from '../../model/set-up.ts';
 import { LEADERS_WAIT, type SetUpContext } from './context.ts';
@@ -92,7 +93,7 @@ async function compare<Draft extends BucketDraft>(
 /** Gives each removed field its default, because the designer changes only the fields that a configuration has. */
 function withRemovals(config: StreamConfig): StreamConfig {
   const defaults = streamFields.filter(({ name }) => name in config && config[name] === undefined);
-  const hasMetadata = Object.keys(config.metadata ?? {}).some((key) => !key.startsWith('_nats.'));
+  const hasMetadata = 'metadata' in describeWithoutServer(config);
   return {
     ...config,
     ...Object.fromEntries(defaults.map((field) => [field.name, field.default])),
