@@ -1,4 +1,5 @@
 import { isDeepStrictEqual } from 'node:util';
+import { formatDeletion } from '#domain/member/format.ts';
 import type { ReplicaMove } from '#domain/member/member-change.ts';
 import { nodeOfChange } from '#domain/member/plan.ts';
 import { advance } from '#domain/member/progress.ts';
@@ -17,14 +18,15 @@ const UNSURE_MS = 20_000;
 /**
  * Tracks the replica moves of a member change until they are done, and returns a summary sentence.
  *
- * @throws JetlabError `member-change-failed` if a move stalls, or if a node that it needs is down
+ * @throws JetlabError `member-change-failed` if a move stalls, if a node that it needs is down, or if a group is left
+ *   without a leader although all its remaining members run
  */
 export async function catchUp(run: ChangeRun): Promise<string> {
   const planned = new Map(run.plan.groups.map((group) => [group.id, group]));
   const open = (): ReplicaMove[] => run.operation.moves.filter(({ state }) => state !== 'done');
   let before: Survey | null = null;
   let progress = { fingerprint: '', at: performance.now() };
-  await run.watch((now) => {
+  const last = await run.watch((now) => {
     const surveys = { now, before: before ?? now, at: Date.now() };
     before = now;
     const moves = run.operation.moves.map((move) => {
@@ -47,9 +49,25 @@ export async function catchUp(run: ChangeRun): Promise<string> {
       'See `jetlab groups` and the faults that are set. The servers go on by themselves when they can.',
     );
   }, Infinity);
+  requireLeaders(run, open(), last);
   const { length: all } = run.operation.moves;
   if (all === 0) return 'No replica is moving.';
   return `${all - open().length} of ${formatCountOf(all, 'group')} ${all === 1 ? 'has' : 'have'} settled.`;
+}
+
+/** Throws if a group has no leader, and no node is left that the user could start to give it one. */
+function requireLeaders(run: ChangeRun, moves: readonly ReplicaMove[], { groups, connected }: Survey): void {
+  const { nodes } = run.lab.cluster.layout;
+  const [first, ...others] = moves.filter(({ id }) => {
+    const group = groups.get(id);
+    return group?.leader === null && group.members.every((node) => connected.includes(node) || !nodes.includes(node));
+  });
+  if (first === undefined) return;
+  const more = others.length > 0 ? `, like ${formatCountOf(others.length, 'other group')}` : '';
+  throw run.failure(
+    `${first.label} has no leader${more}, although all its remaining members run`,
+    `The change is otherwise complete. A replica that has not caught up is never elected. If \`jetlab groups\` still shows no leader, ${formatDeletion(first)}.`,
+  );
 }
 
 /** Throws if a node that a replica is copied from or to has no process. */

@@ -1,4 +1,4 @@
-import { JetlabError, type ErrorData } from '#domain/errors.ts';
+import { isJetlabError, JetlabError, type ErrorData } from '#domain/errors.ts';
 import { withLeaving } from '#domain/lab/lab-members.ts';
 import { membersOf, nodesOf } from '#domain/lab/lab-shape.ts';
 import type { NodeName } from '#domain/lab/node.ts';
@@ -16,6 +16,8 @@ import type { MemberLab } from './member-lab.ts';
 import { readPlanInput, readSurvey } from './read-survey.ts';
 
 const STEP_DOWN_MS = 5_000;
+/** The server's error code for "server is not a member of the cluster". */
+const NOT_A_MEMBER = 10044;
 /**
  * The most times that an evacuation is repeated. Each repetition moves the streams that the previous one
  * did not know of.
@@ -133,8 +135,7 @@ export class MemberChanges {
         return exclude(run, node);
       case 'evacuate':
       case 'move':
-        if (step.request) await run.askMetaLeader(step.request);
-        return 'The meta leader has accepted it.';
+        return requestMove(run, step, node);
       case 'catch-up': {
         const evidence = await catchUp(run);
         return change.kind === 'replace' && !isGone ? ((await this.#moveLatecomers(run)) ?? evidence) : evidence;
@@ -177,6 +178,21 @@ export class MemberChanges {
     const approved = new Set(lossesOf(run.plan));
     const endangered = groups.find((group) => losesData(group) && !approved.has(group.id));
     if (endangered) throw run.failure(`${endangered.label} would lose data now`, wayOut);
+  }
+}
+
+/** Asks the meta leader to move replicas off `node`. */
+async function requestMove(run: ChangeRun, { request }: MemberStep, node: NodeName): Promise<string> {
+  try {
+    if (request) await run.askMetaLeader(request);
+    return 'The meta leader has accepted it.';
+  } catch (error) {
+    if (!run.plan.isGone || !isJetlabError(error) || Reflect.get(error.details, 'serverCode') !== NOT_A_MEMBER)
+      throw error;
+    throw run.failure(
+      `the meta leader has not met ${node} since its own start, and so does not know it by name`,
+      `Nothing was changed. Start ${node}, or use \`jetlab node replace ${node}\`, which names it by its id.`,
+    );
   }
 }
 

@@ -23,6 +23,7 @@ setUp:
   - { do: stream.create, stream: LAB_ORDERS, subjects: [lab.orders], replicas: 3 }
   - { do: consumer.create, stream: LAB_ORDERS, consumer: billing }
   - { do: stream.create, stream: LAB_SINGLE, subjects: [lab.single], replicas: 1 }
+  - { do: replica.setApart, stream: LAB_SINGLE, before: evacuation }
   - { do: publish, subject: lab.single, count: 50 }
   - { do: leader.stepDown, group: LAB_ORDERS, to: leader of LAB_SINGLE }
   - { do: load.start, stream: LAB_ORDERS, subjects: [lab.orders], rate: 100, node: follower of LAB_ORDERS }

@@ -1,6 +1,8 @@
 import { formatBytes } from '#domain/text/bytes.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
+import { posixWord } from '#domain/text/shell-word.ts';
 import type {
+  GroupName,
   LoadVerdict,
   MemberChange,
   MemberPlan,
@@ -68,6 +70,13 @@ export function formatMembers({ members, absent, leader, replicas, isLost }: Res
  */
 export function formatAbsent(absent: readonly string[] = []): string {
   return absent.length === 0 ? '' : `; ${absent.join(' and ')} ${absent.length === 1 ? 'is' : 'are'} not reachable`;
+}
+
+/** Tells the user to delete a stream or consumer, with the command if it is in the lab's account for applications. */
+export function formatDeletion({ account, stream, consumer }: GroupName): string {
+  if (account !== null) return 'delete it';
+  const what = consumer === null ? ['stream', 'rm', stream] : ['consumer', 'rm', stream, consumer];
+  return `delete it: \`${['jetlab', ...what, '--confirm', consumer ?? stream].map(posixWord).join(' ')}\``;
 }
 
 /** Whether the group will or may lose data. */
@@ -140,6 +149,7 @@ function formatGap({ longestGapMs, isWaiting }: LoadVerdict): string {
 
 function formatContents({ messages, bytes }: PlannedGroup): string {
   if (messages === null) return 'all its messages';
+  if (messages === 0) return 'all its messages (none so far)';
   const size = bytes === null ? '' : `, ${formatBytes(bytes)}`;
   // The text says "so far", because clients may publish more before the user confirms.
   return `all its messages (${messages.toLocaleString('en-US')} so far${size})`;

@@ -47,7 +47,7 @@ test('the partial copy of an interrupted move is not given as the size of a loss
 
   const planned = planDeparture({ ...survey, groups }, { node: 'n1', how: 'remove', recipients: [] });
 
-  expect(planned).toMatchObject([{ outcome: 'lost', messages: null, bytes: null }]);
+  expect(planned).toMatchObject([{ outcome: 'at-risk', messages: null, bytes: null }]);
 });
 
 test('after balancing, no follower has two leaders fewer than the leader of its group', () => {

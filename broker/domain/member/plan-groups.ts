@@ -1,5 +1,6 @@
 import type { NodeName } from '#domain/lab/node.ts';
 import { quorumOf } from '#domain/lab/topology.ts';
+import { formatDeletion } from './format.ts';
 import type { GroupOutcome, PlannedGroup } from './member-change.ts';
 import { groupName, type Survey, type SurveyedGroup } from './survey.ts';
 
@@ -56,6 +57,31 @@ export function describeEphemerals(survey: Survey, node: NodeName): string[] {
   const more = labels.length - MAX_NAMED_EPHEMERALS;
   const named = labels.slice(0, MAX_NAMED_EPHEMERALS).join(', ') + (more > 0 ? ` and ${more} more` : '');
   return [`The servers delete the ephemeral consumers of ${node}, with their positions: ${named}.`];
+}
+
+/** Whether a stream loses its last replica while no other node can take it. */
+export function isStranded({ kind, outcome, candidates }: PlannedGroup): boolean {
+  return kind === 'stream' && outcome === 'lost' && candidates.length === 0;
+}
+
+/** Warns of each stream that a removal leaves offline. */
+export function describeStranded(groups: readonly PlannedGroup[]): string[] {
+  return groups
+    .filter(isStranded)
+    .map(
+      (group) =>
+        `${group.label} then stays offline, and keeps its name and subjects until you ${formatDeletion(group)}.`,
+    );
+}
+
+/** Warns of each stream that is being moved. A replica that has not caught up is never elected. */
+export function describeUnfinishedMoves(survey: Survey, groups: readonly PlannedGroup[]): string[] {
+  return groups
+    .filter(({ id, kind }) => kind === 'stream' && survey.groups.get(id)?.desired)
+    .map(
+      (group) =>
+        `${group.label} is being moved. A removal now can leave it without a leader until you ${formatDeletion(group)}.`,
+    );
 }
 
 /** Plans which streams and consumers get a replica on a joining node: those that have fewer members than configured. */
@@ -147,7 +173,12 @@ function outcomeOf(
     if (hasRecipient || others.length >= group.replicas) return 'moves';
     return how === 'move' || others.length === 0 ? 'stays' : 'too-few';
   }
-  if (others.length === 0 || (group.replicas === 1 && group.leader === null)) return 'lost';
+  if (others.length === 0) return 'lost';
+  // The only replica was being moved when its node went down. Only that node knows whether the new replica is complete.
+  if (group.replicas === 1 && group.leader === null) {
+    const hasCopy = (member: NodeName) => group.copies.has(member) && group.copies.get(member)?.last_seq !== 0;
+    return others.some(hasCopy) ? 'at-risk' : 'lost';
+  }
   const running = others.filter((member) => survey.connected.includes(member));
   if (!haveAllAcked(running, group) || (group.replicas === 1 && group.leader === node)) return 'at-risk';
   return hasRecipient || others.length >= group.replicas ? 'moves' : 'too-few';
@@ -218,7 +249,8 @@ function planned(
 ): PlannedGroup {
   const { replicas, members, copies, leader } = group;
   // If the only replica was being moved, another node has a partial copy, which says nothing about the loss.
-  const state = outcome === 'lost' ? copies.get(from ?? '') : (copies.get(leader ?? '') ?? [...copies.values()][0]);
+  const isOnlyReplica = outcome === 'lost' || (replicas === 1 && leader === null);
+  const state = isOnlyReplica ? copies.get(from ?? '') : (copies.get(leader ?? '') ?? [...copies.values()][0]);
   const chosen = from === null ? null : chosenWithout(from, group);
   return {
     ...groupName(group.account, group.stream, group.consumer),

@@ -12,6 +12,8 @@ import type { MemberChange, MemberPlan, PlannedGroup, PlannedStep } from './memb
 import {
   describeAbsentTargets,
   describeEphemerals,
+  describeStranded,
+  describeUnfinishedMoves,
   planBalance,
   planDeparture,
   planFilling,
@@ -82,6 +84,7 @@ class Planner {
     const change = this.#change;
     if (change.kind === 'balance') return this.#balance();
     const lab = this.#requireChangeable();
+    this.#requireClearSides();
     switch (change.kind) {
       case 'add':
         return this.#add(lab);
@@ -141,7 +144,6 @@ class Planner {
       throw this.#impossible(reason, `Start, remove or replace ${this.#absent.join(' and ')} first.`);
     }
     const groups = planDeparture(this.#input.survey, { node, how: 'remove', recipients: this.#recipients(lab) });
-    const moving = groups.filter(({ id, kind }) => kind === 'stream' && this.#input.survey.groups.get(id)?.desired);
     const losing = this.#connected.includes(node) ? groups.filter(losesData) : [];
     // An evacuation cannot move a replica whose placement fits no other node. A replacement can, because the new node
     // gets the old node's tags.
@@ -157,7 +159,7 @@ class Planner {
         ...this.#describeReturn(node, groups),
         ...describeEphemerals(this.#input.survey, node),
         ...describeStranded(groups),
-        ...moving.map(({ label }) => `${label} is being moved. A removal now can leave it without a leader.`),
+        ...describeUnfinishedMoves(this.#input.survey, groups),
         ...describeEvenSize(nodesAfter.length),
       ],
     };
@@ -190,7 +192,12 @@ class Planner {
       ...common,
       groups,
       steps: [...this.#fence(node), steps.start(newNode), ...this.#takeOut(node), ...catchUp(groups)],
-      notes: [...resumed, ...this.#describeReturn(node, groups), ...describeEphemerals(this.#input.survey, node)],
+      notes: [
+        ...resumed,
+        ...this.#describeReturn(node, groups),
+        ...describeEphemerals(this.#input.survey, node),
+        ...describeUnfinishedMoves(this.#input.survey, groups),
+      ],
     };
   }
 
@@ -320,6 +327,19 @@ class Planner {
     );
   }
 
+  /**
+   * Refuses the change while a node reaches some of the others, but no majority. It may still lead streams, so the plan
+   * cannot say what happens to them. A node that leaves is killed first, and so does not count.
+   */
+  #requireClearSides(): void {
+    const change = this.#change;
+    const leaving = change.kind === 'remove' || change.kind === 'replace' ? change.node : null;
+    const nodes = this.#input.survey.partlyConnected.filter((node) => node !== leaving);
+    if (nodes.length === 0) return;
+    const reason = `${nodes.join(' and ')} ${nodes.length === 1 ? 'has' : 'have'} routes to too few nodes for a majority of the meta group`;
+    throw this.#impossible(reason, 'Clear the faults, or start a node that is down.');
+  }
+
   #requireNewName(lab: LabMembers): NodeName {
     if (lab.members.length < MAX_NODES) return nextName(lab);
     const wayOut = 'Remove a node first. If it is running, evacuate it before that.';
@@ -359,16 +379,6 @@ class Planner {
 
 function catchUp(groups: readonly PlannedGroup[]): PlannedStep[] {
   return groups.length === 0 ? [] : [steps.catchUp()];
-}
-
-/** Warns of each stream that loses its last replica while no other node can take it. */
-function describeStranded(groups: readonly PlannedGroup[]): string[] {
-  return groups
-    .filter(({ kind, outcome, candidates }) => kind === 'stream' && outcome === 'lost' && candidates.length === 0)
-    .map(({ label, account, stream }) => {
-      const how = account === null ? `: \`jetlab stream rm ${stream} --confirm ${stream}\`` : '';
-      return `${label} then stays offline, and keeps its name and subjects until you delete it${how}.`;
-    });
 }
 
 function describeEvenSize(size: number): string[] {

@@ -45,6 +45,8 @@ export interface Survey {
   connected: NodeName[];
   /** The nodes that answer and have JetStream enabled, including those that are cut off from the majority. */
   answering: NodeName[];
+  /** The nodes that have no routes to a majority, but one to a `connected` node. They can still lead a stream. */
+  partlyConnected: NodeName[];
   meta: { leader: NodeName | null; members: NodeName[]; current: NodeName[] };
   groups: ReadonlyMap<string, SurveyedGroup>;
 }
@@ -100,6 +102,9 @@ export function surveyOf(reports: readonly NodeReport[], options: SurveyOptions)
     routes === null ||
     hasQuorum(1 + options.starting + answering.filter((node) => routes.includes(node)).length, options.size);
   const connected = enabled.filter(isConnected).map(({ node }) => node);
+  const partlyConnected = enabled
+    .filter(({ node, routes }) => !connected.includes(node) && routes?.some((other) => connected.includes(other)))
+    .map(({ node }) => node);
   const lead = enabled.find(({ node, jsz }) => connected.includes(node) && jsz.meta_cluster?.leader === node);
   const peers = lead?.jsz.meta_cluster?.replicas ?? [];
   const groupReports = Map.groupBy(
@@ -109,6 +114,7 @@ export function surveyOf(reports: readonly NodeReport[], options: SurveyOptions)
   return {
     connected,
     answering,
+    partlyConnected,
     meta: {
       leader: lead?.node ?? null,
       members: lead ? sorted([lead.node, ...namesOf(peers, options)]) : [],

@@ -105,6 +105,10 @@ export class LabStatus {
     this.publish();
   }
 
+  isRemoved(node: string): boolean {
+    return !this.allNodes.includes(node);
+  }
+
   get isStarting(): boolean {
     return this.intent === 'starting';
   }

@@ -9,6 +9,8 @@ export const Replica = z.object({
   isDown: z.boolean(),
   /** How the lab can bring the node back; `null` if it is running, or is not a node of the lab. */
   revive: z.enum(['start', 'resume']).nullable(),
+  /** The node has been removed from the cluster, and the group still lists it. */
+  isRemoved: z.literal(true).optional(),
   lag: z.number(),
   /** Milliseconds since the leader's last contact with the replica; `null` if not reported. */
   silentMs: z.number().nullable(),
@@ -24,6 +26,13 @@ export const START_SERVERS = advice(
   'Start the servers that are down, if any. With several replicas, an election then takes up to 9 s. If no leader follows, restart a server that has a replica',
 );
 
+/** The advice for a group that still lists removed nodes. Only its leader can drop them. */
+export function afterRemoval(nodes: readonly string[]): Remedy {
+  return advice(
+    `Nobody can start ${nodes.join(' and ')} again after the removal. Wait a minute for an election. If no leader follows, no remaining replica has caught up, and you can only delete the stream or consumer, with its data`,
+  );
+}
+
 /** Remedies that bring back the lab's nodes that are down. */
 export function reviveAll(replicas: readonly Replica[]): Remedy[] {
   const remedies = replicas.flatMap(({ node, revive }) =>
@@ -32,6 +41,8 @@ export function reviveAll(replicas: readonly Replica[]): Remedy[] {
       : action(`node.${revive}`, { node }, command(`${revive === 'start' ? 'Start' : 'Resume'} ${node}`, revive, node)),
   );
   if (remedies.length > 0) return remedies;
+  const removed = replicas.filter(({ isRemoved }) => isRemoved).map(({ node }) => node);
+  if (removed.length > 0) return [afterRemoval(removed)];
   const away = replicas.filter(isAway).map(({ node }) => node);
   return [away.length === 0 ? START_SERVERS : advice(`Start ${away.join(' and ')}`)];
 }

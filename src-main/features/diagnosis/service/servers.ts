@@ -59,6 +59,7 @@ export function replicasOf(target: Target, info: unknown): Replica[] {
     current,
     isDown: offline || reviveOf(target, node) !== null,
     revive: reviveOf(target, node),
+    ...removal(target, node),
     lag,
     // The server reports 0 for a replica with which it has had no contact.
     silentMs: active === undefined || (active === 0 && !current) ? null : active / 1e6,
@@ -73,7 +74,15 @@ export function membersOf(target: Target, group: string): Replica[] {
   return (target.status.group(group)?.members ?? []).map(({ node, role, behind }) => {
     const revive = reviveOf(target, node);
     const isAway = role === 'offline' || revive !== null;
-    return { node, current: !isAway, isDown: isAway, revive, lag: behind ?? 0, silentMs: null };
+    return {
+      node,
+      current: !isAway,
+      isDown: isAway,
+      revive,
+      lag: behind ?? 0,
+      silentMs: null,
+      ...removal(target, node),
+    };
   });
 }
 
@@ -95,6 +104,10 @@ export async function membersOfSilentStream(target: Target, stream: string): Pro
  */
 export function isCutOff(target: Target, group: string, leader: string | null): boolean {
   return target.status.group(group)?.members.find(({ node }) => node === leader)?.role === 'offline';
+}
+
+function removal({ status }: Target, node: string): Pick<Replica, 'isRemoved'> {
+  return status.isRemoved?.(node) ? { isRemoved: true } : {};
 }
 
 function reviveOf({ status }: Target, node: string): Replica['revive'] {

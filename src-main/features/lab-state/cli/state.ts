@@ -3,6 +3,7 @@ import type { Cli } from '#cli/cli.ts';
 import { confirmOption } from '#cli/confirm-loss.ts';
 import { confirmStop } from '#cli/confirm-stop.ts';
 import { waitFor, withLab, type Lab } from '#cli/lab.ts';
+import { commandError } from '#domain/command-errors.ts';
 import { describeKept } from '../model/contents.ts';
 import { labStateError } from '../model/errors.ts';
 import type { LabState, ReadyMadeState } from '../model/lab-state.ts';
@@ -104,9 +105,10 @@ export function stateCommand(states: Command, cli: () => Cli): void {
 
 /**
  * Asks for confirmation if replacing the lab's data would lose messages of memory streams. Jetlab saves the old data as
- * a state, but a state cannot hold those messages. Does nothing with `--no-keep`, which has its own confirmation.
+ * a state, but a state cannot hold those messages. `--no-keep` always needs `--confirm`.
  */
 async function confirmReplacing(lab: Lab, cli: Cli, name: string, { keep, confirm }: Replacing): Promise<void> {
+  if (!keep && confirm === undefined) throw commandError('confirmation-mismatch', { expected: name, isMissing: true });
   if (!keep) return;
   const stop = { name, cause: 'This stops the lab', stops: 'all', note: NOT_SAVED } as const;
   await confirmStop(lab, cli, stop, confirm === name ? name : undefined);

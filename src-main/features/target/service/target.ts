@@ -49,6 +49,8 @@ export interface OpenedTarget {
 /** What Jetlab currently knows about a target's servers and Raft groups. */
 export interface TargetStatus {
   readonly nodes: readonly NodeName[];
+  /** Whether a member of a Raft group has been removed from the cluster. Only the lab can tell. */
+  isRemoved?(node: string): boolean;
   /** The servers' version; `null` before the first response. */
   readonly program: { version: string } | null;
   readonly groups: Cell<RaftGroup[]>;

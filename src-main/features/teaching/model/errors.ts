@@ -45,10 +45,16 @@ const catalogue = {
     message: `${d.action}: ${d.reason}.`,
     help: d.help ?? 'Repeat the step, or leave the lesson. Jetlab then restores the lab.',
   }),
-  'lesson-needs-node': (d: { copies: string[] }) => ({
-    message: `One node will be lost for good, but each has an only copy of yours: ${d.copies.join(', ')}.`,
-    help: 'Give those of one node more replicas, and start again. `jetlab node move` can also move a stream of one replica.',
-  }),
+  'lesson-needs-node': (d: { copies: string[]; isForEvacuation?: boolean }) =>
+    d.isForEvacuation
+      ? {
+          message: `One node will be evacuated, but a stream of yours is pinned to each: ${d.copies.join(', ')}.`,
+          help: 'Remove the placement of the streams of one node, and start again.',
+        }
+      : {
+          message: `One node will be lost for good, but each has an only copy of yours: ${d.copies.join(', ')}.`,
+          help: 'Give those of one node more replicas, and start again. `jetlab node move` can also move a stream of one replica.',
+        },
   'lecture-unknown': (d: { id: string }) => ({
     message: `There is no lecture ${d.id}.`,
     help: '`jetlab lecture list` shows all lectures.',

@@ -1,4 +1,5 @@
 import { nameOfAsset, type Asset } from '#features/diagnosis/model/asset.ts';
+import { afterRemoval } from '#features/diagnosis/model/replicas.ts';
 import { strandedCause } from '#features/diagnosis/model/stranded.ts';
 import {
   coverage,
@@ -9,6 +10,7 @@ import {
   type Check,
   type Judged,
   type Judgement,
+  type Trouble,
 } from '../check.ts';
 import type { Group } from '../cluster-snapshot.ts';
 import { LASTING_MS } from '../share.ts';
@@ -54,12 +56,19 @@ function nameOf(group: Group): string {
   return group.kind === 'meta' ? 'The meta group' : nameOfAsset(assetOf(group));
 }
 
+function waysBack(away: readonly string[], { nodes }: View): Trouble['ways'] {
+  if (away.length === 0) return ['Start the servers that are down'];
+  const isLab = nodes.some(({ process }) => process !== null);
+  const startable = isLab ? away.filter((node) => nodes.some(({ name }) => name === node)) : away;
+  return startable.length === 0 ? [afterRemoval(away)] : startable.map((node) => [`Start ${node}`, 'start', node]);
+}
+
 function quorum(kind: Group['kind'], about: Pick<Check, 'code' | 'title' | 'why'>): Check {
   return {
     ...about,
     how: 'Fewer replicas are online than a majority. A group with a single replica needs that one.',
     severity: 'critical',
-    judge: ofGroups([kind], (group) => {
+    judge: ofGroups([kind], (group, view) => {
       const { quorum: has, members } = group;
       if (group.isStranded) return { ...strandedCause(nameOf(group)), evidence: { 'Nodes with a replica': 0 } };
       // Skip a group whose members are unknown, because a server may just be slow to report them. Only a report that a
@@ -73,10 +82,7 @@ function quorum(kind: Group['kind'], about: Pick<Check, 'code' | 'title' | 'why'
         cause: `${nameOf(group)} has ${has.online} of ${has.needed} replicas that it needs.`,
         evidence: { Online: has.online, Needed: has.needed, Offline: away.join(', ') || 'unknown' },
         effect: EFFECTS[kind],
-        ways:
-          away.length === 0
-            ? ['Start the servers that are down']
-            : away.map((node) => [`Start ${node}`, 'start', node]),
+        ways: waysBack(away, view),
       };
     }),
   };

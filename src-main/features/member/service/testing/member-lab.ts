@@ -1,9 +1,14 @@
 import { jetstream, jetstreamManager } from '@nats-io/jetstream';
 import { connect } from '@nats-io/transport-node';
 import { until } from '#broker/testing/index.ts';
-import type { TestCore } from '#core/testing/test-core.ts';
+import { TestCore } from '#core/testing/test-core.ts';
 import type { MemberChange, MemberOperation } from '#domain/member/member-change.ts';
 import type { StreamConfig } from '#domain/stream/config/schema.ts';
+
+/** Starts a lab of three nodes whose elections are quick. */
+export function quickLab(options: Parameters<typeof TestCore.ready>[0] = {}): Promise<TestCore> {
+  return TestCore.ready({ elections: 'quick', ...options });
+}
 
 /**
  * Returns helpers for tests that change a lab's members. The helpers connect only to the address that the lab had at

@@ -82,7 +82,7 @@ export function describeAction(action: LessonAction): string {
     case 'replica.move':
       return `Move ${action.stream} from ${formatNode(action.from)}${action.to ? ` to ${formatNode(action.to)}` : ''}`;
     case 'replica.setApart':
-      return `Put ${action.stream} on a node that has no only copy of your data`;
+      return `Put ${action.stream} on a node that ${action.before ? 'can be evacuated' : 'has no only copy of your data'}`;
     case 'leaders.balance':
       return 'Balance the leaders';
     case 'nodes.start':

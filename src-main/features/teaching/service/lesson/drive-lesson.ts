@@ -50,7 +50,7 @@ export async function driveLesson(
         `The step “${step.title}” of ${id}`,
         (now) => now?.step.id === step.id && now.step.next.can,
         step.awaited.parts.some(({ text }) => text.startsWith('Verdict')) ? EXPERIMENT_MS : STEP_MS,
-        (now) => JSON.stringify(now?.step.awaited.parts ?? null),
+        (now) => formatUnmet(now?.step.awaited.parts ?? []),
       );
       if (step.kind === 'results') driven.rows.push(...running(seen.value()).step.rows);
       await host.call('lesson.next', null);
@@ -74,6 +74,11 @@ function guess({ prediction }: LessonStepView, isWrong: boolean): string | numbe
   const asks = prediction?.asks;
   if (asks?.kind === 'number') return isWrong ? asks.max : asks.min;
   return (isWrong ? asks?.choices.at(-1)?.id : asks?.choices[0]?.id) ?? '';
+}
+
+function formatUnmet(parts: LessonStepView['awaited']['parts']): string {
+  const unmet = parts.filter(({ isMet }) => !isMet).map(({ text, seen }) => `waiting for “${text}”, now ${seen}`);
+  return unmet.join('; ') || 'not finished';
 }
 
 function running(run: LessonRun | null): LessonRun {

@@ -59,6 +59,21 @@ test('the lesson that loses a node takes one without an only copy of the user, o
   await until('LAB_SINGLE on n3', () => groups.value.find(({ id }) => id === 'stream/LAB_SINGLE')?.leader === 'n3');
 });
 
+test('the lesson that evacuates a node takes one to which no stream of the user is pinned', async () => {
+  await using lab = await TestCore.ready({ elections: 'quick' });
+  const [run, groups] = [lab.topic('lesson.run', null), lab.topic('raft.groups', null)];
+  const pin = (name: string, node: string) =>
+    lab.call('stream.create', { name, subjects: [name], placement: { cluster: '', tags: [`node:${node}`] } });
+  for (const node of ['n1', 'n3']) await pin(node, node);
+  // The servers place a new stream on the node with the fewest, so without this one they would choose n2 anyway.
+  await lab.call('stream.create', { name: 'FREE', subjects: ['free'] });
+
+  await lab.call('lesson.start', { id: 'maintenance', from: 'beginning' });
+  await until('the first step', () => run.value?.at === 'step', { lastSeen: () => run.value });
+
+  await until('LAB_SINGLE on n2', () => groups.value.find(({ id }) => id === 'stream/LAB_SINGLE')?.leader === 'n2');
+});
+
 test('a lesson changes members by the names of a new lab, spares the streams of the user, and puts the size back', async () => {
   await using lab = await TestCore.ready({ elections: 'quick' });
   const [snapshot, run] = [lab.topic('lab.snapshot', null), lab.topic('lesson.run', null)];

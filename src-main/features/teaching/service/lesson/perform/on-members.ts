@@ -2,6 +2,7 @@ import { restoreSize } from '#broker/member/index.ts';
 import { isJetlabError } from '#domain/errors.ts';
 import { describeHarm, formatChange, losesData, lossesOf } from '#domain/member/format.ts';
 import type { MemberChange } from '#domain/member/member-change.ts';
+import { isStranded } from '#domain/member/plan-groups.ts';
 import { teachingError } from '../../../model/errors.ts';
 import { valueNow } from '../require-free.ts';
 import type { LessonContext, Performers } from './context.ts';
@@ -21,7 +22,7 @@ export const onMembers = {
   'node.replace': ({ node }, context) => change({ kind: 'replace', node: required(node, context) }, context),
   'replica.move': ({ stream, from, to }, context) =>
     change({ kind: 'move', stream, from: required(from, context), to: to && required(to, context) }, context),
-  'replica.setApart': ({ stream }, context) => setApart(stream, context),
+  'replica.setApart': ({ stream, before }, context) => setApart(stream, before === 'evacuation', context),
   'leaders.balance': (_, context) => change({ kind: 'balance' }, context),
 } satisfies Partial<Performers>;
 
@@ -45,20 +46,21 @@ export function untilIdle({ host, waiter }: LessonContext): Promise<void> {
   return waiter.until('The end of the change of members', isIdle, CHANGE_MS);
 }
 
-async function setApart(stream: string, context: LessonContext): Promise<void> {
+async function setApart(stream: string, isForEvacuation: boolean, context: LessonContext): Promise<void> {
   const from = required(`leader of ${stream}`, context);
   const nodes = valueNow(context.host, 'lab.snapshot').nodes.map(({ name }) => name);
+  const isObstacle = isForEvacuation ? isStranded : losesData;
   const copies: string[] = [];
   for (const node of new Set([from, ...nodes])) {
     const { groups } = await context.host.call('member.preview', { change: { kind: 'remove', node } });
     const only = groups.find(
-      (group) => losesData(group) && (group.account !== null || !ownStreams(context).includes(group.stream)),
+      (group) => isObstacle(group) && (group.account !== null || !ownStreams(context).includes(group.stream)),
     );
     if (only === undefined)
       return node === from ? undefined : change({ kind: 'move', stream, from, to: node }, context);
     copies.push(`${only.label} on ${node}`);
   }
-  throw teachingError('lesson-needs-node', { copies });
+  throw teachingError('lesson-needs-node', { copies, ...(isForEvacuation && { isForEvacuation }) });
 }
 
 function ownStreams({ owns }: LessonContext): string[] {

@@ -1,0 +1,67 @@
+import { expect, test } from 'vitest';
+import { oldServerProgram, until } from '#broker/testing/index.ts';
+import { membersAfter, onLab, pinnedTo, quickLab } from './testing/member-lab.ts';
+
+test('nats-server 2.10 replaces a running and a dead node, and says why it cannot balance', async ({ skip }) => {
+  const old = await oldServerProgram();
+  if ('absent' in old) return skip(old.absent);
+  await using lab = await quickLab({ env: { ...process.env, JETLAB_NATS_SERVER: old.path } });
+  const on = onLab(lab);
+  await on.addStream('ORDERS', { num_replicas: 3 });
+  await on.addStream('ONE', pinnedTo('n1'));
+
+  const alone = await on.preview({ kind: 'evacuate', node: 'n2' });
+  const living = await on.change({ kind: 'replace', node: 'n1' });
+  await lab.call('node.kill', { node: 'n2' });
+  const dead = await on.change({ kind: 'replace', node: 'n2' });
+
+  expect(alone.groups.map(({ outcome }) => outcome)).toEqual(['stays', 'stays']);
+  expect(living.plan.notes.join(' ')).toContain('Jetlab moves each stream by itself');
+  expect(membersAfter(living)).toMatchObject({ meta: 'n2 n3 n4', ONE: 'n4', ORDERS: 'n2 n3 n4' });
+  expect(membersAfter(dead)).toMatchObject({ meta: 'n3 n4 n5', ORDERS: 'n3 n4 n5' });
+  expect([await on.messagesOf('ORDERS'), await on.messagesOf('ONE')]).toEqual([20, 20]);
+  expect((await on.preview({ kind: 'balance' })).refusal?.message).toContain('2.11');
+});
+
+test('nats-server 2.10 moves no replica to a node that has just died', async ({ skip }) => {
+  const old = await oldServerProgram();
+  if ('absent' in old) return skip(old.absent);
+  await using lab = await quickLab({ env: { ...process.env, JETLAB_NATS_SERVER: old.path } });
+  const on = onLab(lab);
+  const streams = ['A', 'B', 'C', 'D'];
+  for (const name of streams) await on.addStream(name, { num_replicas: 2 });
+  const node = on.membersOf('stream/A')?.[0] ?? '';
+  // The servers prefer the node with the fewest streams.
+  await on.change({ kind: 'add' });
+  await lab.call('node.kill', { node: 'n4' });
+
+  const done = await on.change({ kind: 'evacuate', node });
+
+  expect(done.moves.map(({ to }) => to)).toEqual(done.plan.groups.map(({ candidates }) => candidates[0]));
+  expect(done.result?.groups.flatMap(({ members }) => members)).not.toContain('n4');
+  for (const name of streams) expect(await on.messagesOf(name)).toBe(20);
+});
+
+test('an experiment on nats-server 2.10 reads every replica, also that of a new node', async ({ skip }) => {
+  const old = await oldServerProgram();
+  if ('absent' in old) return skip(old.absent);
+  await using lab = await quickLab({ env: { ...process.env, JETLAB_NATS_SERVER: old.path } });
+  const status = lab.topic('experiment.status', null);
+  const text = `name: Replace a follower
+hypothesis: Nothing is lost.
+stream: { name: OLD, subjects: [old], num_replicas: 3 }
+publishers: [{ name: p1, subjects: [old], rate: 50 }]
+steps:
+  - { do: wait, for: publishing, within: 60s }
+  - { do: node.replace, node: { by: follower, group: stream/OLD } }
+`;
+
+  await lab.call('experiment.start', { text });
+  const { verdict, steps } = await until(
+    'the run has ended',
+    () => (status.value.at === 'run' && status.value.run.at === 'ended' ? status.value.run : null),
+    { withinMs: 240_000 },
+  );
+
+  expect(verdict?.word, [verdict?.because, ...steps.map(({ evidence }) => evidence)].join('\n')).toBe('pass');
+});
