@@ -2,7 +2,7 @@ import { opendirSync, statSync } from 'node:fs';
 import { basename, join, relative, sep } from 'node:path';
 import { readBytes } from '#cli/text-file.ts';
 import { DESIGN_FILE } from '#domain/text/file-limit.ts';
-import { isOwnFile, MAX_BYTES, MAX_TOTAL_BYTES, MAX_FILES, type GivenFile } from '../model/import/given-file.ts';
+import { isToolEntry, MAX_BYTES, MAX_TOTAL_BYTES, MAX_FILES, type GivenFile } from '../model/import/given-file.ts';
 
 /**
  * Reads the file or folder at `path`; `-` is standard input. If the folder has more than `MAX_FILES` files, returns
@@ -14,7 +14,8 @@ export function readGivenFiles(path: string): GivenFile[] {
   if (path === '-' || statSync(path, { throwIfNoEntry: false })?.isDirectory() !== true)
     return [{ path: basename(path), bytes: readBytes(path, DESIGN_FILE) }];
   let rest = MAX_TOTAL_BYTES;
-  return filesIn(path, path, []).map((file) => {
+  return entriesIn(path, []).map(({ file, skipped }) => {
+    if (skipped) return { path: nameIn(path, file), bytes: null, skipped };
     const { size } = statSync(file);
     const isRead = size <= Math.min(MAX_BYTES, rest);
     if (isRead) rest -= size;
@@ -22,14 +23,18 @@ export function readGivenFiles(path: string): GivenFile[] {
   });
 }
 
-function filesIn(root: string, folder: string, found: string[]): string[] {
+type Entry = { file: string } & Pick<GivenFile, 'skipped'>;
+
+function entriesIn(folder: string, found: Entry[]): Entry[] {
   const open = opendirSync(folder);
   try {
     for (let dirent = open.readSync(); dirent !== null && found.length <= MAX_FILES; dirent = open.readSync()) {
-      const path = join(folder, dirent.name);
-      if (!isOwnFile(nameIn(root, path))) continue;
-      if (dirent.isDirectory()) filesIn(root, path, found);
-      else if (dirent.isFile()) found.push(path);
+      const file = join(folder, dirent.name);
+      if (isToolEntry(dirent.name)) continue;
+      if (dirent.name.startsWith('.')) found.push({ file, skipped: 'hidden' });
+      else if (dirent.isSymbolicLink()) found.push({ file, skipped: 'link' });
+      else if (dirent.isDirectory()) entriesIn(file, found);
+      else if (dirent.isFile()) found.push({ file });
     }
   } finally {
     open.closeSync();

@@ -1,5 +1,5 @@
 import {
-  isOwnFile,
+  isToolEntry,
   MAX_BYTES,
   MAX_TOTAL_BYTES,
   MAX_FILES,
@@ -50,10 +50,17 @@ export function givenIn(data: DataTransfer): Promise<Given> | null {
   return text.trim() === '' ? null : Promise.resolve(givenText(text));
 }
 
-export async function givenFiles(all: readonly { path: string; file: File }[]): Promise<Given> {
+/** A file that the user gave; `file` is `null` for a hidden entry of a folder. */
+interface Entry {
+  path: string;
+  file: File | null;
+}
+
+export async function givenFiles(all: readonly Entry[]): Promise<Given> {
   let rest = MAX_TOTAL_BYTES;
   const files = await Promise.all(
     all.map(async ({ path, file }): Promise<GivenFile> => {
+      if (file === null) return { path, bytes: null, skipped: 'hidden' };
       const isRead = file.size <= (all.length === 1 ? MAX_OF_ONE : Math.min(MAX_BYTES, rest));
       if (isRead) rest -= file.size;
       return { path, bytes: isRead ? new Uint8Array(await file.arrayBuffer()) : null };
@@ -64,15 +71,16 @@ export async function givenFiles(all: readonly { path: string; file: File }[]): 
   return { name: whole.replace(/^.*\//, '').replace(/\.\w+$/, '') || 'imported', files };
 }
 
-async function filesIn(entry: FileSystemEntry): Promise<{ path: string; file: File }[]> {
+async function filesIn(entry: FileSystemEntry): Promise<Entry[]> {
   const path = entry.fullPath.replace(/^\//, '');
-  if (!isOwnFile(path)) return [];
+  if (isToolEntry(entry.name)) return [];
+  if (path.includes('/') && entry.name.startsWith('.')) return [{ path, file: null }];
   if (entry.isFile) {
     const file = await new Promise<File>((resolve, reject) => (entry as FileSystemFileEntry).file(resolve, reject));
     return [{ path, file }];
   }
   const reader = (entry as FileSystemDirectoryEntry).createReader();
-  const found: { path: string; file: File }[] = [];
+  const found: Entry[] = [];
   // A browser returns the entries in batches, and an empty batch at the end.
   for (;;) {
     const part = await new Promise<FileSystemEntry[]>((resolve, reject) => reader.readEntries(resolve, reject));

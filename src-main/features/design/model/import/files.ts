@@ -15,6 +15,11 @@ import { importDesign, isDesignText, type ImportResult } from './index.ts';
 import { binaryKind, tooLarge } from './other-kinds.ts';
 import { assumed, type Remark } from './remark.ts';
 
+const SKIPPED = {
+  hidden: 'Jetlab reads no hidden files and folders. Import it by itself.',
+  link: 'Jetlab follows no links in a folder. Import it by itself.',
+};
+
 /**
  * Imports a design from a file of any kind, or from all files of a folder, such as a Terraform module or a backup of
  * the `nats` command.
@@ -31,13 +36,24 @@ export async function importFiles(
   Text: Decoder,
   columns: ChosenColumns = {},
 ): Promise<ImportResult> {
-  const [first] = files;
-  if (first === undefined) return { imported: null, fault: 'The folder is empty.' };
   if (files.length > MAX_FILES)
     return { imported: null, fault: `The folder has more than ${MAX_FILES} files. Choose a folder in it.` };
-  return files.length === 1
+  const readable = files.filter(({ skipped }) => skipped === undefined);
+  const skippedLines = files.flatMap(({ path, skipped }) => (skipped ? [leftOutLine(path, SKIPPED[skipped])] : []));
+  const [first] = readable;
+  if (first === undefined) {
+    const [line] = skippedLines;
+    return { imported: null, fault: line ? `${line.found} is left out. ${line.why}` : 'The folder is empty.' };
+  }
+  const read = await (readable.length === 1
     ? importFile(first, name, only, Text, columns)
-    : importFolder(files, name, only, Text, columns);
+    : importFolder(readable, name, only, Text, columns));
+  if (read.imported === null || only !== null) return read;
+  return { ...read, imported: { ...read.imported, lines: [...read.imported.lines, ...skippedLines] } };
+}
+
+function leftOutLine(path: string, why: string): ReadLine {
+  return { part: path, line: null, found: path, is: 'left out', became: '', why };
 }
 
 /** Whether the files are a single Jetlab design, which needs no import. The design can have errors. */
@@ -84,8 +100,7 @@ async function importFolder(
   const kinds = new Set<string>();
   const understood: ReadColumn[] = [];
   let design: Design = emptyDesign(name);
-  const leftOut = (path: string, why: string): void =>
-    void lines.push({ part: path, line: null, found: path, is: 'left out', became: '', why });
+  const leftOut = (path: string, why: string): void => void lines.push(leftOutLine(path, why));
   const archives = readArchives(files, Text);
   const included = new Map<string, IncludedText[]>();
   const { pages, others: rest } = catalogIn(files, Text);

@@ -2,8 +2,10 @@
 export interface GivenFile {
   /** Relative to the folder, with forward slashes. */
   path: string;
-  /** `null` if the file is too large to be read. */
+  /** `null` if the file is too large to be read, or is skipped. */
   bytes: Uint8Array | null;
+  /** Why this entry of a folder is not read. The import names it as left out. */
+  skipped?: 'hidden' | 'link';
 }
 
 /** The limits for importing a folder: the number of files, the size of one file, and the total size. */
@@ -11,7 +13,7 @@ export const MAX_FILES = 1_000;
 export const MAX_BYTES = 5_000_000;
 export const MAX_TOTAL_BYTES = 50_000_000;
 
-/** Whether a file should be imported: it is not hidden, and not inside a hidden folder or `node_modules`. */
-export function isOwnFile(path: string): boolean {
-  return !path.split('/').some((part) => part.startsWith('.') || part === 'node_modules');
+/** Whether an entry of a folder belongs to a tool, so that nobody expects an import to read it or to name it. */
+export function isToolEntry(name: string): boolean {
+  return /^(?:node_modules|\.git(?:ignore|attributes|keep)?|\.DS_Store|\.terraform(?:\.lock\.hcl)?)$/.test(name);
 }

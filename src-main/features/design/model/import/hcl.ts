@@ -46,7 +46,7 @@ export function readHcl(text: string, onDefault: OnDefault): { blocks: HclBlock[
   // Replace each heredoc with an empty string, padded to keep all offsets and lines, because the parser needs many
   // seconds for a long heredoc.
   const plain = text.replaceAll(HEREDOC, (whole: string, _name: string, inner: string, at: number) => {
-    heredocs.set(at, inner);
+    heredocs.set(at, whole.startsWith('<<-') ? withoutIndent(inner) : inner);
     return `""${whole.slice(2).replaceAll(/[^\n]/g, ' ')}`;
   });
   // The parser ends `1e3` after the 1, so it gets as many digits instead. The values are still read from `plain`.
@@ -54,6 +54,13 @@ export function readHcl(text: string, onDefault: OnDefault): { blocks: HclBlock[
   const body = topNode.getChild('Body');
   const blocks = body === null ? [] : new Module(plain, body, heredocs, onDefault).blocks;
   return { blocks, errorAt: firstErrorIn(topNode) };
+}
+
+/** Removes the indentation that all lines share, as Terraform does in a heredoc that begins with `<<-`. */
+function withoutIndent(text: string): string {
+  const indents = [...text.matchAll(/^[ \t]*(?=\S)/gm)].map(([indent]) => indent.length);
+  const shared = indents.reduce((a, b) => Math.min(a, b), indents[0] ?? 0);
+  return text.replaceAll(new RegExp(`^[ \\t]{0,${shared}}`, 'gm'), '');
 }
 
 function firstErrorIn(node: Node): number | null {

@@ -14,6 +14,29 @@ test('a folder names what a later file says otherwise of the same stream', async
   ]);
 });
 
+test('a folder names its hidden entries and its links', async () => {
+  const bytes = new TextEncoder().encode('{ "name": "A", "subjects": ["a.>"] }');
+  const files = [
+    { path: 'a.json', bytes },
+    { path: '.nats', bytes: null, skipped: 'hidden' },
+    { path: 'b.json', bytes: null, skipped: 'link' },
+  ] as const;
+  const { imported } = await importFiles(files, 'shop', null, TextDecoder);
+  expect(imported?.lines.filter(({ is }) => is === 'left out').map(({ found }) => found)).toEqual(['.nats', 'b.json']);
+});
+
+test('the length of a month is named as an assumption', () => {
+  expect(gapsOf('Subject,Retention\na.b,6 months\na.c,6m\n')).toBe(
+    'Assumed: Line 2: 6 months became 180d, with months of 30 days.',
+  );
+});
+
+test('an indented heredoc of Terraform loses the indentation that its lines share', () => {
+  const text =
+    'resource "jetstream_stream" "a" {\n  name = "A"\n  description = <<-EOT\n    One\n      two\n  EOT\n}\n';
+  expect(read(text).design.streams[0]?.description).toBe('One\n  two');
+});
+
 test.each([
   ['OUT=$(nats stream add B --subjects b.a 2>&1)', /line 2: .*inside \$\(…\)/],
   ['later() {\n  nats stream add B --subjects b.a\n}\n"$@"', /line 5: .*puts together/],

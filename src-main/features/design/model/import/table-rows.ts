@@ -8,12 +8,14 @@ import type { Fields } from './imported-design.ts';
 import { ownColumn, servicesIn } from './own-columns.ts';
 import { subjectOf } from './read-name.ts';
 import type { Reference } from './reference-tables.ts';
-import { leftOut } from './remark.ts';
+import { assumed, leftOut } from './remark.ts';
 import { plainCell, TOTAL, type TableRow, type TextTable } from './table-text.ts';
 import { keepByKey } from './topic-keep.ts';
 import { readWritten } from './written-config.ts';
 
 const MAX_NOTES = 100;
+/** Matches a retention in months: `6 months`, `P6M`, or a number followed by a column title such as `Keep (months)`. */
+const MONTHS = /^\d+ ?months?\b|^P(?:\d+Y)?\d+M|^\d+ .*\(months?\)$/i;
 /**
  * Matches the title of Kafka's cleanup policy column, which shows whether a topic keeps only the last message of each
  * key.
@@ -51,6 +53,8 @@ export function readSubjects(
       if (others.length > 0) wrong.push(`${heads[i] ?? ''}: left out ${others.join(', ')}.`);
       if (names === '') continue;
       const read = column.read(names);
+      if (column.id === 'keep' && 'patch' in read && MONTHS.test(`${cell} ${heads[i] ?? ''}`))
+        found.remarks.push(assumed(`Line ${line}: ${cell} became ${read.patch.keep}, with months of 30 days.`));
       if ('wrong' in read) wrong.push(`${heads[i] ?? ''}: ${read.wrong}`);
       // A table can have both a description column and a remarks column. Join them into the purpose.
       else if (facts.purpose !== undefined && read.patch.purpose !== undefined)
