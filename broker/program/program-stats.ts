@@ -1,5 +1,5 @@
 import { isTroubled, TROUBLE_MS } from '#domain/program/judge.ts';
-import { isSettled, LEDGER_LENGTH, type Sent, type Delivery } from '#domain/program/ledger.ts';
+import { isSettled, LEDGER_LENGTH, TIMELY_MS, type Sent, type Delivery } from '#domain/program/ledger.ts';
 import type { Counts, Program } from '#domain/program/program.ts';
 import type { Described } from './describe.ts';
 import { Gaps } from './gaps.ts';
@@ -17,6 +17,9 @@ const MAX_NAMES = 20;
  * program low.
  */
 const MARKED = { burst: 2_000, perSecond: 500 };
+
+/** How long a response can wait in a busy program before the program's client parses it. */
+const UNPARSED_MS = 100;
 
 /**
  * The record of everything that the programs have sent and received since observing began, and of the messages that
@@ -96,7 +99,10 @@ export class ProgramStats {
 
   closed(connection: number, isBroken: boolean): void {
     this.open.delete(connection);
-    if (isBroken) this.#broken++;
+    if (isBroken) {
+      this.#broken++;
+      this.#doubtLastAnswers(connection);
+    }
     if (isBroken || this.open.size === 0)
       this.#changes.push({ at: this.#pages.now(), what: isBroken ? 'broken' : 'left' });
   }
@@ -271,6 +277,13 @@ export class ProgramStats {
       other: this.other,
       gaps: this.#gaps.all,
     };
+  }
+
+  #doubtLastAnswers(connection: number): void {
+    const now = this.#pages.now();
+    for (const sent of this.#pages.sent.between(now - UNPARSED_MS - TIMELY_MS, now)) {
+      if (sent.connection === connection && (sent.answeredAt ?? 0) > now - UNPARSED_MS) sent.isAnswerUncertain = true;
+    }
   }
 
   #endSecond(now: number): void {

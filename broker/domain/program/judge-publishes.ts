@@ -10,9 +10,9 @@ import {
   isObjectChunk,
   isObjectWrite,
   isSettled,
+  mayNeedRetry,
   shapeOf,
   TIMELY_MS,
-  wasFine,
   type Sent,
   type Delivery,
 } from './ledger.ts';
@@ -134,7 +134,7 @@ function judgeCopies({ first, attempts, stream, sequences, repeatedFor }: Messag
       ? (['retry-with-new-id', 'with another Nats-Msg-Id'] as const)
       : (['retry-too-late', `when ${stream} had forgotten its id`] as const);
   const after = formatLength((attempts.at(-1)?.at ?? 0) - first.at);
-  const cause = wasFine(first) ? 'A later publish failed, and it' : 'It had no ack, and';
+  const cause = mayNeedRetry(first) ? 'It had no ack, and' : 'A later publish failed, and it';
   const did = `${cause} sent the message again after ${after}, ${how}. ${copies}`;
   tally.add(kind, { ...first, stream, sequence: sequences[0] ?? null }, did);
 }

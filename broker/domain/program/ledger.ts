@@ -47,6 +47,8 @@ export interface Sent extends Observed {
   answer: Answer | null;
   /** When the response reached the program. */
   answeredAt: number | null;
+  /** The connection broke right after the response. A client may drop the data that it has not parsed by then. */
+  isAnswerUncertain?: true;
   /** The stream that the ack names. */
   stream: string | null;
   sequence: number | null;
@@ -108,6 +110,11 @@ export const TIMELY_MS = 500;
  */
 export function wasFine(sent: Sent): boolean {
   return sent.reply === null || (isSettled(sent) && (sent.answeredAt ?? 0) - sent.at < TIMELY_MS);
+}
+
+/** Whether an equal publish that follows this one can be its retry. */
+export function mayNeedRetry(sent: Sent): boolean {
+  return !wasFine(sent) || sent.isAnswerUncertain === true;
 }
 
 /**

@@ -1,6 +1,15 @@
 import { subjectMatches } from '#domain/subject/subject.ts';
 import type { Evidence, StoredEntry, StreamReading } from './evidence.ts';
-import { isKeyWrite, isSettled, shapeOf, TIMELY_MS, wasFine, type Sent, type Delivery } from './ledger.ts';
+import {
+  isKeyWrite,
+  isSettled,
+  mayNeedRetry,
+  shapeOf,
+  TIMELY_MS,
+  wasFine,
+  type Sent,
+  type Delivery,
+} from './ledger.ts';
 
 /** How long after a publish a later one can count as its retry if their payloads differ only in time stamps. */
 const STAMPED_RETRY_MS = 30_000;
@@ -57,7 +66,7 @@ export function messagesOf(evidence: Evidence): Message[] {
       keys.push(gistOf(attempt));
       const similar = known.get(gistOf(attempt));
       const last = similar?.attempts.at(-1);
-      if (last && !wasFine(last) && attempt.at - last.at < STAMPED_RETRY_MS) message ??= similar;
+      if (last && mayNeedRetry(last) && attempt.at - last.at < STAMPED_RETRY_MS) message ??= similar;
     }
     if (message === undefined) {
       const isOneOfEquals = isEqual && attempt.id === null;
@@ -144,7 +153,7 @@ function repeatsIn(sent: readonly Sent[], again: readonly Delivery[], contentOf:
     if (attempt.id !== null && attempt.id === earlier.id) continue;
     // A repeated put to a KV key counts as a new message and not as a retry, because putting the same value again
     // changes nothing.
-    if (isKeyWrite(attempt) || (wasFine(earlier) && between(again, earlier, attempt) === null))
+    if (isKeyWrite(attempt) || (!mayNeedRetry(earlier) && between(again, earlier, attempt) === null))
       repeats.push([earlier, attempt]);
   }
   const kindOf = ({ program, subject }: Sent) => `${program} ${shapeOf(subject)}`;

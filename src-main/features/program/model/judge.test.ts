@@ -76,6 +76,13 @@ function evidence(
   };
 }
 
+test('counts a retry whose first ack was sent just before the connection broke', () => {
+  const stored = [entry(1, 7), entry(2, 7)];
+  const twice = (first: Partial<Sent>) => judge(evidence([sent(100, 7, 1, first), sent(1_200, 7, 2)], stored));
+
+  expect([twice({ isAnswerUncertain: true }).storedTwice, twice({}).storedTwice]).toEqual([1, 0]);
+});
+
 test('does not take equal messages for retries, and says what it cannot tell of them', () => {
   const publishes = [sent(1_000, 7, 1), sent(2_000, 7, 2), sent(3_000, 7, null), sent(4_000, 7, 3)];
 
