@@ -15,8 +15,8 @@ interface Answer<K extends CommandName> {
 }
 
 /**
- * Calls a read-only command and returns its result. Calls it again when the input changes. An input of `undefined`
- * makes no call.
+ * Calls a read-only command and returns its result. Calls it again when the input changes, and after a reconnection if
+ * the call was cut off. An input of `undefined` makes no call.
  *
  * @param options.again the command is also called again when this value changes
  * @param options.quietMs a debounce delay, for input that the user types
@@ -36,16 +36,25 @@ export function useAnswer<K extends CommandName>(
   useEffect(() => {
     if (key === null) return undefined;
     let isWanted = true;
-    const timer = setTimeout(() => {
+    let wasDisconnected = false;
+    const ask = (): void => {
+      wasDisconnected = false;
       const [asked] = JSON.parse(key) as [InputOf<K>];
       host.call(name, asked).then(
         (answer) => isWanted && setLast({ key, answer, error: null }),
-        (thrown: unknown) => isWanted && setLast({ key, answer: null, error: toErrorData(thrown, name) }),
+        (thrown: unknown) => {
+          const error = toErrorData(thrown, name);
+          wasDisconnected = error.code === 'host-disconnected';
+          if (isWanted) setLast({ key, answer: null, error });
+        },
       );
-    }, quietMs);
+    };
+    const timer = setTimeout(ask, quietMs);
+    const stopListening = host.onConnection(() => wasDisconnected && host.connection().at === 'open' && ask());
     return () => {
       isWanted = false;
       clearTimeout(timer);
+      stopListening();
     };
   }, [host, name, key, quietMs]);
   return { answer: last.answer, error: last.error, isCurrent: last.key === key };
