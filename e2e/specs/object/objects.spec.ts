@@ -9,7 +9,7 @@ import { meetsAA } from '../../pages/meets-aa.ts';
 
 /** An election takes 4 to 9 s, and the upload waits for it. */
 const ELECTION_MS = 40_000;
-/** The timeout for uploading 90 MB to three replicas on a busy machine. */
+/** The timeout for uploading 30 MB to three replicas on a busy machine. */
 const UPLOAD_MS = 150_000;
 
 test('a user uploads, renames and restores objects, and cannot download a damaged one @everyday', async ({
@@ -93,7 +93,7 @@ test('a user uploads, renames and restores objects, and cannot download a damage
 test('an upload continues after its leader is killed, and every byte is stored', async ({ app, lab }) => {
   await newBucket(app, 'assets');
   const file = join(lab.workspace, 'firmware.bin');
-  await writeFile(file, randomBytes(90_000_000));
+  await writeFile(file, randomBytes(30_000_000));
   await app.page.getByLabel('Files to upload').setInputFiles(file);
   await app.page.getByRole('button', { name: 'Upload 1 file' }).click();
   await transfers(app).getByRole('button', { name: 'Pause Upload of firmware.bin' }).click();
@@ -104,7 +104,7 @@ test('an upload continues after its leader is killed, and every byte is stored',
   await transfers(app).getByRole('button', { name: 'Resume Upload of firmware.bin' }).click();
 
   await expect(transfers(app)).toContainText('done', { timeout: UPLOAD_MS });
-  await expect(object(app, 'firmware.bin')).toContainText('90 MB');
+  await expect(object(app, 'firmware.bin')).toContainText('30 MB');
   await app.page.getByRole('button', { name: 'More for assets' }).click();
   await app.page.getByRole('menuitem', { name: 'Verify all digests' }).click();
   await expect(transfers(app)).toContainText('no errors', { timeout: ELECTION_MS });

@@ -129,8 +129,12 @@ for (const id of LECTURES) {
           ...(await whatIsUnreadable(audience, `main > *, ${scene}, [data-caption]`, BACK_ROW)),
         ]),
       ]);
-      await audience.keyboard.press('PageDown');
-      await expect.poll(() => run?.beat !== beat || run.index !== index || run.at !== 'ready').toBe(true);
+      // The measurements can keep a page so busy that it loses its connection, and with it the press.
+      await expect(async () => {
+        const hasMoved = () => run?.beat !== beat || run.index !== index || run.at !== 'ready';
+        if (!hasMoved()) await audience.keyboard.press('PageDown');
+        await expect.poll(hasMoved, { timeout: 20_000 }).toBe(true);
+      }).toPass();
     }
     expect(run?.at).not.toBe('failed');
 
