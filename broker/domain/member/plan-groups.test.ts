@@ -21,7 +21,13 @@ function surveyOf(streams: readonly string[][], connected: string[]): Survey {
     };
   });
   const meta = { leader: null, members: NODES, current: [] };
-  return { connected, answering: connected, meta, groups: new Map(groups.map((group) => [group.id, group])) };
+  return {
+    connected,
+    answering: connected,
+    partlyConnected: [],
+    meta,
+    groups: new Map(groups.map((group) => [group.id, group])),
+  };
 }
 
 test('a removal asks exactly when an acked message can be on no other running node', () => {
