@@ -1,4 +1,4 @@
-import type { PlannedConsumer, PlannedStream } from '../document.ts';
+import { consumerName, type PlannedConsumer, type PlannedStream } from '../document.ts';
 import { Found } from './found.ts';
 import type { Fields, ImportFormat } from './imported-design.ts';
 import { otherOptions, settingsIn, topicsIn } from './kafka-command.ts';
@@ -11,6 +11,7 @@ import { scriptLines } from './shell-words.ts';
 import type { ImportSource } from './source.ts';
 import { ToolDefaults } from './tool-defaults.ts';
 import { keepOfTopic, otherSettings } from './topic-keep.ts';
+import { unusedConfigs } from './unused-configs.ts';
 import { fieldNamed } from './written-config.ts';
 
 const TOOLS = /\b(?:nats|kafka-topics(?:\.sh)?|rpk|PartitionCount)\b/;
@@ -54,6 +55,7 @@ export const importCommands: ImportFormat = (source) => {
       const name = nameOf(words);
       if (found.lines.length > known) continue;
       if (COMPUTED_COMMAND.test(words[0] ?? '')) computed.add(line);
+      else if (/^--\w/.test(words[0] ?? '')) found.remarks.push(leftOut(STRAY_OPTIONS, line));
       else if (name !== '' && !others.has(name)) others.set(name, line);
       continue;
     }
@@ -99,7 +101,8 @@ export const importCommands: ImportFormat = (source) => {
       ofTopics.add(setting);
   }
   if (found.lines.length === 0) return null;
-  found.remarks.push(...substitutedCommands(source));
+  const names = [...streams.map(({ name }) => name), ...consumers.map(consumerName)];
+  found.remarks.push(...substitutedCommands(source), ...unusedConfigs(source, commands, names));
   found.remarks.push(...usedDefaults(source), ...ofTool.remarks());
   for (const line of computed) found.remarks.push(leftOut(NOT_WORKED_OUT, line));
   if (ofTopics.size > 0)
@@ -111,6 +114,7 @@ export const importCommands: ImportFormat = (source) => {
 };
 
 const MAX_NAMED = 20;
+const STRAY_OPTIONS = 'These options belong to no command. The line before them may lack a backslash.';
 /** Matches `{a,b}` and `{1..3}`, which bash expands and sh does not. */
 const BRACES = /(?<![${])\{[\w.*>-]*(?:,|\.\.)[\w.*>,-]*\}/;
 /** Matches the options that send a command to the JetStream of another domain or account. */
@@ -273,7 +277,7 @@ function scriptsIn(source: ImportSource): Command[] {
     else
       for (const [key, inner] of Object.entries(value)) {
         if (typeof inner !== 'string') walk(inner);
-        else if (TOOLS.test(inner)) {
+        else if (key !== 'image' && TOOLS.test(inner)) {
           const at = source.lineOf(value, Array.isArray(value) ? Number(key) : key) ?? 1;
           const isBlock = /[|>][-+\d]*\s*$/.test(lines[at - 1] ?? '');
           for (const command of commandsIn(inner))

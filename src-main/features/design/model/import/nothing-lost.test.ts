@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { toPattern } from '../tokens.ts';
 import { importFiles } from './files.ts';
 import { gapsOf, read } from './testing/read-import.ts';
 
@@ -83,4 +84,33 @@ test('a deliver policy that Terraform sets to false is not chosen', () => {
   deliver_last = true
 }`;
   expect(read(text).design.consumers).toMatchObject([{ deliver_policy: 'last' }]);
+});
+
+test.each([
+  [
+    'data:\n  init.sh: nats stream add A --subjects a.x\n  b.json: \'{"name":"B","subjects":["b.>"]}\'\n',
+    /line 3: b\.json/,
+  ],
+  ['nats stream add A --subjects a.x\n  --max-age 7d\n', /line 2: .*backslash/],
+  [
+    'streams:\n  - {name: A, subjects: [a.>], replicas: 1}\nconsumers:\n  - {stream: A, name: long, durable_name: c, filter_subject: a.x}',
+    /name long/,
+  ],
+  ['const SubjectPaid = "shop.orders" + suffix\nconst SubjectNew = "shop.new"\n', /line 1: shop\.orders\. .*part/],
+])('what does not reach the design is named: %s', (text, said) => {
+  expect(gapsOf(text)).toMatch(said);
+});
+
+test.each([
+  [
+    'const SubjectIn = "users." + id + ".login"\nconst SubjectPaid = "orders" + ".paid"\n',
+    ['users.*.login', 'orders.paid'],
+  ],
+  ['SUBJECT_A = "orders.new"\nSUBJECT_B = "orders.paid"\n', ['orders.new', 'orders.paid']],
+  [
+    '| Subject | Keep |\n|-|-|\n| `a.x` (new), `a.y` (was `b.y`) | 7d |\n| `c.*` except `c.x` | 1d |',
+    ['a.x', 'a.y', 'c.*'],
+  ],
+])('takes only the names that a text means: %s', (text, subjects) => {
+  expect(read(text).design.subjects.map(({ subject }) => toPattern(subject))).toEqual(subjects);
 });

@@ -133,10 +133,12 @@ function consumersIn(value: unknown, title: string, line: number | null, { found
 }
 
 function addConsumer({ name, config }: Named, stream: string, into: Assets): void {
-  const { stream: _, stream_name: _named, streamName: _other, name: _name, ...own } = config;
+  const { stream: _, stream_name: _named, streamName: _other, name: written, ...own } = config;
   const { config: read, problems, unknown } = readWritten('consumer', own);
   for (const key of unknown) delete read[key];
   const consumer = { durable_name: name, ...read, stream };
+  if (written !== undefined && consumer.durable_name !== name)
+    problems.push(`name ${name}, which differs from durable_name`);
   into.consumers.push(consumer);
   put(into, 'consumer', `${stream}/${consumerName(consumer)}`, config, [...problems, ...unknown]);
 }

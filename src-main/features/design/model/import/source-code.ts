@@ -5,6 +5,8 @@ import { isFileOrHost, subjectOf } from './read-name.ts';
 /** Matches a declaration in a programming language, which shows that the text is source code. */
 const CODE =
   /^\s*(?:(?:export|public|private|internal|protected|static|final|readonly|pub|abstract|sealed|data)\s+)*(?:const|let|var|val|enum|class|interface|object|struct|static|String|package|func|def|type)\b[^\n]*(?:[={(;]|$)/m;
+/** Matches a constant of Python or Ruby, which needs no keyword. The spaces tell it from a variable of a shell. */
+const CONSTANT = /^[A-Z][A-Z\d_]*(?:: \w+)? = f?["']/m;
 const OTHER = /^#!.*sh\b|^#{1,6}\s|^```|^\s*\||^\s*syntax\s*=/m;
 /** Matches identifiers of constants, types and functions that contain a word such as subject, topic or channel. */
 const ABOUT = /(?:[Ss]ubj(?:ect)?|[Tt]opic|[Cc]hannel|[Rr]outing_?[Kk]ey)s?(?![a-z])|SUBJ|TOPIC|CHANNEL|ROUTING_?KEY/;
@@ -26,10 +28,10 @@ const TEXT = /(["'`])((?:\$?\{[^{}"'`]*\}|(?!\1)[^\\\s])*)\1/g;
  */
 export const importSourceCode: ImportFormat = (source) => {
   const isProgram = /;\s*$/m.test(source.text) || typeof source.documents[0] !== 'object';
-  if (!isProgram || OTHER.test(source.text) || !CODE.test(source.text)) return null;
+  if (!isProgram || OTHER.test(source.text) || !(CODE.test(source.text) || CONSTANT.test(source.text))) return null;
   const found = new Found();
   const around: { depth: number; isAbout: boolean }[] = [];
-  for (const [at, line] of source.text.split('\n').entries()) {
+  for (const [at, line] of source.text.split('\n').map(withJoinedStrings).entries()) {
     if (line.trim() === '' || LOADS.test(line) || COMMENT.test(line)) continue;
     const depth = /^\s*/.exec(line)?.[0].length ?? 0;
     while ((around.at(-1)?.depth ?? -1) >= depth) around.pop();
@@ -47,6 +49,8 @@ export const importSourceCode: ImportFormat = (source) => {
       const isWhole = subjectOf(name).includes('.') || ((isInside || ABOUT.test(label)) && LABEL.test(label));
       if (!isWhole || isFileOrHost(name) || !/^[^./:][^()=;,]*[^./:]$/.test(name)) continue;
       if (/prefix|base/i.test(words)) found.leftOut(name, at + 1, 'It is the beginning of other names.');
+      else if (/\+\s*$/.test(label) || (/^\s*\+/.test(line.slice(end)) && !/[./]$/.test(text)))
+        found.leftOut(name, at + 1, 'It is only a part of a name that the program puts together.');
       else found.subject(name, at + 1, remark === '' ? {} : { purpose: remark });
     }
   }
@@ -54,6 +58,11 @@ export const importSourceCode: ImportFormat = (source) => {
   found.addUnnamedLines(source.text);
   return found.imported('Names in source code', source.name);
 };
+
+/** Joins strings that a program adds up: `"a" + ".b"` becomes `"a.b"`, and `"a." + id + ".b"` becomes `"a.*.b"`. */
+function withJoinedStrings(line: string): string {
+  return line.replaceAll(/(["'])\s*\+\s*\1/g, '').replaceAll(/\.(["'])\s*\+\s*[\w.()]+\s*\+\s*\1\./g, '.*.');
+}
 
 /** Puts `*` wherever the program fills in a value: in place of `%s` or `{}`, and after a trailing `.` or `/`. */
 function withWildcards(text: string): string {

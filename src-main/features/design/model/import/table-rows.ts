@@ -65,7 +65,9 @@ export function readSubjects(
     if (cells[policy]?.includes('compact') === true) facts.keep = 'last';
     // A row with a single word is a heading between groups of rows.
     const isHeading = areLong && cells.filter((cell) => cell !== '').length === 1 && /^[\w-]+$/.test(cells.join(''));
-    const names = uses.flatMap((use, i) => (use === 'subject' && !isHeading ? namesIn(cells[i] ?? '') : []));
+    const names = uses.flatMap((use, i) =>
+      use === 'subject' && !isHeading ? namesIn(cells[i] ?? '', line, found) : [],
+    );
     for (const item of wrong)
       if (found.remarks.length < MAX_NOTES) found.remarks.push(leftOut(`Line ${line}: ${item}`));
     const stream = plainCell(cells[uses.indexOf('stream')] ?? '');
@@ -111,7 +113,7 @@ export function readServices({ rows }: TextTable, uses: readonly ColumnUse[], fo
     let count = 0;
     for (const [i, use] of uses.entries()) {
       if (use !== 'publishes' && use !== 'subscribes') continue;
-      for (const name of namesIn(cells[i] ?? '')) {
+      for (const name of namesIn(cells[i] ?? '', line, found)) {
         count += 1;
         const side = use === 'publishes' ? 'publishers' : 'subscribers';
         found.subject(name, line, isNothing(service) ? {} : { [side]: [service] });
@@ -138,7 +140,7 @@ export function readAssets({ heads, rows }: TextTable, { is, uses }: TableForm, 
     const { config, problems } = readWritten(kind, given);
     const why = problems.length === 0 ? '' : `Left out: ${problems.join(', ')}.`;
     const [stream, consumer] = [cell('stream'), cell('consumer')];
-    const stored = storedIn(cells[uses.indexOf('subject')] ?? '');
+    const stored = storedIn(cells[uses.indexOf('subject')] ?? '', line, found);
     const name = kind === 'stream' ? stream : consumer;
     if (isNothing(stream) || isNothing(name)) leaveOutRow(row, found);
     else if (kind === 'stream' && stored === null) found.leftOut(name, line, 'The table does not say what it stores.');
@@ -154,10 +156,10 @@ export function readAssets({ heads, rows }: TextTable, { is, uses }: TableForm, 
 /**
  * Parses a cell into a stream's subjects and the streams that it mirrors or sources; `null` if the cell has neither.
  */
-function storedIn(cell: string): Partial<PlannedStream> | null {
+function storedIn(cell: string, line: number, found: Found): Partial<PlannedStream> | null {
   const [, how, of = ''] = /^(mirror of|copies) ([^`]+)/.exec(cell) ?? [];
   const origins = of.split(',').map((name) => ({ name: unescapeMarkdown(name.trim()) }));
-  const names = namesIn(how === undefined ? cell : cell.replace(/^[^`]*/, ''));
+  const names = namesIn(how === undefined ? cell : cell.replace(/^[^`]*/, ''), line, found);
   if (names.length === 0 && how === undefined) return null;
   return {
     ...(names.length === 0 ? {} : { subjects: names.map((name) => toPattern(subjectOf(name))) }),
@@ -166,8 +168,21 @@ function storedIn(cell: string): Partial<PlannedStream> | null {
 }
 
 /** Returns the names in a cell: those in inline code, or else all parts between commas and line breaks. */
-function namesIn(cell: string): string[] {
-  const code = [...cell.matchAll(/`([^`]+)`/g)].map(([, name = '']) => unescapeMarkdown(name));
+function namesIn(cell: string, line: number, found: Found): string[] {
+  const code = [...cell.matchAll(/`([^`]+)`/g)].flatMap(({ 1: written = '', index }, i) => {
+    const name = unescapeMarkdown(written);
+    if (i === 0 || !isInRemark(cell.slice(0, index))) return name;
+    found.leftOut(name, line, 'It stands in a remark on the names before it.');
+    return [];
+  });
   const names = code.length > 0 ? code : plainCell(cell).split(/[,;\n]|<br\s*\/?>/);
   return names.map((name) => name.trim()).filter((item) => !isNothing(item) || item === '*');
+}
+
+/** Whether a name that follows this text is in parentheses, or after a word such as “was” or “except”. */
+function isInRemark(before: string): boolean {
+  const words = before.replaceAll(/`[^`]+`|<br\s*\/?>/g, ' ').replaceAll(/\([^()]*\)/g, ' ');
+  return (
+    words.includes('(') || /\b(?:was|were|except|excluding|not|without|formerly|previously|instead)\b/i.test(words)
+  );
 }
