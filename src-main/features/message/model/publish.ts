@@ -35,7 +35,7 @@ export const PublishResult = z.discriminatedUnion('at', [
     headers: z.array(z.tuple([z.string(), z.string()])),
     /** The payload of the reply in Base64. */
     payload: z.string(),
-    /** The value of the reply's `Nats-Service-Error` header; `null` if it has none. */
+    /** The description or code of the service's error; `null` if the reply is no error. */
     error: z.string().nullable(),
     /** If the reply is a JetStream ack, the name of the stream that sent it. */
     ackOf: z.string().optional(),
@@ -55,7 +55,7 @@ export const Reply = z.object({
   tookMs: z.number(),
   headers: z.array(z.tuple([z.string(), z.string()])),
   payload: z.string().describe('Base64'),
-  /** The value of the reply's `Nats-Service-Error` header; `null` if it has none. */
+  /** The description or code of the service's error; `null` if the reply is no error. */
   error: z.string().nullable(),
   /** If the reply is a JetStream ack, the name of the stream that sent it. */
   ackOf: z.string().optional(),

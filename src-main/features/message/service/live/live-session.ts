@@ -5,6 +5,7 @@ import { Cell } from '#platform/rpc/cell.ts';
 import { messageError } from '../../model/errors.ts';
 import type { LiveFilter, LiveRow, LiveSource, LiveSourceState, LiveStatus } from '../../model/live.ts';
 import type { SchemaRegistry } from '../payload/schema/schema-registry.ts';
+import { serviceErrorOf } from '../service-error.ts';
 import { MAX_RESPONSE_BYTES } from '../whole-messages.ts';
 import { Exchanges } from './exchanges.ts';
 import { FilteredView } from './filtered-view.ts';
@@ -314,5 +315,5 @@ function headerPairs(headers: MsgHdrs | undefined): [string, string][] | null {
 function errorOf(headers: MsgHdrs | undefined): string | null {
   if (headers === undefined) return null;
   if (headers.code > 0) return headers.code === 503 ? 'no responders' : `${headers.code} ${headers.description}`;
-  return headers.get('Nats-Service-Error') || null;
+  return serviceErrorOf(headers);
 }

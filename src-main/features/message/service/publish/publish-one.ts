@@ -6,6 +6,7 @@ import type { NodeName } from '#domain/lab/node.ts';
 import { translateServerError } from '#domain/server-errors.ts';
 import { messageError } from '../../model/errors.ts';
 import type { PublishResult, Reply } from '../../model/publish.ts';
+import { serviceErrorOf } from '../service-error.ts';
 import type { Outgoing } from './outgoing.ts';
 
 export interface PublishTo {
@@ -173,7 +174,7 @@ function replied(answer: Msg, tookMs: number) {
     subject: answer.subject,
     headers: pairsOf(answer),
     payload: Buffer.from(answer.data).toString('base64'),
-    error: answer.headers?.get('Nats-Service-Error') || null,
+    error: serviceErrorOf(answer.headers),
     ...(stream !== null && { ackOf: stream }),
   };
 }

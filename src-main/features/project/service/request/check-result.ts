@@ -98,7 +98,7 @@ function isReason(expected: string, { message, details }: Extract<PublishResult,
 
 function answerChecks({ answer, answers, error, headers }: Expected, result: Replied, text: string | null) {
   const valuesOf = (wanted: string): string[] =>
-    result.headers.flatMap(([name, value]) => (name.toLowerCase() === wanted.toLowerCase() ? value : []));
+    result.headers.flatMap(([name, value]) => (name === wanted ? value : []));
   const checks: RequestCheck[] = [];
   if (error !== undefined) {
     const [code] = valuesOf('Nats-Service-Error-Code');
@@ -116,6 +116,9 @@ function answerChecks({ answer, answers, error, headers }: Expected, result: Rep
   for (const [name, expected] of Object.entries(headers ?? {})) {
     const values = valuesOf(name);
     const wrong = differences(expected, Array.isArray(expected) ? values : values[0]);
+    // The clients of NATS tell header names apart by their letter case.
+    const [similar] = result.headers.find(([other]) => other.toLowerCase() === name.toLowerCase()) ?? [];
+    if (values.length === 0 && similar !== undefined) wrong.push(`the answer has ${similar}`);
     const texts = [`The header ${name} is as expected`, `The header ${name} is not as expected`] as const;
     checks.push(judged(wrong.length === 0, texts, wrong.join('; ') || 'it is equal'));
   }

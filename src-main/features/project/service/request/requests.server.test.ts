@@ -37,7 +37,7 @@ const lab = forAllTests(async () => {
     callback(_, message) {
       const own = headers();
       own.set('Rate', '1.10');
-      if (message.string() === 'heavy') own.set('Nats-Service-Error-Code', '400');
+      if (['heavy', 'mute'].includes(message.string())) own.set('Nats-Service-Error-Code', '400');
       if (message.string() === 'heavy') own.set('Nats-Service-Error', 'at most 401 kg');
       message.respond('{"id":1234567890123456789,"price":4.9,"tags":["a",true]}', { headers: own });
     },
@@ -50,6 +50,13 @@ const lab = forAllTests(async () => {
 const run = (text: string) => lab.core.call('request.run', { path: 'a.yaml', text, environment: null });
 const reasons = async (text: string) => (await run(text)).steps.flatMap(failures);
 const lastOn = async (subject: string) => lab.manager.streams.getMessage('PARCELS', { last_by_subj: subject });
+
+test.each([
+  ['body: mute', 'the service refused: error 400'],
+  ['expect: { headers: { rate: 1.10 } }', 'the answer has Rate'],
+])('an error without a description fails, and so does a header in another letter case: %s', async (line, said) => {
+  expect((await reasons(`jetlab: request\nsubject: prices\nhow: request\n${line}`)).join()).toContain(said);
+});
 
 const PASSING = [
   `jetlab: request
