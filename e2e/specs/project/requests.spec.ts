@@ -1,4 +1,4 @@
-import { cp, mkdir, readdir, readFile, rename, writeFile } from 'node:fs/promises';
+import { appendFile, cp, mkdir, readdir, readFile, rename, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { expect, test } from '../../fixtures.ts';
 import { meetsAA } from '../../pages/meets-aa.ts';
@@ -117,7 +117,12 @@ test('a user writes a mock, changes it while it runs, and sends a folder', async
   await page.getByRole('button', { name: 'Edit Payments' }).click();
   await dialog.getByRole('textbox').fill(PAYMENTS);
   await meetsAA(page, 'mock editor');
+  const [file = ''] = await readdir(join(lab.workspace, 'mocks'));
+  await appendFile(join(lab.workspace, 'mocks', file), '# from another editor\n');
   await dialog.getByRole('textbox').press('ControlOrMeta+s');
+  await dialog.getByRole('button', { name: 'Overwrite with my text' }).click();
+  await expect(dialog).toHaveCount(0);
+  expect(await readFile(join(lab.workspace, 'mocks', file), 'utf8')).toBe(PAYMENTS);
   await places.getByRole('link', { name: /^Services/ }).click();
   await expect(page.getByRole('row', { name: /payments.*1\.0\.0/ })).toBeVisible();
   await sendFolder();

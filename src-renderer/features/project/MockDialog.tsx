@@ -1,10 +1,11 @@
-import type { KeyboardEvent } from 'react';
+import { useState, type KeyboardEvent } from 'react';
 import { matches } from '#renderer/actions/index.ts';
 import { YamlEditor } from '#renderer/features/files/YamlEditor.tsx';
 import { useAnswer, useCall } from '#renderer/host/index.ts';
 import { Button } from '#renderer/ui/Button.tsx';
 import { Dialog } from '#renderer/ui/Dialog.tsx';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
+import { ConflictDialog } from './ConflictDialog.tsx';
 import { useMockDrafts } from './drafts.ts';
 import styles from './MocksView.module.css';
 
@@ -21,7 +22,9 @@ interface MockDialogProps {
 export function MockDialog({ path, isFile, onClose }: MockDialogProps) {
   const { drafts, change, drop } = useMockDrafts();
   const draft = drafts[path];
-  const read = useAnswer('mock.read', isFile ? { path } : undefined);
+  const [refusals, setRefusals] = useState(0);
+  // Read the file again after a refused save, because another program may have changed it.
+  const read = useAnswer('mock.read', isFile ? { path } : undefined, { again: refusals });
   const text = draft?.text ?? read.answer?.text ?? null;
   const base = draft ? draft.base : read.answer;
   const checked = useAnswer('mock.check', text === null ? undefined : { text }, { quietMs: CHECK_AFTER_MS });
@@ -30,15 +33,32 @@ export function MockDialog({ path, isFile, onClose }: MockDialogProps) {
     drop(path);
     onClose();
   };
-  const write = async () => {
-    if (text !== null && (await save.call({ path, text, base: base?.version ?? null })) !== undefined) finish();
+  const write = async (written = text, over = base) => {
+    if (written === null) return;
+    if (written !== text) change(path, { text: written, base: over });
+    if ((await save.call({ path, text: written, base: over?.version ?? null })) !== undefined) finish();
+    else setRefusals((count) => count + 1);
   };
+  const theirs = refusals > 0 && read.isCurrent && read.answer?.version !== base?.version ? read.answer : null;
   const onKeyDown = (event: KeyboardEvent) => {
     if (!matches(event.nativeEvent, 'Mod+S')) return;
     event.preventDefault();
     if (draft && !save.isBusy) void write();
   };
   const error = save.error ?? read.error;
+  if (theirs !== null && text !== null) {
+    const settle = (written: string | null) => (written === null ? finish() : void write(written, theirs));
+    return (
+      <ConflictDialog
+        path={path}
+        base={base?.text ?? ''}
+        mine={text}
+        theirs={theirs}
+        onSettle={settle}
+        onClose={() => setRefusals(0)}
+      />
+    );
+  }
   return (
     <Dialog
       onClose={onClose}

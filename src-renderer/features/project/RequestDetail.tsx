@@ -3,7 +3,6 @@ import type { ValueOf } from '#features/contracts.ts';
 import { fieldNamesIn } from '#features/project/model/request/secret-fields.ts';
 import { matches } from '#renderer/actions/index.ts';
 import { YamlEditor } from '#renderer/features/files/YamlEditor.tsx';
-import { MergeDialog } from '#renderer/features/kv/index.ts';
 import { useCall, useHost, useTopic } from '#renderer/host/index.ts';
 import { navigate } from '#renderer/state/route.ts';
 import { Button } from '#renderer/ui/Button.tsx';
@@ -12,9 +11,9 @@ import { EmptyState } from '#renderer/ui/EmptyState.tsx';
 import { ErrorNote } from '#renderer/ui/ErrorNote.tsx';
 import { HoldButton } from '#renderer/ui/HoldButton.tsx';
 import { Input } from '#renderer/ui/Input.tsx';
-import { WhenLoaded } from '#renderer/ui/lazy-part.tsx';
 import { Note } from '#renderer/ui/Note.tsx';
 import { Select } from '#renderer/ui/Select.tsx';
+import { ConflictDialog } from './ConflictDialog.tsx';
 import { useEnvironment } from './Environment.tsx';
 import { Outcome } from './Outcome.tsx';
 import { REQUESTS_PATH } from './request-paths.ts';
@@ -183,32 +182,12 @@ export function RequestDetail({ path, found, onRename }: RequestDetailProps) {
 function Conflict({ path, request, onClose }: { path: string; request: RequestText; onClose: () => void }) {
   const { text, base, theirs } = request;
   if (theirs === null || text === null) return null;
-  const version = (written: string, detail: string) => ({ text: written, shown: written, detail });
   const settle = (written: string | null) => {
     if (written === null) request.discard();
     else void request.save(written);
     onClose();
   };
-  return (
-    <WhenLoaded>
-      <MergeDialog
-        // This React key remounts the dialog, and so restarts the merge, if the file changes again.
-        key={theirs.version}
-        title={`Another program changed ${path}`}
-        what="text"
-        verb="Save"
-        base={version(base, 'when you began')}
-        mine={version(text, 'your edit')}
-        theirs={version(theirs.text, 'the file now')}
-        onTheirs={() => settle(null)}
-        onMine={() => settle(text)}
-        onMerged={settle}
-        onClose={onClose}
-      >
-        Jetlab has not saved your text. The file is different from the one that you began with.
-      </MergeDialog>
-    </WhenLoaded>
-  );
+  return <ConflictDialog path={path} base={base} mine={text} theirs={theirs} onSettle={settle} onClose={onClose} />;
 }
 
 function SaveButtons({ path, request, onSave }: { path: string; request: RequestText; onSave: () => void }) {
