@@ -18,10 +18,13 @@ const RecentChange = z.object({
    * `deletion`: the consumer was deleted.
    * `unacked`: the stream deleted a delivered message before its ack.
    * `restart`: a node that has the consumer's state in memory was started.
+   * `memory-lost`: all replicas of a memory stream were started at once, as its only one or with the lab.
    */
-  kind: z.enum(['wipe', 'removal', 'reset', 'deletion', 'unacked', 'restart', 'other']),
+  kind: z.enum(['wipe', 'removal', 'reset', 'deletion', 'unacked', 'restart', 'memory-lost', 'other']),
   /** For a reset among the changes of a stream: the consumer that was reset. */
   consumer: z.string().optional(),
+  /** Set if the change is a start of the whole lab. */
+  isLabStart: z.literal(true).optional(),
 });
 export type RecentChange = z.infer<typeof RecentChange>;
 
@@ -54,6 +57,8 @@ export const Background = z.object({
       }),
     )
     .nullable(),
+  /** For a consumer of a work queue: the filters of all other consumers, which its own must not overlap. */
+  takenFilters: z.array(z.string()).optional(),
   /** Clients that subscribe to the same subjects with core NATS. */
   subscribers: z.array(Listener).nullable(),
   newest: NewestMessages.nullable(),
@@ -61,6 +66,12 @@ export const Background = z.object({
   remarks: z.array(z.string()),
 });
 export type Background = z.infer<typeof Background>;
+
+/** What the rules that apply to both a stream and its consumers need. */
+export interface StreamContext {
+  flow?: StreamFlow | undefined;
+  background?: Background | undefined;
+}
 
 const MAX_CHANGES = 4;
 const CORE_ONLY = 'they get what is published or republished now, not what the stream stores or copies';
@@ -108,7 +119,7 @@ export function backgroundGaps({ changes, consumers, subscribers }: Background):
 }
 
 /** Finds a message that a publisher has sent again after the duplicate window. */
-export const storedTwice: Rule<{ flow?: StreamFlow | undefined; background?: Background | undefined }> = {
+export const storedTwice: Rule<StreamContext> = {
   code: 'stream.stored-twice',
   isAside: true,
   judge({ flow, background }) {
@@ -125,28 +136,6 @@ export const storedTwice: Rule<{ flow?: StreamFlow | undefined; background?: Bac
           `${mirror ? `Its origin ${mirror.name}` : 'The stream'} knows an id only for its duplicate_window. Make that longer than the retries take`,
         ),
       ],
-    };
-  },
-};
-
-/** Finds a stream whose only replica was on a node that was wiped. */
-export const wiped: Rule<{ flow?: StreamFlow | undefined; background?: Background | undefined }> = {
-  code: 'stream.wiped',
-  isAside: true,
-  isFor: ({ flow }) => flow !== undefined && (flow.config.num_replicas ?? 1) <= 1,
-  judge({ flow, background }) {
-    const wipe = background?.changes?.find(({ kind }) => kind === 'wipe');
-    if (!flow || !wipe) return null;
-    // Nothing was lost if the stream has a message from before the wipe: it was refilled from a replica, a backup or a
-    // source.
-    if (flow.second.messages > 0 && Date.parse(flow.second.first_ts) < wipe.at) return null;
-    return {
-      severity: 'warning',
-      cause: `${flow.config.name} has one replica, and its node was wiped.`,
-      since: wipe.at,
-      evidence: [{ label: 'num_replicas', value: '1' }],
-      effect: 'What it had stored until then is lost, and its sequences began again.',
-      ways: [advice('Restore a backup, or write the data again. Three replicas survive the loss of a node')],
     };
   },
 };

@@ -77,9 +77,9 @@ export async function readBackground(
     consumers,
     optional(subscribersOf(target, own.length > 0 ? own : (stream.config.subjects ?? [])), null),
     optional(readNewest(target.run.account, stream), null),
-    optional(
-      recentChanges(past, { stream: stream.config.name, consumer: consumer?.name, detail: stream, inMemory }),
-      null,
+    // The history is on this computer, so wait for it. Without it, the answer would miss a wipe.
+    recentChanges(past, { stream: stream.config.name, consumer: consumer?.name, detail: stream, inMemory }).catch(
+      () => null,
     ),
   ]);
   const overlaps = (filters: readonly string[]): boolean =>
@@ -91,9 +91,15 @@ export async function readBackground(
       filters: detail ? filtersOf(detail.config) : [],
       answers: detail !== null,
       deliverSubject: detail?.config.deliver_subject,
-    }))
-    .filter(({ filters }) => overlaps(filters));
-  return { changes, consumers: others ?? null, subscribers, newest };
+    }));
+  const taken = stream.config.retention === 'workqueue' ? (others ?? []).flatMap(({ filters }) => filters) : [];
+  return {
+    changes,
+    consumers: others?.filter(({ filters }) => overlaps(filters)) ?? null,
+    ...(taken.length > 0 && { takenFilters: taken }),
+    subscribers,
+    newest,
+  };
 }
 
 /** Compares the newest messages with each other, to see whether a publisher sends messages twice. */

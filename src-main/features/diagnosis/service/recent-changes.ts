@@ -65,6 +65,9 @@ export async function recentChanges(
       return isSinceCreation && severity !== 'late' && nodes.includes(node) ? 'wipe' : undefined;
     if (kind === 'node.ready' || kindInfo(kind).startsLab) {
       const startedAt = kind === 'node.ready' ? at - Number(facts['tookMs'] ?? Infinity) : at;
+      const isWholeStream = kind !== 'node.ready' || (nodes.length === 1 && nodes[0] === node);
+      const isEmptied = detail?.config.storage === 'memory' && isWholeStream && startedAt > Date.parse(detail.created);
+      if (isEmptied && severity !== 'late') return 'memory-lost';
       const isOwnNode = kind !== 'node.ready' || node === inMemory?.node;
       return isOwnNode && severity !== 'late' && startedAt > (inMemory?.since ?? Infinity) ? 'restart' : undefined;
     }
@@ -85,9 +88,11 @@ export async function recentChanges(
       if (kind === undefined) return [];
       const text = `${event.text}${times > 1 ? ` (${times} times)` : ''}`;
       return {
-        at: event.at,
+        // A node takes messages before Jetlab finds it ready, so the loss is dated to the node's start.
+        at: kind === 'memory-lost' ? event.at - Number(event.facts['tookMs'] ?? 0) : event.at,
         kind,
         text,
+        ...(kindInfo(event.kind).startsLab && { isLabStart: true as const }),
         ...(isResetInStream(event.kind) && { consumer: String(event.facts['consumer']) }),
       };
     }),
@@ -97,5 +102,5 @@ export async function recentChanges(
   ];
   return all
     .toSorted((a, b) => b.at - a.at)
-    .filter(({ kind }, at) => at < MAX_KEPT || kind === 'wipe' || kind === 'restart');
+    .filter(({ kind }, at) => at < MAX_KEPT || kind === 'wipe' || kind === 'restart' || kind === 'memory-lost');
 }

@@ -1,8 +1,9 @@
 import { notChecked } from '#domain/check-result.ts';
 import { formatBytes } from '#domain/text/bytes.ts';
 import { formatCount } from '#domain/text/count.ts';
-import { backgroundFacts, backgroundGaps, storedTwice, wiped } from '#features/diagnosis/model/background.ts';
+import { backgroundFacts, backgroundGaps, storedTwice } from '#features/diagnosis/model/background.ts';
 import { streamBalance } from '#features/diagnosis/model/balance/stream-balance.ts';
+import { memoryLost, wiped } from '#features/diagnosis/model/emptied.ts';
 import type { Finding, Verdict } from '#features/diagnosis/model/finding.ts';
 import { advice } from '#features/diagnosis/model/format.ts';
 import { isAway, noLeaderFor, reviveAll, states, type Replica } from '#features/diagnosis/model/replicas.ts';
@@ -44,6 +45,7 @@ const serverError: Rule<StreamCase> = {
 
 const RULES = [
   wiped,
+  memoryLost,
   serverError,
   ...STREAM_RULES,
   sourceGaps,

@@ -20,7 +20,7 @@ const MAX_ORPHANS = 10;
 
 const askWhy = (stream: string, consumer: string) => command(`Diagnose ${consumer}`, 'why', `${stream}/${consumer}`);
 const owed = ({ figures }: StreamReader): number => figures.num_pending + figures.num_ack_pending;
-const givenUpBy = ({ config, figures }: StreamReader) => givenUp(config, figures);
+const givenUpBy = ({ config, figures, advisories }: StreamReader) => givenUp(config, figures, advisories);
 
 const sumOf = (orphans: NonNullable<StreamCase['orphans']>): number =>
   orphans.reduce((sum, [, count]) => sum + count, 0);

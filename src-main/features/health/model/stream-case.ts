@@ -16,6 +16,8 @@ export interface StreamReader extends Pick<ConsumerDetail, 'name' | 'config' | '
   /** The consumer's counters at the time of the stream's first sample; `null` if the consumer did not answer then. */
   earlier: ConsumerDetail['figures'] | null;
   tally: Tally;
+  /** How many advisories about `max_deliver` Jetlab has seen since the consumer's last known reset. */
+  advisories: number;
 }
 
 /** The facts about one stream that the diagnosis rules judge. The health checks' findings are added separately. */

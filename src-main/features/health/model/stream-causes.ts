@@ -3,6 +3,7 @@ import { hasWildcard, subjectsCollide } from '#domain/subject/subject.ts';
 import { formatCountOf, formatFew } from '#domain/text/count.ts';
 import { formatLength, formatUptime } from '#domain/text/elapsed.ts';
 import { countSequences, limitsAtWork, removersOf, startOf } from '#features/diagnosis/model/balance/stream-balance.ts';
+import { lastEmptying } from '#features/diagnosis/model/emptied.ts';
 import { advice, command, timeOf } from '#features/diagnosis/model/format.ts';
 import { editStream } from '#features/diagnosis/model/publish/facts.ts';
 import { acksRemedy } from '#features/diagnosis/model/publish/stored.ts';
@@ -202,9 +203,10 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
   {
     code: 'stream.rolls',
     isFor: ({ bucket }) => bucket === null,
-    judge({ who, stream, flow, consumers, now }) {
+    judge({ who, stream, flow, background, consumers, now }) {
       const { config, state } = stream;
       const { came, gone } = countSequences(state, startOf(config));
+      if (gone === 0 && lastEmptying({ flow, background })) return null;
       if (gone === 0) return ruledOut('It has removed no message.', { 'came in': came, stored: state.messages });
       const limits = limitsAtWork(flow, now);
       // `isConsumed`: acks, and not limits, explain the removed messages. That is so if the stream has work-queue or

@@ -1,6 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { isJetlabError } from '#domain/errors.ts';
-import { streamGroupId } from '#domain/lab/raft-view.ts';
+import { consumerGroupId, streamGroupId } from '#domain/lab/raft-view.ts';
 import { storedSubjects } from '#domain/subject/stored-subjects.ts';
 import { subjectMatches } from '#domain/subject/subject.ts';
 import { filtersOf } from '#features/consumer/model/config/defaults.ts';
@@ -77,6 +77,7 @@ export async function readStreamCase(
     subjects: storedSubjects(config, origins),
     skipsSequences: skipsSequences(config),
   };
+  const wasReset = (consumer: string) => background.changes?.some((change) => change.consumer === consumer);
   return {
     stream: second.detail,
     flow: flowOf(first, second),
@@ -89,6 +90,7 @@ export async function readStreamCase(
       created: timeOf(created),
       earlier: earlier.find((sample) => sample.name === consumer && sample.created === created)?.figures ?? null,
       tally: tallyOf({ config: own, figures, stream: counted, firstNewSeq: null, everMatching: null }),
+      advisories: wasReset(consumer) ? 0 : sources.target.watch.givenUp.of(consumerGroupId(name, consumer)),
     })),
     silentConsumers: listed?.filter(({ detail }) => detail === null).map((silent) => silent.name) ?? null,
     members: membersWith(sources.target, second.detail, second.followers),

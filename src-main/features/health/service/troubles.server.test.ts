@@ -576,3 +576,37 @@ test('a full stream still takes a message that replaces another', async () => {
 
   expect(said(await whyStream('LATEST'))).toContain('can still fit');
 });
+
+test('the answer about a stream counts the messages that a consumer with max_deliver 1 gave up', async () => {
+  const consumer = await make('ONCE', {}, { max_deliver: 1, ack_wait: nanos(50) }, 2);
+  const advisories = lab.connection.subscribe('$JS.EVENT.ADVISORY.CONSUMER.MAX_DELIVERIES.ONCE.w');
+  const worker = await consumer.consume({ callback: (message) => void (message.seq > 2 && message.ack()) });
+  await until('two are given up', () => advisories.getReceived() === 2);
+  await lab.js.publish('ONCE.a', 'x');
+  await until('the third is acked', async () => (await consumer.info()).ack_floor.stream_seq === 3);
+  worker.stop();
+
+  expect(row(await whyStream('ONCE'), 'Consumer w')).toContain('at least 2 messages given up');
+});
+
+test('following the advice to create a consumer of an interest stream again keeps the messages', async () => {
+  await make('WANTED', { retention: 'interest' }, { deliver_policy: 'by_start_sequence', opt_start_seq: 100 }, 3);
+
+  const ways = (await whyConsumer('WANTED')).findings.flatMap((finding) => finding.ways.map(({ text }) => text));
+  await lab.manager.consumers.add('WANTED', { durable_name: 'new', ack_policy: 'explicit' });
+  await lab.manager.consumers.delete('WANTED', 'w');
+
+  expect(ways).toContainEqual(expect.stringContaining('Create the new one first'));
+  expect((await lab.manager.streams.info('WANTED')).state.messages).toBe(3);
+});
+
+test('no filter is proposed that another consumer of the work queue has', async () => {
+  await make('SLIP', { retention: 'workqueue' }, { filter_subject: 'SLIP.order' }, 0);
+  await lab.manager.consumers.add('SLIP', { durable_name: 'o', ack_policy: 'explicit', filter_subject: 'SLIP.orders' });
+  await lab.js.publish('SLIP.orders', 'x');
+
+  const verdict = await whyConsumer('SLIP');
+
+  expect(commands(verdict).join()).not.toContain('filter_subject');
+  expect(JSON.stringify(verdict.findings)).toContain('a work queue allows only one');
+});

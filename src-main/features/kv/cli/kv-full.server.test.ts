@@ -88,7 +88,7 @@ test('no way out of a full bucket or object store deletes live data', async () =
   const ofStore = JSON.parse(
     (await lab.run('why', 'publish', '$O.files.C.x', '--size', '4000', '--json')).out,
   ) as Verdict;
-  expect(waysOf(ofStore).map(({ text }) => text)).toEqual(['Raise the limit']);
+  expect(waysOf(ofStore).map(({ text }) => text)).toEqual([expect.stringMatching(/^Raise the limit/)]);
   const upload = await lab.run('obj', 'put', 'files', import.meta.filename);
   expect(upload.err).toContain('raise its maximum size');
   expect(upload.err).not.toMatch(DELETES);

@@ -1,7 +1,8 @@
 import { formatLength } from '#domain/text/elapsed.ts';
 import type { NextDelivery } from '#features/consumer/model/next-delivery.ts';
-import { backgroundFacts, backgroundGaps, storedTwice, wiped } from '../background.ts';
+import { backgroundFacts, backgroundGaps, storedTwice } from '../background.ts';
 import { consumerBalance } from '../balance/consumer-balance.ts';
+import { memoryLost, wiped } from '../emptied.ts';
 import type { Finding, Verdict } from '../finding.ts';
 import { command, waiting } from '../format.ts';
 import { judgeBy, verdictOf, type Rule } from '../rule.ts';
@@ -61,6 +62,7 @@ const RULES: readonly Rule<ConsumerCase>[] = [
   repeatsAndLosses.missed,
   storedTwice,
   wiped,
+  memoryLost,
   streamFull,
   // `passedOver` and `lost` can both match. `passedOver` must come first, because only its finding offers a remedy.
   position.passedOver,
@@ -97,6 +99,7 @@ const MINOR = new Set(
     repeatsAndLosses.missed,
     storedTwice,
     wiped,
+    memoryLost,
     streamFull,
   ].map(({ code }) => code),
 );

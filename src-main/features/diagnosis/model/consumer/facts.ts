@@ -1,4 +1,5 @@
 import type { Figure } from '#domain/check-result.ts';
+import { subjectsCollide } from '#domain/subject/subject.ts';
 import { formatCount, formatCountOf } from '#domain/text/count.ts';
 import { nanosFromWire, writeDuration } from '#domain/text/duration.ts';
 import { formatLength } from '#domain/text/elapsed.ts';
@@ -84,10 +85,24 @@ export function moreTime(context: ConsumerCase, text: string): Remedy {
  */
 export function editFilter(context: ConsumerCase, text: string, filter: string): Remedy[] {
   const change = `filter_subject=${filter}`;
+  if (context.background?.takenFilters?.some((taken) => subjectsCollide(taken, filter)))
+    return [
+      advice(
+        `If you meant ${filter}: another consumer has it, and a work queue allows only one. Let the clients share that one`,
+      ),
+    ];
   if (context.of.retention === 'limits')
     return [edit(context, text, change), restart(context, 'Then let it go back to the stored messages')];
   if (isResettable(context)) return [edit(context, text, change, '--keep-messages')];
-  return [advice(`${text}: create the consumer again with the filter ${filter}`)];
+  return [createAgain(context, `${text}: create the consumer again with the filter ${filter}`)];
+}
+
+/** Returns the advice to replace the consumer, in an order that loses no stored message. */
+export function createAgain({ of }: ConsumerCase, text: string): Remedy {
+  if (of.retention !== 'interest') return advice(text);
+  return advice(
+    `${text}. Create the new one first, under another name: deleting this one deletes the messages that no other consumer needs`,
+  );
 }
 
 /** Returns a remedy that makes the consumer start again at the first stored message. */
@@ -97,7 +112,7 @@ export function restart(
 ): Remedy {
   const { stream, consumer } = context;
   if (!isResettable(context))
-    return advice('To get earlier messages, create the consumer again with deliver_policy all');
+    return createAgain(context, 'To get earlier messages, create the consumer again with deliver_policy all');
   return action(
     'consumer.reset',
     { stream, consumer },

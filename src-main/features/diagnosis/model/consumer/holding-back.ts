@@ -2,7 +2,7 @@ import { nameOfClient } from '../clients.ts';
 import { action, advice, ago, command, duration, messages, waiting, timeOf } from '../format.ts';
 import type { Rule } from '../rule.ts';
 import { isAsked, isFull, isPush, lastDelivery, standsStill, type ConsumerCase } from './case.ts';
-import { edit, figures } from './facts.ts';
+import { createAgain, edit, figures } from './facts.ts';
 
 /** Whether messages are held back from a waiting client, although neither a pause nor missing acks explain it. */
 function isHeldBack(context: ConsumerCase): boolean {
@@ -114,7 +114,7 @@ export const slowed: Rule<ConsumerCase> = {
         ...figures(context),
       ],
       effect: 'The other messages follow later.',
-      ways: [advice('Create it again without this setting if it should be faster')],
+      ways: [createAgain(context, 'Create it again without this setting if it should be faster')],
     };
   },
 };

@@ -6,11 +6,12 @@ import type { Background } from '../background.ts';
 import { limitsAtWork, skipsSequences, type StreamFlow } from '../balance/stream-balance.ts';
 import { unreadCaveat, type Tally } from '../balance/tally.ts';
 import { nameOfClient } from '../clients.ts';
+import { lastEmptying } from '../emptied.ts';
 import type { Finding } from '../finding.ts';
 import { action, advice, duration, messages, timeOf } from '../format.ts';
 import type { Rule } from '../rule.ts';
 import { isCopyBehind, isPush, lastStartOver, standsStill, tally, type ConsumerCase } from './case.ts';
-import { pullers, repeatsMeanwhile } from './facts.ts';
+import { createAgain, pullers, repeatsMeanwhile } from './facts.ts';
 import { countSkipped } from './skipped.ts';
 
 /*
@@ -131,7 +132,7 @@ export const startedOver: Rule<ConsumerCase> = {
       evidence: isReset ? [] : [{ label: 'mem_storage', value: 'true' }],
       effect:
         'Its counters began again then. Messages that clients had acked before can come again, and no counter shows it.',
-      ways: isReset ? [] : [advice('Create the consumer again without mem_storage')],
+      ways: isReset ? [] : [createAgain(context, 'Create the consumer again without mem_storage')],
     };
   },
 };
@@ -165,6 +166,7 @@ export const missed: Rule<ConsumerCase> = {
   judge(context) {
     const { stream, flow, of, now } = context;
     const counted = tally(context);
+    if (counted.gone === 0 && lastEmptying(context)) return null;
     if (counted.gone === 0)
       return ruledOut(`${stream} has removed no message.`, { messages: of.messages, last_seq: of.last_seq });
     if (skipsSequences(flow?.config))
@@ -174,6 +176,8 @@ export const missed: Rule<ConsumerCase> = {
       return notChecked(WHETHER_MISSED, because);
     }
     const skipped = skippedMeanwhile(context);
+    if (skipped === 0 && of.retention !== 'limits' && lastStartOver(context))
+      return notChecked(WHETHER_MISSED, 'its counters began again, and no longer show the acks that removed messages');
     const limits = flow ? limitsAtWork(flow, now) : [];
     if (counted.unread === 0 && skipped === 0) {
       const because = `${stream} has removed ${messages(counted.gone)}, and repeated deliveries can hide a loss in the counters`;
@@ -314,7 +318,9 @@ export const acksAll: Rule<ConsumerCase> = {
       evidence: [{ label: 'ack_policy', value: 'all' }, ...pullers(context)],
       effect:
         'An ack also acks all earlier messages, even those that a client still holds or has refused. They never come again, and no counter shows it.',
-      ways: [advice('Create the consumer again with ack_policy explicit, or let one client work in order')],
+      ways: [
+        createAgain(context, 'Let one client work in order, or create the consumer again with ack_policy explicit'),
+      ],
     };
   },
 };

@@ -40,5 +40,7 @@ export function editStream(
   const words = ['stream', 'edit', name, ...changes];
   // Pass `no_ack=true` again, because `nats stream edit` would otherwise turn acks on.
   const kept = no_ack === true && !changes.includes('no_ack=false') ? ['no_ack=true'] : [];
-  return action('stream.edit', { stream: name }, { ...command(text, ...words), nats: natsFor([...words, ...kept]) });
+  const reserves = changes.some((change) => change.startsWith('max_bytes='));
+  const said = reserves ? `${text}, if the account and the servers can reserve that much. Otherwise choose less` : text;
+  return action('stream.edit', { stream: name }, { ...command(said, ...words), nats: natsFor([...words, ...kept]) });
 }

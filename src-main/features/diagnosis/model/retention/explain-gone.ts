@@ -7,7 +7,7 @@ import { duration, messages } from '../format.ts';
 export function explainGone({ config, state }: Pick<StreamDetail, 'config' | 'state'>, seq: number): string {
   const { name, first_seq: start = 1, mirror } = config;
   if (seq > state.last_seq)
-    return `It has not reached this number: its last sequence is ${formatCount(state.last_seq)}.`;
+    return `Its last sequence is ${formatCount(state.last_seq)}. If it had this message before, its sequences have begun again: it was created anew, or lost all its replicas in a wipe or, in memory, in a restart. The diagnosis of ${name} shows what Jetlab saw.`;
   if (seq < start) return `It never had one: its sequences begin at ${formatCount(start)} (first_seq).`;
   const used = state.last_seq - Math.max(1, start) + 1;
   const held =

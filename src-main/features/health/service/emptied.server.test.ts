@@ -1,0 +1,36 @@
+import { jetstream, jetstreamManager } from '@nats-io/jetstream';
+import { expect, test } from 'vitest';
+import { until } from '#broker/testing/index.ts';
+import { TestCore } from '#core/testing/test-core.ts';
+
+test('a memory stream that a restart has emptied says so, also after new messages', async () => {
+  await using lab = await TestCore.ready({ elections: 'quick' });
+  const connection = await lab.connect(['n1']);
+  const [manager, js] = [await jetstreamManager(connection), jetstream(connection, { timeout: 1_000 })];
+  const streams = { ONLY: 'n3', ELSEWHERE: 'n1' };
+  for (const [name, node] of Object.entries(streams)) {
+    const placement = { cluster: '', tags: [`node:${node}`] };
+    await lab.call('stream.create', { name, subjects: [name], storage: 'memory', placement });
+    await manager.consumers.add(name, { durable_name: 'w', ack_policy: 'explicit' });
+    await until(`${name} stores`, () => js.publish(name, 'old'));
+  }
+  await lab.call('node.kill', { node: 'n3' });
+  await lab.call('node.start', { node: 'n3' });
+  await until('ONLY stores again', () => js.publish('ONLY', 'new'));
+  await lab.waitForLab('the lab is ready', ({ phase }) => phase === 'ready');
+  const answersOn = async (stream: string) => {
+    const verdicts = await Promise.all([
+      lab.call('doctor.thing', { kind: 'stream', stream, watchMs: 300 }),
+      lab.call('doctor.consumer', { stream, consumer: 'w', watchMs: 300 }),
+    ]);
+    return verdicts.map(({ findings, excluded }) => ({
+      isLost: findings.some(({ code }) => code === 'stream.memory-lost'),
+      reassures: excluded.join().includes('removed no message'),
+    }));
+  };
+
+  await until('both answers name the loss', async () => (await answersOn('ONLY')).every(({ isLost }) => isLost));
+
+  expect(await answersOn('ONLY')).not.toContainEqual(expect.objectContaining({ reassures: true }));
+  expect(await answersOn('ELSEWHERE')).toEqual([0, 1].map(() => ({ isLost: false, reassures: true })));
+});
