@@ -77,11 +77,14 @@ export class Feed implements Disposable {
     let [credit, counted, sentAt] = [1, this.#done(), 0];
     /** How long the program took for its first message. */
     let workMs: number | null = null;
+    /** The most messages that the program has finished at once. A slow worker that batches still needs that many. */
+    let batch = 1;
     this.#timer = setInterval(() => {
       this.#follow();
       const [done, waited] = [this.#done(), performance.now() - sentAt];
       if (done > counted && sentAt > 0 && workMs === null) [workMs, credit] = [waited, AHEAD];
-      credit = Math.min((workMs ?? SLOW_MS) < SLOW_MS ? AHEAD : 1, credit + Math.max(0, done - counted));
+      if (sentAt > 0) batch = Math.min(AHEAD, Math.max(batch, done - counted));
+      credit = Math.min((workMs ?? SLOW_MS) < SLOW_MS ? AHEAD : batch, credit + Math.max(0, done - counted));
       counted = done;
       const inputTimeoutMs = workMs === null ? FIRST_INPUT_TIMEOUT_MS : Math.max(INPUT_TIMEOUT_MS, 2 * workMs);
       if (this.isPaused || underTest.isJob || (credit === 0 && waited < inputTimeoutMs)) return;
