@@ -23,4 +23,5 @@ steps:
   - { do: wait, for: publishing, within: 15s }
   - { do: node.replace, node: { fault: kill } }
   - { do: wait, for: whole, within: 30s }
-limits: { publishGap: 12s, whole: 30s }
+# After a split vote the election takes twice as long.
+limits: { publishGap: 20s, whole: 30s }

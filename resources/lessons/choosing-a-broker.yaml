@@ -45,6 +45,7 @@ steps:
       all:
         - { see: listeners, subject: lab.now, atLeast: 1 }
         - { see: consumer.delivered, stream: LAB_LOG, consumer: reader, atLeast: 5 }
+        - { see: stream.messages, stream: LAB_LOG, atLeast: 5 }
     forMe:
       - { do: publish, subject: lab.now, count: 5, how: core }
       - { do: publish, subject: lab.log.a, count: 5 }
