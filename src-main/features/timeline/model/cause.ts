@@ -58,8 +58,8 @@ const RULES: Partial<Record<EventKind, Rule>> = {
  */
 const ELECTION_WITHIN_MS = 15_000;
 /**
- * How long before its cause a period without acks can begin. The period starts at the last ack, which at a low message
- * rate can be this much older than the fault.
+ * A gap in acks is measured from the last ack, so at a low message rate it can seem to start before the fault that
+ * caused it. This is the largest such difference that is allowed.
  */
 const GAP_LEAD_MS = 1_500;
 

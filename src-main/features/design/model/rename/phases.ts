@@ -26,13 +26,13 @@ import { destinationOf, renamedPart, withNewNames, withoutOldNames, type Renamin
 export const RENAME_PHASES = ['accept', 'map', 'move', 'end'] as const;
 export type RenamePhase = (typeof RENAME_PHASES)[number];
 
-/** One of the applies that make up a rename phase: a partial design to apply, and the items to delete. */
+/** One step of a rename phase: a partial design to apply, and the items to delete. */
 export interface PhaseGoal {
   design: Design;
   remove: ReadonlySet<string>;
 }
 
-/** Returns the applies that make up a phase, in the order in which they must run. */
+/** Returns the steps that make up a phase, in the order in which they must run. */
 export function targetsOf(phase: RenamePhase, context: RenameContext): PhaseGoal[] {
   const { live, renaming, by } = context;
   const withoutOld = (names: readonly string[]): string[] => withoutOldNames(names, renaming);
@@ -78,7 +78,7 @@ export function targetsOf(phase: RenamePhase, context: RenameContext): PhaseGoal
   }
 }
 
-/** Predicts the account's assets after the given applies, in order to plan the next phase. */
+/** Predicts the account's assets after the given steps, in order to plan the next phase. */
 export function afterTargets(live: LiveAssets, targets: readonly PhaseGoal[]): LiveAssets {
   let next = live;
   for (const { design, remove } of targets) {

@@ -305,7 +305,7 @@ function defined<T extends object>(value: T): T {
   return Object.fromEntries(Object.entries(value).filter(([, one]) => one !== undefined)) as T;
 }
 
-/** Generates a random situation. The same seed gives the same situation. */
+/** Generates a random stream and consumer to diagnose. The same seed gives the same ones. */
 export function randomConsumer(seed: number): RandomConsumer {
   // Scramble the seed, because neighbouring seeds give similar first values.
   const [consumer] = fc.sample(Any, { seed: Math.imul(seed, 0x9e3779b1), numRuns: 1, unbiased: true });

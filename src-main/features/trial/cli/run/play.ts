@@ -73,8 +73,8 @@ export class Play {
   }
 
   /**
-   * Replaces the verdict with that of the final audit. Keeps the longest pause, because the audit's longer period may
-   * include the pause of the next situation.
+   * Replaces the verdict with the one from the check at the end of the trial. `longestPauseMs` keeps its earlier value,
+   * because that check covers a longer period, which may include a pause that the next situation caused.
    */
   revise(verdict: ProgramVerdict): void {
     this.#verdict = { ...verdict, longestPauseMs: this.#verdict?.longestPauseMs ?? null };

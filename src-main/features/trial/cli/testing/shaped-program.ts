@@ -257,7 +257,7 @@ const SHAPES: Record<string, () => Promise<unknown>> = {
       request.respond(JSON.stringify({ ok: ack !== null || argument === 'silent' }));
     }
   },
-  /** Counts requests in a key, and counts again if the update has no ack. */
+  /** Increments a KV counter for each request. If the update gets no ack, it increments the counter again. */
   async numbering() {
     const bucket = await new Kvm(js).create('numbers');
     const count = async () => {
