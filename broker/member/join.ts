@@ -17,7 +17,11 @@ const STUCK_MS = 15_000;
  */
 export async function join(run: ChangeRun, node: NodeName): Promise<string> {
   const { cluster } = run.lab;
-  if (!cluster.layout.nodes.includes(node)) await addMember(run, node);
+  if (!cluster.layout.nodes.includes(node)) {
+    // Without a meta leader, a new node and a wiped one can elect each other, and form a meta group without any stream.
+    await run.led();
+    await addMember(run, node);
+  }
   const { at } = cluster.node(node).state;
   if (at === 'paused') await cluster.resumeNode(node, run.options.by);
   if (at === 'stopped' || at === 'crashed') await cluster.startNode(node, run.options.by);

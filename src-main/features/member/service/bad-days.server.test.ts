@@ -165,3 +165,26 @@ test('no change is planned while a node reaches some of the others, but no major
   await until('the refusal names both', async () => (await refusal())?.includes('n1 and n4 have routes to too few'));
   expect((await on.preview({ kind: 'replace', node: 'n2' })).refusal?.help).toContain('Clear the faults');
 });
+
+test('adding a node keeps the streams while a wiped node leaves the meta group without a leader', async () => {
+  await using lab = await quickLab();
+  const on = onLab(lab);
+  await on.addStream('ORDERS', { num_replicas: 3 });
+  const leader = await on.leaderOf('meta');
+  const wiped = leader === 'n3' ? 'n2' : 'n3';
+  await lab.call('node.kill', { node: wiped });
+  await lab.call('node.wipe', { node: wiped, confirm: wiped });
+  await lab.call('node.kill', { node: leader });
+  await lab.call('node.start', { node: wiped });
+  await until('both nodes reach each other', async () => (await on.preview({ kind: 'add' })).refusal === null);
+
+  // The two nodes may still elect a leader. Then the node is added.
+  const outcome = await on.change({ kind: 'add' }).then(
+    ({ result }) => `members ${result?.meta.members.join(' ')}`,
+    (error: Error) => error.message,
+  );
+  await lab.call('node.start', { node: leader });
+
+  expect(outcome).toMatch(/the meta group has no leader|^members n1 n2 n3 n4$/);
+  expect(await on.messagesOf('ORDERS')).toBe(20);
+});
