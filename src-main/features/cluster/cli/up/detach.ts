@@ -1,6 +1,7 @@
 import { spawn, type ChildProcess } from 'node:child_process';
 import { closeSync, mkdirSync, openSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { Cli } from '#cli/cli.ts';
 import { EXIT } from '#cli/exit-codes.ts';
 import { withLab } from '#cli/lab.ts';
@@ -14,6 +15,8 @@ import { watchBoot } from './boot-progress.ts';
 import type { UpOptions } from './up-options.ts';
 
 const POLL_MS = 50;
+/** How long the background process may take to exit after its lab has failed to start. */
+const EXIT_MS = 15_000;
 
 /** Runs `jetlab up` in a background process. Connects to that process's host, and returns once the lab is ready. */
 export async function upDetached(cli: Cli, options: UpOptions): Promise<void> {
@@ -21,10 +24,15 @@ export async function upDetached(cli: Cli, options: UpOptions): Promise<void> {
   const child = spawnSelf(cli, options);
   const failed = endOf(child);
   failed.catch(() => undefined);
+  // The child holds the workspace's lock until it has exited, so a command that follows too early would be refused.
+  const failAfterExit = async (error: unknown): Promise<never> => {
+    await Promise.race([failed.catch(() => undefined), sleep(EXIT_MS, undefined, { ref: false })]);
+    throw error;
+  };
   const ready = untilOpen(cli, child)
     .then(() =>
       withLab(cli, async (lab) => {
-        await Promise.race([watchBoot(cli, lab), failed]);
+        await Promise.race([watchBoot(cli, lab).catch(failAfterExit), failed]);
         for (const hook of AFTER_UP) await Promise.race([hook(cli, lab.host, options), failed]);
       }),
     )
@@ -90,6 +98,6 @@ async function untilOpen(cli: Cli, child: ChildProcess): Promise<void> {
   const { runFile } = workspaceFiles(cli.workspaceDir);
   while (readRunFile(runFile)?.pid !== child.pid) {
     if (child.exitCode !== null || child.signalCode !== null) return await new Promise(() => undefined);
-    await new Promise((resolve) => setTimeout(resolve, POLL_MS));
+    await sleep(POLL_MS);
   }
 }
