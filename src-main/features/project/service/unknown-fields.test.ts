@@ -4,22 +4,35 @@ import { parseRequest } from './request/parse-request.ts';
 
 const request = (field: string) => parseRequest(`jetlab: request\nsubject: a\nhow: request\n${field}: b\n`);
 
-test.each(['expected_answer', 'expect_error', 'expectedResponse', 'expect.answer', 'assert-body', 'result', 'want'])(
-  'a request with %s in place of expect is refused',
-  (field) => {
-    expect(request(field).problems).toMatchObject([{ line: 4, text: expect.stringContaining('name is expect') }]);
-  },
-);
+test.each([
+  'expected_answer',
+  'expect_error',
+  'expectedResponse',
+  'expect.answer',
+  'assert-body',
+  'result',
+  'want',
+  'ensure',
+])('a request with %s in place of expect is refused', (field) => {
+  expect(request(field).problems).toMatchObject([{ line: 4, text: expect.stringContaining('name is expect') }]);
+});
 
-test.each(['when_subject', 'whenBody', 'onlyIf'])('a mock with %s in place of when is refused', (field) => {
+test.each(['when_subject', 'whenBody', 'onlyIf', 'only_for'])('a mock with %s in place of when is refused', (field) => {
   expect(parseMock(`jetlab: mock\nsubject: a\nanswers:\n  - { ${field}: b, body: c }\n`).problems).toMatchObject([
     { line: 4, text: expect.stringContaining('name is when') },
   ]);
 });
 
-test.each(['owner', 'reviewed_by', 'test_id', 'x-test-case'])('the note %s does not stop a request', (field) => {
-  expect(request(field).problems).toEqual([]);
+test('a status code in place of expect is refused', () => {
+  expect(parseRequest('jetlab: request\nsubject: a\nstatus: 500\n').problems).toMatchObject([{ line: 3 }]);
 });
+
+test.each(['owner', 'status', 'reviewed_by', 'test_id', 'x-test-case'])(
+  'the note %s does not stop a request',
+  (field) => {
+    expect(request(field).problems).toEqual([]);
+  },
+);
 
 test('fields that << would merge are not passed over', () => {
   const steps = 'steps:\n  - &first { subject: a, expect: { stream: A } }\n  - { <<: *first, subject: b }\n';
@@ -34,6 +47,7 @@ test.each([
   ['a body', 'subject: a\nbody:\n  id: 1\n  expect:\n    stream: A', 6],
   ['a part of a body', 'subject: a\nbody:\n  items:\n    - id: 1\n      expect: { stream: A }', 6],
   ['a text', 'subject: a\nbody: |\n  {"id": 1}\n  expect:\n    stream: A', 3],
+  ['a body, misspelt', 'subject: a\nbody:\n  id: 1\n  expcet: { stream: A }', 5],
   ['variables', 'subject: a\nvariables:\n  id: 1\n  expect: { stream: A }', 5],
   ['the body of a step', 'steps:\n  - subject: a\n    body:\n      id: 1\n      expect: { stream: A }', 6],
 ])('an expect that is indented into %s is refused', (_, text, line) => {

@@ -34,22 +34,25 @@ export const runRequests = tool({
     "Sends the project's request files (YAML with `jetlab: request`), and checks what they expect. Returns for each file whether it is as expected, and each expectation that failed. The user is asked first. Files that need secrets or environment variables fail.",
   input: z.strictObject({
     paths: z.array(z.string()).default([]).describe('files or folders; by default all requests of the project'),
+    variables: z.record(z.string(), z.string()).default({}).describe('values for {{name}}, as with --var'),
   }),
   does: 'changes',
   reachesPrograms: true,
   isLabOnly: true,
   needs: 'request',
-  async run({ paths }, call) {
+  async run({ paths, variables }, call) {
     const { cli, workspaceFlags } = call.session;
     const allowed = paths.map((path) => assistantGuard(cli).require(resolve(path)));
-    const what = paths.length === 0 ? 'all requests of the project' : `the requests in ${paths.join(', ')}`;
+    const which = paths.length === 0 ? 'all requests of the project' : `the requests in ${paths.join(', ')}`;
+    const what = Object.keys(variables).length === 0 ? which : `${which} with ${JSON.stringify(variables)}`;
     const effect = 'They are sent as their files say. A request can change or delete data, as any message can.';
     call.agree({ kind: 'run', act: `send ${what}`, effect });
     await using _ = await trackWrites(call, Infinity, { hasProgram: true });
     await call.note('run', 'request run', `The assistant sends ${what}.`);
     const errors: string[] = [];
     const remarks: string[] = [];
-    const printed = await runJetlab([...workspaceFlags, 'request', 'run', '--', ...allowed], {
+    const given = Object.entries(variables).map(([name, value]) => `--var=${name}=${value}`);
+    const printed = await runJetlab([...workspaceFlags, 'request', 'run', ...given, '--', ...allowed], {
       signal: call.signal,
       onError: ({ message }) => errors.push(message),
       onRemark: (line) => remarks.push(line),

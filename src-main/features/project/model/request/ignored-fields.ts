@@ -39,7 +39,9 @@ export function errorOfUnknown({ path, name, value, known, nearest }: Unknown, s
   // look like annotations, such as `test_id` and `x-test-case`.
   const isNote = words[0] === 'x' || /^(?:id|name|notes?|owner|by|url)$/.test(words.at(-1) ?? '');
   const isCompound = !isNote && words.some((word) => names.includes(word));
+  // `status: 500` is an expectation in HTTP tools, while `status: draft` is a note.
+  const isCode = /^(?:status|code)$/.test(words.at(-1) ?? '') && /^\d{3}$/.test(String(value));
   const isInItsPlace =
-    isCompound || nearestName(name, names) !== null || inner.some((key) => section.fields.includes(key));
+    isCompound || isCode || nearestName(name, names) !== null || inner.some((key) => section.fields.includes(key));
   return isInItsPlace ? `${unknown}. The nearest known name is ${section.name}` : null;
 }

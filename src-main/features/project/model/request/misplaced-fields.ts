@@ -1,3 +1,4 @@
+import { nearestName } from '#domain/text/nearest-name.ts';
 import type { Section, Unknown } from './ignored-fields.ts';
 import { hasParts, type Json } from './json-value.ts';
 
@@ -24,7 +25,8 @@ export function indentedSection(
     if (typeof value === 'string') return asText.test(value) ? [at] : [];
     if (!hasParts(value)) return [];
     return Object.entries(value).flatMap(([key, inner]) => {
-      const isSection = key === name && hasParts(inner) && fields.some((field) => Object.hasOwn(inner, field));
+      const isNamed = key === name || isTypoOf(name, key);
+      const isSection = isNamed && hasParts(inner) && fields.some((field) => Object.hasOwn(inner, field));
       return isSection ? [[...at, key]] : placesIn(inner, [...at, Array.isArray(value) ? Number(key) : key]);
     });
   };
@@ -34,6 +36,11 @@ export function indentedSection(
       text: `The field ${name} is inside ${field}, where it is not checked. Indent it as far as ${field}, or add ${name}: {} if it belongs there`,
     })),
   );
+}
+
+/** Whether `key` is a misspelling of `name`. A longer word, such as `expected`, can be a real field of a body. */
+function isTypoOf(name: string, key: string): boolean {
+  return key.length === name.length && nearestName(key, [name]) !== null;
 }
 
 /**

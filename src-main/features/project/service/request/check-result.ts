@@ -4,7 +4,7 @@ import { describeAckAsReply } from '#features/message/model/ack-remark.ts';
 import type { PublishResult } from '#features/message/model/publish.ts';
 import { compareBody, differences } from '../../model/request/differences.ts';
 import { ANY } from '../../model/request/fill-in.ts';
-import { failed, judged, type RequestCheck } from '../../model/request/outcome.ts';
+import { failed, judged, unchecked, type RequestCheck } from '../../model/request/outcome.ts';
 import type { Expectation, RequestStep } from '../../model/request/request-file.ts';
 
 type Expected = Partial<Expectation>;
@@ -112,6 +112,7 @@ function answerChecks({ answer, answers, error, headers }: Expected, result: Rep
     checks.push(
       judged(came === answers, [`The request gets ${wanted}`, `The request did not get ${wanted}`], `${came} came`),
     );
+    if (came > 1) checks.push(...laterAnswerChecks({ answer, error, headers }, result));
   }
   for (const [name, expected] of Object.entries(headers ?? {})) {
     const values = valuesOf(name);
@@ -124,6 +125,15 @@ function answerChecks({ answer, answers, error, headers }: Expected, result: Rep
   }
   if (answer !== undefined) checks.push(compareBody('The answer', answer, text));
   return checks;
+}
+
+/** Checks the answers after the first. Only their headers are known, so Jetlab can only tell whether they are errors. */
+function laterAnswerChecks({ answer, error, headers }: Expected, { otherHeaders = [] }: Replied): RequestCheck[] {
+  const codes = otherHeaders.flat().flatMap(([name, value]) => (name === 'Nats-Service-Error-Code' ? value : []));
+  if (error === undefined && codes.length > 0)
+    return [failed('A later answer is an error', `it has the code ${codes.join(', ')}`)];
+  const isCompared = [answer, error, headers].some((expected) => expected !== undefined);
+  return isCompared ? [unchecked('Whether the later answers are as expected', 'only the first is compared')] : [];
 }
 
 /** Describes the actual result of a publish as a clause for a check's text, such as "a service answered". */

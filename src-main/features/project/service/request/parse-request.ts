@@ -83,6 +83,14 @@ const EXPECT = {
     'returns',
     'output',
     'want',
+    'ensure',
+    'equals',
+    'must',
+    'validate',
+    'matches',
+    'contains',
+    'outcome',
+    'reply',
   ],
 };
 

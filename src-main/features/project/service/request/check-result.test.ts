@@ -1,0 +1,29 @@
+import { expect, test } from 'vitest';
+import { describeCheck } from '../../model/request/outcome.ts';
+import { checksOf } from './check-result.ts';
+
+const twoAnswers = (second: [string, string][]) =>
+  checksOf(
+    { how: 'request', expect: { answers: 2, answer: 'ok' } },
+    {
+      at: 'replied',
+      tookMs: 1,
+      subject: 'a',
+      headers: [],
+      payload: '',
+      error: null,
+      others: 1,
+      otherHeaders: [second],
+    },
+    'ok',
+  );
+
+test('an error in the second of two expected answers fails the request', () => {
+  const failed = twoAnswers([['Nats-Service-Error-Code', '500']]).filter(({ isMet }) => !isMet);
+
+  expect(failed.map(describeCheck)).toEqual(['A later answer is an error: it has the code 500']);
+});
+
+test('the body of a second answer counts as not checked', () => {
+  expect(twoAnswers([]).map(({ result }) => result)).toEqual(['ruled-out', 'ruled-out', 'not-checked', 'ruled-out']);
+});
