@@ -1,6 +1,6 @@
 import { consumerName, type PlannedConsumer, type PlannedStream } from '../document.ts';
 import { Found } from './found.ts';
-import type { Fields, ImportFormat } from './imported-design.ts';
+import { fields, type Fields, type ImportFormat } from './imported-design.ts';
 import { otherOptions, settingsIn, topicsIn } from './kafka-command.ts';
 import { assetOf, filesIn } from './nats-asset.ts';
 import { natsChangeIn, natsCommandIn } from './nats-command.ts';
@@ -269,6 +269,9 @@ function withKnownValues(
 function scriptsIn(source: ImportSource): Command[] {
   const lines = source.text.split('\n');
   const commands: Command[] = [];
+  // Docker Compose hands `$$` to the shell as `$`.
+  const isCompose = source.documents.some((document) => 'services' in fields(document));
+  const asRun = (script: string): string => (isCompose ? script.replaceAll('$$', '$') : script);
   const walk = (value: unknown): void => {
     if (value === null || typeof value !== 'object') return;
     const words = Array.isArray(value) && value.every((item) => typeof item === 'string') ? value : [];
@@ -280,7 +283,7 @@ function scriptsIn(source: ImportSource): Command[] {
         else if (key !== 'image' && TOOLS.test(inner)) {
           const at = source.lineOf(value, Array.isArray(value) ? Number(key) : key) ?? 1;
           const isBlock = /[|>][-+\d]*\s*$/.test(lines[at - 1] ?? '');
-          for (const command of commandsIn(inner))
+          for (const command of commandsIn(asRun(inner)))
             commands.push({ ...command, line: at + command.line - (isBlock ? 0 : 1) });
         }
       }

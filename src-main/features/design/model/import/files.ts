@@ -15,6 +15,9 @@ import { importDesign, isDesignText, type ImportResult } from './index.ts';
 import { binaryKind, tooLarge } from './other-kinds.ts';
 import { assumed, type Remark } from './remark.ts';
 
+/** Matches a Terraform override file. Its resources change those of the same address in the other files. */
+const OVERRIDE = /(?:^|[/_])override\.tf(?:\.json)?$/;
+
 const SKIPPED = {
   hidden: 'Jetlab reads no hidden files and folders. Import it by itself.',
   link: 'Jetlab follows no links in a folder. Import it by itself.',
@@ -120,6 +123,10 @@ async function importFolder(
       leftOut(path, 'Jetlab does not read the values of variables, so the design can have other ones.');
       continue;
     }
+    if (OVERRIDE.test(path)) {
+      leftOut(path, 'Jetlab does not apply overrides, so the design has the values of the other files.');
+      continue;
+    }
     let read: ImportResult;
     try {
       read = await readGroup(group, archives, included, Text, columns);
@@ -203,7 +210,7 @@ function groupsOf(
   const sorted = files.toSorted((a, b) => (a.path < b.path ? -1 : 1));
   const groups = Map.groupBy(sorted, ({ path }) => {
     if (archives.has(path)) return beside(path, 'backup.json');
-    return path.endsWith('.tf') ? beside(path, '*.tf') : path;
+    return path.endsWith('.tf') && !OVERRIDE.test(path) ? beside(path, '*.tf') : path;
   });
   return [...groups].map(([path, group]) => ({ path, group }));
 }

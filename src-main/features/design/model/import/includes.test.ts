@@ -36,3 +36,13 @@ test('reads a configuration of nats-server with the files that it includes', asy
     expect.stringContaining('conf/accounts.conf uses $ORDERS from the file that includes it.'),
   ]);
 });
+
+test('names a Terraform override file, and invents no stream for it', async () => {
+  const stream = (lines: string) => `resource "jetstream_stream" "a" {\n${lines}\n}\n`;
+  const files = given({ 'main.tf': stream('name = "ORDERS"'), 'override.tf': stream('replicas = 3') });
+
+  const { imported } = await importFiles(files, 'shop', null, TextDecoder);
+
+  expect(imported?.design.streams).toMatchObject([{ name: 'ORDERS' }]);
+  expect(imported?.lines).toContainEqual(expect.objectContaining({ part: 'override.tf', is: 'left out' }));
+});

@@ -80,3 +80,12 @@ test.each([
 ])('the account of %j names %j', (script, named) => {
   expect(gapsOf(script)).toContain(named);
 });
+
+test('in a Compose file, $$ is the $ of the shell', () => {
+  const script = 'for s in A B; do nats stream add $$s --max-age $${AGE:-1h}; done';
+
+  expect(streamsOf(`services:\n  init:\n    command: [sh, -c, '${script}']\n`)).toMatchObject([
+    { name: 'A', max_age: 3600e9 },
+    { name: 'B', max_age: 3600e9 },
+  ]);
+});

@@ -1,5 +1,6 @@
 import type { z } from 'zod';
 import { PlannedMapping, PlannedRole } from '#domain/access/roles.ts';
+import { parseBytes } from '#domain/text/bytes.ts';
 import { parseDuration } from '#domain/text/duration.ts';
 import {
   Design,
@@ -60,6 +61,9 @@ const NEEDED: Record<DesignList, readonly string[]> = {
  * of them is therefore only a warning, and blocks nothing.
  */
 const LATER_FIELDS: ReadonlySet<string> = new Set(['services', 'map', 'environments']);
+
+/** Fields in bytes, which a file may write as `60MB`. */
+const BYTES_FIELDS = ['max_bytes', 'max_msg_size'];
 
 /** Fields in nanoseconds, which a file may write as `7d`. */
 export const NANOS_FIELDS: ReadonlySet<string> = new Set([
@@ -139,7 +143,7 @@ function readItem(list: DesignList, raw: unknown, path: (string | number)[], iss
     issues.push({ path, kind: 'value', text: `An entry of ${list} must be a map with ${NEEDED[list].join(' and ')}` });
     return null;
   }
-  const item = list === 'streams' || list === 'consumers' ? withNanos(raw as Fields) : (raw as Fields);
+  const item = list === 'streams' || list === 'consumers' ? withoutUnits(raw as Fields) : (raw as Fields);
   const schema = ITEMS[list];
   const read = schema.safeParse(item);
   if (read.success) {
@@ -204,21 +208,22 @@ function isPlainField(key: string, value: unknown): boolean {
 }
 
 /**
- * Converts duration texts such as `7d` to nanoseconds. Leaves an invalid duration unchanged, so that it can be reported
- * as a problem.
+ * Converts durations such as `7d` to nanoseconds, and sizes such as `60MB` to bytes. Leaves an invalid text unchanged,
+ * so that it can be reported as a problem.
  */
-function withNanos(item: Fields): Fields {
+function withoutUnits(item: Fields): Fields {
   const next: Fields = { ...item };
   for (const key of NANOS_FIELDS) {
     if (!Object.hasOwn(item, key)) continue;
     const value = item[key];
     next[key] = Array.isArray(value) ? value.map(nanosOf) : nanosOf(value);
   }
+  for (const key of BYTES_FIELDS) if (Object.hasOwn(item, key)) next[key] = parsedOr(parseBytes, item[key]);
   const { consumer_limits: limits, environments } = item;
-  if (isMap(limits)) next['consumer_limits'] = withNanos(limits);
+  if (isMap(limits)) next['consumer_limits'] = withoutUnits(limits);
   if (isMap(environments)) {
     next['environments'] = Object.fromEntries(
-      Object.entries(environments).map(([name, own]) => [name, isMap(own) ? withNanos(own) : own]),
+      Object.entries(environments).map(([name, own]) => [name, isMap(own) ? withoutUnits(own) : own]),
     );
   }
   return next;
@@ -228,10 +233,12 @@ function isMap(value: unknown): value is Fields {
   return value !== null && typeof value === 'object' && !Array.isArray(value);
 }
 
-function nanosOf(value: unknown): unknown {
+const nanosOf = (value: unknown): unknown => parsedOr(parseDuration, value);
+
+function parsedOr(parse: (text: string) => number, value: unknown): unknown {
   if (typeof value !== 'string') return value;
   try {
-    return parseDuration(value);
+    return parse(value);
   } catch {
     return value;
   }

@@ -144,6 +144,12 @@ streams:
 });
 
 describe('files written by hand', () => {
+  test('reads a size with a unit', () => {
+    const text = 'version: 1\nname: shop\nstreams: [{ name: A, max_bytes: 60MB, max_msg_size: 1 KiB }]\n';
+
+    expect(parseDesign(text).design?.streams).toMatchObject([{ max_bytes: 60_000_000, max_msg_size: 1_024 }]);
+  });
+
   test('keeps the comments of a file', () => {
     const text = `# The shop
 version: 1
