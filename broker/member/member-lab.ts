@@ -14,7 +14,7 @@ export interface MemberLab {
   /** Called before a node joins. Throw to keep the node from joining. */
   prepare?(node: NodeName, replacing: NodeName | undefined): Promise<void>;
   /** Returns the last known streams of the lab's account. They show which memory streams an unresponsive node held. */
-  lastSeen?(): readonly { name: string; replicas: readonly NodeName[] }[];
+  lastSeen?(): readonly { name: string; replicas: readonly NodeName[]; tags?: string[] | undefined }[];
   /** The last known Raft groups of the lab's account. They show which consumers exist only on a node that is down. */
   lastGroups?(): readonly RaftGroup[];
 }

@@ -90,7 +90,13 @@ async function groupsOnlyOn(
     ({ isDurable, members }) => isDurable && members.length === 1 && members[0]?.node === node,
   );
   const stored: Asset[] = [
-    ...seen.map(({ name, replicas }) => ({ account: null, stream: name, consumer: null, replicas: replicas.length })),
+    ...seen.map(({ name, replicas, tags = [] }) => ({
+      account: null,
+      stream: name,
+      consumer: null,
+      replicas: replicas.length,
+      tags,
+    })),
     ...consumers.map(({ stream, consumer }) => ({ account: null, stream: stream ?? '', consumer, replicas: 1 })),
     ...onDisk,
   ];

@@ -237,6 +237,7 @@ class Planner {
       const reason = `nats-server ${version} cannot be told which node should lead; 2.11 can`;
       throw this.#impossible(reason, 'Use `jetlab stepdown GROUP`, which lets the servers choose.');
     }
+    this.#requireMetaMajority();
     const groups = planBalance(survey);
     return {
       groups,
@@ -318,12 +319,17 @@ class Planner {
       const reason = shape === 1 ? 'a single server is no cluster' : 'the lab has several sites';
       throw this.#impossible(reason, 'Members can change in a lab of one cluster: `jetlab resize 3`.');
     }
+    this.#requireMetaMajority();
+    return lab;
+  }
+
+  #requireMetaMajority(): void {
+    if (this.#connected.length > 0) return;
     const { length: size } = this.#nodes;
-    if (this.#connected.length > 0) return lab;
     const reason = `the meta group has no majority; it needs ${quorumOf(size)} of ${size} nodes that reach each other`;
     throw this.#impossible(
       reason,
-      'Start a node that is down, or clear the faults. Only a majority can change members.',
+      'Start a node that is down, or clear the faults. Only a majority can change members or leaders.',
     );
   }
 

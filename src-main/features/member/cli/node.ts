@@ -2,6 +2,7 @@ import type { Command } from 'commander';
 import { explainArguments } from '#cli/arguments.ts';
 import type { Cli } from '#cli/cli.ts';
 import { askYes } from '#cli/confirm-loss.ts';
+import { EXIT } from '#cli/exit-codes.ts';
 import { valueOf, withLab, type Lab } from '#cli/lab.ts';
 import { commandError } from '#domain/command-errors.ts';
 import { JetlabError, type ErrorData } from '#domain/errors.ts';
@@ -78,6 +79,12 @@ async function changeMembers(lab: Lab, cli: Cli, change: MemberChange, options: 
   const ended = await lab.host.call('member.change', { change, ...agreed }).finally(stop);
   remark(progress(ended));
   out.answer(ended, (style) => formatOperation(ended, style));
+  if (hasProblem(ended)) process.exitCode = EXIT.fail;
+}
+
+/** Whether a finished change has left a group without a leader, or acked messages are missing. */
+function hasProblem({ result, load }: MemberOperation): boolean {
+  return Boolean(load?.missing) || (result?.groups ?? []).some(({ leader }) => leader === null);
 }
 
 /**

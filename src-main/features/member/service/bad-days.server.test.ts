@@ -68,7 +68,12 @@ test('without a quorum nothing changes, and no removal may take the quorum away'
 
   expect(living.refusal?.message).toContain('only 1 of the remaining 2 nodes would run');
   expect(dead.refusal?.help).toContain('jetlab node replace n3');
-  for (const change of [{ kind: 'add' }, { kind: 'replace', node: 'n3' }, { kind: 'remove', node: 'n3' }] as const) {
+  for (const change of [
+    { kind: 'add' },
+    { kind: 'balance' },
+    { kind: 'replace', node: 'n3' },
+    { kind: 'remove', node: 'n3' },
+  ] as const) {
     await expect(on.change(change, 'n3')).rejects.toThrow('the meta group has no majority');
   }
   expect(on.names()).toEqual(['n1', 'n2', 'n3']);

@@ -3,37 +3,39 @@ import { expect, test } from 'vitest';
 import { until } from '#broker/testing/index.ts';
 import { onLab, pinnedTo, quickLab } from './testing/member-lab.ts';
 
-test.for(['running', 'killed'])(
-  'a stream that is stranded by removing a %s node is listed and diagnosed',
-  async (state) => {
-    await using lab = await quickLab();
-    const on = onLab(lab);
-    await on.addStream('ONE', pinnedTo('n3'));
-    if (state === 'killed') await lab.call('node.kill', { node: 'n3' });
-    await on.leaderOf('meta');
+test.for([
+  ['file', 'running'],
+  ['file', 'killed'],
+  ['memory', 'killed'],
+] as const)('a %s stream that is stranded by removing a %s node is listed and diagnosed', async ([storage, state]) => {
+  await using lab = await quickLab();
+  const on = onLab(lab);
+  await on.addStream('ONE', { ...pinnedTo('n3'), storage });
+  await lab.call('lab.lookAgain', null);
+  if (state === 'killed') await lab.call('node.kill', { node: 'n3' });
+  await on.leaderOf('meta');
 
-    const { plan } = await on.change({ kind: 'remove', node: 'n3' }, 'n3');
-    const streams = lab.topic('stream.list', null);
-    const listed = await until('ONE is listed without figures', () => streams.value.find(({ untold }) => untold));
-    const answers = await Promise.all([
-      lab.call('health.audit', null),
-      lab.call('doctor.thing', { kind: 'stream', stream: 'ONE' }),
-      lab.call('doctor.consumer', { stream: 'ONE', consumer: 'c' }),
-      lab.call('doctor.publish', { subject: 'ONE', size: null, headers: [] }),
-    ]);
-    const lost = await lab.call('stream.remove', { name: 'ONE', confirm: 'ONE' });
-    await until('the list is empty', () => streams.value.length === 0);
-    await on.addStream('ONE', pinnedTo('n1'), 1);
+  const { plan } = await on.change({ kind: 'remove', node: 'n3' }, 'n3');
+  const streams = lab.topic('stream.list', null);
+  const listed = await until('ONE is listed without figures', () => streams.value.find(({ untold }) => untold));
+  const answers = await Promise.all([
+    lab.call('health.audit', null),
+    lab.call('doctor.thing', { kind: 'stream', stream: 'ONE' }),
+    lab.call('doctor.consumer', { stream: 'ONE', consumer: 'c' }),
+    lab.call('doctor.publish', { subject: 'ONE', size: null, headers: [] }),
+  ]);
+  const lost = await lab.call('stream.remove', { name: 'ONE', confirm: 'ONE' });
+  await until('the list is empty', () => streams.value.length === 0);
+  await on.addStream('ONE', pinnedTo('n1'), 1);
 
-    const wayOut = 'jetlab stream rm ONE --confirm ONE';
-    expect(plan.notes.join(' ')).toContain(wayOut);
-    expect(plan.notes.join(' ')).not.toContain('evacuate');
-    expect(lost).toMatchObject({ messages: null, bytes: null });
-    expect(listed).toMatchObject({ name: 'ONE', leader: null, replicas: [] });
-    for (const { findings } of answers) expect(findings[0]?.ways.map(({ command }) => command)).toEqual([wayOut]);
-    expect(await on.messagesOf('ONE')).toBe(1);
-  },
-);
+  const wayOut = 'jetlab stream rm ONE --confirm ONE';
+  expect(plan.notes.join(' ')).toContain(wayOut);
+  expect(plan.notes.join(' ')).not.toContain('evacuate');
+  expect(lost).toMatchObject({ messages: null, bytes: null });
+  expect(listed).toMatchObject({ name: 'ONE', leader: null, replicas: [] });
+  for (const { findings } of answers) expect(findings[0]?.ways.map(({ command }) => command)).toEqual([wayOut]);
+  expect(await on.messagesOf('ONE')).toBe(1);
+});
 
 test('the only copy on a dead node is named and asked for, also when the meta leader has never met the node', async () => {
   await using lab = await quickLab();

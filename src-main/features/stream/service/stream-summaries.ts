@@ -53,6 +53,7 @@ function summaryOf(
   replication: Pick<StreamSummary, 'leader' | 'replicas' | 'stale'>,
 ): StreamSummary {
   const { config, state } = detail;
+  const { tags } = (config?.['placement'] ?? {}) as { tags?: string[] };
   return {
     name: detail.name,
     subjects: config?.subjects ?? [],
@@ -67,6 +68,7 @@ function summaryOf(
     last_seq: state.last_seq,
     consumers: state.consumer_count,
     created: detail.created,
+    ...(tags && { tags }),
     ...replication,
   };
 }
