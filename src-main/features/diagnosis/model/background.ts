@@ -17,10 +17,11 @@ const RecentChange = z.object({
    * `removal`: messages were purged or deleted.
    * `deletion`: the consumer was deleted.
    * `unacked`: the stream deleted a delivered message before its ack.
+   * `terminated`: a client ended the delivery of a message with `term`.
    * `restart`: a node that has the consumer's state in memory was started.
-   * `memory-lost`: all replicas of a memory stream were started at once, as its only one or with the lab.
+   * `memory-lost`: a replica of a memory stream was started while no other one ran.
    */
-  kind: z.enum(['wipe', 'removal', 'reset', 'deletion', 'unacked', 'restart', 'memory-lost', 'other']),
+  kind: z.enum(['wipe', 'removal', 'reset', 'deletion', 'unacked', 'terminated', 'restart', 'memory-lost', 'other']),
   /** For a reset among the changes of a stream: the consumer that was reset. */
   consumer: z.string().optional(),
   /** Set if the change is a start of the whole lab. */
@@ -112,7 +113,13 @@ function describeNewest({ count, withId, copies }: NewestMessages): string {
 export function backgroundGaps({ changes, consumers, subscribers }: Background): Verdict['checks'] {
   const gap = (code: string, text: string, because: string) => [{ code, ...notChecked(text, because) }];
   return [
-    ...(changes ? [] : gap('background.changes', 'What changed lately', 'Jetlab has no history of these servers')),
+    ...(changes
+      ? []
+      : gap(
+          'background.changes',
+          'What changed lately',
+          'Jetlab has no history of these servers, or could not read it',
+        )),
     ...(consumers ? [] : gap('background.consumers', 'The consumers of the stream', 'the servers did not list them')),
     ...(subscribers ? [] : gap('background.subscribers', 'Clients', 'this login cannot see the connections')),
   ];

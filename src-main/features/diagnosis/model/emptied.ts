@@ -46,7 +46,7 @@ export const memoryLost: Rule<StreamContext> = {
   isFor: ({ flow }) => flow?.config.storage === 'memory' && flow.second.last_seq > 0,
   judge(context) {
     if (!context.background?.changes)
-      return notChecked('Whether a restart has emptied the stream', 'it is in memory, and Jetlab has no history');
+      return notChecked('Whether a restart has emptied the stream', 'it is in memory, and its history is unknown');
     const restart = lastEmptying(context, ['memory-lost']);
     if (restart === undefined) return null;
     return {

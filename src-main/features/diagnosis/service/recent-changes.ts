@@ -42,8 +42,29 @@ const KINDS: Readonly<Record<string, RecentChange['kind']>> = {
   'stream.restore': 'other',
   'stream-deleted': 'other',
   'consumer-deleted': 'deletion',
-  'message-terminated': 'other',
+  'message-terminated': 'terminated',
 };
+
+/** The events after which a node has no process, and so nothing in memory. */
+const ENDS_PROCESS = /^(?:fault\.)?node\.(?:kill|stop|restart|wipe|crashed|stopped)$/;
+
+/** Whether all `nodes` apart from `starting` had no process at the time `at`. */
+function areAllDown(
+  nodes: readonly (string | null)[],
+  starting: string | null,
+  at: number,
+  events: readonly TimelineEvent[],
+): boolean {
+  const earlier = events.filter((event) => event.at <= at && event.severity !== 'late').toSorted((a, b) => a.at - b.at);
+  const isDown = (node: string | null): boolean => {
+    const last = earlier.findLast(
+      ({ kind, node: own }) =>
+        kindInfo(kind).startsLab || (own === node && (kind === 'node.ready' || ENDS_PROCESS.test(kind))),
+    );
+    return ENDS_PROCESS.test(last?.kind ?? '');
+  };
+  return nodes.every((node) => node === starting || isDown(node));
+}
 
 /** The changes of the last day that concern a stream or its consumer, newest first; `null` without a history. */
 export async function recentChanges(
@@ -65,7 +86,8 @@ export async function recentChanges(
       return isSinceCreation && severity !== 'late' && nodes.includes(node) ? 'wipe' : undefined;
     if (kind === 'node.ready' || kindInfo(kind).startsLab) {
       const startedAt = kind === 'node.ready' ? at - Number(facts['tookMs'] ?? Infinity) : at;
-      const isWholeStream = kind !== 'node.ready' || (nodes.length === 1 && nodes[0] === node);
+      const isWholeStream =
+        kind !== 'node.ready' || (nodes.includes(node) && areAllDown(nodes, node, startedAt, events));
       const isEmptied = detail?.config.storage === 'memory' && isWholeStream && startedAt > Date.parse(detail.created);
       if (isEmptied && severity !== 'late') return 'memory-lost';
       const isOwnNode = kind !== 'node.ready' || node === inMemory?.node;

@@ -62,7 +62,10 @@ export async function retentionCase(
 
 async function readerOf(target: Sources['target'], consumer: ConsumerDetail, seq: number): Promise<Reader> {
   const { stream, name, config, figures } = consumer;
-  const gone = givenUp(config, figures, target.watch.givenUp.of(consumerGroupId(stream, name)));
+  const advisories = target.watch.givenUp.of(consumerGroupId(stream, name));
+  const counted = givenUp(config, figures, advisories);
+  // The counters can forget a message that was given up once later ones are acked, while its advisory was seen.
+  const gone = counted.most === 0 && advisories > 0 ? { ...counted, most: null } : counted;
   const isOpen = figures.delivered.stream_seq >= seq && (figures.num_ack_pending > 0 || gone.most !== 0);
   const record = isOpen ? await readRecord(target, consumer) : null;
   return {

@@ -34,3 +34,26 @@ test('a memory stream that a restart has emptied says so, also after new message
   expect(await answersOn('ONLY')).not.toContainEqual(expect.objectContaining({ reassures: true }));
   expect(await answersOn('ELSEWHERE')).toEqual([0, 1].map(() => ({ isLost: false, reassures: true })));
 });
+
+test('a replicated memory stream is lost only if all its nodes were down at the same time', async () => {
+  await using lab = await TestCore.ready({ elections: 'quick' });
+  const js = jetstream(await lab.connect(['n1', 'n2', 'n3']), { timeout: 1_000 });
+  const nodes = ['n1', 'n2', 'n3'];
+  // With room for one message, the stream has none from before the restarts, whether it was emptied or not.
+  await lab.call('stream.create', { name: 'MEM', subjects: ['MEM'], storage: 'memory', num_replicas: 3, max_msgs: 1 });
+  const isLost = async () => {
+    await lab.waitForLab('all nodes are ready', (now) => now.nodes.every(({ state }) => state.at === 'ready'));
+    await until('MEM stores', () => js.publish('MEM', 'new'), { withinMs: 40_000 });
+    const { findings } = await lab.call('doctor.thing', { kind: 'stream', stream: 'MEM', watchMs: 300 });
+    return findings.some(({ code }) => code === 'stream.memory-lost');
+  };
+
+  for (const node of nodes) {
+    await lab.call('node.restart', { node });
+    expect(await isLost()).toBe(false);
+  }
+  for (const node of nodes) await lab.call('node.kill', { node });
+  await Promise.all(nodes.map((node) => lab.call('node.start', { node })));
+
+  await until('the answer names the loss', isLost, { withinMs: 60_000 });
+});

@@ -213,7 +213,7 @@ export const matchesNothing: Rule<ConsumerCase> = {
         ? `None of the ${messages(stored)} in ${context.stream} matches ${named}.${near}`
         : mappedAway.length > 0
           ? `No message can match ${named}, because a mapping of the account sends them elsewhere.`
-          : `No message can match ${named}, because ${context.stream} takes only ${subjects.join(', ')}.${near}`,
+          : `No message can match ${named}, because ${context.stream} stores messages only as ${subjects.join(', ')}.${near}`,
       since: context.created,
       evidence: [
         { label: 'filter_subject', value: named },

@@ -231,6 +231,24 @@ export const deletedUnacked: Rule<ConsumerCase> = {
   },
 };
 
+/** Finds messages that a client has terminated. The counters treat them as acked. */
+export const terminated: Rule<ConsumerCase> = {
+  code: 'consumer.terminated',
+  isAside: true,
+  judge({ background, created, of }) {
+    const last = background?.changes?.find(({ kind, at }) => kind === 'terminated' && at > (created ?? 0));
+    if (last === undefined) return null;
+    return {
+      severity: 'info',
+      cause: 'A client has ended deliveries with term.',
+      since: last.at,
+      evidence: [],
+      effect: `The counters treat these messages as acked, and they do not come again.${of.retention === 'limits' ? '' : ' The stream deletes them as after an ack.'}`,
+      ways: [advice('If they should be tried again, let the client use nak in place of term')],
+    };
+  },
+};
+
 /**
  * Finds another push consumer with the same deliver subject. Its messages also reach the clients of the diagnosed
  * consumer.
