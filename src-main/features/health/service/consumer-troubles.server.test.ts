@@ -1,0 +1,318 @@
+import { type JsMsg, type StreamConfig } from '@nats-io/jetstream';
+import { nanos } from '@nats-io/transport-node';
+import { expect, test } from 'vitest';
+import { until } from '#broker/testing/index.ts';
+import { ackAll, commands, on, row, said, troubleLab, warnings } from './testing/trouble-lab.ts';
+
+/* Reproduces problems with consumers that users have reported, and checks Jetlab's diagnosis of each. */
+const { lab, make, whyStream, whyConsumer } = troubleLab();
+
+test('one message that was delivered again and again is shown, also after its ack', async () => {
+  const consumer = await make('QUICK', {}, { ack_wait: nanos(20) }, 1);
+  const copies: JsMsg[] = [];
+  for await (const message of await consumer.fetch({ max_messages: 12 })) copies.push(message);
+  await copies[0]?.ackAck();
+
+  const verdict = await whyConsumer('QUICK');
+
+  expect(row(verdict, 'Repeated')).toBe('at least 11 of these deliveries, so at most 1 different message');
+  expect(warnings(verdict)).toEqual(['consumer.repeats']);
+  expect(verdict.facts[0]?.value).toContain('ack_wait 20 ms');
+});
+
+test('messages that a limit for each subject removed unread are a loss', async () => {
+  await make('CMDS', { discard: 'new', max_msgs_per_subject: 2 }, {}, 5);
+
+  const [stream, consumer] = await Promise.all([whyStream('CMDS'), whyConsumer('CMDS')]);
+
+  expect(row(stream, 'Gone')).toMatch(/^3, by max_msgs_per_subject 2/);
+  expect(warnings(stream)).toEqual(expect.arrayContaining(['stream.rolls', 'stream.unread']));
+  expect(row(consumer, 'Gone unread')).toMatch(/^at least 3/);
+  expect(warnings(consumer)).toContain('consumer.missed');
+});
+
+test('ack_policy all with two workers is a warning', async () => {
+  const consumer = await make('PAY', {}, { ack_policy: 'all' }, 0);
+  const workers = await Promise.all([1, 2].map(() => consumer.consume({ callback: (message) => message.ack() })));
+  await until('both wait', async () => (await consumer.info()).num_waiting === 2);
+
+  const verdict = await whyConsumer('PAY');
+
+  for (const worker of workers) worker.stop();
+  expect(warnings(verdict)).toEqual(['consumer.acks-all']);
+});
+
+test('a filter outside the stream gets no command that would widen it', async () => {
+  await make('TICKETS', {}, { filter_subject: 'help.TICKETS.closed' }, 1);
+
+  const [first] = (await whyConsumer('TICKETS')).findings;
+
+  expect(first?.code).toBe('consumer.matches-nothing');
+  expect(first?.ways.flatMap(({ command }) => command ?? [])).toEqual([]);
+});
+
+test('an ack_wait in the wrong unit is raised to the default, and repetitions are seen to have ended', async () => {
+  const consumer = await make('HASTY', {}, { ack_wait: nanos(20) }, 1);
+  const copies: JsMsg[] = [];
+  const worker = await consumer.consume({ callback: (message) => void copies.push(message) });
+  await until('it has repeated the message', () => copies.length > 12);
+
+  const during = await whyConsumer('HASTY');
+  await copies[0]?.ackAck();
+  await worker.close();
+  const after = await whyConsumer('HASTY');
+
+  expect(JSON.stringify(commands(during))).toContain('ack_wait=30s');
+  expect(after.findings[0]?.evidence[0]).toEqual({
+    label: expect.stringMatching(/^Repeated in/),
+    value: 'the counters show none',
+  });
+});
+
+test('a worker that takes one job at a time is not accused, and its ack wait counts from the delivery', async () => {
+  const consumer = await make('SERIAL', {}, { max_ack_pending: 1, ack_wait: nanos(600_000) }, 20);
+  for (let i = 0; i < 8; i += 1) {
+    const askedAt = Date.now();
+    const job = await consumer.next();
+    const verdict = await whyConsumer('SERIAL');
+    await job?.ackAck();
+
+    const end = (verdict.next?.gets === 'nothing' && verdict.next.until) || Infinity;
+    expect(warnings(verdict)).toEqual([]);
+    expect(verdict.next?.gets).not.toBe('messages');
+    expect(end).toBeGreaterThan(askedAt + 598_000);
+  }
+});
+
+test('messages that a limit deleted before their ack are not called acked, or terminated by a client', async () => {
+  const consumer = await make('LAST', { max_msgs_per_subject: 1 }, {}, 1);
+  await consumer.next();
+  await lab.js.publish('LAST.a');
+
+  const verdict = await until('the advisory has arrived', async () => {
+    const now = await whyConsumer('LAST');
+    return now.findings.some(({ code }) => code === 'consumer.deleted-unacked') ? now : null;
+  });
+
+  expect(row(verdict, 'Done')).toContain('or deleted');
+  expect(JSON.stringify(verdict.facts)).not.toContain('terminated');
+});
+
+test('two push consumers with one deliver subject are named', async () => {
+  await lab.manager.streams.add({ name: 'EVENTS', subjects: ['events'] });
+  for (const name of ['w', 'two'])
+    await lab.manager.consumers.add('EVENTS', {
+      durable_name: name,
+      ack_policy: 'explicit',
+      deliver_subject: 'target',
+    });
+
+  expect(warnings(await whyConsumer('EVENTS'))).toContain('consumer.shared-deliver-subject');
+});
+
+test('a consumer that the cluster refused is not diagnosed as if it ran', async () => {
+  await make('WORK', { retention: 'workqueue' }, {}, 1);
+  const second = { durable_name: 'second', ack_policy: 'explicit', filter_subject: 'WORK.a' } as const;
+  await expect(lab.manager.consumers.add('WORK', second)).rejects.toThrow('not unique');
+
+  const [consumer, stream] = await Promise.all([whyConsumer('WORK', 'second'), whyStream('WORK')]);
+
+  await lab.manager.consumers.delete('WORK', 'second').catch(() => undefined);
+  // Accept both findings, because whether the cluster keeps the refused consumer depends on which node leads it.
+  expect(warnings(consumer)).toEqual([expect.stringMatching(/^consumer\.(not-running|gone)$/)]);
+  expect(row(stream, 'Consumer second') ?? 'does not answer').toBe('does not answer');
+  expect(row(stream, 'Stored')).toMatch(/^1,/);
+});
+
+test('a message that is given up again after a reset counts once', async () => {
+  const consumer = await make('RESET', { retention: 'workqueue' }, { max_deliver: 1, ack_wait: nanos(50) }, 3);
+  const advisories = lab.connection.subscribe('$JS.EVENT.ADVISORY.CONSUMER.MAX_DELIVERIES.RESET.w');
+  const worker = await consumer.consume({ callback: () => undefined });
+  await until('three are given up', () => advisories.getReceived() === 3);
+  await lab.connection.request('$JS.API.CONSUMER.RESET.RESET.w', JSON.stringify({ seq: 1 }));
+  await until('they are given up again', () => advisories.getReceived() === 6);
+
+  const verdict = await whyConsumer('RESET');
+
+  worker.stop();
+  expect(row(verdict, 'Done')).toContain('at least 3 messages given up');
+});
+
+test.for([
+  ['COUNTED', { max_msgs: 4 }],
+  ['SIZED', { max_bytes: 180 }],
+] as const)('the consumer of the full stream %s says that publishers are refused', async ([name, limit]) => {
+  const consumer = await make(name, { discard: 'new', ...limit }, {}, 3);
+  expect(warnings(await whyConsumer(name))).not.toContain('stream.full');
+  await lab.js.publish(`${name}.a`, 'x');
+  await expect(lab.js.publish(`${name}.a`, 'x')).rejects.toThrow('maximum');
+  await ackAll(consumer, 4);
+
+  expect(warnings(await whyConsumer(name))).toEqual(['stream.full']);
+  expect(warnings(await whyStream(name))).toEqual([expect.stringMatching(/^(stream.full|JETSTREAM_003)$/)]);
+});
+
+test('a changed filter is not taken for repetitions', async () => {
+  const consumer = await make('MOVED', {}, { filter_subject: 'MOVED.a' }, 10);
+  await ackAll(consumer, 10);
+  await lab.manager.consumers.update('MOVED', 'w', { filter_subject: 'MOVED.b' });
+  await lab.js.publish('MOVED.b');
+  await ackAll(consumer, 1);
+
+  const verdict = await whyConsumer('MOVED');
+
+  expect(row(verdict, 'Repeated')).toContain('unless its filter was changed');
+  expect(warnings(verdict)).toEqual([]);
+});
+
+test('repetitions are not ruled out after a reset, or after the restart of a consumer in memory', async () => {
+  const reset = await make('AGAIN', {}, {}, 5);
+  const forgetful = await make('FORGETS', { placement: on('n3') }, { mem_storage: true }, 5);
+  await Promise.all([ackAll(reset, 5), ackAll(forgetful, 5)]);
+  expect(row(await whyConsumer('FORGETS'), 'Repeated')).toMatch(/^0 /);
+  await lab.core.call('consumer.reset', { stream: 'AGAIN', name: 'w', to: { at: 'first' } });
+  await lab.core.call('node.kill', { node: 'n3' });
+  await lab.core.call('node.start', { node: 'n3' });
+  await until('it has forgotten its acks', async () => (await forgetful.info()).num_pending === 5);
+  await Promise.all([ackAll(reset, 5), ackAll(forgetful, 5)]);
+
+  for (const stream of ['AGAIN', 'FORGETS']) {
+    const verdict = await until('the timeline has the event', async () => {
+      const now = await whyConsumer(stream);
+      return now.findings.some(({ code }) => code === 'consumer.started-over') ? now : null;
+    });
+    expect(row(verdict, 'Repeated')).toMatch(/^unknown/);
+    expect(verdict.excluded.join()).not.toContain('twice');
+  }
+});
+
+test('messages that a mirror has filtered out are no loss of its consumer', async () => {
+  await make('WHOLE', {}, {}, 0);
+  const consumer = await make('PART', { subjects: [], mirror: { name: 'WHOLE', filter_subject: 'WHOLE.a' } }, {}, 0);
+  for (const subject of ['b', 'a', 'b', 'a']) await lab.js.publish(`WHOLE.${subject}`);
+  await ackAll(consumer, 2);
+
+  const verdicts = await Promise.all([whyConsumer('PART'), whyStream('PART')]);
+
+  expect(JSON.stringify(verdicts)).not.toContain('went without a delivery');
+  expect(row(verdicts[0], 'Gone unread')).toMatch(/^unknown/);
+});
+
+test('a consumer gets no warning for what max_msgs removed before it was created', async () => {
+  await make('ROLLED', { max_msgs: 2 }, {}, 5);
+  expect(warnings(await whyConsumer('ROLLED'))).toContain('consumer.missed');
+  await lab.manager.consumers.delete('ROLLED', 'w');
+  await lab.manager.consumers.add('ROLLED', { durable_name: 'late', ack_policy: 'explicit' });
+  await ackAll(await lab.js.consumers.get('ROLLED', 'late'), 2);
+  await lab.js.publish('ROLLED.a');
+  await ackAll(await lab.js.consumers.get('ROLLED', 'late'), 1);
+
+  const verdicts = await Promise.all([whyConsumer('ROLLED', 'late'), whyStream('ROLLED')]);
+
+  expect(verdicts.flatMap(warnings)).toEqual([]);
+});
+
+test.each([
+  { name: 'REDONE', by: 'Jetlab', limits: { max_bytes: 1_000_000 } },
+  { name: 'REDONE_UNSEEN', by: 'another client', limits: {} },
+])('work that was acked before a reset by $by is no warning', async ({ name, by, limits }) => {
+  const consumer = await make(name, { retention: 'workqueue', ...limits }, {}, 3);
+  for await (const message of await consumer.fetch({ max_messages: 3 })) if (message.seq > 1) await message.ackAck();
+  if (by === 'Jetlab') await lab.core.call('consumer.reset', { stream: name, name: 'w', to: { at: 'first' } });
+  else await lab.connection.request(`$JS.API.CONSUMER.RESET.${name}.w`, JSON.stringify({ seq: 1 }));
+  await ackAll(consumer, 1);
+  await until('the queue is empty', async () => (await lab.manager.streams.info(name)).state.messages === 0);
+
+  const [stream, own] = await Promise.all([whyStream(name), whyConsumer(name)]);
+
+  expect([stream, own].flatMap(warnings)).toEqual([]);
+  expect(stream.facts.some(({ value }) => value.includes('was reset'))).toBe(by === 'Jetlab');
+});
+
+test('messages that a source has left out are counted, or named as not checked', async () => {
+  await make('HOLED', {}, {}, 5);
+  await Promise.all([2, 3].map((seq) => lab.manager.streams.deleteMessage('HOLED', seq)));
+  await make('GATHERED', { subjects: [], sources: [{ name: 'HOLED' }] }, {}, 0);
+  await make('SIFTED', { subjects: [], sources: [{ name: 'HOLED', filter_subject: 'HOLED.a' }] }, {}, 0);
+  for (const name of ['GATHERED', 'SIFTED']) await ackAll(await lab.js.consumers.get(name, 'w'), 3);
+
+  const verdicts = await Promise.all([whyStream('GATHERED'), whyStream('SIFTED'), whyConsumer('GATHERED')]);
+
+  expect(verdicts.map(({ checks }) => checks.find(({ code }) => code === 'stream.source-gaps'))).toMatchObject([
+    { result: 'found', text: 'GATHERED is past at least 2 sequences of HOLED for which it has stored no message.' },
+    { result: 'not-checked' },
+    { result: 'not-checked' },
+  ]);
+  expect(JSON.stringify(verdicts[0].findings)).not.toContain('No cause found');
+});
+
+test('no limit is raised that the stream or its seal keeps in force', async () => {
+  const consumer = await make('CAPPED', { consumer_limits: { max_ack_pending: 1 } }, {}, 3);
+  await consumer.next();
+  await ackAll(await make('SEALED', { max_msgs: 2 }, {}, 2), 2);
+  await lab.manager.streams.update('SEALED', { sealed: true } as Partial<StreamConfig>);
+
+  const verdicts = await Promise.all([whyConsumer('CAPPED'), whyConsumer('SEALED'), whyStream('SEALED')]);
+
+  expect(verdicts[0].findings[0]?.ways.map(({ text }) => text).join()).toContain('consumer_limits');
+  expect(verdicts.flatMap(commands).filter((command) => JSON.stringify(command).includes('edit'))).toEqual([]);
+});
+
+test('messages that a wider filter has skipped are counted', async () => {
+  const consumer = await make('WIDER', {}, { filter_subject: 'WIDER.b' }, 3);
+  await lab.js.publish('WIDER.b');
+  await ackAll(consumer, 1);
+  expect(said(await whyConsumer('WIDER'))).toContain('No cause found');
+
+  await lab.manager.consumers.update('WIDER', 'w', { filter_subject: 'WIDER.*' });
+
+  expect(said(await whyConsumer('WIDER'))).toContain('past at least 3 stored messages');
+});
+
+test.each([
+  ['limits', 3, 'past at least 2 stored messages'],
+  ['workqueue', 1, 'unless the consumer was reset'],
+] as const)('a reset by another client is named as a reason, with retention %s', async (retention, seq, text) => {
+  const name = `RESET_${retention}`;
+  await ackAll(await make(name, { retention }, {}, 4), 3);
+
+  await lab.connection.request(`$JS.API.CONSUMER.RESET.${name}.w`, JSON.stringify({ seq }), { timeout: 20_000 });
+
+  const verdict = await whyConsumer(name);
+  expect(said(verdict)).toContain(text);
+  expect(row(verdict, 'Delivered')).toBe('nothing since its counters began');
+});
+
+test('following the advice to create a consumer of an interest stream again keeps the messages', async () => {
+  await make('WANTED', { retention: 'interest' }, { deliver_policy: 'by_start_sequence', opt_start_seq: 100 }, 3);
+
+  const ways = (await whyConsumer('WANTED')).findings.flatMap((finding) => finding.ways.map(({ text }) => text));
+  await lab.manager.consumers.add('WANTED', { durable_name: 'new', ack_policy: 'explicit' });
+  await lab.manager.consumers.delete('WANTED', 'w');
+
+  expect(ways).toContainEqual(expect.stringContaining('Create the new one first'));
+  expect((await lab.manager.streams.info('WANTED')).state.messages).toBe(3);
+});
+
+test('no filter is proposed that another consumer of the work queue has', async () => {
+  await make('SLIP', { retention: 'workqueue' }, { filter_subject: 'SLIP.order' }, 0);
+  await lab.manager.consumers.add('SLIP', { durable_name: 'o', ack_policy: 'explicit', filter_subject: 'SLIP.orders' });
+  await lab.js.publish('SLIP.orders', 'x');
+
+  const verdict = await whyConsumer('SLIP');
+
+  expect(commands(verdict).join()).not.toContain('filter_subject');
+  expect(JSON.stringify(verdict.findings)).toContain('a work queue allows only one');
+});
+
+test('messages that a client has terminated are a possible cause', async () => {
+  const consumer = await make('TERM', {}, {}, 1);
+  (await consumer.next())?.term();
+
+  const verdict = await until('the advisory has arrived', async () => {
+    const now = await whyConsumer('TERM');
+    return now.findings.some(({ code }) => code === 'consumer.terminated') ? now : null;
+  });
+
+  expect(said(verdict)).not.toContain('No cause found');
+});

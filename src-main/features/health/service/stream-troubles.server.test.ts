@@ -1,0 +1,278 @@
+import { jetstream, jetstreamManager, type JsMsg } from '@nats-io/jetstream';
+import { Kvm } from '@nats-io/kv';
+import { Objm } from '@nats-io/obj';
+import { nanos } from '@nats-io/transport-node';
+import { expect, test } from 'vitest';
+import { until } from '#broker/testing/index.ts';
+import { TestCore } from '#core/testing/test-core.ts';
+import { type Verdict } from '#features/diagnosis/model/finding.ts';
+import { ackAll, on, row, said, troubleLab, warnings } from './testing/trouble-lab.ts';
+
+/* Reproduces problems with streams that users have reported, and checks Jetlab's diagnosis of each. */
+const { lab, make, whyStream } = troubleLab();
+
+test('an interest stream names the consumer that gave a message up', async () => {
+  const consumer = await make('KEPT', { retention: 'interest' }, { max_deliver: 2 }, 1);
+  const worker = await consumer.consume({ callback: (message) => message.nak() });
+  await until('it is given up', async () => {
+    const { delivered, num_ack_pending: open } = await consumer.info();
+    return delivered.consumer_seq === 2 && open === 0;
+  });
+  worker.stop();
+
+  expect((await whyStream('KEPT')).findings[0]?.cause).toBe('w gave up 1 message after max_deliver.');
+});
+
+test('a bucket whose source has no transform says that no client finds its keys', async () => {
+  await lab.manager.streams.add({ name: 'KV_origin', subjects: ['$KV.origin.>'] });
+  await lab.manager.streams.add({ name: 'KV_copy', subjects: ['$KV.copy.>'], sources: [{ name: 'KV_origin' }] });
+
+  expect(warnings(await whyStream('copy'))).toContain('bucket.foreign-subjects');
+});
+
+test('a bucket has the keys that its transforms lead to its own subjects, and names the others', async () => {
+  const kvm = new Kvm(lab.js);
+  await (await kvm.create('prices')).put('tea', '3');
+  const from = (dest: string) => ({ name: 'KV_prices', subject_transforms: [{ src: '$KV.prices.>', dest }] });
+  const copies = {
+    renamed: { mirror: from('$KV.renamed.>') },
+    astray: { mirror: from('prices.>') },
+    sourced: { subjects: ['$KV.sourced.>'], sources: [from('prices.>')] },
+  };
+  for (const [name, config] of Object.entries(copies)) {
+    await lab.manager.streams.add({ name: `KV_${name}`, max_msgs_per_subject: 1, ...config });
+    await until('it has copied', async () => (await lab.manager.streams.info(`KV_${name}`)).state.messages === 1);
+  }
+
+  for (const name of Object.keys(copies)) {
+    const isFound = (await (await kvm.open(name)).get('tea')) !== null;
+    const verdict = await whyStream(name);
+
+    expect(isFound).toBe(name === 'renamed');
+    expect(row(verdict, 'Keys')).toBe(`${Number(isFound)} with a value, 0 deleted`);
+    expect(warnings(verdict)).toEqual(isFound ? [] : ['bucket.foreign-subjects']);
+  }
+});
+
+test('the row of a consumer that keeps up is as new as that of its stream', async () => {
+  const worker = await (await make('LIVE', {}, {}, 0)).consume({ callback: (message) => message.ack() });
+  let isOver = false;
+  const publish = async () => {
+    while (!isOver) await lab.js.publish('LIVE.a');
+  };
+  const publishing = publish();
+
+  const verdict = await whyStream('LIVE');
+
+  isOver = true;
+  await publishing.finally(() => worker.stop());
+  const [came = NaN, deliveries = 0, , waiting = 0] = [
+    row(verdict, 'Came in'),
+    ...String(row(verdict, 'Consumer w')).split(', '),
+  ].map((text) => Number.parseInt(String(text).replaceAll(',', '')));
+  expect(deliveries + waiting).toBeGreaterThanOrEqual(came - 1);
+  expect(verdict.facts[0]?.value).toContain('acks remove no message, and no limit is set');
+});
+
+test('a bucket counts the keys that an update has left without a TTL', async () => {
+  const bucket = await new Kvm(lab.js).create('leases', { markerTTL: 60_000, placement: on('n1') });
+  await bucket.create('kept', 'x', '1h');
+  await bucket.update('renewed', 'y', await bucket.create('renewed', 'x', '1h'));
+
+  const { findings } = await whyStream('leases');
+
+  expect(findings.map(({ cause }) => cause).join()).toContain('1 key has none');
+});
+
+test('a stream on *.* is told that it stores inboxes, and is not offered acks that the server refuses', async () => {
+  await using own = await TestCore.ready({ elections: 'quick' });
+  await (
+    await jetstreamManager(await own.connect(['n1']))
+  ).streams.add({ name: 'STAR', subjects: ['*.*'], no_ack: true });
+
+  const verdict = await own.call('doctor.thing', { kind: 'stream', stream: 'STAR', watchMs: 300 });
+
+  expect(warnings(verdict)).toEqual(['stream.no-ack', 'stream.captures-inboxes']);
+  expect(verdict.findings.flatMap(({ ways }) => ways.flatMap(({ command }) => command ?? []))).toEqual([]);
+});
+
+test('an object store counts the markers of deleted objects', async () => {
+  const files = await new Objm(lab.js).create('files', { placement: on('n1') });
+  for (const name of ['a', 'b', 'c', 'd']) await files.putBlob({ name }, new Uint8Array(10));
+  for (const name of ['a', 'b', 'c']) await files.delete(name);
+
+  const verdict = await whyStream('files');
+
+  expect(row(verdict, 'Objects')).toBe('1 with 10 B, 3 deleted');
+  expect(verdict.findings.map(({ code }) => code)).toContain('bucket.object-markers');
+});
+
+test('a stream names the limit of its account, against which each replica counts', async () => {
+  await using limited = await TestCore.ready({ elections: 'quick' });
+  await limited.call('limits.write', { values: { max_storage: 1_000_000 }, origin: { from: 'hand' } });
+  const connection = await limited.connect(['n1']);
+  await (await jetstreamManager(connection)).streams.add({ name: 'BIG', subjects: ['big'], num_replicas: 3 });
+  const isRefused = () =>
+    jetstream(connection)
+      .publish('big', new Uint8Array(50_000))
+      .then(
+        () => false,
+        (error: Error) => error.message.includes('resource limits exceeded'),
+      );
+  await until('the account is full', isRefused);
+
+  // Repeat the diagnosis until the server that answers knows the account's storage usage. Servers exchange that figure
+  // with a delay.
+  const full = await until('the diagnosis sees the usage', async () => {
+    const { findings } = await limited.call('doctor.thing', { kind: 'stream', stream: 'BIG', watchMs: 300 });
+    return findings.find(({ code }) => code === 'stream.account-full');
+  });
+
+  expect(full.evidence[0]?.value).toContain('counts 3 times');
+});
+
+test('a stream that was emptied is no longer near its limit', async () => {
+  await make('ROOMY', { discard: 'new', max_msgs: 5 }, {}, 5);
+  await until('the check finds it', async () => warnings(await whyStream('ROOMY')).includes('JETSTREAM_003'));
+
+  await lab.manager.streams.purge('ROOMY');
+
+  expect(warnings(await whyStream('ROOMY'))).not.toContain('JETSTREAM_003');
+});
+
+test('a busy work queue is not said to keep messages that nobody counts', async () => {
+  const consumer = await make('BUSY', { retention: 'workqueue' }, {}, 0);
+  const worker = await consumer.consume({ callback: (message) => message.ack() });
+  let isOver = false;
+  const publish = async () => {
+    while (!isOver) await lab.js.publish('BUSY.a');
+  };
+  const publishing = publish();
+
+  const verdicts: Verdict[] = [];
+  for (let i = 0; i < 12; i += 1) verdicts.push(await whyStream('BUSY'));
+
+  isOver = true;
+  await publishing.finally(() => worker.stop());
+  expect(JSON.stringify(verdicts)).not.toContain('no consumer counts');
+});
+
+test('an interest stream counts the messages that no filter took', async () => {
+  await ackAll(await make('PICKY', { retention: 'interest' }, { filter_subject: 'PICKY.a' }, 2), 2);
+  await until('the acks have deleted them', async () => (await lab.manager.streams.info('PICKY')).state.messages === 0);
+  expect((await whyStream('PICKY')).findings.map(({ code }) => code)).toEqual(['stream.fine']);
+
+  for (let i = 0; i < 3; i += 1) await lab.js.publish('PICKY.b');
+
+  expect((await whyStream('PICKY')).findings[0]?.cause).toMatch(/^At least 3 messages of PICKY went without/);
+});
+
+test('a stream with room for a small message is not said to refuse each one', async () => {
+  await make('TIGHT', { discard: 'new', max_bytes: 1_000 }, {}, 0);
+  await lab.js.publish('TIGHT.a', 'x'.repeat(700));
+
+  const { outcome, findings } = await lab.core.call('doctor.publish', { subject: 'TIGHT.a', size: null });
+
+  expect(outcome).toMatchObject({ at: 'refused', unless: [expect.stringContaining('smaller')] });
+  expect(findings[0]?.effect).toBe('A publish that adds more than the 263 B that are left is refused (10077).');
+  await lab.js.publish('TIGHT.a', 'small');
+});
+
+test('the audit does not put the repetitions of acked messages on the open one', async () => {
+  const consumer = await make('TWICE', {}, {}, 10);
+  const first: JsMsg[] = [];
+  for await (const message of await consumer.fetch({ max_messages: 10 })) first.push(message);
+  for (const message of first) message.nak();
+  for await (const message of await consumer.fetch({ max_messages: 10 })) if (message.seq < 10) await message.ackAck();
+
+  const finding = await until('the audit finds it', async () =>
+    (await lab.core.call('health.audit', null)).findings.find(
+      ({ code, cause }) => code === 'JETLAB_CONSUMER_DELIVERIES' && cause.includes('TWICE'),
+    ),
+  );
+
+  expect(finding.cause).toBe('At least 10 of the last 11 deliveries of TWICE/w repeated a message.');
+});
+
+test('after a dead node and its wipe, streams say what it took with it', async () => {
+  await lab.manager.streams.add({ name: 'ORDERS', subjects: ['orders'], num_replicas: 3 });
+  const consumer = await until('a consumer is not on n1', async () => {
+    const { name, cluster } = await lab.manager.consumers.add('ORDERS', {
+      ack_policy: 'explicit',
+      num_replicas: 1,
+      inactive_threshold: nanos(600_000),
+    });
+    return cluster?.leader === 'n3' ? name : null;
+  });
+  const images = await new Objm(lab.js).create('images', { placement: on('n3') });
+  await images.putBlob({ name: 'a.png' }, new Uint8Array(2_000));
+
+  await lab.core.call('node.kill', { node: 'n3' });
+  await until('ORDERS stores again', () => jetstream(lab.connection, { timeout: 1_000 }).publish('orders'));
+  const orders = await until('its consumers are listed', async () => {
+    const verdict = await whyStream('ORDERS');
+    return row(verdict, `Consumer ${consumer}`) === undefined ? null : verdict;
+  });
+
+  expect(row(orders, `Consumer ${consumer}`)).toBe('does not answer');
+  expect(warnings(orders)).toContain('stream.consumer-silent');
+  expect(orders.findings.map(({ cause }) => cause).join()).toContain('n3');
+  expect(warnings(orders)).not.toContain('stream.no-leader');
+
+  await lab.core.call('node.wipe', { node: 'n3', confirm: 'n3' });
+  await lab.core.call('node.start', { node: 'n3' });
+  await until('the bucket answers again', () => lab.manager.streams.info('OBJ_images'));
+
+  expect(warnings(await whyStream('images'))).toContain('stream.wiped');
+});
+
+test('a stream names the consumer that delivers nothing, and the one whose backlog grows', async () => {
+  const consumer = await make('BACKLOG', {}, {}, 5);
+  expect((await whyStream('BACKLOG')).findings[0]?.cause).toMatch(
+    /^w has delivered none of its 5 waiting messages in /,
+  );
+  let isOver = false;
+  const work = async () => {
+    while (!isOver) {
+      await Promise.all([1, 2, 3].map(() => lab.js.publish('BACKLOG.a')));
+      await (await consumer.next())?.ackAck();
+    }
+  };
+  const working = work();
+
+  const verdict = await whyStream('BACKLOG');
+
+  isOver = true;
+  await working;
+  expect(verdict.findings.map(({ code }) => code)).toEqual(['stream.backlog-grows']);
+});
+
+test('a limit is not blamed for acked work, and not ruled out after a large message', async () => {
+  const consumer = await make('WORKED', { retention: 'workqueue', discard: 'new', max_msgs_per_subject: 2 }, {}, 2);
+  await ackAll(consumer, 2);
+  await lab.js.publish('WORKED.b');
+  await ackAll(consumer, 1);
+  await make('LARGE', { max_bytes: 1_000 }, {}, 0);
+  for (const size of [850, 150]) await lab.js.publish('LARGE.a', 'x'.repeat(size));
+
+  expect(warnings(await whyStream('WORKED'))).toEqual([]);
+  expect(row(await whyStream('LARGE'), 'Gone')).toContain('by max_bytes');
+});
+
+test('a full stream still takes a message that replaces another', async () => {
+  await make('LATEST', { discard: 'new', max_bytes: 70, max_msgs_per_subject: 1 }, {}, 2);
+
+  expect(said(await whyStream('LATEST'))).toContain('can still fit');
+});
+
+test('the answer about a stream counts the messages that a consumer with max_deliver 1 gave up', async () => {
+  const consumer = await make('ONCE', {}, { max_deliver: 1, ack_wait: nanos(50) }, 2);
+  const advisories = lab.connection.subscribe('$JS.EVENT.ADVISORY.CONSUMER.MAX_DELIVERIES.ONCE.w');
+  const worker = await consumer.consume({ callback: (message) => void (message.seq > 2 && message.ack()) });
+  await until('two are given up', () => advisories.getReceived() === 2);
+  await lab.js.publish('ONCE.a', 'x');
+  await until('the third is acked', async () => (await consumer.info()).ack_floor.stream_seq === 3);
+  worker.stop();
+
+  expect(row(await whyStream('ONCE'), 'Consumer w')).toContain('at least 2 messages given up');
+});
