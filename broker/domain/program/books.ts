@@ -3,6 +3,7 @@ import { isOver, type Deliveries } from './judge-deliveries.ts';
 import { isKeyWrite, isObjectChunk, isObjectWrite, shapeOf, wasFine, type Sent, type Delivery } from './ledger.ts';
 import { matchResults, type ResultMatch } from './match-results.ts';
 import type { Message } from './messages.ts';
+import { countUnsure } from './unsure-inputs.ts';
 import type { Work } from './verdict.ts';
 
 /*
@@ -47,6 +48,8 @@ export interface Output {
   max: number;
   /** Whether every input is expected to have a result in this stream. */
   isDue: boolean;
+  /** The share of the inputs that no fault has hit which have a result in this stream. */
+  share: number;
   /**
    * The usual number of results per input, by subject pattern (see `shapeOf`). A pattern is included only if that
    * number is the same for all inputs that no fault has hit. Writes to KV buckets and object stores are left out,
@@ -174,7 +177,8 @@ function outputOf(
     });
   const counts = samples.map(({ size }) => size).toSorted((a, b) => a - b);
   const [min = 0, usual = 0, max = 0] = [counts[0], counts[counts.length >> 1], counts.at(-1)];
-  const output = { stream, min, max, isDue: min > 0, perSubject: constantCounts(samples) };
+  const share = counts.filter((count) => count > 0).length / Math.max(1, counts.length);
+  const output = { stream, min, max, share, isDue: min > 0, perSubject: constantCounts(samples) };
   if (matches.some(({ by }) => by === 'content')) return output;
   const isRegular = usual > 0 && counts.filter((count) => count === usual).length >= MIN_REGULAR_SHARE * counts.length;
   return isRegular ? { ...output, min: usual, max: usual } : null;
@@ -195,8 +199,15 @@ export function countBySubject(messages: ReadonlySet<Message>): Map<string, numb
   return new Map([...bySubject].map(([subject, { length }]) => [subject, length]));
 }
 
+/** Whether an input that no fault has hit has several results on one subject pattern. */
+function hasSeveralOnSubject({ isTouched, matches }: Entry): boolean {
+  const counts = countBySubject(new Set(matches.map(({ message }) => message)));
+  return !isTouched && [...counts.values()].some((count) => count > 1);
+}
+
 /** Summarizes one program's inputs and results for one consumer in the judged period. */
-export function workOf({ program, stream, consumer, needsAcks, entries, outputs }: Book, evidence: Evidence): Work {
+export function workOf(book: Book, evidence: Evidence): Work {
+  const { program, stream, consumer, needsAcks, entries, outputs } = book;
   const judged = entries.filter(({ arrived }) => arrived.some(({ at }) => isInPeriod(at, evidence)));
   const times = judged
     .flatMap(({ last, matches }) =>
@@ -225,6 +236,9 @@ export function workOf({ program, stream, consumer, needsAcks, entries, outputs 
     againUnseen: countAgain(judged.filter(({ matches }) => matches.length === 0)),
     resultsIn: outputs.map((output) => output.stream),
     isResultDue: outputs.some(({ isDue }) => isDue),
+    hasOptionalResults: outputs.some(({ isDue }) => !isDue),
+    hasSeveralResults: entries.some(hasSeveralOnSubject),
+    unsure: countUnsure(book, evidence),
     combinesInputs: combinedOf(entries).length > 0,
     ackedEarly: judged.filter(({ matches }) => matches.some(isEarly)).length,
     lateIn: [...new Set(late.map(({ message }) => message.stream))],

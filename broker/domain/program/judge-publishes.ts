@@ -225,7 +225,9 @@ function judgeUnsettled(
   const consumer = e.consumers.find(({ stream, name }) => stream === input?.stream && name === input.consumer);
   const isLastNak = input?.reply === 'nak' && input.attempt === consumer?.maxDeliver;
   const limit = isLastNak ? ` That was its last delivery, because max_deliver is ${input.attempt}.` : '';
-  const end = `It did not send it again within ${formatLength(e.now - last.at)}.${finished}${limit}`;
+  const isCovered = input?.reply === 'nak' && !isLastNak && consumer?.ackPolicy === 'all';
+  const covered = isCovered ? ' With ack_policy all, its next ack has acked that input too.' : '';
+  const end = `It did not send it again within ${formatLength(e.now - last.at)}.${finished}${limit}${covered}`;
   if (last.reply === null) {
     tally.add('no-ack-asked', last, `It published without asking for an ack. The message is not in ${message.stream}.`);
   } else if (last.answer === 'refused') {

@@ -199,8 +199,9 @@ function addRepeat(copies: [ResultMatch, ...ResultMatch[]], evidence: Evidence, 
       `${cause}, and changed ${attempt.subject} a second time. ${where}`,
     );
   const did = `${cause}, and published its result on ${attempt.subject} a second time. ${where}`;
-  if (cameAgain) return tally.addOnce('work-repeated', delivery, did);
   const ids = new Set(copies.map((match) => match.attempt.id));
+  // Copies with one id are the fault of the duplicate window, not of the worker's ids.
+  if (cameAgain && (ids.has(null) || ids.size > 1)) return tally.addOnce('work-repeated', delivery, did);
   const kind = ids.has(null) ? 'retry-without-id' : ids.size > 1 ? 'retry-with-new-id' : 'retry-too-late';
   tally.add(kind, { ...attempt, stream: message.stream, sequence: sequences[0] ?? null }, did);
 }

@@ -79,6 +79,12 @@ export const Work = z.object({
   resultsIn: z.array(z.string()),
   /** Whether the program normally publishes a result for every input. Only then can Jetlab notice a missing result. */
   isResultDue: z.boolean(),
+  /** Whether there is a stream in which only some inputs get a result. */
+  hasOptionalResults: z.boolean(),
+  /** Whether an input can have several results on one subject pattern, such as the lines of an order. */
+  hasSeveralResults: z.boolean(),
+  /** Acked inputs that a fault has interrupted, and of which Jetlab cannot tell whether they have all their results. */
+  unsure: z.number(),
   /** Whether one result can stand for several inputs, as the sum of a batch does. */
   combinesInputs: z.boolean(),
   /** Inputs that were acked before their results were stored. */

@@ -134,6 +134,16 @@ test('does not pass a worker that stores a report of the failure in place of its
   });
 });
 
+test.each([
+  { words: ['claimer'], only: 'ack-lost' },
+  { words: ['lines', 'careless'], only: 'crash' },
+])('does not pass a $words, which drops results that only some inputs have', async ({ words, only }) => {
+  expect(await lab.run('try', '--only', only, ...shaped(...words))).toMatchObject({
+    code: 12,
+    out: expect.stringContaining('its inputs do not all get the same results'),
+  });
+});
+
 test('does not pass a service that changes a counter after a lost ack, until a check sees the value', async () => {
   const ackLost = (...options: string[]) => lab.run('try', '--only', 'ack-lost', ...options, ...shaped('numbering'));
 
@@ -168,6 +178,8 @@ test.each(['pulling', 'pushed'])('feeds the idle worker %s, which ran before the
 test.each([
   { words: ['forgetful'], only: 'redelivery,crash', accused: ['crash: work-repeated'] },
   { words: ['filter'], only: 'redelivery,crash', accused: [] },
+  { words: ['filter'], only: 'delivery-lost', accused: [] },
+  { words: ['lines', 'careful'], only: 'crash', accused: [] },
   { words: ['batcher'], only: 'publish-lost', accused: ['publish-lost: not-sent-again'] },
   { words: ['summary', 'careful'], only: 'publish-lost,redelivery', accused: [] },
   { words: ['summary', 'careless'], only: 'redelivery', accused: ['redelivery: work-repeated'] },

@@ -1,5 +1,6 @@
 import { found, notChecked, ruledOut, type CheckResult } from '#domain/check-result.ts';
 import type { Harm, ProgramVerdict, Work } from '#domain/program/verdict.ts';
+import { formatCountOf } from '#domain/text/count.ts';
 import type { Played } from './played.ts';
 
 /** The kinds of harm that have a column in the trial's result table, in the order of the columns. */
@@ -61,6 +62,14 @@ function whyUnseen(harm: Counted, { id, check }: Played, { work, changedAgain }:
     const next =
       check === null ? 'Give --check a command that compares the value with your calls' : 'Your check has not passed';
     return `an update of ${changedAgain[0]} was stored without an ack, and the next one may repeat its change. ${next}`;
+  }
+  const varying = harm === 'lost' ? work.find(({ unsure }) => unsure > 0) : undefined;
+  if (varying !== undefined) {
+    const next =
+      check === null
+        ? 'Give --payload a message that always has the same results, or --check'
+        : 'Your check has not passed';
+    return `${varying.program} acked ${formatCountOf(varying.unsure, 'interrupted input')} without a further result, and its inputs do not all get the same results. ${next}`;
   }
   const unseen = work.find((item) => {
     if (harm === 'lost') return id === 'crash' && isUnseen(item);

@@ -76,7 +76,7 @@ function isPublisher({ subject, consumer }: SituationAim): boolean {
 
 /**
  * Returns the trips that mark the moments for a kill: one before the result is stored, and one after it is stored but
- * before the work is marked as done.
+ * before the work is marked as done. A worker with several results on one subject is also killed after the first.
  */
 function tripsOf(aim: SituationAim, { underTest, work }: TrialContext): FaultRecipe[] {
   const { program, subject, consumer } = aim;
@@ -85,13 +85,16 @@ function tripsOf(aim: SituationAim, { underTest, work }: TrialContext): FaultRec
   // Omit the consumer's name if the worker has only one, because an ephemeral consumer gets a new name after the first
   // kill.
   const isOnly = work.filter((item) => item.program === program && item.acked > 0).length === 1;
+  const waits = underTest.programs.some(({ name, streams }) => name === program && streams.length > 0);
+  const afterResult: FaultRecipe[] = waits ? [{ kind: 'program.lose-ack', program, subject, count: 1 }] : [];
+  const hasSeveral = work.some((item) => item.program === program && item.hasSeveralResults);
   if (consumer !== undefined)
     return [
       ...first,
+      ...(hasSeveral ? afterResult : []),
       { kind: 'program.lose-delivery-ack', program, consumer: isOnly ? undefined : consumer, count: 1 },
     ];
-  const waits = underTest.programs.some(({ name, streams }) => name === program && streams.length > 0);
-  return waits ? [...first, { kind: 'program.lose-ack', program, subject, count: 1 }] : first;
+  return [...first, ...afterResult];
 }
 
 /**
@@ -136,8 +139,7 @@ async function killAt(
   const isHit = () => faults.areProved || underTest.ended !== undefined;
   // If only some inputs lead to a result, give the worker one input after another until it produces a result.
   const skipsSomeInputs =
-    situation.isOneAtATime &&
-    (nextInput === 'after-ack' || work.some(({ resultsIn, isResultDue }) => resultsIn.length > 0 && !isResultDue));
+    situation.isOneAtATime && (nextInput === 'after-ack' || work.some(({ hasOptionalResults }) => hasOptionalResults));
   const roundMs = nextInput === 'after-ack' ? Infinity : nextInput;
   const deadline = Date.now() + RESUME_TIMEOUT_MS;
   do {

@@ -23,8 +23,10 @@ import { settle, verdictOf, type Period } from './verdicts.ts';
 const MEANWHILE_MS = 25_000;
 const NO_SUCCESSOR_MS = 5_000;
 const SECOND_INSTANCE_MS = 1_000;
-/** The most redeliveries that are caused while looking for a message that leads to a result. */
-const MAX_REDELIVERIES = 8;
+/** How often a trip is set at most, while looking for an input whose results show what the worker does. */
+const MAX_TRIPS = 8;
+/** Like `MAX_TRIPS`, for the kills of `crash`, which take longer. */
+const MAX_CRASHES = 3;
 /**
  * The delay per message that slows a job (a program that exits when its work is done) until a fault of the lab has
  * begun. Without it, a short job could end before the fault.
@@ -170,17 +172,19 @@ export class Play {
         { from: Math.max(context.startedAt, period.from - RESUME_TIMEOUT_MS / 3), to: period.from },
         context,
       );
+    const hit = () =>
+      process === 'killed'
+        ? crash(aims, context, { isOneAtATime, quiet: () => this.#quiet(), heal: (faults) => this.#heal(faults) })
+        : this.#injectInTurn(aims, isOneAtATime);
     if (process === 'one-of-two-stalled') await this.#stall(leases, period);
-    else if (process === 'killed')
-      await crash(aims, context, { isOneAtATime, quiet: () => this.#quiet(), heal: (faults) => this.#heal(faults) });
-    else if (process === undefined) await this.#injectInTurn(aims, isOneAtATime);
+    else if (process === 'killed' || process === undefined) await hit();
     else if (await this.#addInstance()) await this.#inject(aims, false);
     if (this.#seen.skipped !== null) return;
 
     const decide = async () => (this.#verdict = await settle((this.period = { ...period, to: Date.now() }), context));
     const hitResult = async () => {
-      for (let count = 1; count < MAX_REDELIVERIES && this.#hitNoResult(); count++) {
-        await this.#inject(aims, isOneAtATime);
+      for (let count = 1; count < this.#maxHits(aims) && this.#hitNoResult(); count++) {
+        await hit();
         if (underTest.isJob) await underTest.whyNotGoingOn();
         await decide();
       }
@@ -198,15 +202,24 @@ export class Play {
     this.#wentOn(stuck ?? (await underTest.whyNotGoingOn()));
   }
 
+  /** How often the situation's faults may be set. A fault of the lab takes too long to be repeated. */
+  #maxHits(aims: readonly SituationAim[]): number {
+    const { process, faults } = this.#situation;
+    if (process !== undefined) return process === 'killed' ? MAX_CRASHES : 1;
+    const recipes = aims.flatMap((aim) => faults(aim));
+    return recipes.length > 0 && recipes.every(isTrip) ? MAX_TRIPS : 1;
+  }
+
   /**
-   * Whether the redelivery tested nothing: the worker publishes results for only some of its inputs, and the
-   * redelivered message was not one of them.
+   * Whether the fault has shown nothing yet: the worker's inputs do not all get the same results, and those that were
+   * hit got none afterwards.
    */
   #hitNoResult(): boolean {
-    if (this.#id !== 'redelivery' || this.#seen.unknown.length > 0) return false;
-    return (this.#verdict?.work ?? []).some(
-      ({ resultsIn, isResultDue, again, againUnseen }) =>
-        resultsIn.length > 0 && !isResultDue && again > 0 && againUnseen === again,
+    if (this.#verdict === null || this.#verdict.lost > 0 || this.#seen.unknown.length > 0) return false;
+    return this.#verdict.work.some(
+      ({ resultsIn, isResultDue, again, againUnseen, unsure }) =>
+        unsure > 0 ||
+        (this.#id === 'redelivery' && resultsIn.length > 0 && !isResultDue && again > 0 && againUnseen === again),
     );
   }
 

@@ -195,6 +195,26 @@ const SHAPES: Record<string, () => Promise<unknown>> = {
       if (message.seq % 3 === 0) await store(message.string(), `filter-${message.seq}`);
       message.ack();
     }),
+  /** Claims each message in a bucket, and has a result for most. It takes its own unacked claim for finished work. */
+  async claimer() {
+    const bucket = await new Kvm(js).create('claims');
+    await work(async (message) => {
+      const claim = () => bucket.create(message.json<{ id: string }>().id, 'taken');
+      const isNew = await claim().then(Boolean, () => false);
+      if (isNew && message.seq % 4 > 0) await store(message.string(), `claimer-${message.seq}`);
+      message.ack();
+    });
+  },
+  /** Publishes one to three lines for each message. With the argument `careless`, it stops at a duplicate line. */
+  lines: () =>
+    work(async (message) => {
+      for (let line = 0; line <= message.seq % 3; line++) {
+        const body = JSON.stringify({ ...message.json<object>(), line });
+        const { duplicate } = await store(body, `lines-${argument}-${message.seq}-${line}`);
+        if (duplicate && argument === 'careless') break;
+      }
+      message.ack();
+    }, `lines-${argument}`),
   /** Publishes the results of four messages together, and ignores a failure. */
   async batcher() {
     const batch: JsMsg[] = [];

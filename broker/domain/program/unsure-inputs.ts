@@ -1,0 +1,85 @@
+import type { Book, Entry, Output } from './books.ts';
+import { isInPeriod, type Evidence } from './evidence.ts';
+import { isKeyWrite, isObjectChunk, isObjectWrite, wasFine } from './ledger.ts';
+import type { ResultMatch } from './match-results.ts';
+
+/*
+ * If a worker's inputs get different numbers of results, an input with few results proves nothing: it may need no
+ * more, or the worker may have dropped the rest after a fault. Such an input is unsure, until another input that was
+ * interrupted in the same way shows that the worker goes on.
+ */
+
+/** The smallest share of inputs with a result in a stream for which Jetlab asks whether a fault loses that result. */
+const MIN_SHARE = 1 / 8;
+
+/** How the work on one input was interrupted, and what became of it. */
+interface Interruption {
+  /** Equal for inputs whose interruption leads the worker through the same code. */
+  kind: string;
+  /** Whether the worker went on to publish results afterwards. */
+  wentOn: boolean;
+}
+
+/** Counts the acked inputs of the judged period that may lack results because of a fault. */
+export function countUnsure({ entries, outputs }: Book, evidence: Evidence): number {
+  const unsure = new Set<Entry>();
+  for (const output of outputs) {
+    for (const interruptionOf of [beforeResults, betweenResults]) {
+      const interrupted = entries
+        .filter(({ isTouched, isFinished, last }) => isTouched && isFinished && last.reply === 'ack')
+        .flatMap((entry) => {
+          const interruption = interruptionOf(entry, output, outputs);
+          return interruption === null ? [] : { entry, ...interruption };
+        });
+      const proved = new Set(interrupted.flatMap(({ kind, wentOn }) => (wentOn ? kind : [])));
+      for (const { entry, kind } of interrupted) {
+        const wasFinishedOnce = entry.arrived.some((earlier) => earlier !== entry.last && earlier.reply === 'ack');
+        if (!proved.has(kind) && !wasFinishedOnce && isInPeriod(interruptedAt(entry), evidence)) unsure.add(entry);
+      }
+    }
+  }
+  return unsure.size;
+}
+
+/** When a fault first hit an input or one of its publishes. */
+function interruptedAt({ input, matches, last }: Entry): number {
+  const hit = [
+    ...input.filter(({ trip }) => trip !== null),
+    ...matches.map(({ attempt }) => attempt).filter((sent) => !wasFine(sent)),
+  ];
+  return Math.min(last.at, ...hit.map(({ at }) => at));
+}
+
+/** The interruption of an input before it had a result in a stream in which only some inputs get one. */
+function beforeResults({ matches, arrived, last }: Entry, output: Output, all: readonly Output[]): Interruption | null {
+  if (output.isDue || output.share < MIN_SHARE) return null;
+  const own = matches.filter(({ message }) => message.stream === output.stream);
+  const others = matches.filter((match) => !own.includes(match));
+  // A result in another optional stream means that the worker has chosen that stream for this input.
+  const isOptional = ({ message }: ResultMatch) => all.some(({ stream, isDue }) => stream === message.stream && !isDue);
+  const failed = others.filter(({ attempt }) => !wasFine(attempt));
+  if (others.some(isOptional) || (last.attempt === 1 && failed.length === 0)) return null;
+  const resumedAt = Math.max(last.at, failed[0]?.attempt.at ?? 0);
+  const wentOn = own.some(({ attempt }) => attempt.at >= resumedAt);
+  if (own.length > 0 && !wentOn) return null;
+  // What the worker has stored so far, such as a claim in a bucket, decides what it does next.
+  const stored = others
+    .filter(({ attempt, message }) => attempt.at <= resumedAt && message.copies.has(attempt))
+    .map(({ attempt, message }) => `${message.stream} ${wasFine(attempt) ? 'acked' : 'unacked'}`);
+  return { kind: [arrived.length > 1, ...new Set(stored)].join(), wentOn };
+}
+
+/** The redelivery of an input that had some of its results, in a stream in which their number varies. */
+function betweenResults({ matches, last }: Entry, { stream, min, max }: Output): Interruption | null {
+  if (max <= Math.max(1, min)) return null;
+  const own = matches.filter(
+    ({ attempt, message }) =>
+      message.stream === stream && !isKeyWrite(attempt) && !isObjectWrite(attempt) && !isObjectChunk(attempt),
+  );
+  const messagesOf = (some: readonly ResultMatch[]) => new Set(some.map(({ message }) => message));
+  const before = messagesOf(own.filter(({ delivery }) => delivery !== last));
+  const after = messagesOf(own.filter(({ delivery }) => delivery === last));
+  const wentOn = after.size > 1 || [...after].some((message) => !before.has(message));
+  const hasStored = own.some(({ delivery, attempt, message }) => delivery !== last && message.copies.has(attempt));
+  return hasStored && (wentOn || before.size < max) ? { kind: 'redelivered', wentOn } : null;
+}
