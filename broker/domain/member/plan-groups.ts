@@ -84,6 +84,13 @@ export function describeUnfinishedMoves(survey: Survey, groups: readonly Planned
     );
 }
 
+/** Returns the names of the sealed, replicated streams that get a new replica. */
+export function sealedWithNewReplica(survey: Survey, groups: readonly PlannedGroup[]): string[] {
+  return groups
+    .filter(({ id, replicas, candidates }) => survey.groups.get(id)?.isSealed && replicas > 1 && candidates.length > 0)
+    .map(({ label }) => label);
+}
+
 /** Plans which streams and consumers get a replica on a joining node: those that have fewer members than configured. */
 export function planFilling(survey: Survey, recipient: Recipient): PlannedGroup[] {
   const streams = inOrder(survey).filter(

@@ -17,6 +17,7 @@ import {
   planBalance,
   planDeparture,
   planFilling,
+  sealedWithNewReplica,
   streamIdOf,
   withNamedTargets,
   type Recipient,
@@ -26,6 +27,8 @@ import type { Survey } from './survey.ts';
 
 const EVACUATE_SINCE = '2.15.0';
 const PREFERRED_LEADER_SINCE = '2.11.0';
+/** Before this version, a new replica of a sealed stream refuses the messages in the Raft log, and stays empty. */
+const COPIES_SEALED_SINCE = '2.12.0';
 
 /** Everything that a plan depends on. */
 export interface PlanInput {
@@ -85,6 +88,10 @@ class Planner {
     if (change.kind === 'balance') return this.#balance();
     const lab = this.#requireChangeable();
     this.#requireClearSides();
+    return this.#withSealedStreams(this.#changeOf(lab, change));
+  }
+
+  #changeOf(lab: LabMembers, change: Exclude<MemberChange, { kind: 'balance' }>): Draft {
     switch (change.kind) {
       case 'add':
         return this.#add(lab);
@@ -97,6 +104,20 @@ class Planner {
       case 'move':
         return this.#move(lab, change);
     }
+  }
+
+  /**
+   * Refuses to move a replica of a sealed stream on servers that would leave the new one empty. If the replica is gone
+   * anyway, the plan only warns.
+   */
+  #withSealedStreams(draft: Draft): Draft {
+    const { survey, version } = this.#input;
+    const labels = sealedWithNewReplica(survey, draft.groups).join(', ');
+    if (labels === '' || compareVersions(version, COPIES_SEALED_SINCE) >= 0) return draft;
+    const reason = `nats-server ${version} can leave a new replica of a sealed stream empty: ${labels}`;
+    const wayOut = 'Upgrade the nodes to 2.12 or later first, or back the stream up and delete it.';
+    if (this.#connected.includes(nodeOfChange(this.#change) ?? '')) throw this.#impossible(reason, wayOut);
+    return { ...draft, notes: [`${reason}. ${wayOut}`, ...(draft.notes ?? [])] };
   }
 
   #add(lab: LabMembers): Draft {

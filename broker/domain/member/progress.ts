@@ -20,7 +20,7 @@ export function movesOf(groups: readonly PlannedGroup[]): ReplicaMove[] {
 /**
  * Updates the state of a replica move from the newest survey of the nodes. The move is done when all of this holds: the
  * group has a leader and its new members; the servers no longer report a move; and the new member has everything that
- * the leader had at the previous survey.
+ * any member had at the previous survey.
  */
 export function advance(
   move: ReplicaMove,
@@ -100,12 +100,15 @@ function wantedSize({ members, from }: PlannedGroup): number {
 }
 
 function hasCaughtUp(node: NodeName, group: SurveyedGroup, before: Survey): boolean {
-  if (node === group.leader || !group.members.includes(node)) return true;
+  if (!group.members.includes(node)) return true;
   if (!group.copies.has(node)) return false;
   // Only a consumer is judged by the `current` flag. For a stream the sequences are compared, because under load a
   // follower is rarely current at the moment of a poll.
-  if (group.kind === 'consumer') return group.current.includes(node);
-  const target = lastSequenceOf(before.groups.get(group.id)) ?? lastSequenceOf(group) ?? 0;
+  if (group.kind === 'consumer') return node === group.leader || group.current.includes(node);
+  const earlier = before.groups.get(group.id) ?? group;
+  // The leader alone is no measure, because a server can elect a replica that has stored nothing.
+  const sequences = group.members.map((member) => earlier.copies.get(member)?.last_seq ?? 0);
+  const target = Math.max(lastSequenceOf(earlier) ?? 0, ...sequences);
   return (group.copies.get(node)?.last_seq ?? 0) >= target;
 }
 

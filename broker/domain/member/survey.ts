@@ -24,6 +24,8 @@ export interface SurveyedGroup extends GroupName {
   isDurable: boolean;
   /** The server tags that the group's placement requires. */
   tags: readonly string[];
+  /** Set for a sealed stream. */
+  isSealed?: boolean;
   /** `null` unless the leader is one of the `connected` nodes of the survey. */
   leader: NodeName | null;
   members: NodeName[];
@@ -87,6 +89,7 @@ interface GroupReport {
   node: NodeName;
   name: GroupName;
   placement: Placement | null;
+  isSealed?: boolean;
   /** `null` if the group has as many replicas as it has members. */
   replicas: number | null;
   isDurable: boolean;
@@ -139,7 +142,11 @@ function groupReportsOf({ node, jsz }: NodeReport, ownAccount: string): GroupRep
         return { node, name: named, placement: consumer.cluster, replicas: own, isDurable, tags: [], state: null };
       });
       const named = groupName(account, stream, null);
-      return [{ node, name: named, placement: cluster, replicas, isDurable: true, tags, state }, ...consumers];
+      const isSealed = config?.['sealed'] === true;
+      return [
+        { node, name: named, placement: cluster, replicas, isDurable: true, isSealed, tags, state },
+        ...consumers,
+      ];
     });
   });
 }
@@ -165,6 +172,7 @@ function groupOf(all: readonly GroupReport[], connected: readonly NodeName[], op
       ...first.name,
       replicas: first.replicas ?? members.length,
       isDurable: first.isDurable,
+      isSealed: first.isSealed === true,
       tags: first.tags,
       leader: lead?.node ?? null,
       members,

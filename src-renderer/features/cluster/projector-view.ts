@@ -48,7 +48,8 @@ export function projectorFigure(
   now: number,
 ): { value: string; label: string; isDown: boolean } | null {
   if (load === undefined || load.at === 'idle') return null;
-  if (load.at === 'ended') return { value: count(load.figures.acked), label: 'acked in all', isDown: false };
+  if (load.at === 'ended')
+    return { value: count(load.figures.acked), label: `acked by ${load.plan.stream}`, isDown: false };
   const gap = load.gaps.at(-1);
   if (gap?.endedAt === null) {
     return { value: length(Math.max(0, now - gap.startedAt)), label: 'without an ack', isDown: true };

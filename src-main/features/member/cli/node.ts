@@ -7,7 +7,7 @@ import { valueOf, withLab, type Lab } from '#cli/lab.ts';
 import { commandError } from '#domain/command-errors.ts';
 import { JetlabError, type ErrorData } from '#domain/errors.ts';
 import { losesData, lossesOf } from '#domain/member/format.ts';
-import type { MemberChange, MemberOperation, MemberPlan } from '#domain/member/member-change.ts';
+import type { MemberChange, MemberOperation, MemberPlan, ResultGroup } from '#domain/member/member-change.ts';
 import { NODE_HELP, nodeOf } from '#features/cluster/cli/node-of.ts';
 import { formatGroups, formatOperation, formatPlan, formatRisk, formatStep } from './format-members.ts';
 
@@ -76,15 +76,23 @@ async function changeMembers(lab: Lab, cli: Cli, change: MemberChange, options: 
   });
   // `--confirm` accepts any loss of data. A confirmation at the prompt accepts only the losses that the preview showed.
   const agreed = { ...(confirm && { confirm }), ...(options.confirm === undefined && { mayLose: lossesOf(plan) }) };
-  const ended = await lab.host.call('member.change', { change, ...agreed }).finally(stop);
+  const changing = lab.host.call('member.change', { change, ...agreed });
+  const ended = await Promise.race([changing, cli.interrupt.requested().then(() => null)]).finally(stop);
+  if (ended === null) {
+    out.remark('The change goes on in the lab. `jetlab events` shows when it has ended.');
+    process.exitCode = EXIT.interrupted;
+    return;
+  }
   remark(progress(ended));
   out.answer(ended, (style) => formatOperation(ended, style));
   if (hasProblem(ended)) process.exitCode = EXIT.fail;
 }
 
-/** Whether a finished change has left a group without a leader, or acked messages are missing. */
-function hasProblem({ result, load }: MemberOperation): boolean {
-  return Boolean(load?.missing) || (result?.groups ?? []).some(({ leader }) => leader === null);
+/** Whether a finished change has left a group without a leader, or has lost data that its plan did not name. */
+function hasProblem({ plan, result, load }: MemberOperation): boolean {
+  const agreed = lossesOf(plan);
+  const isBad = ({ id, leader, isLost }: ResultGroup) => leader === null || (isLost && !agreed.includes(id));
+  return Boolean(load?.missing) || (result?.groups ?? []).some(isBad);
 }
 
 /**

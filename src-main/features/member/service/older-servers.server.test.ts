@@ -23,6 +23,22 @@ test('nats-server 2.10 replaces a running and a dead node, and says why it canno
   expect((await on.preview({ kind: 'balance' })).refusal?.message).toContain('2.11');
 });
 
+test('nats-server 2.10 is not asked to move a replica of a sealed stream', async ({ skip }) => {
+  const old = await oldServerProgram();
+  if ('absent' in old) return skip(old.absent);
+  await using lab = await quickLab({ env: { ...process.env, JETLAB_NATS_SERVER: old.path } });
+  const on = onLab(lab);
+  await on.addStream('ORDERS', { num_replicas: 3 });
+  await lab.call('stream.seal', { name: 'ORDERS', confirm: 'ORDERS' });
+
+  const living = await on.preview({ kind: 'replace', node: 'n3' });
+  await lab.call('node.kill', { node: 'n3' });
+  const dead = await on.preview({ kind: 'replace', node: 'n3' });
+
+  expect(living.refusal?.message).toContain('sealed stream empty: ORDERS');
+  expect(dead).toMatchObject({ refusal: null, notes: [expect.stringContaining('sealed stream empty: ORDERS')] });
+});
+
 test('nats-server 2.10 moves no replica to a node that has just died', async ({ skip }) => {
   const old = await oldServerProgram();
   if ('absent' in old) return skip(old.absent);
