@@ -200,8 +200,8 @@ function addRepeat(copies: [ResultMatch, ...ResultMatch[]], evidence: Evidence, 
     );
   const did = `${cause}, and published its result on ${attempt.subject} a second time. ${where}`;
   const ids = new Set(copies.map((match) => match.attempt.id));
-  // Copies with one id are the fault of the duplicate window, not of the worker's ids.
-  if (cameAgain && (ids.has(null) || ids.size > 1)) return tally.addOnce('work-repeated', delivery, did);
+  const hasOneId = ids.size === 1 && !ids.has(null);
+  if (cameAgain) return tally.addOnce(hasOneId ? 'redelivery-too-late' : 'work-repeated', delivery, did);
   const kind = ids.has(null) ? 'retry-without-id' : ids.size > 1 ? 'retry-with-new-id' : 'retry-too-late';
   tally.add(kind, { ...attempt, stream: message.stream, sequence: sequences[0] ?? null }, did);
 }

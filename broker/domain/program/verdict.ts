@@ -32,6 +32,7 @@ export const HARM_OF = {
   'retry-with-new-id': 'stored-twice',
   'retry-too-late': 'stored-twice',
   'work-repeated': 'handled-twice',
+  'redelivery-too-late': 'handled-twice',
   'update-repeated': 'handled-twice',
   'retry-overtaken': 'out-of-order',
   'redelivery-overtaken': 'out-of-order',

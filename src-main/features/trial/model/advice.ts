@@ -165,6 +165,10 @@ const ADVICE: Record<MistakeKind, [why: string, mend: string, code?: Lines]> = {
     'Give the result an id that follows from the message, so that the stream drops the second one.',
     RESULT_WITH_ID,
   ],
+  'redelivery-too-late': [
+    'Both results have the same Nats-Msg-Id, but a stream remembers ids only for its duplicate_window.',
+    'Make the duplicate_window of the stream longer than a redelivery can take.',
+  ],
   'update-repeated': [
     'A write without an ack may be stored, and a consumer delivers at least once. A bucket does not know a repeat.',
     'Keep the id of the message in the key or its value, and skip a message that is already in it.',
