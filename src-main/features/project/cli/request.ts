@@ -1,3 +1,4 @@
+import { existsSync } from 'node:fs';
 import { basename, dirname, relative, resolve } from 'node:path';
 import { InvalidArgumentError, type Command } from 'commander';
 import { assistantGuard } from '#cli/assistant-guard.ts';
@@ -71,8 +72,10 @@ export function requestCommand(request: Command, cli: () => Cli): void {
       const { out } = cli();
       const known = readProjectForUser(cli());
       const others = paths.length > 0 || known === null ? [] : othersOf(known);
+      // A project can have mocks and no folder of requests.
+      const wanted = pathsOr(paths, known).filter((path) => paths.length > 0 || existsSync(path));
       // Passes each request's folder, so that its `bodyFile` is checked too.
-      const requests = requestsAt(pathsOr(paths, known), cli()).map(({ path, text }) => ({
+      const requests = requestsAt(wanted, cli()).map(({ path, text }) => ({
         path,
         read: parseRequest(text, dirname(path)),
       }));

@@ -37,7 +37,7 @@ export function errorOfUnknown({ path, name, value, known, nearest }: Unknown, s
   const words = name.split(/[-_. ]|(?=[A-Z])/).map((word) => word.toLowerCase());
   // Refuse names that contain the section's name or a synonym, such as `expect_error` or `onlyIf`. Allow names that
   // look like annotations, such as `test_id` and `x-test-case`.
-  const isNote = words[0] === 'x' || /^(?:id|name|notes?|owner|by|url)$/.test(words.at(-1) ?? '');
+  const isNote = words[0] === 'x' || /^(?:id|name|notes?|owner|by|on|url)$/.test(words.at(-1) ?? '');
   const isCompound = !isNote && words.some((word) => names.includes(word));
   // `status: 500` is an expectation in HTTP tools, while `status: draft` is a note.
   const isCode = /^(?:status|code)$/.test(words.at(-1) ?? '') && /^\d{3}$/.test(String(value));

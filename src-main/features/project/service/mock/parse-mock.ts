@@ -10,7 +10,7 @@ const BODY_NAMES = ['payload', 'data', 'json', 'answer', 'reply', 'response'];
 const WHEN = {
   name: 'when',
   fields: Object.keys(MockCondition.shape),
-  synonyms: ['if', 'match', 'condition', 'given', 'request', 'where', 'only', 'unless', 'filter'],
+  synonyms: ['if', 'match', 'condition', 'given', 'request', 'where', 'on', 'only', 'unless', 'filter'],
 };
 
 /** Reads the YAML of a mock. Problems are in the order of the text. */

@@ -112,8 +112,8 @@ function answerChecks({ answer, answers, error, headers }: Expected, result: Rep
     checks.push(
       judged(came === answers, [`The request gets ${wanted}`, `The request did not get ${wanted}`], `${came} came`),
     );
-    if (came > 1) checks.push(...laterAnswerChecks({ answer, error, headers }, result));
   }
+  if (result.others) checks.push(...laterAnswerChecks({ answer, answers, error, headers }, result));
   for (const [name, expected] of Object.entries(headers ?? {})) {
     const values = valuesOf(name);
     const wrong = differences(expected, Array.isArray(expected) ? values : values[0]);
@@ -127,13 +127,23 @@ function answerChecks({ answer, answers, error, headers }: Expected, result: Rep
   return checks;
 }
 
-/** Checks the answers after the first. Only their headers are known, so Jetlab can only tell whether they are errors. */
-function laterAnswerChecks({ answer, error, headers }: Expected, { otherHeaders = [] }: Replied): RequestCheck[] {
+/**
+ * Checks the answers after the first. Only their headers are known, so Jetlab can only tell whether they are errors. A
+ * client takes the first answer, so a later error fails only a step that expects several.
+ */
+function laterAnswerChecks(
+  { answer, answers, error, headers }: Expected,
+  { otherHeaders = [] }: Replied,
+): RequestCheck[] {
   const codes = otherHeaders.flat().flatMap(([name, value]) => (name === 'Nats-Service-Error-Code' ? value : []));
-  if (error === undefined && codes.length > 0)
-    return [failed('A later answer is an error', `it has the code ${codes.join(', ')}`)];
-  const isCompared = [answer, error, headers].some((expected) => expected !== undefined);
-  return isCompared ? [unchecked('Whether the later answers are as expected', 'only the first is compared')] : [];
+  const whether = 'Whether the later answers are as expected';
+  if (error === undefined && codes.length > 0) {
+    return answers === undefined
+      ? [unchecked(whether, `only the first counts, and a later one is the error ${codes.join(', ')}`)]
+      : [failed('A later answer is an error', `it has the code ${codes.join(', ')}`)];
+  }
+  const isCompared = answers !== undefined && [answer, error, headers].some((expected) => expected !== undefined);
+  return isCompared ? [unchecked(whether, 'only the first is compared')] : [];
 }
 
 /** Describes the actual result of a publish as a clause for a check's text, such as "a service answered". */

@@ -27,7 +27,9 @@ type Single = typeof SingleRequest._output;
 export function parseRequest(text: string, folder?: string): ReadYaml<RequestFile> {
   const problemsOf = (step: RequestStep & Partial<Single>, path: PropertyKey[], unknown: UnknownField[]): Wrong[] => [
     ...wrongIn(step, path),
-    ...(step.expect === undefined ? indentedSection({ body: step.body, variables: step.variables }, path, EXPECT) : []),
+    ...(step.expect === undefined
+      ? indentedSection({ body: step.body, variables: step.variables, about: step.about }, path, EXPECT)
+      : []),
     ...(step.body === undefined && step.bodyFile === undefined ? bodyUnderOtherName(unknown, path, BODY_NAMES) : []),
     ...(folder === undefined ? [] : bodyFileProblems(folder, step, path)),
   ];
