@@ -141,7 +141,7 @@ async function importFolder(
     parts.push(path);
     kinds.add(read.imported.kind);
     understood.push(...(read.imported.columns ?? []));
-    const said = [...read.imported.remarks, ...conflictsOf(design, read.imported.design)];
+    const said = [...read.imported.remarks, ...conflictsOf(design, read.imported.design, 'file')];
     remarks.push(...said.map((remark) => ({ ...remark, part: remark.part || path })));
     lines.push(...read.imported.lines.map((line) => ({ ...line, part: line.part || path })));
     design = applyChange(design, mergeDesign(design, read.imported.design)).design;

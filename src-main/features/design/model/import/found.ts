@@ -12,8 +12,11 @@ import {
 import { placeholderNames } from '../tokens.ts';
 import { designOf, type ImportedDesign, type ReadLine } from './imported-design.ts';
 import { readName } from './read-name.ts';
-import { leftOut, type Remark } from './remark.ts';
+import { assumed, leftOut, type Remark } from './remark.ts';
 import { unnamedLines } from './unnamed-lines.ts';
+
+/** Matches a variable with a default, as Spring (`${A:b}`) and Compose (`${A:-b}`) write it. */
+const WITH_DEFAULT = /\$\{([\w.-]+):-?([^{}\s$?][^{}\s$]*)\}/g;
 
 /**
  * Collects the subjects that an importer finds in a file, and records what happened to each line, for the import's
@@ -39,7 +42,11 @@ export class Found {
    * @param why a remark for the user about this subject
    */
   subject(name: string, line: number | null, facts: Partial<PlannedSubject> = {}, why = ''): void {
-    const { subject, placeholders, lost } = readName(name);
+    const withDefaults = name.replaceAll(WITH_DEFAULT, (_, variable: string, value: string) => {
+      this.remarks.push(assumed(`${variable} has its default, ${value}.`, line));
+      return value;
+    });
+    const { subject, placeholders, lost } = readName(withDefaults);
     if (subject === '') return this.leftOut(name, line, 'It names no subject.');
     if (subject === '>')
       return this.leftOut(

@@ -5,6 +5,7 @@ import { importAsyncApiText } from './asyncapi.ts';
 import type { ChosenColumns, ReadColumn } from './column-uses.ts';
 import { importCommands, importCommandsInYaml, importScript } from './commands.ts';
 import { importConfigs } from './configs.ts';
+import { withoutTwins } from './conflicts.ts';
 import { importDesignText, isLabFile, isPlainlyDesign } from './design-text.ts';
 import type { ImportedDesign, ImportFormat, ReadLine } from './imported-design.ts';
 import { IMPORTS } from './imports.ts';
@@ -12,7 +13,7 @@ import { importKafka } from './kafka.ts';
 import { importMosquitto } from './mosquitto.ts';
 import { importNack } from './nack.ts';
 import { importNamedValues } from './named-values.ts';
-import { openVariables } from './open-variables.ts';
+import { openVariables, takenTags } from './open-variables.ts';
 import { otherKind, printedReport } from './other-kinds.ts';
 import { importPage } from './page.ts';
 import { importPrintedInfo } from './printed-info.ts';
@@ -103,10 +104,12 @@ export function importDesign(
     const reported = [
       ...remarks,
       ...repeatedJsonKeys(source),
-      ...twins.map((text) => leftOut(text)),
+      ...twins,
       ...roundedNumbers(source.text, design).map(({ offset, text }) => leftOut(`${text}.`, source.lineAt(offset))),
       ...unpadded.map(({ offset, text }) => assumed(`${text}.`, source.lineAt(offset))),
-      ...(format === importDesignText ? [] : [...openVariables(design, source), ...namesAsSubjects(design, source)]),
+      ...(format === importDesignText
+        ? []
+        : [...openVariables(design, source), ...takenTags(design, source), ...namesAsSubjects(design, source)]),
       ...refusedIn(design).map((text) => changed(text)),
     ];
     return {
@@ -138,29 +141,6 @@ export function isDesignText(text: string): boolean {
   if (text.length > MAX_IMPORTED) return false;
   const source = new ImportSource(text, '');
   return FORMATS.find((format) => format(source) !== null) === importDesignText;
-}
-
-/**
- * Keeps only the first stream or consumer of each name. A script can create the same one in both branches of an `if`.
- */
-function withoutTwins(design: Design): { design: Design; twins: string[] } {
-  const twins = new Set<string>();
-  const unique = <T>(items: readonly T[], nameOf: (item: T) => string): T[] => {
-    const known = new Map<string, T>();
-    for (const item of items) {
-      const first = known.get(nameOf(item));
-      if (first === undefined) known.set(nameOf(item), item);
-      else if (JSON.stringify(first) !== JSON.stringify(item)) twins.add(nameOf(item));
-    }
-    return [...known.values()];
-  };
-  const streams = unique(design.streams, (entry) => entry.name);
-  const consumers = unique(
-    design.consumers,
-    (entry) => `${entry.stream}/${consumerName(entry) || JSON.stringify(entry)}`,
-  );
-  const reported = [...twins].map((name) => `The file has ${name} more than once, and the design has the first one.`);
-  return { design: { ...design, streams, consumers }, twins: reported };
 }
 
 /** Reports the streams that have no subjects and copy nothing, because the server gives them their name as a subject. */

@@ -35,7 +35,7 @@ function importResources(source: ImportSource): PartialImport | null {
 
 /**
  * Imports a descriptor of JulieOps, a tool that manages Kafka topics. A topic's full name joins these parts: `context`,
- * the descriptor's other top-level strings, the project's name, the topic's name and its `dataType`.
+ * the descriptor's other top-level values, the project's name, the topic's name and its `dataType`.
  */
 function importJulie(source: ImportSource): PartialImport | null {
   const [root] = source.documents.map(fields);
@@ -46,9 +46,10 @@ function importJulie(source: ImportSource): PartialImport | null {
   if (root === undefined || !isDescriptor) return null;
   const found = new Found();
   const { context, ...others } = root;
-  const before = [context, ...Object.values(others)].filter((item) => typeof item === 'string');
+  const isPart = (item: unknown): boolean => typeof item === 'number' || text(item) !== undefined;
+  const before = [context, ...Object.values(others)].filter(isPart);
   const add = (topic: Fields, path: readonly unknown[], facts: Partial<PlannedSubject>): void => {
-    const parts = [...path, topic['name'], topic['dataType']].filter((item) => typeof item === 'string' && item !== '');
+    const parts = [...path, topic['name'], topic['dataType']].filter(isPart);
     found.subject(parts.join('.'), source.lineOf(topic, 'name'), facts);
   };
   for (const project of projects)
@@ -59,7 +60,7 @@ function importJulie(source: ImportSource): PartialImport | null {
       });
   for (const topic of items(root['special_topics']).map(fields)) add(topic, [], {});
   found.remarks.push(leftOut('Jetlab took the declared topics, and not those that only have access rights.'));
-  addUnused(found, source, DESCRIPTOR);
+  addUnused(found, source, [...DESCRIPTOR, ...Object.keys(others).filter((key) => isPart(others[key]))]);
   return found.imported('JulieOps descriptor', source.name);
 }
 

@@ -1,7 +1,7 @@
 import { Found } from './found.ts';
 import { fields, type Fields, type ImportFormat } from './imported-design.ts';
 import { subjectOf } from './read-name.ts';
-import { leftOut } from './remark.ts';
+import { assumed, leftOut } from './remark.ts';
 import type { ImportSource } from './source.ts';
 
 /** Matches keys whose values are topic names: `state_topic`, `topics`, `subject`, `routingKey`. */
@@ -94,12 +94,21 @@ function take(value: unknown, holder: Fields, key: string, source: ImportSource,
     }
     const name = value.replace(/^~|~$/g, base);
     if (/base|prefix/i.test(key)) return found.leftOut(name, line, 'It is the beginning of other names.');
+    const variable = /\$\{[^{}:]+\}|\$\{[^{}]*\$\{/.exec(name)?.[0];
+    if (variable === name || variable?.endsWith('${') || /(?:^|[:-]) *![A-Za-z]/.test(source.textOf(line)))
+      return found.leftOut(name, line, 'Its value is set elsewhere.');
+    if (variable !== undefined)
+      found.remarks.push(
+        assumed(`Jetlab cannot work out what ${variable} is. The subject has a placeholder for it.`, line),
+      );
     if (/\{\{|\{%/.test(name)) found.leftOut(name, line, 'A template makes the name.');
     else if (/^[a-z][\w+.-]*:\/\//i.test(name) || /\s.*\s/.test(name)) found.leftOut(name, line, 'It is no name.');
     else found.subject(name, line, factsOf(holder));
+  } else if (typeof value === 'number') {
+    found.leftOut(`${key}: ${value}`, line, 'It is a number. Put it in quotes if it is a name.');
   } else if (Array.isArray(value)) {
     for (const [at, item] of value.entries()) {
-      if (typeof item === 'string') take(item, value as unknown as Fields, String(at), source, found, base);
+      if (typeof item !== 'object') take(item, value as unknown as Fields, String(at), source, found, base);
       else {
         const named = ['name', 'topic', 'subject', 'pattern'].find((field) => typeof fields(item)[field] === 'string');
         if (named !== undefined) take(fields(item)[named], fields(item), named, source, found, base);

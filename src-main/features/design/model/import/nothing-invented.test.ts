@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { accountOf, describeEntry } from './account.ts';
 import { importDesign } from './index.ts';
-import { read } from './testing/read-import.ts';
+import { gapsOf, read } from './testing/read-import.ts';
 
 const remarksOf = (text: string): string[] =>
   accountOf(read(text)).flatMap((entry) => (entry.kind === 'taken' ? [] : describeEntry(entry)));
@@ -178,4 +178,26 @@ test('topics that are separated by commas are several subjects', () => {
   const { design } = read('kafka:\n  topics: orders.new,orders.paid');
 
   expect(design.subjects).toEqual([{ subject: 'orders.new' }, { subject: 'orders.paid' }]);
+});
+
+test.each([
+  [
+    'topics: ["${A:orders.created.v1}", "${B:-payments.settled.v1}"]',
+    ['orders.created.v1', 'payments.settled.v1'],
+    'A has its default',
+  ],
+  ['a: { topic: "${TOPIC}" }\nb: { topic: home/b }', ['home.b'], 'set elsewhere'],
+  ['a:\n  state_topic: !secret door\nb:\n  state_topic: home/b', ['home.b'], 'set elsewhere'],
+  ['a: { state_topic: 433 }\nb: { state_topic: home/b }', ['home.b'], 'It is a number'],
+  ['orders.paid\nspring.kafka.topic=orders.new', ['orders.paid'], 'a setting with its value'],
+])('takes no variable, tag or setting for a subject: %s', (text, subjects, named) => {
+  expect(read(text).design.subjects.map(({ subject }) => subject)).toEqual(subjects);
+  expect(gapsOf(text)).toContain(named);
+});
+
+test.each(['6M', '1y6m'])('does not read the retention %s as minutes', (keep) => {
+  const text = `Subject,Retention\norders.paid,${keep}\norders.new,7d\n`;
+
+  expect(read(text).design.subjects.map((subject) => subject.keep)).toEqual([undefined, '7d']);
+  expect(gapsOf(text)).toContain('Retention');
 });

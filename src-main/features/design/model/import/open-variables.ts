@@ -22,3 +22,17 @@ export function openVariables({ streams, consumers, roles }: Design, source: Imp
     assumed(`Jetlab cannot work out what ${variable} is. The design has it as written.`, source.lineWith(variable)),
   );
 }
+
+/** Matches a value with a YAML tag of another tool, such as `!secret door_topic`. Also matches comments, to skip them. */
+const TAGGED = /#.*|(?<=[:,[-] {0,20})(![A-Za-z]\w*) +["']?([^\s"',\]}]+)/g;
+
+/** Names each value with a YAML tag that is in the design as written. The tool that reads the file would look it up. */
+export function takenTags(design: Design, source: ImportSource): Remark[] {
+  const tagged = typeof source.documents[0] === 'object' ? [...source.text.matchAll(TAGGED)] : [];
+  const taken = tagged.length === 0 ? '' : JSON.stringify(design);
+  return tagged
+    .filter(([, tag, value]) => tag !== undefined && taken.includes(`"${value}"`))
+    .map(({ 1: tag, 2: value, index }) =>
+      assumed(`Jetlab cannot work out what ${tag} ${value} is. The design has ${value}.`, source.lineAt(index)),
+    );
+}

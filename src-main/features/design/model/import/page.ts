@@ -3,12 +3,13 @@ import { applyChange } from '../edit/change.ts';
 import { mergeDesign } from '../edit/merge.ts';
 import { importCommands } from './commands.ts';
 import { importConfigs } from './configs.ts';
+import { conflictsOf, withoutTwins } from './conflicts.ts';
 import type { ImportFormat, PartialImport, ReadLine } from './imported-design.ts';
 import { importNack } from './nack.ts';
 import { importPrintedInfo } from './printed-info.ts';
 import { importProjectStreams } from './project-streams.ts';
 import { importProse } from './prose.ts';
-import { leftOut } from './remark.ts';
+import { leftOut, type Remark } from './remark.ts';
 import { importServerConf } from './server-conf.ts';
 import { ImportSource } from './source.ts';
 import { importTables, linesOfTables } from './tables.ts';
@@ -56,11 +57,11 @@ export const importPage: ImportFormat = (source) => {
       const read = format(ofBlock);
       if (read === null) continue;
       if ('design' in read && hasItems(read.design)) {
-        const own = (read.lines ?? []).map((line) => ({
-          ...line,
-          line: line.line === null ? null : line.line + from + 1,
-        }));
-        parts.push({ ...read, lines: own });
+        const onPage = <T extends { line: number | null }>(entry: T): T => ({
+          ...entry,
+          line: entry.line === null ? null : entry.line + from + 1,
+        });
+        parts.push({ ...read, lines: (read.lines ?? []).map(onPage), remarks: (read.remarks ?? []).map(onPage) });
         taken.push(...range(from + 1, to + 1));
       }
       break;
@@ -82,7 +83,12 @@ export const importPage: ImportFormat = (source) => {
   if (first === undefined) return importProse(source);
   let design: Design = { ...emptyDesign(source.name) };
   if (first.design.description !== undefined) design.description = first.design.description;
-  for (const part of parts) design = applyChange(design, mergeDesign(design, part.design)).design;
+  const conflicts: Remark[] = [];
+  for (const part of parts) {
+    const { design: own, twins } = withoutTwins(part.design);
+    conflicts.push(...twins, ...conflictsOf(design, own, 'part of the page'));
+    design = applyChange(design, mergeDesign(design, own)).design;
+  }
   const read = parts.flatMap((part): readonly ReadLine[] => part.lines ?? []);
   const remarks = parts
     .flatMap((part) => part.remarks ?? [])
@@ -91,7 +97,7 @@ export const importPage: ImportFormat = (source) => {
   return {
     kind: `Page: ${[...new Set(parts.map((part) => part.kind))].join(', ')}`,
     design,
-    remarks: [...remarks, ...(unnamed === null ? [] : [leftOut(unnamed)])],
+    remarks: [...remarks, ...conflicts, ...(unnamed === null ? [] : [leftOut(unnamed)])],
     lines: read,
     ...(first.columns === undefined ? {} : { columns: first.columns }),
   };

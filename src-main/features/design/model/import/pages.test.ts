@@ -3,7 +3,7 @@ import { consumerName } from '../document.ts';
 import { notesOf } from './account.ts';
 import { importFiles } from './files.ts';
 import { importDesign } from './index.ts';
-import { read } from './testing/read-import.ts';
+import { gapsOf, read } from './testing/read-import.ts';
 
 test('takes the tables, commands and configurations of a page, and names the rest', () => {
   const { design, notes, lines } = read(`# Events
@@ -100,4 +100,14 @@ test('names a template of a server configuration, and reads fields of NACK that 
       'apiVersion: jetstream.nats.io/v1beta2\nkind: Stream\nmetadata: { name: a }\nspec: { name: A, subjects: [a], storage: file, maxAge: "" }\n',
     ).design.streams,
   ).toMatchObject([{ name: 'A', subjects: ['a'] }]);
+});
+
+test.each([
+  (age: number) => `nats stream add A --subjects a --max-age ${age}h`,
+  (age: number) => JSON.stringify({ name: 'A', subjects: ['a'], max_age: age * 3_600e9 }),
+])('names a stream that a later block of a page defines otherwise', (block) => {
+  const page = (...ages: number[]) => ages.map((age) => `Run it:\n\n\`\`\`\n${block(age)}\n\`\`\`\n`).join('\n');
+
+  expect(gapsOf(page(1, 2))).toMatch(/A more than once|stream A too/);
+  expect(gapsOf(page(1, 1))).not.toMatch(/more than once|stream A too/);
 });

@@ -38,6 +38,7 @@ export function readName(name: string): ReadName {
     placeholders: [...placeholders.values()],
     lost: [
       isCut && 'NATS has a wildcard for several tokens only at the end, so the subject covers more.',
+      /^\/|\/\/|\/$/.test(plain) && 'A subject has no empty tokens.',
       hasSlashes && /[^/]\.[^/]/.test(plain) && 'In NATS a dot separates tokens too.',
       levels.some((level) => /\S\s+\S/.test(level.replace(PLACEHOLDER, 'x'))) && 'A subject cannot have spaces.',
     ]

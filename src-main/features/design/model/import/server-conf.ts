@@ -1,5 +1,6 @@
 import type { PermissionList, PlannedMapping, PlannedRole } from '#domain/access/roles.ts';
 import type { PlannedAccount } from '../document.ts';
+import { importCommands } from './commands.ts';
 import { readConf, type ConfMap, type ConfValue } from './conf-reader.ts';
 import { designOf, fields, items, text, type Fields, type ImportFormat, type ReadLine } from './imported-design.ts';
 import { changed, leftOut, type Remark } from './remark.ts';
@@ -16,8 +17,21 @@ const PLANNED = /^[^#\n]*?["']?\b(?:accounts|authorization|mappings|maps)["']?\s
  */
 const OWN_EXPORT = /^# The account of (.+): include it in nats-server\.conf\./;
 
+/** Matches a shell script: its first line, or a command with a here-document. */
+const SCRIPT = /^#!.*sh\b|^[ \t]*(?:sudo )?(?:cat|tee)\b.*<<-? *['"]?\w+/m;
+
+/** Imports the commands of a script that also writes a configuration, which Jetlab does not read. */
+function importWritingScript(source: ImportSource): ReturnType<ImportFormat> {
+  const offset = source.text.search(PLANNED);
+  const text = 'The script writes a configuration of nats-server. Import that file by itself';
+  const read = importCommands(source);
+  if (read === null || 'offset' in read) return { offset, text };
+  return { ...read, remarks: [leftOut(`${text}.`, source.lineAt(offset)), ...(read.remarks ?? [])] };
+}
+
 /** Imports the users, permissions and mappings of a nats-server.conf. The system account is left out. */
 export const importServerConf: ImportFormat = (source) => {
+  if (PLANNED.test(source.text) && SCRIPT.test(source.text)) return importWritingScript(source);
   const read = optionsIn(source);
   if (read !== null && 'offset' in read && TEMPLATE.test(source.text))
     return {

@@ -89,3 +89,10 @@ test('in a Compose file, $$ is the $ of the shell', () => {
     { name: 'B', max_age: 3600e9 },
   ]);
 });
+
+test('a script that writes a configuration of the server is still a script', () => {
+  const script = 'cat > n.conf <<EOF\naccounts: {\n  APP: { jetstream: true }\n}\nEOF\nnats stream add A\n';
+
+  expect(streamsOf(script)).toMatchObject([{ name: 'A' }]);
+  expect(gapsOf(script)).toContain('line 2: The script writes a configuration');
+});

@@ -23,6 +23,7 @@ export class ImportSource {
   readonly only: string | null;
   readonly #lines: LinePositions;
   #read: TextDocuments | null = null;
+  #lineTexts: readonly string[] | null = null;
   #words: ReadonlyMap<string, number> | null = null;
 
   /** The meanings that the user chose for the columns of tables. */
@@ -48,6 +49,12 @@ export class ImportSource {
 
   lineAt(offset: number): number {
     return this.#lines.at(offset).line;
+  }
+
+  /** The text of a line; empty for `null`. */
+  textOf(line: number | null): string {
+    this.#lineTexts ??= this.text.split('\n');
+    return this.#lineTexts[(line ?? 0) - 1] ?? '';
   }
 
   /** Returns the line number of a map's key or a list's item in `documents`. */

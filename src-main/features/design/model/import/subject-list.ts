@@ -42,8 +42,14 @@ export const importSubjectList: ImportFormat = (source) => {
   const isPlain = !isList && names.length > 1 && names.every(({ name, remark }) => remark === '' && PLAIN.test(name));
   if (!isLong && plainColumns(source).length > 0) return null;
   if (names.length === 0 || !(isLong || isPlain) || names.some(({ name }) => OPTION.test(name))) return null;
+  const isSetting = ({ name }: ListedName): boolean => name.includes('=');
+  if (names.every(isSetting)) return null;
   const found = new Found();
-  for (const { name, line, remark } of names) found.subject(name, line, remark === '' ? {} : { purpose: remark });
+  for (const listed of names) {
+    const { name, line, remark } = listed;
+    if (isSetting(listed)) found.leftOut(name, line, 'It is a setting with its value, and no name.');
+    else found.subject(name, line, remark === '' ? {} : { purpose: remark });
+  }
   if (!isList) found.addUnnamedLines(source.text);
   return found.imported('List of names', source.name);
 };

@@ -7,9 +7,12 @@ const WORDS: readonly (readonly [keep: string, pattern: RegExp])[] = [
   ['done', /^(?:until |when |till )?(?:it is |it was )?(?:done|processed|acked|consumed|handled)$/],
 ];
 const UNIT = /\s*\b(s|m|h|d|w|y)(?:ec(?:ond)?s?|in(?:ute)?s?|(?:ou)?rs?|ays?|eeks?|ea?rs?)?\b[\s,]*/g;
+/** `6M` and `1y6m` are months to a person, and minutes to NATS. */
+const MONTHS_OR_MINUTES = /^[\d.]+ ?M$|^\d+ ?[yY] ?\d+ ?[mM]$/;
 
 /** Reads a retention as people write it: `90 days`, `1 year`, `latest only`. `null` if the text is not a retention. */
 export function readKeep(text: string): string | null {
+  if (MONTHS_OR_MINUTES.test(text.trim())) return null;
   const plain = text.trim().toLowerCase();
   const word = WORDS.find(([, pattern]) => pattern.test(plain))?.[0];
   const short = withoutIso(plain)
