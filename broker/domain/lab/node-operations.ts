@@ -129,7 +129,7 @@ export const NODE_OPERATIONS = {
     infinitive: 'be wiped',
     title: 'wiped',
     did: 'was wiped',
-    didHow: 'was wiped: its stored data is gone',
+    didHow: 'was wiped of its stored data',
     help: 'delete the stored data of a stopped node; shows what you lose and what other nodes still have',
     after: null,
     // A node has no process while it is wiped, so it has already left its Raft groups.

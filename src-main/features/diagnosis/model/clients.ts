@@ -11,6 +11,8 @@ export const Listener = Connection.extend({
   messages: z.number(),
   /** Bytes that the server could not send to the connection yet. */
   pendingBytes: z.number(),
+  /** Set for the connection of a leaf node. The subscriber behind it can be a client or a stream. */
+  isLeaf: z.literal(true).optional(),
 });
 export type Listener = z.infer<typeof Listener>;
 

@@ -46,6 +46,7 @@ async function subscriptions(target: Target, isWanted: (pattern: string) => bool
         messages: msgs,
         subject: to,
         queue: qgroup ?? null,
+        ...(client.kind === 'Leafnode' && { name: `the leaf node ${name ?? ''}`.trim(), isLeaf: true as const }),
       })),
   );
 }

@@ -112,6 +112,7 @@ async function caseOf(options: Sources, key: Key, watchMs: number): Promise<Cons
       givenUp: options.target.watch.givenUp.of(consumerGroupId(key.stream, key.consumer)),
       lost: options.losses.of(key.stream, key.consumer),
       pulls,
+      ...(theirs?.[0] && { askedForMs: second.at - theirs[0].at }),
       held,
       next: next ?? null,
       oldest: await optional(oldestOf(options, second.detail, held), null),

@@ -28,6 +28,7 @@ test('where an edge and its centre both take a subject, it is stored if one of t
 
     expect(outcome).toMatchObject({ at: 'stored', stream: 'SALES', edge: 'shop', seq: before + 1 });
     expect(findings.map(({ code }) => code)).toContain('publish.fine');
+    expect(findings.map(({ code }) => code)).not.toContain('publish.also-subscribed');
     expect(result).toMatchObject({ at: 'acked', ack: { stream: 'SALES', seq: before + 1 } });
   }
 });

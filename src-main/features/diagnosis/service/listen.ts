@@ -20,6 +20,8 @@ const Nak = z.object({ stream_seq: z.number(), deliveries: z.number().catch(1) }
 
 export interface ObservedPull {
   reply: string;
+  /** When Jetlab heard the request, by `performance.now()`. */
+  at: number;
   body: z.infer<typeof Request>;
 }
 
@@ -57,7 +59,7 @@ export function listen(connection: NatsConnection, stream: string, consumer: str
       apiSubjects.nextMessage(stream, consumer),
       (text, reply) => {
         if (observed.pulls !== null && observed.pulls.length < MAX_COUNT)
-          observed.pulls.push({ reply, body: requestOf(text) });
+          observed.pulls.push({ reply, at: performance.now(), body: requestOf(text) });
       },
       () => void (observed.pulls = null),
     ),

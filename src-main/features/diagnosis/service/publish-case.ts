@@ -7,6 +7,7 @@ import { isAssetName } from '#features/stream/model/config/checks/identity.ts';
 import { streamDetail } from '#features/stream/service/stream-info.ts';
 import { accountFacts } from '#features/target/service/account-facts.ts';
 import type { AccountSession } from '#platform/nats/account-session.ts';
+import type { Listener } from '../model/clients.ts';
 import type { PublishCase } from '../model/publish/case.ts';
 import { predictPublish } from '../model/publish/predict.ts';
 import { streamNameFor } from '../model/publish/routing-checks.ts';
@@ -66,7 +67,7 @@ export async function publishCase(options: Sources, { subject, size, headers }: 
     minor,
     now,
     maxPayload,
-    receivers: listeners?.filter((listener) => !listener.name?.startsWith('jetlab-')).length ?? null,
+    receivers: listeners && countReceivers(listeners),
     nearest: nearSubjects(others, subject),
     ...(name === null && { isNameTaken: others.some((other) => other.name === streamNameFor(subject)) }),
     mirror,
@@ -82,6 +83,12 @@ export async function publishCase(options: Sources, { subject, size, headers }: 
     ).flat(),
   };
   return withKeyCounts(account, found);
+}
+
+/** Counts the user's clients among the subscribers; `null` if there may be some only behind a leaf node. */
+function countReceivers(listeners: readonly Listener[]): number | null {
+  const { length } = listeners.filter(({ name, isLeaf }) => !isLeaf && !name?.startsWith('jetlab-'));
+  return length === 0 && listeners.some(({ isLeaf }) => isLeaf) ? null : length;
 }
 
 /**

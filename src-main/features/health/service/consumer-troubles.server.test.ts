@@ -316,3 +316,18 @@ test('messages that a client has terminated are a possible cause', async () => {
 
   expect(said(verdict)).not.toContain('No cause found');
 });
+
+test.each([
+  ['BIG', {}, { batch: 1, max_bytes: 1_000, expires: 1e8 }, ['consumer.pull-refused']],
+  ['BEAT', {}, { batch: 1, expires: 1e8, idle_heartbeat: 1e9 }, ['consumer.pulls-unserved']],
+  ['HEADERS', { headers_only: true }, { batch: 1, max_bytes: 1_000, expires: 1e8 }, []],
+])('requests are called refused only if they get nothing: %s', async (name, config, request, codes) => {
+  await make(name, {}, config, 0);
+  for (let i = 0; i < 30; i += 1) await lab.js.publish(`${name}.a`, 'x'.repeat(980));
+  const reply = `inbox.${name}`;
+  lab.connection.subscribe(reply, { callback: () => undefined });
+  const pull = () => lab.connection.publish(`$JS.API.CONSUMER.MSG.NEXT.${name}.w`, JSON.stringify(request), { reply });
+  using _pulling = setInterval(pull, 200);
+
+  expect(warnings(await lab.core.call('doctor.consumer', { stream: name, consumer: 'w' }))).toEqual(codes);
+});

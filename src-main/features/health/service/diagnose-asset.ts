@@ -3,7 +3,7 @@ import { labError } from '#domain/lab/errors.ts';
 import type { LogLine, NodeName } from '#domain/lab/node.ts';
 import { nameOfAsset, type Asset } from '#features/diagnosis/model/asset.ts';
 import type { Finding, Verdict, Remedy } from '#features/diagnosis/model/finding.ts';
-import { command } from '#features/diagnosis/model/format.ts';
+import { advice, command } from '#features/diagnosis/model/format.ts';
 import { COMPACT_ACTION } from '#features/diagnosis/model/markers.ts';
 import { judgeByAll, verdictOf, type Judged } from '#features/diagnosis/model/rule.ts';
 import { streamFull } from '#features/diagnosis/model/stream-full.ts';
@@ -89,7 +89,7 @@ function verdict(asset: Asset, { findings, ...rest }: Judged & Partial<Verdict>,
     code: `${asset.kind}.fine`,
     severity: 'info',
     evidence: [],
-    ways: [],
+    ways: asset.kind === 'stream' ? [advice('The answer about one of its consumers has more checks')] : [],
     cause: all.length === 0 ? 'No cause found.' : 'No other cause found.',
     effect: `Jetlab's checks of ${about} have found none in these figures.`,
   };

@@ -9,6 +9,8 @@ const Clients = z.object({
         cid: z.number().catch(0),
         port: z.number().catch(0),
         name: z.string().nullable().catch(null),
+        /** `Client`, or `Leafnode` for the connection of a leaf node. */
+        kind: z.string().catch('Client'),
         /** `nats`, `websocket` or `mqtt`. */
         type: z.string().catch('nats'),
         pending_bytes: z.number().catch(0),

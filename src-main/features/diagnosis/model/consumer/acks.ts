@@ -25,12 +25,15 @@ import {
 import { edit, figures, isResettable, moreTime, repeatsMeanwhile } from './facts.ts';
 
 /**
- * Returns evidence about which clients hold the unacked messages. They are known for a push consumer; no server reports
- * them for a pull consumer.
+ * Returns evidence about the clients that may hold the unacked messages. For a push consumer these are its subscribers,
+ * but a client that has ended can hold messages too.
  */
 function holders(context: ConsumerCase): Evidence {
   if (!isPush(context)) return [{ label: 'Held by', value: 'unknown: servers do not tell who pulled a message' }];
-  return (context.listeners ?? []).map((listener) => ({ label: 'Held by', value: nameOfClient(listener) }));
+  return (context.listeners ?? []).map((listener) => ({
+    label: 'Subscriber',
+    value: `${nameOfClient(listener)}, has got ${messages(listener.messages)}`,
+  }));
 }
 
 /** Returns evidence about the oldest unacked message, which blocks the others. */
@@ -86,7 +89,8 @@ export const poison: Rule<ConsumerCase> = {
     // redeliveries went on between the two samples.
     const isRepeated =
       repeats(context) >= 2 * failing ||
-      second.delivered.consumer_seq - first.delivered.consumer_seq > second.num_ack_pending;
+      second.delivered.consumer_seq - first.delivered.consumer_seq >
+        Math.max(first.num_ack_pending, second.num_ack_pending);
     const isBlocked = isFull(context) && second.num_pending > 0;
     if (isNew || failing === 0 || !isRepeated || !isAsked(context)) return null;
     if (isBlocked && second.num_ack_pending > failing) return null;
@@ -343,7 +347,7 @@ export const gaveUp: Rule<ConsumerCase> = {
 function gaveUpEarlier({ givenUp: count, config }: ConsumerCase): Cause {
   return {
     severity: 'info',
-    cause: `The server has reported ${messages(count)} that reached max_deliver, ${config.max_deliver}, since Jetlab listens.`,
+    cause: `The server has reported ${messages(count)} that reached max_deliver, ${config.max_deliver}, since Jetlab began to listen.`,
     evidence: [{ label: 'max_deliver', value: String(config.max_deliver) }],
     effect:
       'The counters do not tell whether they were acked late, are gone from the stream, or are still stored without an ack.',

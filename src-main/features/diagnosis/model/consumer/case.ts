@@ -116,6 +116,8 @@ export const ConsumerCase = z.object({
   denied: z.array(Denial).nullable(),
   /** Pull requests between the two samples; `null` if Jetlab may not subscribe to them. */
   pulls: z.array(Pull).nullable(),
+  /** The time from the first of these pull requests to the second sample. Missing in case files from older versions. */
+  askedForMs: z.number().optional(),
   /** Messages that clients nakked between the two samples. */
   naks: z.array(z.object({ seq: z.number(), deliveries: z.number() })),
   /**

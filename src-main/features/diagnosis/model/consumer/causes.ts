@@ -41,6 +41,7 @@ const RULES: readonly Rule<ConsumerCase>[] = [
   holding.prioritized,
   holding.slowed,
   holding.stalled,
+  pulling.unserved,
   pulling.noPuller,
   acks.waitsForAcks,
   servers.mirrorOrSourceBehind,
@@ -141,7 +142,7 @@ export function diagnoseConsumer(context: ConsumerCase): Verdict {
   const isKnown = judged.isExplained || findings.some(({ code }) => !MINOR.has(code));
   // Lower the other findings of a paused consumer to `info`: a pause is intentional, and the user may have stopped the
   // clients too. Findings about lost or repeated messages keep their severity.
-  const lowered = findings.map((finding) =>
+  const lowered = besideOthers(findings).map((finding) =>
     isPaused && !MINOR.has(finding.code) ? { ...finding, severity: 'info' as const } : finding,
   );
   const isAside = ({ code, severity }: Finding): number => Number(severity === 'info' && MINOR.has(code));
@@ -158,6 +159,15 @@ export function diagnoseConsumer(context: ConsumerCase): Verdict {
     next: forecast(context),
     checks: [...judged.checks, ...(background ? backgroundGaps(background) : [])],
   });
+}
+
+/** Rewords “No cause found” if other findings stand beside it. */
+function besideOthers(findings: readonly Finding[]): readonly Finding[] {
+  if (findings.length < 2) return findings;
+  return findings.map((finding) => ({
+    ...finding,
+    cause: finding.cause.replace(/^No cause found/, 'No other cause found'),
+  }));
 }
 
 /**

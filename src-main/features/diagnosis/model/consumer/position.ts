@@ -210,7 +210,7 @@ export const matchesNothing: Rule<ConsumerCase> = {
     return {
       severity: canMatch && near === '' ? 'info' : 'warning',
       cause: canMatch
-        ? `None of the ${messages(stored)} in ${context.stream} matches ${named}.${near}`
+        ? `${context.stream} has ${messages(stored)}, and none matches ${named}.${near}`
         : mappedAway.length > 0
           ? `No message can match ${named}, because a mapping of the account sends them elsewhere.`
           : `No message can match ${named}, because ${context.stream} stores messages only as ${subjects.join(', ')}.${near}`,

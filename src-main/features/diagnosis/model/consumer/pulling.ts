@@ -11,6 +11,7 @@ import {
   isFull,
   isPush,
   lastDelivery,
+  nextOf,
   owed,
   quietSince,
   standsStill,
@@ -20,6 +21,10 @@ import { figures, pullers } from './facts.ts';
 
 /** A delivery within this time counts as a sign of a running client, which may pull only occasionally. */
 const RECENT_MS = 60_000;
+/** A server that has a message for a request delivers it within this time. */
+const SERVED_MS = 500;
+/** The fewest bytes of a delivery's ack subject, without the names of the stream and the consumer. */
+const ACK_SUBJECT_BYTES = '$JS.ACK...1.1.1.1700000000000000000.0'.length;
 
 export const noPuller: Rule<ConsumerCase> = {
   code: 'consumer.nobody-pulls',
@@ -49,15 +54,19 @@ export const noPuller: Rule<ConsumerCase> = {
         ? `No client asked for messages in these ${formatLength(context.apartMs)}. The last delivery was ${formatUptime(context.now - last)} ago.`
         : context.pulls === null
           ? 'No request for messages waits at the consumer.'
-          : 'No client asks for messages.',
-      since: since === 0 ? null : since,
+          : mayRefuse
+            ? `No client asked for messages in these ${formatLength(context.apartMs)}.`
+            : 'No client asks for messages.',
+      since: since === 0 || mayRefuse ? null : since,
       evidence: [{ label: 'Watched for', value: `${Math.round(context.apartMs)} ms` }, ...figures(context)],
       effect: `${waiting(owed(context))}.${isRecent ? ' One that asks now and then does so by itself; one that has ended does not.' : ''}${mayWork ? ' One that holds messages may still work, if it reports progress.' : ''}${unobservedNote}`,
       ways: [
         advice(
           isRecent
             ? 'Watch for longer than its pauses (--for in a terminal). If it has ended, start it'
-            : 'Start the client',
+            : mayRefuse
+              ? 'Start the client. If it runs, compare its requests with max_batch, max_expires, max_bytes and priority_groups: one that is refused may pause for long'
+              : 'Start the client',
         ),
         action(
           'consumer.byHand',
@@ -75,7 +84,8 @@ export const noPuller: Rule<ConsumerCase> = {
 };
 
 /** Returns why the server refuses a pull request at once; `null` if it accepts it. */
-function refusal({ config, next }: ConsumerCase, pull: Pull): { asked: string; because: string } | null {
+function refusal(context: ConsumerCase, pull: Pull): { asked: string; because: string } | null {
+  const { config, next, stream, consumer } = context;
   const { max_batch: batch = 0, max_expires: expires = 0, max_bytes: bytes = 0, priority_groups: groups } = config;
   const over = (asked: number | null, max: number) => max > 0 && (asked ?? 0) > max;
   if (over(pull.batch, batch)) return { asked: `batch ${pull.batch}`, because: `max_batch is ${batch}` };
@@ -87,10 +97,41 @@ function refusal({ config, next }: ConsumerCase, pull: Pull): { asked: string; b
       asked: pull.group === null ? 'no group' : `group ${pull.group}`,
       because: `the groups are ${groups?.join(', ')}`,
     };
-  if (pull.maxBytes !== null && pull.maxBytes > 0 && next !== null && next.size > pull.maxBytes)
-    return { asked: `max_bytes ${pull.maxBytes}`, because: `the next message has ${next.size} bytes` };
-  return null;
+  // The size of the next message explains nothing if its payload is left out, or if other messages were delivered.
+  if (next === null || config.headers_only === true || !standsStill(context)) return null;
+  const size = next.size + ACK_SUBJECT_BYTES + stream.length + consumer.length;
+  if (!over(size, pull.maxBytes ?? 0)) return null;
+  const because = `the next message has at least ${size} bytes with its subject and ack subject`;
+  return { asked: `max_bytes ${pull.maxBytes}`, because };
 }
+
+/** Finds requests that get no message although one is there, whether or not Jetlab knows why. */
+export const unserved: Rule<ConsumerCase> = {
+  code: 'consumer.pulls-unserved',
+  isFor: (context) => !isPush(context) && (context.askedForMs ?? 0) > SERVED_MS && standsStill(context),
+  judge(context) {
+    const { first, second, pulls, apartMs } = context;
+    const wasThere = first.num_pending > 0 ? !isFull({ ...context, second: first }) : first.num_ack_pending > 0;
+    if (!wasThere || second.num_waiting > 0 || nextOf(context).gets !== 'messages') return null;
+    // A redelivery may have become due only after the request.
+    const dueAt = Math.min(...(context.held ?? []).map(({ due }) => due));
+    if (first.num_pending === 0 && dueAt > context.now - apartMs) return null;
+    const sizes = new Set((pulls ?? []).flatMap(({ maxBytes }) => maxBytes || []));
+    return {
+      severity: 'critical',
+      cause: `Clients asked ${formatCountOf(pulls?.length ?? 0, 'time')} in ${formatLength(apartMs)} and got nothing, although a message is there for them.`,
+      since: quietSince(context),
+      evidence: [
+        ...(sizes.size > 0 ? [{ label: 'max_bytes of the requests', value: [...sizes].join(', ') }] : []),
+        ...pullers(context),
+        ...figures(context),
+      ],
+      effect:
+        'Only the client sees the answer of the server. It refuses a request whose max_bytes is below the next delivery, or whose heartbeat is above half its expiry, and drops one whose inbox has no subscriber.',
+      ways: [advice('Look at the status that the client gets for its request')],
+    };
+  },
+};
 
 export const pullRefused: Rule<ConsumerCase> = {
   code: 'consumer.pull-refused',
@@ -101,7 +142,9 @@ export const pullRefused: Rule<ConsumerCase> = {
     const refused = context.pulls.flatMap((pull) => refusal(context, pull) ?? []);
     const [first] = refused;
     if (first === undefined)
-      return ruledOut('The requests that were heard keep within its limits.', { requests: context.pulls.length });
+      return ruledOut('The requests that were heard keep within the limits in its settings.', {
+        requests: context.pulls.length,
+      });
     return {
       severity: refused.length === context.pulls.length ? 'critical' : 'warning',
       cause: `Clients ask with ${first.asked}, but ${first.because}, so the server refuses.`,

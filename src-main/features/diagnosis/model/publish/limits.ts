@@ -1,6 +1,7 @@
 import { notChecked, ruledOut } from '#domain/check-result.ts';
 import { isBucketStream } from '#domain/stream/bucket-stream.ts';
 import { formatBytes } from '#domain/text/bytes.ts';
+import { formatCountOf } from '#domain/text/count.ts';
 import { describeTooLarge } from '#features/message/model/publish-draft.ts';
 import type { Remedy } from '../finding.ts';
 import { advice, command, messages, type Evidence } from '../format.ts';
@@ -134,7 +135,10 @@ export const accountFull: Rule<TakenCase> = {
       evidence: [
         { label: `${storage} used`, value: formatBytes(used) },
         { label: `max_${storage === 'file' ? 'storage' : 'memory'}`, value: formatBytes(most ?? 0) },
-        { label: 'Next message', value: `${formatNeeded(takenCase)}, in ${stream.config.num_replicas ?? 1} replicas` },
+        {
+          label: 'Next message',
+          value: `${formatNeeded(takenCase)}, in ${formatCountOf(stream.config.num_replicas ?? 1, 'replica')}`,
+        },
         ...keyEvidence(stream),
       ],
       effect: `A publish that does not fit is refused (10002), in each stream of the account with ${storage} storage. Each replica counts.`,

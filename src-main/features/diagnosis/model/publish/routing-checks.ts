@@ -95,23 +95,21 @@ export const noStream: Rule<PublishCase> = {
     if (taker !== undefined) return ruledOut('A stream takes the subject.', { stream: taker.name });
     const near = nearest.map((item) => `${item.stream} takes ${item.subject}`).join(', ');
     const [first] = nearest;
+    // Jetlab knows the edges and mappings only of the lab.
+    const isLab = targets !== null;
+    const create = createFor(subject, isNameTaken);
     return {
       severity: 'critical',
-      cause: `No stream takes ${subject}${receivers === 0 ? ', and no client listens to it' : ''}.${near === '' ? '' : ` ${near}.`}`,
+      cause: `No stream ${isLab ? '' : 'of this account and domain '}takes ${subject}${receivers === 0 ? ', and no client listens to it' : ''}.${near === '' ? '' : ` ${near}.`}`,
       since: null,
       evidence: [
         { label: 'Streams for this subject', value: 'none' },
         { label: 'Clients that listen', value: receivers === null ? 'unknown' : String(receivers) },
       ],
-      effect:
-        (receivers ?? 0) > 0
-          ? `${formatCountOf(receivers ?? 0, 'client')} may get it, but nothing is stored. A JetStream publish gets a timeout, or the answer of a client in place of an ack.`
-          : receivers === null
-            ? 'A JetStream publish fails, with “no responders” or a timeout. A core publish reports nothing and is lost if no client listens.'
-            : 'A JetStream publish fails with “no responders”. A core publish reports nothing and is lost if no client listens.',
+      effect: `${isLab ? '' : `${ELSEWHERE} `}${withoutStream(receivers)}`,
       ways: [
         first === undefined
-          ? createFor(subject, isNameTaken)
+          ? { ...create, text: isLab ? create.text : `${create.text}, if none elsewhere takes it` }
           : action(
               'stream.edit',
               { stream: first.stream },
@@ -124,6 +122,17 @@ export const noStream: Rule<PublishCase> = {
     };
   },
 };
+
+const ELSEWHERE =
+  'A stream behind a leaf node, or in an account that imports the subject, may take it: Jetlab cannot see those. If none does, this happens.';
+
+/** Says what a publish on a subject without a stream does. */
+function withoutStream(receivers: number | null): string {
+  if (receivers)
+    return `${formatCountOf(receivers, 'client')} may get it, but nothing is stored. A JetStream publish gets a timeout, or the answer of a client in place of an ack.`;
+  const how = receivers === null ? ', with “no responders” or a timeout' : ' with “no responders”';
+  return `A JetStream publish fails${how}. A core publish reports nothing and is lost if no client listens.`;
+}
 
 /** The name that Jetlab proposes for a new stream on this subject. */
 export function streamNameFor(subject: string): string {
@@ -158,7 +167,7 @@ export const subscribed: Rule<TakenCase> = {
     if (receivers === null)
       return notChecked(
         `Whether a service subscribes too, whose callers would get the ack of ${config.name} as their answer`,
-        'Jetlab could not read the connections of the servers',
+        'Jetlab cannot see all connections of the servers',
       );
     if (receivers === 0) return ruledOut('No client subscribes to it.', { Subscriptions: 0 });
     return {
