@@ -31,6 +31,8 @@ interface Asked {
 
 const RECENT_MS = 24 * 3_600_000;
 const MAX_KEPT = 20;
+/** The history notices a changed configuration within this time. */
+const SAMPLED_MS = 10_000;
 
 const KINDS: Readonly<Record<string, RecentChange['kind']>> = {
   'stream.purge': 'removal',
@@ -80,6 +82,9 @@ export async function recentChanges(
   const groups = [streamGroupId(stream), ...(consumer === undefined ? [] : [consumerGroupId(stream, consumer)])];
   // A reset sets back the counters that the answer about a stream shows for that consumer.
   const isResetInStream = (kind: string): boolean => consumer === undefined && kind === 'consumer.reset';
+  // The history has the changed values, but only from its next sample on, and only if it saw the earlier ones.
+  const isInHistory = (at: number): boolean =>
+    report.changes.some((change) => change.what === 'config' && Math.abs(change.at - at) < SAMPLED_MS);
   const kindOf = ({ kind, node, group, facts, at, severity }: TimelineEvent): RecentChange['kind'] | undefined => {
     const isSinceCreation = at > Date.parse(detail?.created ?? '');
     if (kind === 'node.wipe')
@@ -101,6 +106,8 @@ export async function recentChanges(
     if (isResetInStream(kind) && facts['stream'] === stream && severity === 'info') return 'reset';
     const isOwn = facts['stream'] === stream && (facts['consumer'] ?? consumer) === consumer;
     if (isOwn && isTerminatedByDeletion(facts)) return 'unacked';
+    if (kind === 'stream.update' || kind === 'consumer.update')
+      return isOwn && severity === 'info' && !isInHistory(at) ? 'other' : undefined;
     return isOwn && severity === 'info' ? KINDS[String(facts['advisory'] ?? kind)] : undefined;
   };
   const all = [

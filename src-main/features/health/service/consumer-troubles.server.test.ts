@@ -331,3 +331,15 @@ test.each([
 
   expect(warnings(await lab.core.call('doctor.consumer', { stream: name, consumer: 'w' }))).toEqual(codes);
 });
+
+test('an edit is among the recent changes at once', async () => {
+  await make('EDITED', {}, {}, 0);
+  const config = { name: 'EDITED', subjects: ['EDITED.*'], placement: on('n1'), max_msgs: 5 };
+  await lab.core.call('stream.update', { config, revision: null });
+
+  const { facts } = await whyConsumer('EDITED');
+
+  expect(facts.filter(({ label }) => label.endsWith('ago'))).toMatchObject([
+    { value: expect.stringContaining('EDITED') },
+  ]);
+});

@@ -70,10 +70,12 @@ function waiting({ first, second, next, now, apartMs }: ConsumerCase): string {
   return `${formatCount(second.num_pending)} not delivered yet${age}${growth === 0 ? '' : change}`;
 }
 
-function unread({ flow, of }: ConsumerCase, counted: Tally): string {
+function unread(context: ConsumerCase, counted: Tally): string {
+  const { flow, of } = context;
   const { takesAll, unread: count } = counted;
   if (skipsSequences(flow?.config)) return 'unknown: messages that the mirror filtered out count as gone too';
   if (!takesAll) return 'unknown: no server keeps the subjects of messages that are gone';
+  if (of.retention !== 'limits' && lastStartOver(context)) return 'unknown: its counters began again';
   if (count === 0) return 'unknown; the counters show none';
   return `at least ${formatCount(count)}${unreadCaveat(counted, of.mirror !== null)}`;
 }
