@@ -44,10 +44,11 @@ export async function catchUp(run: ChangeRun): Promise<string> {
     if (idleMs < STALL_MS) return false;
     const members = now.groups.get(stalled.id)?.members.join(', ') ?? 'no running node';
     const status = ` (${stalled.status?.description ?? `it is on ${members}`})`;
-    throw run.failure(
-      `${stalled.label} has made no progress for ${STALL_MS / 1_000} s${status}`,
-      'See `jetlab groups` and the faults that are set. The servers go on by themselves when they can.',
-    );
+    const next =
+      stalled.state === 'waiting'
+        ? 'The servers have not begun this move, perhaps because no node has room. Look at `jetlab logs`, then do it again.'
+        : 'See `jetlab groups` and the faults that are set. The servers go on by themselves when they can.';
+    throw run.failure(`${stalled.label} has made no progress for ${STALL_MS / 1_000} s${status}`, next);
   }, Infinity);
   requireLeaders(run, open(), last);
   const { length: all } = run.operation.moves;

@@ -18,6 +18,8 @@ import { readPlanInput, readSurvey } from './read-survey.ts';
 const STEP_DOWN_MS = 5_000;
 /** The server's error code for "server is not a member of the cluster". */
 const NOT_A_MEMBER = 10044;
+/** The server's error codes for "server is not a member of the stream" and "a move is in progress". */
+const OUT_OF_STEP: ReadonlySet<unknown> = new Set([10040, 10124]);
 /**
  * The most times that an evacuation is repeated. Each repetition moves the streams that the previous one
  * did not know of.
@@ -187,8 +189,14 @@ async function requestMove(run: ChangeRun, { request }: MemberStep, node: NodeNa
     if (request) await run.askMetaLeader(request);
     return 'The meta leader has accepted it.';
   } catch (error) {
-    if (!run.plan.isGone || !isJetlabError(error) || Reflect.get(error.details, 'serverCode') !== NOT_A_MEMBER)
-      throw error;
+    if (!isJetlabError(error)) throw error;
+    const code: unknown = Reflect.get(error.details, 'serverCode');
+    if (OUT_OF_STEP.has(code))
+      throw run.failure(
+        `the meta leader has the stream on other nodes, or is still moving it (${String(code)})`,
+        'Try again in a minute. Before nats-server 2.15, a move that a crash has interrupted can stay like this until all nodes restart: `jetlab down`, then `jetlab up`.',
+      );
+    if (!run.plan.isGone || code !== NOT_A_MEMBER) throw error;
     throw run.failure(
       `the meta leader has not met ${node} since its own start, and so does not know it by name`,
       `Nothing was changed. Start ${node}, or use \`jetlab node replace ${node}\`, which names it by its id.`,

@@ -51,7 +51,7 @@ export function formatOutcome(group: PlannedGroup): string {
       return `may lose acked messages: too few of its other members are running and have caught up`;
     case 'lost':
       return group.kind === 'stream'
-        ? `exists only on ${from}, and loses ${formatContents(group)}${to === '' ? '; no other node fits its placement' : ''}`
+        ? `exists only on ${from}, and loses ${formatContents(group)}${to === '' ? '; no other node can take it' : ''}`
         : `exists only on ${from}, and loses its position`;
   }
 }

@@ -26,6 +26,7 @@ function surveyOf(streams: readonly string[][], connected: string[]): Survey {
     answering: connected,
     partlyConnected: [],
     meta,
+    room: new Map(),
     groups: new Map(groups.map((group) => [group.id, group])),
   };
 }

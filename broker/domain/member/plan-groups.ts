@@ -2,6 +2,7 @@ import type { NodeName } from '#domain/lab/node.ts';
 import { quorumOf } from '#domain/lab/topology.ts';
 import { formatDeletion } from './format.ts';
 import type { GroupOutcome, PlannedGroup } from './member-change.ts';
+import { nodesWithoutRoom } from './room.ts';
 import { groupName, type Survey, type SurveyedGroup } from './survey.ts';
 
 const MAX_NAMED_EPHEMERALS = 10;
@@ -32,16 +33,23 @@ export interface Departure {
 /** What happens to each group that has a replica on the departing node. Streams come before their consumers. */
 export function planDeparture(survey: Survey, departure: Departure): PlannedGroup[] {
   const { node } = departure;
-  return inOrder(survey)
-    .filter(({ members, desired }) => members.includes(node) || desired?.members.includes(node))
-    .flatMap((group) => {
-      const candidates = candidatesFor(group, survey, departure);
-      const outcome = outcomeOf(group, survey, departure, candidates.length > 0);
-      // Do not report an ephemeral consumer as lost: the servers delete it with its node, and its client creates it
-      // again. `describeEphemerals` names it.
-      if ((outcome === 'lost' || outcome === 'at-risk') && !group.isDurable) return [];
-      return [planned(group, outcome, node, candidates)];
-    });
+  const groups = inOrder(survey).filter(
+    ({ members, desired }) => members.includes(node) || desired?.members.includes(node),
+  );
+  // A stream that is moving already has its room on the new node.
+  const resting = groups.filter(({ desired }) => desired === null);
+  const full = nodesWithoutRoom(resting, survey, (stream) => candidatesFor(stream, survey, departure));
+  return groups.flatMap((group) => {
+    const recipients = departure.recipients.filter(
+      (recipient) => !full.get(streamIdOf(group))?.includes(recipient.node),
+    );
+    const candidates = candidatesFor(group, survey, { ...departure, recipients });
+    const outcome = outcomeOf(group, survey, departure, candidates.length > 0);
+    // Do not report an ephemeral consumer as lost: the servers delete it with its node, and its client creates it
+    // again. `describeEphemerals` names it.
+    if ((outcome === 'lost' || outcome === 'at-risk') && !group.isDurable) return [];
+    return [planned(group, outcome, node, candidates)];
+  });
 }
 
 /**
@@ -148,6 +156,17 @@ export function describeAbsentTargets(survey: Survey, groups: readonly PlannedGr
         );
     });
   return [...new Set(notes)];
+}
+
+/** Warns that the servers may choose an unreachable node for a stream that no reachable one can take. */
+export function describeAbsentSpares(groups: readonly PlannedGroup[], absent: readonly NodeName[]): string[] {
+  const unplaced = groups.filter(({ kind, outcome }) => kind === 'stream' && outcome !== 'moves');
+  return absent
+    .filter((node) => unplaced.some(({ members }) => !members.includes(node)))
+    .map(
+      (node) =>
+        `The servers may send such a replica to ${node}, which is not reachable. Its move then waits for ${node}.`,
+    );
 }
 
 /**

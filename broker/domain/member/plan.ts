@@ -6,10 +6,12 @@ import { membersOf, nodesOf, type LabShape } from '#domain/lab/lab-shape.ts';
 import type { NodeName, NodeState } from '#domain/lab/node.ts';
 import { streamGroupId } from '#domain/lab/raft-view.ts';
 import { hasQuorum, quorumOf, tolerates } from '#domain/lab/topology.ts';
+import { formatLimitBytes } from '#domain/text/bytes.ts';
 import { memberError } from './errors.ts';
 import { formatChange, losesData } from './format.ts';
 import type { MemberChange, MemberPlan, PlannedGroup, PlannedStep } from './member-change.ts';
 import {
+  describeAbsentSpares,
   describeAbsentTargets,
   describeEphemerals,
   describeStranded,
@@ -149,6 +151,7 @@ class Planner {
       notes: [
         ...notes,
         ...new Set(wayOuts),
+        ...describeAbsentSpares(groups, this.#absent),
         `${node} stays in the cluster, and the servers can place new streams on it.`,
       ],
     };
@@ -241,8 +244,7 @@ class Planner {
     const [first] = groups;
     if (first?.outcome !== 'moves') {
       const reason = `${to === undefined ? 'no node can' : `${to} cannot`} take the replica`;
-      const wayOut = own.tags.length > 0 ? `Its placement demands ${own.tags.join(', ')}.` : 'Add a node first.';
-      throw this.#impossible(reason, wayOut);
+      throw this.#impossible(reason, first ? this.#describeNoRecipient(first) : 'Add a node first.');
     }
     this.#requireMajorities(groups);
     return {
@@ -308,9 +310,11 @@ class Planner {
   }
 
   #describeNoRecipient(group: PlannedGroup): string {
-    const { label, tags = [] } = this.#input.survey.groups.get(streamIdOf(group)) ?? {};
-    return tags.some((tag) => tag.startsWith('node:'))
-      ? `The placement of ${label} demands ${tags.join(', ')}. Change it, or replace the node.`
+    const { label, tags = [], reserves, members = [] } = this.#input.survey.groups.get(streamIdOf(group)) ?? {};
+    if (tags.some((tag) => tag.startsWith('node:')))
+      return `The placement of ${label} demands ${tags.join(', ')}. Change it, or replace the node.`;
+    return reserves && this.#connected.some((node) => !members.includes(node))
+      ? `No other node can reserve the max_bytes of ${label}, ${formatLimitBytes(reserves.bytes)}. Add a node, or make room.`
       : 'Add a node first, so that every replica has a place.';
   }
 

@@ -16,6 +16,11 @@ export interface NodeReport {
   routes: readonly string[] | null;
 }
 
+interface Reservation {
+  storage: 'file' | 'memory';
+  bytes: number;
+}
+
 /** A stream or a consumer, as the nodes report it. */
 export interface SurveyedGroup extends GroupName {
   /** The configured number of replicas. */
@@ -26,6 +31,8 @@ export interface SurveyedGroup extends GroupName {
   tags: readonly string[];
   /** Set for a sealed stream. */
   isSealed?: boolean;
+  /** The `max_bytes` of a stream, which each of its nodes must reserve. Missing without that limit. */
+  reserves?: Reservation | undefined;
   /** `null` unless the leader is one of the `connected` nodes of the survey. */
   leader: NodeName | null;
   members: NodeName[];
@@ -51,6 +58,8 @@ export interface Survey {
   partlyConnected: NodeName[];
   meta: { leader: NodeName | null; members: NodeName[]; current: NodeName[] };
   groups: ReadonlyMap<string, SurveyedGroup>;
+  /** The bytes that each answering node can still reserve. */
+  room: ReadonlyMap<NodeName, Record<Reservation['storage'], number>>;
 }
 
 export interface SurveyOptions {
@@ -90,6 +99,7 @@ interface GroupReport {
   name: GroupName;
   placement: Placement | null;
   isSealed?: boolean;
+  reserves?: Reservation | undefined;
   /** `null` if the group has as many replicas as it has members. */
   replicas: number | null;
   isDurable: boolean;
@@ -123,10 +133,24 @@ export function surveyOf(reports: readonly NodeReport[], options: SurveyOptions)
       members: lead ? sorted([lead.node, ...namesOf(peers, options)]) : [],
       current: namesOf(peers.filter(isCurrent), options),
     },
+    room: new Map(enabled.map(({ node, jsz }) => [node, roomOf(jsz)])),
     groups: new Map(
       [...groupReports].flatMap(([id, all]) => groupOf(all, connected, options).map((group) => [id, group])),
     ),
   };
+}
+
+/** Computes the free storage of a node as the meta leader does when it places a stream. */
+function roomOf({ config, storage, memory, reserved_storage, reserved_memory }: Jsz) {
+  return {
+    file: (config?.max_storage ?? Infinity) - Math.max(storage, reserved_storage),
+    memory: (config?.max_memory ?? Infinity) - Math.max(memory, reserved_memory),
+  };
+}
+
+function reservationOf(config: StreamDetail['config']): Reservation | undefined {
+  const bytes = config?.max_bytes ?? 0;
+  return bytes > 0 ? { storage: config?.storage === 'memory' ? 'memory' : 'file', bytes } : undefined;
 }
 
 function groupReportsOf({ node, jsz }: NodeReport, ownAccount: string): GroupReport[] {
@@ -142,11 +166,8 @@ function groupReportsOf({ node, jsz }: NodeReport, ownAccount: string): GroupRep
         return { node, name: named, placement: consumer.cluster, replicas: own, isDurable, tags: [], state: null };
       });
       const named = groupName(account, stream, null);
-      const isSealed = config?.['sealed'] === true;
-      return [
-        { node, name: named, placement: cluster, replicas, isDurable: true, isSealed, tags, state },
-        ...consumers,
-      ];
+      const settings = { replicas, tags, isSealed: config?.['sealed'] === true, reserves: reservationOf(config) };
+      return [{ node, name: named, placement: cluster, isDurable: true, state, ...settings }, ...consumers];
     });
   });
 }
@@ -173,6 +194,7 @@ function groupOf(all: readonly GroupReport[], connected: readonly NodeName[], op
       replicas: first.replicas ?? members.length,
       isDurable: first.isDurable,
       isSealed: first.isSealed === true,
+      reserves: first.reserves,
       tags: first.tags,
       leader: lead?.node ?? null,
       members,

@@ -1,5 +1,6 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { z } from 'zod';
+import { peerIdOf } from '#broker/cluster/peer-id.ts';
 import type { NodeState } from '#domain/lab/node.ts';
 import { streamGroupId } from '#domain/lab/raft-view.ts';
 import { findStreams } from '#features/target/service/find-streams.ts';
@@ -54,7 +55,8 @@ const Leaderless = z.object({
  */
 export function replicasOf(target: Target, info: unknown): Replica[] {
   const replicas = Cluster.safeParse(info).data?.cluster.replicas ?? [];
-  return replicas.map(({ name: node, current, offline, lag, active }) => ({
+  const named = replicas.map((replica) => ({ ...replica, name: knownName(target, replica.name) }));
+  return named.map(({ name: node, current, offline, lag, active }) => ({
     node,
     current,
     isDown: offline || reviveOf(target, node) !== null,
@@ -104,6 +106,11 @@ export async function membersOfSilentStream(target: Target, stream: string): Pro
  */
 export function isCutOff(target: Target, group: string, leader: string | null): boolean {
   return target.status.group(group)?.members.find(({ node }) => node === leader)?.role === 'offline';
+}
+
+/** A leader that has never met a member reports only its peer id. Returns the name of the known node with that id. */
+function knownName({ status }: Target, reported: string): string {
+  return status.nodes.find((node) => reported.includes(`peerID: ${peerIdOf(node)}`)) ?? reported;
 }
 
 function removal({ status }: Target, node: string): Pick<Replica, 'isRemoved'> {

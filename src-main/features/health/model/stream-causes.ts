@@ -70,14 +70,17 @@ export const STREAM_RULES: readonly Rule<StreamCase>[] = [
   },
   {
     code: 'stream.replica-down',
-    judge({ who, members }) {
+    judge({ who, members, stream: { move } }) {
       const down = members.filter(isAway);
       if (down.length === 0) return null;
       return {
         severity: 'info',
         cause: `${who} has no contact with its replica on ${formatFew(down.map(({ node }) => node))}.`,
         evidence: states(members),
-        effect: `It needs ${Math.floor(members.length / 2) + 1} of its ${members.length} replicas to take messages.`,
+        // During a move, the server lists the future members too, and they do not count for the quorum yet.
+        effect: move?.to.length
+          ? 'It is being moved, and the move may wait for that node.'
+          : `It needs ${Math.floor(members.length / 2) + 1} of its ${members.length} replicas to take messages.`,
         ways: reviveAll(members),
       };
     },

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { until } from '#broker/testing/index.ts';
 import { shapedLab } from '#core/testing/shaped-lab.ts';
 import { formatResult } from '#domain/member/format.ts';
-import { membersAfter, onLab, quickLab } from './testing/member-lab.ts';
+import { membersAfter, onLab, pinnedTo, quickLab } from './testing/member-lab.ts';
 
 test('without a spare, the preview and the result say two replicas, and a later node fills the place', async () => {
   await using lab = await quickLab();
@@ -192,4 +192,19 @@ test('adding a node keeps the streams while a wiped node leaves the meta group w
 
   expect(outcome).toMatch(/the meta group has no leader|^members n1 n2 n3 n4$/);
   expect(await on.messagesOf('ORDERS')).toBe(20);
+});
+
+test('the preview promises no move to a node that cannot reserve the max_bytes of the stream', async () => {
+  await using lab = await quickLab();
+  const on = onLab(lab);
+  const large = { storage: 'memory', max_bytes: 200 * 2 ** 20 } as const;
+  for (const node of ['n1', 'n2']) await on.addStream(`ON_${node}`, { ...large, ...pinnedTo(node) });
+  await on.addStream('FREE', large);
+
+  const { plan, result } = await on.change({ kind: 'evacuate', node: 'n3' });
+
+  expect(plan.groups.map(({ outcome }) => outcome)).toEqual(['stays', 'stays']);
+  expect(plan.notes.join(' ')).toContain('can reserve the max_bytes of FREE');
+  expect(result?.groups[0]).toMatchObject({ label: 'FREE', members: ['n3'] });
+  expect((await on.preview({ kind: 'replace', node: 'n3' })).groups[0]?.candidates).toEqual(['n4']);
 });

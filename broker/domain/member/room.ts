@@ -1,0 +1,32 @@
+import type { NodeName } from '#domain/lab/node.ts';
+import type { Survey, SurveyedGroup } from './survey.ts';
+
+/**
+ * Returns, for each of the streams, the nodes that cannot reserve its `max_bytes`. The servers place no replica there.
+ * Each stream in turn is taken to go to the node with the most room, so that the next ones find less.
+ *
+ * @param takers the nodes that could otherwise take a replica of a stream
+ */
+export function nodesWithoutRoom(
+  streams: readonly SurveyedGroup[],
+  { room }: Survey,
+  takers: (stream: SurveyedGroup) => readonly NodeName[],
+): Map<string, NodeName[]> {
+  const taken = new Map<string, number>();
+  const full = new Map<string, NodeName[]>();
+  for (const stream of streams) {
+    if (stream.reserves === undefined) continue;
+    const { storage, bytes } = stream.reserves;
+    const key = (node: NodeName): string => `${node} ${storage}`;
+    // A node that has not started yet reports nothing, and is empty.
+    const left = (node: NodeName): number => (room.get(node)?.[storage] ?? Infinity) - (taken.get(key(node)) ?? 0);
+    const nodes = takers(stream);
+    full.set(
+      stream.id,
+      nodes.filter((node) => left(node) < bytes),
+    );
+    const [roomiest] = nodes.filter((node) => left(node) >= bytes).toSorted((a, b) => left(b) - left(a));
+    if (roomiest !== undefined) taken.set(key(roomiest), (taken.get(key(roomiest)) ?? 0) + bytes);
+  }
+  return full;
+}
