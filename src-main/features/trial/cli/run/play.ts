@@ -27,6 +27,8 @@ const SECOND_INSTANCE_MS = 1_000;
 const MAX_TRIPS = 8;
 /** Like `MAX_TRIPS`, for the kills of `crash`, which take longer. */
 const MAX_CRASHES = 3;
+/** How many deliveries in a row are lost when that trip is repeated, so that it cannot keep missing every third one. */
+const LOST_IN_A_ROW = 4;
 /**
  * The delay per message that slows a job (a program that exits when its work is done) until a fault of the lab has
  * begun. Without it, a short job could end before the fault.
@@ -50,6 +52,7 @@ export class Play {
   #verdict: ProgramVerdict | null = null;
   #tookMs = 0;
   #isOneAtATime = false;
+  #isRepeating = false;
 
   constructor(id: SituationId, context: TrialContext) {
     this.#id = id;
@@ -184,6 +187,7 @@ export class Play {
     const decide = async () => (this.#verdict = await settle((this.period = { ...period, to: Date.now() }), context));
     const hitResult = async () => {
       for (let count = 1; count < this.#maxHits(aims) && this.#hitNoResult(); count++) {
+        this.#isRepeating = true;
         await hit();
         if (underTest.isJob) await underTest.whyNotGoingOn();
         await decide();
@@ -240,7 +244,9 @@ export class Play {
   async #inject(aims: readonly SituationAim[], isOneAtATime: boolean): Promise<void> {
     const { view, underTest, feed } = this.#context;
     const { lasts, process } = this.#situation;
-    const all = aims.map((aim) => this.#situation.faults(aim));
+    const widened = (recipe: FaultRecipe): FaultRecipe =>
+      this.#isRepeating && recipe.kind === 'program.lose-delivery' ? { ...recipe, count: LOST_IN_A_ROW } : recipe;
+    const all = aims.map((aim) => this.#situation.faults(aim).map(widened));
     const areTrips = all.flat().length > 0 && all.flat().every(isTrip);
     const hasEnded = () => underTest.ended !== undefined;
     await using pace = new Faults(view);
