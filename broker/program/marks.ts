@@ -1,8 +1,6 @@
-import { MAX_MARKS } from '#domain/program/ledger.ts';
+import { MAX_MARKS, MAX_READ_BYTES } from '#domain/program/ledger.ts';
 import { hashOf } from './hash.ts';
 
-/** Only this many bytes at the start of a payload are searched for words that can be ids. */
-const MAX_READ_BYTES = 16_384;
 /**
  * A word with fewer characters than this can occur in two unrelated messages by chance. Its mark is negated, so that it
  * can be told from the mark of a long word.

@@ -1,4 +1,4 @@
-import { isKeyWrite, shapeOf } from './ledger.ts';
+import { shapeOf } from './ledger.ts';
 import type { Message } from './messages.ts';
 import type { PublishPattern } from './verdict.ts';
 
@@ -19,7 +19,7 @@ const MIN_SHARE = 1 / 8;
  * publish" would always hit the first one.
  */
 export function alternatingOf(messages: readonly Message[]): PublishPattern[] {
-  const single = messages.filter(({ first }) => first.batch === null && !isKeyWrite(first));
+  const single = messages.filter(({ first }) => first.batch === null);
   return [...Map.groupBy(single, ({ first }) => first.program)].flatMap(([program, own]) => {
     const outlets = own.map(({ stream, first }) => ({
       program,

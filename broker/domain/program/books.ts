@@ -56,6 +56,8 @@ export interface Output {
    * because one result can take several such writes.
    */
   perSubject: ReadonlyMap<string, number>;
+  /** For a bucket, the most writes of one input that no fault has hit, by the pattern of their key. */
+  maxPerKey: ReadonlyMap<string, number>;
 }
 
 /** The inputs and results of one program for one consumer. */
@@ -178,7 +180,15 @@ function outputOf(
   const counts = samples.map(({ size }) => size).toSorted((a, b) => a - b);
   const [min = 0, usual = 0, max = 0] = [counts[0], counts[counts.length >> 1], counts.at(-1)];
   const share = counts.filter((count) => count > 0).length / Math.max(1, counts.length);
-  const output = { stream, min, max, share, isDue: min > 0, perSubject: constantCounts(samples) };
+  const output = {
+    stream,
+    min,
+    max,
+    share,
+    isDue: min > 0,
+    perSubject: constantCounts(samples),
+    maxPerKey: mostWrites(samples),
+  };
   if (matches.some(({ by }) => by === 'content')) return output;
   const isRegular = usual > 0 && counts.filter((count) => count === usual).length >= MIN_REGULAR_SHARE * counts.length;
   return isRegular ? { ...output, min: usual, max: usual } : null;
@@ -188,6 +198,16 @@ function constantCounts(samples: readonly ReadonlySet<Message>[]): Map<string, n
   if (samples.length < MIN_SAMPLES) return new Map();
   const [first = [], ...others] = samples.map(countBySubject);
   return new Map([...first].filter(([subject, count]) => others.every((other) => other.get(subject) === count)));
+}
+
+function mostWrites(samples: readonly ReadonlySet<Message>[]): Map<string, number> {
+  const most = new Map<string, number>();
+  for (const sample of samples) {
+    const writes = [...sample].filter(({ first }) => isKeyWrite(first));
+    for (const [key, { length }] of Map.groupBy(writes, ({ first }) => shapeOf(first.subject)))
+      most.set(key, Math.max(length, most.get(key) ?? 0));
+  }
+  return most;
 }
 
 /** Counts messages by subject pattern (see `shapeOf`). Writes to KV buckets and object stores are left out. */

@@ -209,7 +209,8 @@ function judgeUnsettled(
   if (!neverArrived && !e.isWhole) {
     return tally.cannotTell(`whether ${message.stream} stored it: Jetlab could not read all messages of that time`);
   }
-  if (work && (wasKilled || work.entry.last !== work.match.delivery))
+  // Without an ack to wait for, a later kill has no part in the loss.
+  if (work && ((wasKilled && last.reply !== null) || work.entry.last !== work.match.delivery))
     return addLost(work.entry, `on ${last.subject}`, wasKilled && work.entry.last === work.match.delivery, tally);
   if (mustSurviveKill) {
     const did = `It was killed before this message was stored, and no call failed then. It did not send it again within ${formatLength(e.now - killedAt)}. Jetlab cannot count what it had not begun to publish.`;

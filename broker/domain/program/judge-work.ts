@@ -1,3 +1,4 @@
+import { formatFew } from '#domain/text/count.ts';
 import { combinedOf, countBySubject, type Book, type Books, type Entry, type Output } from './books.ts';
 import { judgeSetAside } from './dead-letters.ts';
 import { isInPeriod, killAfter, type Evidence } from './evidence.ts';
@@ -149,7 +150,7 @@ export function addLost({ last }: Entry, where: string, wasKilled: boolean, tall
  */
 function surplusOf(
   matches: readonly ResultMatch[],
-  { max }: Output,
+  { max, maxPerKey }: Output,
   isShared: (match: ResultMatch) => boolean,
 ): [ResultMatch, ...ResultMatch[]] | null {
   // Writes of the same KV key count as one result, because the second replaces the first. If other inputs write that
@@ -170,7 +171,7 @@ function surplusOf(
     ({ delivery }) => delivery,
   );
   const expected = Math.max(
-    max,
+    maxPerKey.get(shapeOf(first.attempt.subject)) ?? max,
     ...[...settled.values()].map((own) => new Set(own.map(({ message }) => message)).size),
   );
   const wasComplete = first.delivery.reply === 'ack' && (first.delivery.repliedAt ?? 0) > first.attempt.at;
@@ -188,7 +189,8 @@ function addRepeat(copies: [ResultMatch, ...ResultMatch[]], evidence: Evidence, 
   const isOneMessage = copies.every((match) => match.message === message);
   if (!isOneMessage && copies.some(({ by }) => by === 'guess')) return tally.cannotTell(UNTIED);
   const sequences = copies.map((match) => match.message.copies.get(match.attempt) ?? 0);
-  const where = `${message.stream} has it as ${sequences.map((sequence) => `#${sequence}`).join(' and ')}.`;
+  const numbers = sequences.map((sequence) => `#${sequence}`);
+  const where = `${message.stream} has it as ${sequences.length > 2 ? formatFew(numbers) : numbers.join(' and ')}.`;
   const cameAgain = copies.some((match) => match.delivery !== delivery);
   const again = `It got this message again${replay ? ' from the consumer that it created after the crash' : ''}`;
   const cause = cameAgain ? again : 'It had no ack for the result of this message';

@@ -100,6 +100,13 @@ export const LEDGER_LENGTH = 100_000;
 
 /** Jetlab stops looking for words in a message when it has this many `marks`. */
 export const MAX_MARKS = 64;
+/** Only this many bytes at the start of a payload are searched for words that can be ids. */
+export const MAX_READ_BYTES = 16_384;
+
+/** Whether a message may have ids that are not among its `marks`. */
+export function isPartlyRead({ marks, size }: Observed): boolean {
+  return (marks?.length ?? 0) >= MAX_MARKS || size > MAX_READ_BYTES;
+}
 
 /** An ack that takes longer than this may have arrived after the program had stopped waiting for it. */
 export const TIMELY_MS = 500;

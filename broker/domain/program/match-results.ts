@@ -1,6 +1,15 @@
 import { killAfter, type Evidence } from './evidence.ts';
 import type { Deliveries } from './judge-deliveries.ts';
-import { isKeyWrite, isSettled, shapeOf, TIMELY_MS, wasFine, type Sent, type Delivery } from './ledger.ts';
+import {
+  isKeyWrite,
+  isPartlyRead,
+  isSettled,
+  shapeOf,
+  TIMELY_MS,
+  wasFine,
+  type Sent,
+  type Delivery,
+} from './ledger.ts';
 import type { Message } from './messages.ts';
 
 /**
@@ -62,7 +71,7 @@ export function matchResults(
       }))
       .filter(({ matches, results }) => matches.length > 0 && matches.length >= results.length / 10)
       .map(({ matches }) => matches);
-    if (byContent.length > 0) return closestOf(byContent);
+    if (byContent.length > 0) return withOtherKeys(closestOf(byContent), publishes, inputs, evidence);
     const possible = sources.filter(({ results }) => results.length > 0);
     const common = possible.map(({ results }) => new Set(results));
     const results = publishes.filter((publish) => common.every((set) => set.has(publish)));
@@ -72,6 +81,26 @@ export function matchResults(
       evidence,
     );
   });
+}
+
+/**
+ * Adds the writes of a key that repeats no id, such as a counter, in a bucket whose other keys are matched by content.
+ * Such a key counts only if it is written about once for each input.
+ */
+function withOtherKeys(
+  matches: ResultMatch[],
+  publishes: readonly Publish[],
+  inputs: readonly Deliveries[],
+  evidence: Evidence,
+): ResultMatch[] {
+  const consumers = new Set(matches.map(({ delivery }) => `${delivery.stream} ${delivery.consumer}`));
+  const own = inputs.filter(([{ stream, consumer }]) => consumers.has(`${stream} ${consumer}`));
+  const matched = new Set(matches.map(({ attempt }) => shapeOf(attempt.subject)));
+  const others = publishes.filter(({ attempt }) => isKeyWrite(attempt) && !matched.has(shapeOf(attempt.subject)));
+  const byOrder = [...Map.groupBy(others, ({ attempt }) => shapeOf(attempt.subject)).values()]
+    .filter((writes) => Math.abs(writes.filter(({ attempt }) => wasFine(attempt)).length / own.length - 1) < 0.2)
+    .flatMap((writes) => tieByOrder(own, writes, evidence));
+  return byOrder.length === 0 ? matches : [...matches, ...byOrder].toSorted((a, b) => a.attempt.at - b.attempt.at);
 }
 
 /**
@@ -112,6 +141,7 @@ function inputFinder(inputs: readonly Deliveries[]): (publish: Publish) => Resul
  * Decides which inputs a publish belongs to if it contains the ids of several inputs. Usually the publish is the result
  * of all of them, such as the sum of a batch. But a program may also mention inputs that already have their result, for
  * example in a list of the ids that it has seen. If it does, each publish is matched only to its likeliest input.
+ * None is matched if such a list grows longer than Jetlab reads, because the newest id may then be missing.
  *
  * @param named for each publish, oldest first, the inputs whose ids it contains
  */
@@ -122,7 +152,10 @@ function tiesOf(named: readonly ResultMatch[][]): ResultMatch[] {
       const earlier = served.get(match.delivery) ?? [];
       const isServed = ({ attempt, message }: ResultMatch) =>
         message !== match.message && wasFine(attempt) && shapeOf(attempt.subject) === shapeOf(match.attempt.subject);
-      if (matches.length > 1 && earlier.some(isServed)) return named.flatMap((all) => all.slice(0, 1));
+      if (matches.length > 1 && earlier.some(isServed)) {
+        const likeliest = named.flatMap((all) => all.slice(0, 1));
+        return likeliest.some(({ attempt }) => isPartlyRead(attempt)) ? [] : likeliest;
+      }
       if (earlier.push(match) === 1) served.set(match.delivery, earlier);
     }
   }

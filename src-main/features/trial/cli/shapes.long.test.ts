@@ -191,6 +191,9 @@ test.each([
   { words: ['counter'], only: 'redelivery', accused: ['redelivery: update-repeated'] },
   { words: ['tally', 'careful'], only: 'ack-lost,publish-lost', accused: [] },
   { words: ['tally', 'careless'], only: 'ack-lost,publish-lost', accused: ['ack-lost: update-repeated'] },
+  { words: ['stock', 'careful'], only: 'ack-lost,publish-lost', accused: [] },
+  { words: ['stock', 'careless'], only: 'ack-lost', accused: ['ack-lost: update-repeated'] },
+  { words: ['marker'], only: 'crash', accused: ['crash: update-repeated'] },
   { words: ['notifier', 'careful'], only: 'ack-lost,publish-lost,crash', accused: [] },
   { words: ['notifier', 'careless'], only: 'publish-lost', accused: ['publish-lost: not-sent-again'] },
   {

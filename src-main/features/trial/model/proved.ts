@@ -1,6 +1,6 @@
 import type { ProgramVerdict } from '#domain/program/verdict.ts';
 import { formatCountOf } from '#domain/text/count.ts';
-import type { Checks } from './checks.ts';
+import { isUnseen, type Checks } from './checks.ts';
 import type { SituationResult, TrialReport } from './report.ts';
 
 /**
@@ -24,6 +24,7 @@ export function provedBy(
   const [published, taken, again] = [sum((v) => v.published), sum((v) => v.taken), sum((v) => v.takenAgain)];
   const judged = taken > 0 ? taken : published;
   const isWorker = results('handled-twice').length > 0;
+  const isOutside = played.some(({ verdict }) => verdict?.work.some(isUnseen));
   const hasPassed = (id: string) => played.some((item) => item.id === id && item.outcome === 'pass');
   const open = played.flatMap(({ checks }) =>
     Object.values(checks).flatMap((check) => (check.result === 'not-checked' ? `${check.text}.` : [])),
@@ -43,8 +44,12 @@ export function provedBy(
     notProved: [
       ...new Set(open),
       ...sentences([
-        [isWorker && again === 0, 'What it does with a message that comes again.'],
+        [
+          isWorker && again === 0 && !results('lost').includes('found'),
+          'What it does with a message that comes again.',
+        ],
         [isWorker && results('check-failed').length === 0, 'Its work outside of NATS, which --check can ask about.'],
+        [hasPassed('crash') && isOutside, 'Whether it acks before work that takes only a few milliseconds.'],
         [untried.length > 0, `What it does in ${untried.join(', ')}.`],
       ]),
     ],

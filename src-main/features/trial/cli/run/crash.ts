@@ -15,6 +15,10 @@ import { settle } from './verdicts.ts';
 const CALL_ENDS_MS = 1_000;
 /** How long to wait for a result that follows the ack, before the worker gets another input. */
 const LATE_RESULT_MS = 3_000;
+/** A worker that acks sooner than this after a delivery may do its work afterwards. */
+const QUICK_ACK_MS = 50;
+/** How many inputs such a worker gets at once, so that it is still at work when the kill comes 0.3 s after an ack. */
+const BURST = 10;
 
 /** What `crash` needs from the running situation. */
 interface RunningSituation {
@@ -66,7 +70,8 @@ export async function crash(
   // They could not show the loss in a program that acks before it does the work.
   await recover();
   const acked = underTest.sum('acked');
-  await giveWork(context, situation);
+  const isQuick = context.work.every(({ workMs }) => (workMs ?? 0) < QUICK_ACK_MS);
+  for (let sent = 0; sent < (isQuick ? BURST : 1); sent++) await giveWork(context, situation);
   if (await view.until(() => underTest.sum('acked') > acked, RESUME_TIMEOUT_MS)) await underTest.restart();
 }
 

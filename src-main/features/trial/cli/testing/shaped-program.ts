@@ -51,6 +51,32 @@ const SHAPES: Record<string, () => Promise<unknown>> = {
       message.ack();
     }, `tally-${argument}`);
   },
+  /** Counts messages in a key that lists their ids. With the argument `careful`, it skips an id that is listed. */
+  async stock() {
+    const bucket = await new Kvm(js).create(`stock-${argument}`);
+    const add = async (id: string) => {
+      const entry = await bucket.get('sold');
+      const ids = entry?.json<string[]>() ?? [];
+      if (argument === 'careful' && ids.includes(id)) return true;
+      return bucket.put('sold', JSON.stringify([...ids, id]), { previousSeq: entry?.revision ?? 0 });
+    };
+    await work(async (message) => {
+      if (await add(message.json<{ id: string }>().id).catch(() => false)) message.ack();
+      else message.nak(200);
+    }, `stock-${argument}`);
+  },
+  /** Counts each message in one key, and only then marks it as seen in another key of the same bucket. */
+  async marker() {
+    const bucket = await new Kvm(js).create('marker');
+    await work(async (message) => {
+      const seen = `seen.${message.json<{ id: string }>().id}`;
+      if ((await bucket.get(seen)) === null) {
+        await bucket.put('total', String(Number((await bucket.get('total'))?.string() ?? 0) + 1));
+        await bucket.put(seen, 'yes');
+      }
+      message.ack();
+    });
+  },
   /** Has two results for each message. With the argument `careless`, it ignores a failure of the second. */
   notifier: () =>
     work(async (message) => {
