@@ -103,7 +103,15 @@ export function importAsyncApi(document: unknown, lineOf: (id: string) => number
       const count = messagesOf(channel, root);
       const first = count > 1 ? `It has ${count} messages, and the design has the payload of the first one.` : '';
       const why = [lost, first, isKnown ? 'The same subject again.' : ''].filter(Boolean).join(' ');
-      lines.push({ part: '', line: lineOf(id), found: id, is: 'subject', became: subject, why, whyIs: 'changed' });
+      lines.push({
+        part: '',
+        line: lineOf(id),
+        found: id,
+        is: 'subject',
+        became: subject,
+        why,
+        whyIs: count > 1 ? 'left out' : 'changed',
+      });
       return planned;
     });
     for (const name of planned.flatMap((item) => placeholderNames(item.subject))) {

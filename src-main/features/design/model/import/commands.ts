@@ -34,7 +34,13 @@ export const importCommands: ImportFormat = (source) => {
   const computed = new Set<number>();
   const ofTopics = new Set<string>();
   const ofTool = new ToolDefaults('the nats command');
-  for (const { words, line, isConditional } of commands) {
+  for (const { words, line, isConditional, isUnfollowed } of commands) {
+    if (isUnfollowed) {
+      found.remarks.push(
+        leftOut(`Jetlab does not follow ${words[0]} in a subshell. The design lacks what it adds.`, line),
+      );
+      continue;
+    }
     const command = natsCommandIn(words);
     // `xargs` takes the arguments of its command from its input.
     if (command !== null && words.includes('xargs')) {
@@ -210,7 +216,7 @@ export const importScript: ImportFormat = (source) =>
  * substitution. `null` if there is none.
  */
 function unset(text: string): string | null {
-  return /\$\{[^}]*\}|\$\([^)]*\)?|`[^`]*`?|\$\w+|%\w+%|\{\{.*?\}\}/.exec(text)?.[0] ?? null;
+  return /\$\{[^}]*\}|\$\([^)]*\)?|`[^`]*`?|\$\w+|\$[@*#]|%\w+%|\{\{.*?\}\}/.exec(text)?.[0] ?? null;
 }
 
 /**

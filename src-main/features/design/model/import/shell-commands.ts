@@ -1,5 +1,5 @@
 import { endOfUncertainBlock, endsEarly, forgetChanged, mayBeCondition, withoutAssignments } from './shell-effects.ts';
-import { scopeOf, withArguments, withFunctions, type ShellFunction } from './shell-functions.ts';
+import { hiddenCallsIn, scopeOf, withArguments, withFunctions, type ShellFunction } from './shell-functions.ts';
 import {
   chainedIn,
   commandsOf,
@@ -18,6 +18,8 @@ export interface Command {
   line: number;
   /** Whether the command might not run, for example in a branch of an `if` or after an `exit`. */
   isConditional?: boolean;
+  /** Set for a call of a function that adds something, in a place that is not followed, such as `$(…)`. */
+  isUnfollowed?: boolean;
 }
 
 /** The last part of a path. */
@@ -120,7 +122,7 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
     const called = functions.get(name);
     if (called !== undefined && scope.called.lines < MAX_CALLED_LINES) {
       for (const command of commandsOfCall(called, given, scope, runsOnce))
-        commands.push({ line, words: command.words, isConditional: isConditional || command.isConditional === true });
+        commands.push({ ...command, line, isConditional: isConditional || command.isConditional === true });
       return;
     }
     const inner = PRINTS.test(name) ? undefined : words.find((word, at) => at > 0 && INNER.test(word));
@@ -139,6 +141,7 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
       continue;
     }
     const { text: whole, line } = part;
+    for (const name of hiddenCallsIn(whole, functions)) commands.push({ line, words: [name], isUnfollowed: true });
     if (whole.trim().split(/[\s;]/, 1)[0] === blockEnds.at(-1)) blockEnds.pop();
     const [, variable = '', value] = ASSIGNED.exec(whole) ?? [];
     const list = /^\(([^]*)\)\s*$/.exec(value ?? '')?.[1];
@@ -174,7 +177,7 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
       forgetChanged(words, variables);
       mayHaveEnded ||= endsEarly(words);
       const assignments = assignmentsIn(words);
-      const runsOnce = !isUncertain() && loops.length === 0 && !/&&|\|\|/.test(whole);
+      const runsOnce = !isUncertain() && loops.length === 0 && !/&&|\|\|/.test(whole) && staysInShell(whole);
       if (first === 'for' || first === 'select') {
         const isSplitKnown = scope.splitting !== 'unknown' || !written.some((word) => UNQUOTED.test(word));
         const values = third === 'in' && first === 'for' && isSplitKnown ? loopValues(words.slice(3), variables) : null;
@@ -193,14 +196,24 @@ function expandedCommands(lines: readonly ScriptLine[], scope: Scope): Command[]
       else if (first === 'done') for (const loop of loops.splice(-1)) endLoop(loop);
       else if (first === 'shift' && scope.given !== null)
         scope.given = runsOnce && /^\d*$/.test(second) ? scope.given.slice(Number(second || 1)) : null;
-      else if (assignments.length > 0 && !words.some((word) => /(?:^|\/)nats$/.test(word))) {
+      else if (first.includes('=') && functions.has(withoutAssignments(words)[0] ?? '')) {
+        // In `A=1 call`, A has that value only during the call. From here on it reads as a substitution, which the
+        // import reports as unknown. Deleting it would let `${A:-default}` take the default.
+        const call = withoutAssignments(words);
+        for (const word of words.slice(0, -call.length)) variables.set(word.split('=')[0] ?? '', [`$(${word})`]);
+        add(
+          call.flatMap((word) => expanded(word, variables)),
+          line,
+          isConditional,
+          runsOnce,
+        );
+      } else if (assignments.length > 0 && !words.some((word) => /(?:^|\/)nats$/.test(word))) {
         // Trust only plain assignments: `A=1 command` sets A for that command alone, and `declare -i` evaluates the
         // value.
         const isPlain = first.includes('=') ? withoutAssignments(words).length === 0 : !/^-\w*[ilun]/.test(second);
-        const staysInShell = !SUBSHELL.test(whole.replaceAll(/'[^']*'|"[^"]*"/g, ''));
         for (const { name, given } of assignments) {
           const isAfterOther = /&&|\|\|/.test(whole.slice(0, whole.indexOf(`${name}=`) + 1));
-          const isSure = isPlain && staysInShell && !isUncertain() && !isAfterOther;
+          const isSure = isPlain && staysInShell(whole) && !isUncertain() && !isAfterOther;
           const assigned = expanded(given, variables).join(' ');
           if (isSure && !COMPUTED.test(given)) variables.set(name, [assigned]);
           // The new value is uncertain, so forget the variable, unless it already has that same value.
@@ -249,6 +262,11 @@ function commandsOfCall(called: ShellFunction, given: readonly string[], caller:
   return commands.map((command) => ({ ...command, words: command.words.map(restored) }));
 }
 
+/** Whether the commands of a line run in the script's own shell, where they can set its variables. */
+function staysInShell(line: string): boolean {
+  return !SUBSHELL.test(line.replaceAll(/'[^']*'|"[^"]*"/g, ''));
+}
+
 /** The variables that a command sets: `A=1`, `local a=$1 b=$2`, or `$A = 1` in PowerShell. */
 function assignmentsIn(words: readonly string[]): { name: string; given: string }[] {
   const [first = '', second] = words;
@@ -275,7 +293,9 @@ function loopValues(words: readonly string[], variables: ReadonlyMap<string, str
 
 function expanded(word: string, variables: ReadonlyMap<string, string[]>): string[] {
   const name = /^\$\{?(\w+)(?:\[[@*]\]\})?\}?$/.exec(word)?.[1];
-  if (name !== undefined && variables.has(name)) return variables.get(name) ?? [];
+  const values = variables.get(name ?? '');
+  // Without `[@]`, bash takes the first item of an array, and zsh takes all.
+  if (values !== undefined) return values.length > 1 && !word.includes('[') ? [word] : values;
   let text = word;
   if (/[$%]/.test(word)) for (const [one, [value = '']] of variables) text = withVariable(text, one, value);
   // Use the default value of each `${NAME:-default}`.

@@ -1,7 +1,7 @@
 /** Matches a builtin that sets variables to values which only running the script would show. */
 const SETS_NAMED = /^(?:read|unset|local|typeset|let|mapfile|readarray|getopts|printf)$/;
-/** Matches `NAME+=…`, and arithmetic in `((…))`. */
-const ALTERED = /(?:^|[\s;(])(\w+)\+=|\(\(([^]*)\)\)/g;
+/** Matches `NAME+=…`, `NAME[1]=…`, and arithmetic in `((…))`. */
+const ALTERED = /(?:^|[\s;(])(\w+)(?:\+|\[[^\]]*\]\+?)=|\(\(([^]*)\)\)/g;
 /** Matches a name in arithmetic that is assigned, incremented or decremented. */
 const ASSIGNED_NAME = /(\w+)\s*(?:[-+*/%]?=(?!=)|\+\+|--)|(?:\+\+|--)(\w+)/g;
 

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { read } from './testing/read-import.ts';
+import { gapsOf, read } from './testing/read-import.ts';
 
 const ADD = 'nats stream add A --subjects a --max-age $AGE';
 const HOUR = 3_600e9;
@@ -34,4 +34,27 @@ test('calls that multiply come to an end', () => {
   const doubling = Array.from({ length: 40 }, (_, at) => `f${at + 1}() { f${at}; f${at}; }`);
 
   expect(read([...doubling, 'f40', ADD].join('\n')).design.streams).toMatchObject([{ name: 'A' }]);
+});
+
+const MAKE = 'mk() { nats stream add "$1" --max-age $AGE; }\nAGE=1h\nmk A\n';
+
+test('follows a call that has a variable in front of it', () => {
+  expect(read(`${MAKE}NATS_URL=here mk B`).design.streams).toMatchObject([{ name: 'A' }, { name: 'B' }]);
+});
+
+test.each([
+  'out=$(mk B 2>&1)',
+  '(mk B)',
+  'x=`mk B`',
+  'all() { mk B; }\necho "$(all)"',
+  'mk "$@"',
+  'L=(B C)\nL[1]=D\nfor s in "${L[@]}"; do mk $s; done',
+  'L=(B C)\nfor s in $L; do mk $s; done',
+])('adds nothing that it cannot work out, and names the line: %s', (lines) => {
+  expect(read(MAKE + lines).design.streams).toMatchObject([{ name: 'A' }]);
+  expect(gapsOf(MAKE + lines)).toMatch(/Left out, line [4-6]: .*(?:subshell|cannot work out)/);
+});
+
+test.each(['AGE=2h mk B', 'old() { AGE=2h; }\nold | cat\nmk B'])('takes no value that may differ after %s', (lines) => {
+  expect(read(MAKE + lines).design.streams[1]).not.toHaveProperty('max_age');
 });

@@ -57,6 +57,21 @@ export function scopeOf({ body }: ShellFunction): { locals: Set<string>; canRetu
   };
 }
 
+/** Matches the name of a command at the start of a subshell or a substitution, but not that of a definition. */
+const IN_SUBSHELL = /[(`]\s*(?:\w+=\S*\s+)*([\w-]+)(?![\w=-])/g;
+const ADDS = /\b(?:add|create)\b/;
+
+/** Returns the functions that a line calls inside `(…)`, `$(…)` or backticks, and that may add a stream or a topic. */
+export function hiddenCallsIn(line: string, functions: ReadonlyMap<string, ShellFunction>): string[] {
+  const adds = (name: string, seen: Set<string>): boolean => {
+    if (seen.has(name) || !functions.has(name)) return false;
+    seen.add(name);
+    const body = (functions.get(name)?.body ?? []).map(({ text }) => text).join('\n');
+    return ADDS.test(body) || (body.match(/[\w-]+/g) ?? []).some((word) => adds(word, seen));
+  };
+  return [...line.matchAll(IN_SUBSHELL)].flatMap(([, name = '']) => (adds(name, new Set()) ? name : []));
+}
+
 /** Substitutes a function's arguments for `$1`, `$@` and the like in a word. */
 export function withArguments(word: string, given: readonly string[]): string[] {
   if (word === '$@' || word === '$*') return [...given];

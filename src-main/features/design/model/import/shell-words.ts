@@ -11,8 +11,9 @@ const CONTINUED = /(?:\\|(?:^|\s)[`^])[ \t]*$/;
 /** A quoted string with more lines than this counts as an unclosed quote. */
 const MAX_QUOTED = 50;
 
-/** Matches a here-document that `cat` only prints, such as the help of a script. */
-const PRINTED = /^[ \t]*cat[ \t]*(?:>&2[ \t]*)?<<-?[ \t]*['"]?(\w+)['"]?[ \t]*(?:>&2)?\n[^]{0,10000}?^[ \t]*\1$/gm;
+/** Matches a here-document that `cat` only prints, such as the help of a script, or that `:` comments out. */
+const PRINTED =
+  /^[ \t]*(?:cat|:)[ \t]*(?:>&2[ \t]*)?<<-?[ \t]*['"]?(\w+)['"]?[ \t]*(?:>&2)?\n[^]{0,10000}?^[ \t]*\1$/gm;
 
 /** The lines of a script without comments and printed here-documents. */
 export function scriptLines(text: string): ScriptLine[] {
