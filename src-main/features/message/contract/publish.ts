@@ -28,7 +28,11 @@ export const publish = {
     /**
      * `isKept: false` leaves the message out of the list of recent messages, for instance because it comes from a file.
      */
-    input: PublishDraft.extend({ isKept: z.boolean().default(true) }),
+    input: PublishDraft.extend({
+      isKept: z.boolean().default(true),
+      /** How long a request waits for a further answer, if the usual moment is too short. */
+      moreRepliesMs: z.number().min(0).optional(),
+    }),
     output: PublishResult,
   }),
   /**

@@ -79,3 +79,11 @@ test('a body under another name is refused, because the message would be empty',
   expect(parseRequest(`jetlab: request\n${steps}`).problems).toMatchObject([{ line: 4, text }]);
   expect(parseMock('jetlab: mock\nsubject: a\nanswers:\n  - reply: b\n').problems).toMatchObject([{ line: 4, text }]);
 });
+
+test('a condition of a mock with an unknown variable is refused', () => {
+  const mock = (name: string) =>
+    parseMock(`jetlab: mock\nsubject: a\nvariables: { id: 1 }\nanswers:\n  - when: { body: '{{${name}}}' }\n`).problems;
+
+  expect(mock('nope')).toMatchObject([{ line: 5, text: expect.stringContaining('nope') }]);
+  expect([...mock('id'), ...mock('any')]).toEqual([]);
+});

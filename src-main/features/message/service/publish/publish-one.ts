@@ -18,6 +18,8 @@ export interface PublishTo {
    * subscribe.
    */
   waitsForMoreReplies?: boolean;
+  /** How long it then waits after each reply; a moment by default. */
+  moreRepliesMs?: number | undefined;
   /**
    * Whether the lab has edge sites. A stream there may store the message too, and each such stream sends its own ack.
    */
@@ -156,10 +158,10 @@ async function bestAck(message: Outgoing, to: PublishTo): Promise<Msg | null> {
   return refusal;
 }
 
-function askAll({ subject, payload, headers }: Outgoing, { connection, timeoutMs }: PublishTo) {
+function askAll({ subject, payload, headers }: Outgoing, { connection, timeoutMs, moreRepliesMs }: PublishTo) {
   return connection.requestMany(subject, payload, {
     strategy: 'stall',
-    stall: MORE_ANSWERS_MS,
+    stall: Math.max(moreRepliesMs ?? 0, MORE_ANSWERS_MS),
     maxWait: timeoutMs,
     maxMessages: MAX_ANSWERS,
     ...(headers ? { headers } : {}),

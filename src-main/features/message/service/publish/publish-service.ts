@@ -99,11 +99,11 @@ export class PublishService {
   #serve(): Served<typeof publishPart> {
     return serve(publishPart, {
       'publish.place': ({ bytes }) => this.checkContext(bytes),
-      'publish.send': async ({ isKept, ...draft }) => {
+      'publish.send': async ({ isKept, moreRepliesMs, ...draft }) => {
         await this.check(draft);
         const message = outgoingOf(draft)({ index: 0, now: Date.now(), random: Math.random });
         const to = await this.to(draft);
-        const answer = await publishOne(message, { ...to, waitsForMoreReplies: true });
+        const answer = await publishOne(message, { ...to, waitsForMoreReplies: true, moreRepliesMs });
         // Skip the lookup of the stored message if the lab has edges, because it is unknown which site's JetStream has
         // the stream.
         const result = to.hasEdges ? answer : await checkAfterAck(this.#target.run.account, answer, message);

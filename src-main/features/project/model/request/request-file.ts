@@ -69,7 +69,9 @@ export const Expectation = z.object({
   answers: z.number().int().min(0).max(1_000).optional().describe('how many services answer'),
   within: WrittenDuration.optional().describe('the time until the ack or the answer'),
   ...After,
-  eventually: WrittenDuration.default(3_000).describe('how long to wait for stored, keys and consumers'),
+  eventually: WrittenDuration.default(3_000).describe(
+    'how long to wait for stored, keys, consumers and further answers',
+  ),
 });
 export type Expectation = z.infer<typeof Expectation>;
 

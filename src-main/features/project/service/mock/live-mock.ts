@@ -52,10 +52,12 @@ export class LiveMock {
         return this.#set({ problem: `It answers as before, because line ${first?.line} is wrong: ${first?.text}.` });
       }
       if (versionOf(text) === this.state.version && this.#disconnect) return this.#set({ problem: null });
+      // Skip the search for other services if the subject stays, because the mock does not answer meanwhile.
+      const others = file.subject === this.#file.subject ? this.state.others : undefined;
       await this.#pause();
       this.#file = file;
       this.state = { ...this.state, ...aboutOf(this.state.file, text, { file, ...read }) };
-      await this.#connect().catch((error: unknown) => this.#failed(error));
+      await this.#connect(others).catch((error: unknown) => this.#failed(error));
     });
   }
 
@@ -82,11 +84,12 @@ export class LiveMock {
     return this.#inTurn(() => this.#pause());
   }
 
-  async #connect(): Promise<void> {
+  /** @param known the other services that answer on the subject, if they need not be searched */
+  async #connect(known?: string[]): Promise<void> {
     if (this.#isEnded || this.#disconnect) return;
     const [file, { name, file: path }] = [this.#file, this.state];
     const connection = await openTaskConnection(this.#target, { name: 'mock' });
-    const found = await findServices(connection).catch(() => []);
+    const found = known ? [] : await findServices(connection).catch(() => []);
     const others = found.filter(({ instance }) =>
       instance.endpoints.some((endpoint) => subjectsCollide(endpoint.subject, file.subject)),
     );
@@ -101,7 +104,7 @@ export class LiveMock {
       await stop().catch(() => undefined);
       await connection.close();
     };
-    this.#set({ problem: null, others: [...new Set(others.map((service) => service.name))] });
+    this.#set({ problem: null, others: known ?? [...new Set(others.map((service) => service.name))] });
   }
 
   async #pause(): Promise<void> {

@@ -65,7 +65,7 @@ export function requireValid(path: string, text: string): RequestFile {
   return file;
 }
 
-const BODY_NAMES = ['payload', 'data', 'json'];
+const BODY_NAMES = ['payload', 'data', 'json', 'message', 'content'];
 
 const EXPECT = {
   name: 'expect',

@@ -42,6 +42,8 @@ const lab = forAllTests(async () => {
       message.respond('{"id":1234567890123456789,"price":4.9,"tags":["a",true]}', { headers: own });
     },
   });
+  for (const ms of [0, 400])
+    connection.subscribe('quotes', { callback: (_, message) => void setTimeout(() => message.respond('1'), ms) });
   await connection.flush();
   const end = () => core[Symbol.asyncDispose]().finally(() => folder[Symbol.dispose]());
   return { core, manager, write, [Symbol.asyncDispose]: end };
@@ -75,7 +77,7 @@ steps:
   - subject: prices
     how: request
     keep: { id: answer.id }
-    expect: { answer: { id: 1234567890123456789, price: 4.9, tags: [a, true] }, headers: { Rate: 1.10 }, answers: 1 }
+    expect: { answer: { id: 1234567890123456789, price: 4.9, tags: [a, true] }, headers: { Rate: 1.10 }, answers: 1, eventually: 150ms }
   - { subject: prices, how: request, body: heavy, expect: { error: 400 } }
   - { subject: nobody, how: request, expect: { answers: 0 } }
   - { subject: parcels.p2, options: { expectedStream: OTHER }, expect: { refused: 10060 } }`,
@@ -116,6 +118,15 @@ test.each(PASSING)('request %# fails with any one misspelt field or changed expe
 
   expect(passed).toEqual([]);
   expect(mutants.length).toBeGreaterThan(50);
+});
+
+test('a slow second answer is counted', async () => {
+  const expecting = (count: number) => `jetlab: request\nsubject: quotes\nhow: request\nexpect: { answers: ${count} }`;
+
+  expect(await Promise.all([1, 2].map((count) => reasons(expecting(count))))).toEqual([
+    [expect.stringContaining('2 came')],
+    [],
+  ]);
 });
 
 test('the ack of a stream is no answer of a service, unless the file expects it', async () => {

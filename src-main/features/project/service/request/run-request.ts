@@ -90,7 +90,8 @@ async function runStep(
     const early = expect && filled(new Filler({ ...variables, ...kept }, sources), afterOf(expect));
     const before = expect && (await positionsOf(options.host, { ...expect, ...early }));
     recordOutsideValues(draft, options);
-    const result = await options.host.call('publish.send', { ...draft, isKept: false });
+    const counting = expect?.answers ? { moreRepliesMs: expect.eventually } : {};
+    const result = await options.host.call('publish.send', { ...draft, isKept: false, ...counting });
     outcome.answer = answerOf(result);
     // Drop the base64 payload if `answer` has the whole reply as text. Secrets can be found and masked only in the
     // text.
