@@ -1,11 +1,8 @@
 import type { NodeName } from '#domain/lab/node.ts';
 import { quorumOf } from '#domain/lab/topology.ts';
-import { formatDeletion } from './format.ts';
 import type { GroupOutcome, PlannedGroup } from './member-change.ts';
 import { nodesWithoutRoom } from './room.ts';
 import { groupName, type Survey, type SurveyedGroup } from './survey.ts';
-
-const MAX_NAMED_EPHEMERALS = 10;
 
 /**
  * A node that can take replicas. `names` are the node names in its server tags: it has the tag `node:<name>` for each.
@@ -52,44 +49,9 @@ export function planDeparture(survey: Survey, departure: Departure): PlannedGrou
   });
 }
 
-/**
- * Names the ephemeral consumers that the servers delete when `node` is removed. A client may rely on one that has a
- * name and a long `inactive_threshold`. Ordered consumers and watchers are ephemeral too, so this needs no
- * confirmation.
- */
-export function describeEphemerals(survey: Survey, node: NodeName): string[] {
-  const labels = inOrder(survey)
-    .filter(({ isDurable, members }) => !isDurable && members.length === 1 && members[0] === node)
-    .map(({ label }) => label);
-  if (labels.length === 0) return [];
-  const more = labels.length - MAX_NAMED_EPHEMERALS;
-  const named = labels.slice(0, MAX_NAMED_EPHEMERALS).join(', ') + (more > 0 ? ` and ${more} more` : '');
-  return [`The servers delete the ephemeral consumers of ${node}, with their positions: ${named}.`];
-}
-
 /** Whether a stream loses its last replica while no other node can take it. */
 export function isStranded({ kind, outcome, candidates }: PlannedGroup): boolean {
   return kind === 'stream' && outcome === 'lost' && candidates.length === 0;
-}
-
-/** Warns of each stream that a removal leaves offline. */
-export function describeStranded(groups: readonly PlannedGroup[]): string[] {
-  return groups
-    .filter(isStranded)
-    .map(
-      (group) =>
-        `${group.label} then stays offline, and keeps its name and subjects until you ${formatDeletion(group)}.`,
-    );
-}
-
-/** Warns of each stream that is being moved. A replica that has not caught up is never elected. */
-export function describeUnfinishedMoves(survey: Survey, groups: readonly PlannedGroup[]): string[] {
-  return groups
-    .filter(({ id, kind }) => kind === 'stream' && survey.groups.get(id)?.desired)
-    .map(
-      (group) =>
-        `${group.label} is being moved. A removal now can leave it without a leader until you ${formatDeletion(group)}.`,
-    );
 }
 
 /** Returns the names of the sealed, replicated streams that get a new replica. */
@@ -136,37 +98,6 @@ export function planBalance(survey: Survey): PlannedGroup[] {
       to === group.leader ? [] : planned(group, 'leads', group.leader, [to]),
     );
   });
-}
-
-/**
- * Returns a warning for each unreachable node to which the servers may move a consumer. The servers choose among all
- * members of the consumer's stream, including those that are down, and the stream's move then waits for that consumer.
- * `starting` is a node that the change starts first, so it needs no warning.
- */
-export function describeAbsentTargets(survey: Survey, groups: readonly PlannedGroup[], starting?: NodeName): string[] {
-  const notes = groups
-    .filter(({ kind, outcome }) => kind === 'consumer' && outcome === 'moves')
-    .flatMap((consumer) => {
-      const { label, members = [] } = survey.groups.get(streamIdOf(consumer)) ?? {};
-      return members
-        .filter((node) => node !== starting && !survey.connected.includes(node) && !consumer.members.includes(node))
-        .map(
-          (node) =>
-            `The servers may send a consumer of ${label} to ${node}, which is not reachable. The move then waits for ${node}. Bring it back or replace it first.`,
-        );
-    });
-  return [...new Set(notes)];
-}
-
-/** Warns that the servers may choose an unreachable node for a stream that no reachable one can take. */
-export function describeAbsentSpares(groups: readonly PlannedGroup[], absent: readonly NodeName[]): string[] {
-  const unplaced = groups.filter(({ kind, outcome }) => kind === 'stream' && outcome !== 'moves');
-  return absent
-    .filter((node) => unplaced.some(({ members }) => !members.includes(node)))
-    .map(
-      (node) =>
-        `The servers may send such a replica to ${node}, which is not reachable. Its move then waits for ${node}.`,
-    );
 }
 
 /**
@@ -262,7 +193,8 @@ function isShort({ members, replicas }: SurveyedGroup): boolean {
   return members.length < replicas;
 }
 
-function inOrder({ groups }: Survey): SurveyedGroup[] {
+/** The groups of a survey by account and name, each stream before its consumers. */
+export function inOrder({ groups }: Survey): SurveyedGroup[] {
   const key = ({ account, stream, consumer }: SurveyedGroup): string => [account ?? '', stream, consumer].join('\0');
   return [...groups.values()].sort((a, b) => (key(a) < key(b) ? -1 : 1));
 }

@@ -5,25 +5,27 @@ import { MAX_NODES, nextName, predecessorOf, successorOf, type LabMembers } from
 import { membersOf, nodesOf, type LabShape } from '#domain/lab/lab-shape.ts';
 import type { NodeName, NodeState } from '#domain/lab/node.ts';
 import { streamGroupId } from '#domain/lab/raft-view.ts';
-import { hasQuorum, quorumOf, tolerates } from '#domain/lab/topology.ts';
-import { formatLimitBytes } from '#domain/text/bytes.ts';
+import { hasQuorum, quorumOf } from '#domain/lab/topology.ts';
 import { memberError } from './errors.ts';
 import { formatChange, losesData } from './format.ts';
 import type { MemberChange, MemberPlan, PlannedGroup, PlannedStep } from './member-change.ts';
 import {
-  describeAbsentSpares,
-  describeAbsentTargets,
-  describeEphemerals,
-  describeStranded,
-  describeUnfinishedMoves,
   planBalance,
   planDeparture,
   planFilling,
   sealedWithNewReplica,
-  streamIdOf,
   withNamedTargets,
   type Recipient,
 } from './plan-groups.ts';
+import {
+  describeAbsentSpares,
+  describeAbsentTargets,
+  describeEphemerals,
+  describeEvenSize,
+  describeNoRecipient,
+  describeStranded,
+  describeUnfinishedMoves,
+} from './plan-notes.ts';
 import { steps } from './plan-steps.ts';
 import type { Survey } from './survey.ts';
 
@@ -144,7 +146,7 @@ class Planner {
     this.#requireMajorities(groups);
     const wayOuts = groups
       .filter(({ outcome }) => outcome !== 'moves')
-      .map((group) => this.#describeNoRecipient(group));
+      .map((group) => describeNoRecipient(this.#input.survey, group));
     return {
       groups,
       steps: moves,
@@ -244,7 +246,7 @@ class Planner {
     const [first] = groups;
     if (first?.outcome !== 'moves') {
       const reason = `${to === undefined ? 'no node can' : `${to} cannot`} take the replica`;
-      throw this.#impossible(reason, first ? this.#describeNoRecipient(first) : 'Add a node first.');
+      throw this.#impossible(reason, first ? describeNoRecipient(this.#input.survey, first) : 'Add a node first.');
     }
     this.#requireMajorities(groups);
     return {
@@ -307,15 +309,6 @@ class Planner {
 
   #takeOut(node: NodeName): PlannedStep[] {
     return [...(this.#connected.includes(node) ? [steps.handOver(node)] : []), steps.remove(node), steps.retire(node)];
-  }
-
-  #describeNoRecipient(group: PlannedGroup): string {
-    const { label, tags = [], reserves, members = [] } = this.#input.survey.groups.get(streamIdOf(group)) ?? {};
-    if (tags.some((tag) => tag.startsWith('node:')))
-      return `The placement of ${label} demands ${tags.join(', ')}. Change it, or replace the node.`;
-    return reserves && this.#connected.some((node) => !members.includes(node))
-      ? `No other node can reserve the max_bytes of ${label}, ${formatLimitBytes(reserves.bytes)}. Add a node, or make room.`
-      : 'Add a node first, so that every replica has a place.';
   }
 
   #describeReturn(node: NodeName, groups: readonly PlannedGroup[]): string[] {
@@ -410,10 +403,4 @@ class Planner {
 
 function catchUp(groups: readonly PlannedGroup[]): PlannedStep[] {
   return groups.length === 0 ? [] : [steps.catchUp()];
-}
-
-function describeEvenSize(size: number): string[] {
-  if (size % 2 === 1) return [];
-  const spare = tolerates(size) === 0 ? 'none may be down' : `${size} nodes survive no more failures than ${size - 1}`;
-  return [`The meta group then needs ${quorumOf(size)} of ${size} nodes: ${spare}.`];
 }

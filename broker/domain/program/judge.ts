@@ -1,7 +1,7 @@
 import { formatCount } from '#domain/text/count.ts';
 import { alternatingOf } from './alternating.ts';
 import { resolveBatches } from './batches.ts';
-import { booksOf, workOf } from './books.ts';
+import { booksOf } from './books.ts';
 import { isInPeriod, type Evidence } from './evidence.ts';
 import { deliveriesOf, judgeDeliveries } from './judge-deliveries.ts';
 import { judgeIds } from './judge-ids.ts';
@@ -14,6 +14,7 @@ import { joinRecreatedConsumers } from './recreated-consumers.ts';
 import { Tally } from './tally.ts';
 import { keysChangedAgain } from './unacked-updates.ts';
 import type { DoneInput, ProgramVerdict } from './verdict.ts';
+import { workOf } from './work-summary.ts';
 
 /** A publish that gets no response within this time counts as troubled (see `isTroubled`). */
 export const TROUBLE_MS = 1_000;

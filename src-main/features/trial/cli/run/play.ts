@@ -12,6 +12,7 @@ import { BOUND_MS, Faults } from './faults.ts';
 import { startJob } from './get-going.ts';
 import type { TrialContext } from './plan.ts';
 import { RESUME_TIMEOUT_MS } from './program-under-test.ts';
+import { hasShownNothing, maxHits, repeated } from './repeats.ts';
 import { leasesOf, nextWrite, stallHolder } from './stall-holder.ts';
 import { missingStream, whyNoWork } from './steady.ts';
 import { settle, verdictOf, type Period } from './verdicts.ts';
@@ -23,12 +24,6 @@ import { settle, verdictOf, type Period } from './verdicts.ts';
 const MEANWHILE_MS = 25_000;
 const NO_SUCCESSOR_MS = 5_000;
 const SECOND_INSTANCE_MS = 1_000;
-/** How often a trip is set at most, while looking for an input whose results show what the worker does. */
-const MAX_TRIPS = 8;
-/** Like `MAX_TRIPS`, for the kills of `crash`, which take longer. */
-const MAX_CRASHES = 3;
-/** How many deliveries in a row are lost when that trip is repeated, so that it cannot keep missing every third one. */
-const LOST_IN_A_ROW = 4;
 /**
  * The delay per message that slows a job (a program that exits when its work is done) until a fault of the lab has
  * begun. Without it, a short job could end before the fault.
@@ -185,8 +180,9 @@ export class Play {
     if (this.#seen.skipped !== null) return;
 
     const decide = async () => (this.#verdict = await settle((this.period = { ...period, to: Date.now() }), context));
+    const needsAnother = () => this.#seen.unknown.length === 0 && hasShownNothing(this.#id, this.#verdict);
     const hitResult = async () => {
-      for (let count = 1; count < this.#maxHits(aims) && this.#hitNoResult(); count++) {
+      for (let count = 1; count < maxHits(this.#situation, aims) && needsAnother(); count++) {
         this.#isRepeating = true;
         await hit();
         if (underTest.isJob) await underTest.whyNotGoingOn();
@@ -206,27 +202,6 @@ export class Play {
     this.#wentOn(stuck ?? (await underTest.whyNotGoingOn()));
   }
 
-  /** How often the situation's faults may be set. A fault of the lab takes too long to be repeated. */
-  #maxHits(aims: readonly SituationAim[]): number {
-    const { process, faults } = this.#situation;
-    if (process !== undefined) return process === 'killed' ? MAX_CRASHES : 1;
-    const recipes = aims.flatMap((aim) => faults(aim));
-    return recipes.length > 0 && recipes.every(isTrip) ? MAX_TRIPS : 1;
-  }
-
-  /**
-   * Whether the fault has shown nothing yet: the worker's inputs do not all get the same results, and those that were
-   * hit got none afterwards.
-   */
-  #hitNoResult(): boolean {
-    if (this.#verdict === null || this.#verdict.lost > 0 || this.#seen.unknown.length > 0) return false;
-    return this.#verdict.work.some(
-      ({ resultsIn, isResultDue, again, againUnseen, unsure }) =>
-        unsure > 0 ||
-        (this.#id === 'redelivery' && resultsIn.length > 0 && !isResultDue && again > 0 && againUnseen === again),
-    );
-  }
-
   /**
    * Injects the situation's faults. Faults that refuse publishes for a set time are injected for one aim after the
    * other, because a worker has nothing to publish while its producer's publishes are refused.
@@ -244,9 +219,7 @@ export class Play {
   async #inject(aims: readonly SituationAim[], isOneAtATime: boolean): Promise<void> {
     const { view, underTest, feed } = this.#context;
     const { lasts, process } = this.#situation;
-    const widened = (recipe: FaultRecipe): FaultRecipe =>
-      this.#isRepeating && recipe.kind === 'program.lose-delivery' ? { ...recipe, count: LOST_IN_A_ROW } : recipe;
-    const all = aims.map((aim) => this.#situation.faults(aim).map(widened));
+    const all = aims.map((aim) => this.#situation.faults(aim).map((one) => (this.#isRepeating ? repeated(one) : one)));
     const areTrips = all.flat().length > 0 && all.flat().every(isTrip);
     const hasEnded = () => underTest.ended !== undefined;
     await using pace = new Faults(view);

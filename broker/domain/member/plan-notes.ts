@@ -1,0 +1,94 @@
+import type { NodeName } from '#domain/lab/node.ts';
+import { quorumOf, tolerates } from '#domain/lab/topology.ts';
+import { formatLimitBytes } from '#domain/text/bytes.ts';
+import { formatDeletion } from './format.ts';
+import type { PlannedGroup } from './member-change.ts';
+import { inOrder, isStranded, streamIdOf } from './plan-groups.ts';
+import type { Survey } from './survey.ts';
+
+/* The warnings and hints that the preview of a member change shows below its groups. */
+
+const MAX_NAMED_EPHEMERALS = 10;
+
+/**
+ * Names the ephemeral consumers that the servers delete when `node` is removed. A client may rely on one that has a
+ * name and a long `inactive_threshold`. Ordered consumers and watchers are ephemeral too, so this needs no
+ * confirmation.
+ */
+export function describeEphemerals(survey: Survey, node: NodeName): string[] {
+  const labels = inOrder(survey)
+    .filter(({ isDurable, members }) => !isDurable && members.length === 1 && members[0] === node)
+    .map(({ label }) => label);
+  if (labels.length === 0) return [];
+  const more = labels.length - MAX_NAMED_EPHEMERALS;
+  const named = labels.slice(0, MAX_NAMED_EPHEMERALS).join(', ') + (more > 0 ? ` and ${more} more` : '');
+  return [`The servers delete the ephemeral consumers of ${node}, with their positions: ${named}.`];
+}
+
+/** Warns of each stream that a removal leaves offline. */
+export function describeStranded(groups: readonly PlannedGroup[]): string[] {
+  return groups
+    .filter(isStranded)
+    .map(
+      (group) =>
+        `${group.label} then stays offline, and keeps its name and subjects until you ${formatDeletion(group)}.`,
+    );
+}
+
+/** Warns of each stream that is being moved. A replica that has not caught up is never elected. */
+export function describeUnfinishedMoves(survey: Survey, groups: readonly PlannedGroup[]): string[] {
+  return groups
+    .filter(({ id, kind }) => kind === 'stream' && survey.groups.get(id)?.desired)
+    .map(
+      (group) =>
+        `${group.label} is being moved. A removal now can leave it without a leader until you ${formatDeletion(group)}.`,
+    );
+}
+
+/**
+ * Returns a warning for each unreachable node to which the servers may move a consumer. The servers choose among all
+ * members of the consumer's stream, including those that are down, and the stream's move then waits for that consumer.
+ * `starting` is a node that the change starts first, so it needs no warning.
+ */
+export function describeAbsentTargets(survey: Survey, groups: readonly PlannedGroup[], starting?: NodeName): string[] {
+  const notes = groups
+    .filter(({ kind, outcome }) => kind === 'consumer' && outcome === 'moves')
+    .flatMap((consumer) => {
+      const { label, members = [] } = survey.groups.get(streamIdOf(consumer)) ?? {};
+      return members
+        .filter((node) => node !== starting && !survey.connected.includes(node) && !consumer.members.includes(node))
+        .map(
+          (node) =>
+            `The servers may send a consumer of ${label} to ${node}, which is not reachable. The move then waits for ${node}. Bring it back or replace it first.`,
+        );
+    });
+  return [...new Set(notes)];
+}
+
+/** Warns that the servers may choose an unreachable node for a stream that no reachable one can take. */
+export function describeAbsentSpares(groups: readonly PlannedGroup[], absent: readonly NodeName[]): string[] {
+  const unplaced = groups.filter(({ kind, outcome }) => kind === 'stream' && outcome !== 'moves');
+  return absent
+    .filter((node) => unplaced.some(({ members }) => !members.includes(node)))
+    .map(
+      (node) =>
+        `The servers may send such a replica to ${node}, which is not reachable. Its move then waits for ${node}.`,
+    );
+}
+
+/** Says that an even number of nodes survives no more failures than one node less. */
+export function describeEvenSize(size: number): string[] {
+  if (size % 2 === 1) return [];
+  const spare = tolerates(size) === 0 ? 'none may be down' : `${size} nodes survive no more failures than ${size - 1}`;
+  return [`The meta group then needs ${quorumOf(size)} of ${size} nodes: ${spare}.`];
+}
+
+/** Says why no node can take a replica of the group, and what to do about it. */
+export function describeNoRecipient({ groups, connected }: Survey, group: PlannedGroup): string {
+  const { label, tags = [], reserves, members = [] } = groups.get(streamIdOf(group)) ?? {};
+  if (tags.some((tag) => tag.startsWith('node:')))
+    return `The placement of ${label} demands ${tags.join(', ')}. Change it, or replace the node.`;
+  return reserves && connected.some((node) => !members.includes(node))
+    ? `No other node can reserve the max_bytes of ${label}, ${formatLimitBytes(reserves.bytes)}. Add a node, or make room.`
+    : 'Add a node first, so that every replica has a place.';
+}
